@@ -51,11 +51,11 @@ def build_browser_app() -> None:
 
     from anywhere.launcher.steps import Step, run_steps
     from frontend import build_frontend
-    from places import Places
+    from paths import Paths
 
     maker = Path(sys.executable)
-    places = Places(root=ROOT, venv=ROOT / ".venv", home=ROOT / ".anywhere", maker=maker)
-    if run_steps([Step("Browser app", partial(build_frontend, places))]):
+    paths = Paths(root=ROOT, venv=ROOT / ".venv", home=ROOT / ".anywhere", maker=maker)
+    if run_steps([Step("Browser app", partial(build_frontend, paths))]):
         raise SystemExit("The browser app could not be built.")
 
 

@@ -28,8 +28,8 @@ from catalog.models import (
     VersionState,
 )
 from catalog.models.packages import INSTALLABLE, UNLISTED
-from catalog.reach import found_by
 from catalog.repositories.verification import check_verified
+from catalog.visibility import visibility_filter
 
 MAX_VERSIONS_NAMED = 10  # versions that a refusal names
 
@@ -69,7 +69,7 @@ def get_repository(user: User | None, id: Any, *, to: access.To = "view") -> Rep
 
 def visible_packages(user: User | None) -> QuerySet[Package]:
     """Return the packages visible to the user: public ones, and those published by, shared with or installed in the
-    user's organizations. `reach.Reach` is the equivalent for long lists.
+    user's organizations. `visibility.Visibility` is the equivalent for long lists.
 
     Portal administrators also see packages that await approval.
     """
@@ -79,19 +79,19 @@ def visible_packages(user: User | None) -> QuerySet[Package]:
 def _visible_packages(user: UUID | Parameter, *, is_staff: bool) -> QuerySet[Package]:
     reviewed = Q(listing=Listing.REQUESTED, is_offered=True) if is_staff else Q(pk__in=())
     own = Membership.objects.filter(user=user).values("organization")
-    return Package.objects.filter(_found_in(own) | reviewed)
+    return Package.objects.filter(_visible_to_organizations(own) | reviewed)
 
 
 def packages_of(organization: Organization) -> QuerySet[Package]:
     """Return the packages visible to every member of an organization."""
-    return Package.objects.filter(_found_in([organization.pk]))
+    return Package.objects.filter(_visible_to_organizations([organization.pk]))
 
 
-def _found_in(organizations: Iterable[Any]) -> Q:
+def _visible_to_organizations(organizations: Iterable[Any]) -> Q:
     shared = Q(pk__in=PackageShare.objects.filter(organization__in=organizations).values("package"))
     services = Q(pk__in=Package.objects.filter(services__organization__in=organizations).values("pk"))
     stacks = Q(pk__in=Package.objects.filter(stacks__organization__in=organizations).values("pk"))
-    return found_by(Q(provider__organization__in=organizations), shared, services | stacks)
+    return visibility_filter(Q(provider__organization__in=organizations), shared, services | stacks)
 
 
 def get_package(user: User | None, reference: str) -> Package:
@@ -224,10 +224,10 @@ def is_publisher(user: User | None, package: Package) -> bool:
 
 def visible_versions(user: User | None, package: Package) -> QuerySet[Version]:
     """Return the versions of a package that are visible to the user."""
-    return known_to(user, package.provider, package.versions.all())
+    return filter_visible_versions(user, package.provider, package.versions.all())
 
 
-def known_to(user: User | None, provider: Provider, rows: QuerySet[Version]) -> QuerySet[Version]:
+def filter_visible_versions(user: User | None, provider: Provider, rows: QuerySet[Version]) -> QuerySet[Version]:
     """Filter a provider's versions to those visible to the user; the publishing organization sees all."""
     publishes = access.role_of(user, provider.organization_id) is not None
     return rows if publishes else rows.exclude(state__in=UNLISTED)

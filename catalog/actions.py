@@ -51,8 +51,8 @@ def publish_archive(
     Idempotent for identical bytes. `listing` applies only when the package is published for the first time. With
     `is_held` the version is not listed: it is a draft, or checked if it also renders on older Kubernetes. `example`
     holds values to render with if the defaults fail; they are not stored. `new_corrections` are stored alongside
-    the chart. Raises InvalidPackage, PackageNameTaken, VersionExists, CorrectionsUnfit. Renders the chart, so a worker
-    or a command calls it, never a web process.
+    the chart. Raises InvalidPackage, PackageNameTaken, VersionExists, InvalidCorrections. Renders the chart, so a
+    worker or a command calls it, never a web process.
     """
     chart = reading.read(data, definition)
     if example:

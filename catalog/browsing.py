@@ -10,12 +10,12 @@ from uuid import UUID
 from django.db.models import Exists, Max, OuterRef, Q, QuerySet
 
 from catalog import selectors
-from catalog.found_rows import SCORED, Card, FoundRows
 from catalog.models import Package
-from catalog.reach import Reach, installs
+from catalog.package_query import SCORED, Card, PackageQuery
+from catalog.visibility import Visibility, installs
 
 
-class Slices(Protocol):
+class Sliceable(Protocol):
     """A sequence that supports slicing."""
 
     def __getitem__(self, part: slice) -> Any:
@@ -33,30 +33,30 @@ class Precedence:
 class ByPublisher:
     """The cards of the packages of one name: the nearest publishers first, deprecated packages last."""
 
-    def __init__(self, rows: QuerySet[Package], name: str, reach: Reach) -> None:
-        self.found = FoundRows(rows).of_name(name, reach.nearest)
+    def __init__(self, rows: QuerySet[Package], name: str, visibility: Visibility) -> None:
+        self.found = PackageQuery(rows).of_name(name, visibility.nearest)
 
     def __getitem__(self, part: slice) -> list[Package]:
         """Return a slice of the cards."""
         return _cards(self.found[part])
 
 
-def grouped(rows: QuerySet[Package], sort: str, reach: Reach) -> Slices:
+def grouped(rows: QuerySet[Package], sort: str, visibility: Visibility) -> Sliceable:
     """Return one card per package name, from its top-ranked publisher, with the number of `publishers`.
 
     `sort` is "score" for search results, a key of `selectors.SORTS`, or "" for relevance to the user.
     """
-    names: Slices
+    names: Sliceable
     if sort == "score":
-        return _Best(rows, reach.nearest)
+        return _Best(rows, visibility.nearest)
     if sort == "name":
         names = rows.order_by("name").values_list("name", flat=True).distinct()
     elif sort == "newest":
         newest = rows.order_by().values("name").annotate(newest=Max("updated_at"))
         names = newest.order_by("-newest", "name").values_list("name", flat=True)
     else:
-        names = _Names(rows, Precedence(reach.nearest, installs()), nearest_first=sort != "popular")
-    return _Groups(rows, names, reach.nearest)
+        names = _Names(rows, Precedence(visibility.nearest, installs()), nearest_first=sort != "popular")
+    return _Groups(rows, names, visibility.nearest)
 
 
 class _Names:
@@ -90,7 +90,7 @@ class _Best:
     """One card per package name in the search results, best match first."""
 
     def __init__(self, rows: QuerySet[Package], nearest: Collection[UUID]) -> None:
-        self.rows, self.nearest = FoundRows(rows, SCORED), nearest
+        self.rows, self.nearest = PackageQuery(rows, SCORED), nearest
 
     def __getitem__(self, part: slice) -> list[Package]:
         return _of_groups(self.rows.best(part, self.nearest))
@@ -99,12 +99,12 @@ class _Best:
 class _Groups:
     """A card for each name."""
 
-    def __init__(self, rows: QuerySet[Package], names: Slices, nearest: Collection[UUID]) -> None:
+    def __init__(self, rows: QuerySet[Package], names: Sliceable, nearest: Collection[UUID]) -> None:
         self.rows, self.names, self.nearest = rows, names, nearest
 
     def __getitem__(self, part: slice) -> list[Package]:
         names = list(self.names[part])
-        cards = _of_groups(FoundRows(self.rows).first(names, self.nearest))
+        cards = _of_groups(PackageQuery(self.rows).first(names, self.nearest))
         return sorted(cards, key=lambda card: names.index(card.name))
 
 

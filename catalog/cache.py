@@ -44,7 +44,7 @@ def fetch(name: str) -> Path:
 
 
 @contextmanager
-def beside(data: bytes) -> Iterator[Path]:
+def temporary_file(data: bytes) -> Iterator[Path]:
     """Yield a temporary file with an unpublished archive."""
     path = path_of(f"{digest(data)}-{uuid4().hex}")  # another worker may render the same archive
     _write(path, data)

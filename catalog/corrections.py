@@ -27,10 +27,10 @@ def preview(version: Version, corrections: dict[str, Any]) -> Corrected:
 
 
 def check(chart: Chart | Version, corrections: dict[str, Any]) -> None:
-    """Raise CorrectionsUnfit, listing each correction that does not apply to the chart."""
+    """Raise InvalidCorrections, listing each correction that does not apply to the chart."""
     found = preview(chart, corrections) if isinstance(chart, Version) else rules.correct(_published(chart), corrections)
     if found.unfit:
-        raise errors.corrections_unfit(found.unfit)
+        raise errors.invalid_corrections(found.unfit)
 
 
 def _published(chart: Chart | Version) -> Published:

@@ -258,16 +258,16 @@ def version_not_listed(version: str, state: str) -> VersionNotListed:
     return VersionNotListed.of_field("version", f"{version} is {state}. A channel points to a listed version.")
 
 
-class CorrectionsUnfit(UserFault):
+class InvalidCorrections(UserFault):
     """A correction refers to something that the chart does not have."""
 
     code = "package.corrections_unfit"
     title = "This correction does not apply to the chart"
 
 
-def corrections_unfit(reasons: Mapping[str, str]) -> CorrectionsUnfit:
+def invalid_corrections(reasons: Mapping[str, str]) -> InvalidCorrections:
     """Return the error with the reason for each rejected correction, keyed by its path."""
-    return CorrectionsUnfit(next(iter(reasons.values())), fields={place: [why] for place, why in reasons.items()})
+    return InvalidCorrections(next(iter(reasons.values())), fields={place: [why] for place, why in reasons.items()})
 
 
 class TooManyReleaseChannels(ConflictFault):

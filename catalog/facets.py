@@ -10,8 +10,8 @@ from django.core.cache import cache
 from django.db.models import Count, Q, QuerySet
 
 from catalog.models import Listing, Package
-from catalog.reach import Reach
 from catalog.rules.definition import CATEGORIES
+from catalog.visibility import Visibility
 
 BADGES = {"curated": "Curated", "verified": "Verified publisher", "signed": "Signed", "deprecated": "Deprecated"}
 _FILTERS = {
@@ -68,7 +68,7 @@ def _cell(category: str, weight: float, verified: bool, signed: bool, deprecated
     return Cell(category, frozenset(_badges(weight, verified, signed, deprecated)), number)
 
 
-def of_catalogue(reach: Reach) -> list[Cell]:
+def of_catalogue(visibility: Visibility) -> list[Cell]:
     """Return the facet counts of all packages visible to a user; in a large catalogue they may be a minute old.
 
     Counts are computed per provider and shared by all users, so the first page need not count 100 000 packages.
@@ -80,9 +80,11 @@ def of_catalogue(reach: Reach) -> list[Cell]:
         if sum(row[-1] for row in counts) > LARGE:
             cache.set("catalog.counts", counts, KEPT_SECONDS)
     everybody = Listing.PUBLIC, True
-    found = [_cell(*row[3:]) for row in counts if row[0] in reach.providers or row[1:3] == everybody]
-    given = reach.packages().filter(pk__in=reach.shared | reach.installed)
-    return found + cells(given.exclude(provider__in=reach.providers).exclude(listing=everybody[0], is_offered=True))
+    found = [_cell(*row[3:]) for row in counts if row[0] in visibility.providers or row[1:3] == everybody]
+    given = visibility.packages().filter(pk__in=visibility.shared | visibility.installed)
+    return found + cells(
+        given.exclude(provider__in=visibility.providers).exclude(listing=everybody[0], is_offered=True)
+    )
 
 
 def document(found: Iterable[Cell], category: str, badges: Collection[str]) -> dict[str, Any]:

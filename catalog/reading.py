@@ -258,7 +258,7 @@ def explain(path: Path, values: Mapping[str, Any], kubernetes: str) -> Explanati
     if reach.NOTES_FILE in archive.files:
         template = {f"templates/{reach.NOTES_OBJECT}.yaml": reach.NOTES_TEMPLATE.encode()}
         try:
-            with cache.beside(pack(archive.name, archive.files | template)) as copy:
+            with cache.temporary_file(pack(archive.name, archive.files | template)) as copy:
                 explanation = _explained(copy, values, kubernetes)
         except (InvalidPackage, ValueError):  # notes that only an install can render, a path too long to be packed
             return _explained(path, values, kubernetes)

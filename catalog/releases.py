@@ -16,7 +16,7 @@ from catalog.rules import versions
 from catalog.rules.corrections import CARD
 
 MAX_CHANNELS = 20
-CURATED = 1.0  # the weight of the portal's own packages in the search
+BUNDLED_WEIGHT = 1.0  # the weight of the portal's own packages in the search
 # The state transitions that a user may make. Only the checks move a version from draft to checked.
 NEXT_STATES: dict[str, tuple[VersionState, ...]] = {
     VersionState.DRAFT: (VersionState.WITHDRAWN,),
@@ -58,7 +58,7 @@ def order_versions(package: Package) -> None:
         package.newest, package.newest_app_version = latest.version, latest.app_version
         package.deprecated = latest.state == VersionState.DEPRECATED or latest.metadata.get("deprecated") is True
         package.updated_at = latest.created_at
-    package.weight = CURATED if package.provider.slug == references.PORTAL else 0
+    package.weight = BUNDLED_WEIGHT if package.provider.slug == references.PORTAL else 0
     package.save()
 
 
@@ -97,7 +97,7 @@ def describe_version(version: Version, actor: User | None, description: dict[str
 def correct_version(version: Version, actor: User | None, wanted: dict[str, Any]) -> Version:
     """Replace a version's corrections and return the version; later versions inherit them.
 
-    Raise CorrectionsUnfit, listing each correction that does not apply to the chart.
+    Raise InvalidCorrections, listing each correction that does not apply to the chart.
     """
     package = Package.objects.select_for_update().get(pk=version.package_id)
     if package.kind == PackageKind.STACK:

@@ -14,8 +14,8 @@ from django.db.models.expressions import RawSQL
 
 from catalog import facets
 from catalog.facets import Cell
-from catalog.found_rows import FoundRows
 from catalog.models import Package
+from catalog.package_query import PackageQuery
 
 MAX_WORDS = 8
 SHORTEST = 3  # minimum length of a word to be corrected
@@ -49,7 +49,7 @@ def search(rows: QuerySet[Package], query: str, nearest: Collection[UUID]) -> Se
 
     Spelling suggestions never reveal words that occur only in packages outside `rows`.
     """
-    words, searched = words_of(query), FoundRows(rows)
+    words, searched = words_of(query), PackageQuery(rows)
     meant = [[word] for word in words]
     cells = facets.cells_of(searched.cells(_begins(meant)))
     if not cells:
@@ -73,7 +73,7 @@ def _begins(meant: list[list[str]]) -> str:
     return " & ".join("({})".format(" | ".join(f"'{word}':*" for word in near)) for near in meant)
 
 
-def _near(rows: FoundRows, word: str) -> list[str]:
+def _near(rows: PackageQuery, word: str) -> list[str]:
     """Return up to three corrections that occur in the rows: words one edit away, else similar words by trigrams.
 
     Looking up every single-letter edit is faster than comparing trigrams, and short words share too few trigrams.

@@ -67,4 +67,4 @@ def find(user: User | None, provider: Provider, file_name: str) -> Version | Non
 
 def _versions(user: User | None, provider: Provider) -> QuerySet[Version]:
     packages = access.visible_packages(user).filter(provider=provider, kind=PackageKind.PACKAGE)
-    return access.known_to(user, provider, Version.objects.filter(package__in=packages))
+    return access.filter_visible_versions(user, provider, Version.objects.filter(package__in=packages))

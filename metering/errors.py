@@ -28,13 +28,13 @@ def price_set_already(since: datetime) -> UserFault:
     return UserFault.of_field("since", detail)
 
 
-class PriceHolds(ConflictFault):
+class PriceInEffect(ConflictFault):
     """A price that is already in effect cannot be removed, because bills refer to it."""
 
     code = "price.holds"
     title = "This price is already in effect"
 
 
-def price_holds() -> PriceHolds:
+def price_in_effect() -> PriceInEffect:
     """Return the error for removing a price that is already in effect."""
-    return PriceHolds("Set a new price from now on; earlier usage keeps this price.")
+    return PriceInEffect("Set a new price from now on; earlier usage keeps this price.")

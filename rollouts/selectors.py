@@ -44,10 +44,10 @@ def _is_newest(version: Version, latest: Version | None) -> bool:
 
 def audience(version: Version) -> QuerySet[Service]:
     """Return the services that have an older version and are to be offered this one."""
-    return Service.objects.filter(_is_meant(version, is_for_everybody(version)))
+    return Service.objects.filter(_target_filter(version, is_for_everybody(version)))
 
 
-def _is_meant(version: Version, for_everybody: bool) -> Q:
+def _target_filter(version: Version, for_everybody: bool) -> Q:
     who = Q(channel__version=version)
     if for_everybody:
         who |= Q(channel=None)
@@ -87,7 +87,7 @@ def tally(rollout: Rollout) -> Tally:
     return tallies(rollout.offers.all())[rollout.pk]
 
 
-def services_in_reach(rollout: Rollout, known: Tally | None = None) -> int:
+def count_eligible_services(rollout: Rollout, known: Tally | None = None) -> int:
     """Return how many services the last stage of a rollout reaches, as far as is known now."""
     if rollout.total is not None:
         return rollout.total
@@ -95,14 +95,14 @@ def services_in_reach(rollout: Rollout, known: Tally | None = None) -> int:
     return offers + audience(rollout.version).exclude(offers__rollout=rollout).count()
 
 
-def in_reach(provider: Provider, known: Mapping[UUID, Tally]) -> dict[UUID, int]:
+def eligible_counts(provider: Provider, known: Mapping[UUID, Tally]) -> dict[UUID, int]:
     """Return for each active rollout of a provider how many services its last stage reaches; two queries for all."""
     latest = (f"package__latest__{name}" for name in LARGE)
     active = rollouts(provider).filter(state__in=ACTIVE).select_related("package__latest").defer(*latest)
     meant, of_package = Q(pk__in=()), dict[UUID, UUID]()  # a package has one active rollout
     for rollout in active:
         of_package[rollout.package_id] = rollout.pk
-        meant |= _is_meant(rollout.version, _is_newest(rollout.version, rollout.package.latest))
+        meant |= _target_filter(rollout.version, _is_newest(rollout.version, rollout.package.latest))
     rows = Service.objects.filter(meant).exclude(offers__rollout__in=of_package.values()).order_by()
     awaited = dict(rows.values_list("package").annotate(Count("pk")))
     return {

@@ -61,10 +61,10 @@ def _node(node: Mapping[str, Any], fields: Mapping[str, Any], values: Any, count
     for key in ("items", "additionalProperties", "propertyNames"):
         if isinstance(made.get(key), Mapping):
             made[key] = _node(made[key], fields, OPEN, count)
-    return _worded(made)
+    return _with_pattern_message(made)
 
 
-def _worded(node: dict[str, Any]) -> dict[str, Any]:
+def _with_pattern_message(node: dict[str, Any]) -> dict[str, Any]:
     """Return a value's schema with its pattern's error replaced by the `words` description.
 
     Validators print the raw pattern together with the value, which may be a secret. For a `const` they print only the

@@ -23,7 +23,12 @@ WORKERS = os.environ.get("ANYWHERE_TEST_WORKERS", "3")  # processes for the Pyth
 PYTEST = (sys.executable, "-m", "pytest", "-q")
 PORTALS = os.environ.get("ANYWHERE_TEST_PORTALS", "1")  # processes, each with a portal, for the tests on a cluster
 QUICK = "not slow and not portal"
-APART = ("cluster", "browser", "bench", "package")  # folders of tests that `make test` does not run with the others
+SEPARATE_SUITES = (
+    "cluster",
+    "browser",
+    "bench",
+    "package",
+)  # folders of tests that `make test` does not run with the others
 CONTRACTS = (  # a subset of the long tests
     "tests/anywhere/launcher/test_upgrade.py", "tests/api/test_description.py", "tests/anywhere/cli/test_commands.py",
 )  # fmt: skip
@@ -94,7 +99,7 @@ def suite(chart: str, minutes: int) -> Check:
 
 def python_tests(marks: str) -> Check:
     """Return the check of the Python tests with these marks that need neither a cluster nor a browser."""
-    apart = (f"--ignore=tests/{folder}" for folder in APART)
+    apart = (f"--ignore=tests/{folder}" for folder in SEPARATE_SUITES)
     return Check("Python tests", [*PYTEST, *spread(WORKERS), *apart, "-m", marks], "tests", lane="python")
 
 

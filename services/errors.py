@@ -576,7 +576,7 @@ def page_of_uninstalled(service: str) -> PageClosed:
     return PageClosed(f"The service {service} is uninstalled.")
 
 
-def page_unanswered(service: str, port: int) -> PageClosed:
+def page_unreachable(service: str, port: int) -> PageClosed:
     """Return the error for a pod that is ready but does not accept connections."""
     return PageClosed(f"Nothing answers on port {port} of {service}. Its logs show whether it is still starting.")
 
@@ -586,7 +586,7 @@ def page_broken(service: str) -> PageClosed:
     return PageClosed(f"{service} ended the connection without an answer. Its logs may show why.", http_status=502)
 
 
-def page_silent(service: str, seconds: float) -> PageClosed:
+def page_timeout(service: str, seconds: float) -> PageClosed:
     """Return the error of a page that takes connections but does not answer."""
     detail = f"{service} did not answer within {seconds:g} seconds. Its logs show whether it is still starting."
     return PageClosed(detail, http_status=504)
@@ -602,18 +602,18 @@ def not_in_store(service: str) -> PageClosed:
     return PageClosed(f"This address names no bucket or file of {service}.", http_status=404)
 
 
-class StoreRefuses(ForbiddenFault):
+class StoreRejected(ForbiddenFault):
     """The object store rejected a request made with the service's key; `reason` is the store's own error code."""
 
     code = "page.store_refuses"
     title = "The object store refused the request"
 
 
-def store_refuses(service: str, status: int, reason: str) -> StoreRefuses:
+def store_rejected(service: str, status: int, reason: str) -> StoreRejected:
     """Return the error for an unsuccessful S3 response."""
     advice = " This page has only the permissions of the service's access key." if status == 403 else ""
     detail = f"{service} answers {reason or status}.{advice}"
-    return StoreRefuses(detail, http_status=status if status in (403, 404) else 502, reason=reason)
+    return StoreRejected(detail, http_status=status if status in (403, 404) else 502, reason=reason)
 
 
 class VisitEnded(ForbiddenFault):

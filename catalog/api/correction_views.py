@@ -18,7 +18,7 @@ class Corrections(ApiView):
     """A publisher's corrections to a version and all later versions; the chart itself is not changed."""
 
     is_compressed = True
-    is_question = True
+    is_read_only = True
 
     @extend_schema(operation_id="packages_corrections", responses=CorrectionsOut)
     def get(self, request: ApiRequest, name: str, version: str) -> Response:

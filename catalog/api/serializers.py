@@ -109,11 +109,11 @@ class PackageCardOut(Out):
 
     def version_of(self, package: Package) -> Version:
         """Return the newest version, or an empty placeholder for a repository package that was never fetched."""
-        return package.latest or _unopened()
+        return package.latest or _empty_version()
 
 
 @cache
-def _unopened() -> Version:
+def _empty_version() -> Version:
     return Version()
 
 

@@ -13,7 +13,7 @@ from rest_framework.parsers import MultiPartParser
 from rest_framework.response import Response
 
 from anywhere.accounts import access as organizations
-from anywhere.lib.api.pagination import PlacePages
+from anywhere.lib.api.pagination import OffsetPages
 from anywhere.lib.api.parsers import StrictJSONParser
 from anywhere.lib.api.serializers import page_of
 from anywhere.lib.api.views import ApiRequest, ApiView
@@ -23,10 +23,10 @@ from catalog.api import serializers as shapes
 from catalog.api.publish_authentication import PUBLISHERS
 from catalog.api.publish_serializers import PublishFileIn, PublishIn
 from catalog.models import PackageKind, Provider, Version
-from catalog.reach import Reach
 from catalog.rules import icon
 from catalog.rules.definition import CATEGORIES
 from catalog.search import SearchResult, search, words_of
+from catalog.visibility import Visibility
 
 SANDBOX = "default-src 'none'; style-src 'unsafe-inline'; sandbox"
 SEARCH = [
@@ -61,30 +61,30 @@ class Packages(ApiView):
         """
         parameters = request.query_params
         category, badges = parameters.get("category", ""), [badge for badge in parameters.getlist("badge") if badge]
-        reach = Reach.of(request.user)
-        rows, cells, did_you_mean = self._found(request, reach)
+        visibility = Visibility.of(request.user)
+        rows, cells, did_you_mean = self._found(request, visibility)
         shown = facets.document(cells, category, badges)
         extra = {"facets": shown, "did_you_mean": did_you_mean}
         rows = facets.narrowed(rows, category, badges)
         is_search, sort = bool(words_of(parameters.get("q", ""))), parameters.get("sort", "")
         if parameters.get("grouped") == "true":
             order = sort if sort in selectors.SORTS else "score" if is_search else ""
-            return self.page(browsing.grouped(rows, order, reach), shapes.PackageCardOut, extra, PlacePages())
+            return self.page(browsing.grouped(rows, order, visibility), shapes.PackageCardOut, extra, OffsetPages())
         if parameters.get("name") and not sort and not is_search:
             return self.page(
-                browsing.ByPublisher(rows, parameters["name"], reach), shapes.PackageCardOut, extra, PlacePages()
+                browsing.ByPublisher(rows, parameters["name"], visibility), shapes.PackageCardOut, extra, OffsetPages()
             )
         self.ordering = self._order(sort, is_search)  # type: ignore[misc]
         return self.page(selectors.cards(rows), shapes.PackageCardOut, extra)
 
     @staticmethod
-    def _found(request: ApiRequest, reach: Reach) -> SearchResult:
+    def _found(request: ApiRequest, visibility: Visibility) -> SearchResult:
         """Return the packages that match the `name` and `q` parameters."""
         query, name = request.query_params.get("q", "")[:200], request.query_params.get("name", "")
-        rows = reach.packages().filter(name=name) if name else reach.packages()
+        rows = visibility.packages().filter(name=name) if name else visibility.packages()
         if words_of(query):
-            return search(rows, query, reach.nearest)
-        return SearchResult(rows, facets.cells(rows) if name else facets.of_catalogue(reach), None)
+            return search(rows, query, visibility.nearest)
+        return SearchResult(rows, facets.cells(rows) if name else facets.of_catalogue(visibility), None)
 
     @staticmethod
     def _order(sort: str, is_search: bool) -> tuple[str, ...]:

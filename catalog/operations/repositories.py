@@ -22,7 +22,7 @@ def refresh_repository(run: Run) -> None:
         run.result = report.as_json()
 
 
-@handler("fetch", steps=[("fetch", "Download, check and read the chart")], deadline_seconds=300, is_question=True)
+@handler("fetch", steps=[("fetch", "Download, check and read the chart")], deadline_seconds=300, is_read_only=True)
 def fetch(run: Run) -> None:
     """Fetch a listed version; a version that was already fetched is reused."""
     with run.step("fetch"):

@@ -22,8 +22,8 @@ from catalog.repositories import errors, leaving, signatures, verification
 from catalog.repositories.sources import OCI
 
 MAX_REPOSITORIES = 100
-SHORTENED = 40  # the longest name of a provider
-ASKS_ANEW = {"url", "mirror", "charts", "plain_http", "ca", "auth_host", "user", "password"}
+MAX_PROVIDER_NAME = 40  # the longest name of a provider
+REFRESH_FIELDS = {"url", "mirror", "charts", "plain_http", "ca", "auth_host", "user", "password"}
 ORIGIN = ("url", "mirror", "verification_key")  # the fields that determine where the charts come from
 
 
@@ -54,7 +54,11 @@ def _provider(organization: Organization, name: str, url: str) -> Provider:
     if found := left.filter(left_url__in=(url, "")).order_by("-left_url").first():  # older portals stored no URL
         return found
     long = f"{organization.slug}-{name}"
-    slugs = (name, long[:SHORTENED], *(f"{long[: SHORTENED - 4]}-{number}" for number in range(2, MAX_REPOSITORIES)))
+    slugs = (
+        name,
+        long[:MAX_PROVIDER_NAME],
+        *(f"{long[: MAX_PROVIDER_NAME - 4]}-{number}" for number in range(2, MAX_REPOSITORIES)),
+    )
     taken = set(Provider.objects.filter(slug__in=slugs).values_list("slug", flat=True))
     slug = next((slug for slug in slugs if slug not in taken), name)
     return Provider.objects.create(organization=organization, slug=slug, name=name, is_repository=True)
@@ -72,9 +76,9 @@ def change(row: Repository, actor: User, **given: Any) -> Repository:
     if is_switched or (was_public and origin != [getattr(row, name) for name in ORIGIN]):
         check_administrator(actor)
     with transaction.atomic():
-        if ASKS_ANEW & set(given):
+        if REFRESH_FIELDS & set(given):
             row.validators = {}
-        if ASKS_ANEW & set(given) or row.key_digest != key_before:
+        if REFRESH_FIELDS & set(given) or row.key_digest != key_before:
             _request_refresh(row, actor)
         row.save()
         verification.update_badges(row)

@@ -48,7 +48,7 @@ class StreamedAnswer:
                         break
                     data = self._zip.decompress(packed, size)
         except (OSError, http.client.HTTPException, zlib.error) as error:
-            raise errors.repository_silent(self.url, error) from None
+            raise errors.repository_unreachable(self.url, error) from None
         self._seen += len(data)
         if self._seen > self._limit:
             raise errors.answer_too_large(self.url, self._limit)
@@ -129,7 +129,7 @@ class RepositoryClient:
         except AddressRefused as refused:
             raise errors.repository_address_refused(url, refused) from None
         except OSError as error:
-            raise errors.repository_silent(url, error) from None
+            raise errors.repository_unreachable(url, error) from None
         sock.settimeout(STEP_SECONDS)
         connection = http.client.HTTPConnection(target.host, target.port)
         connection.default_port = outgoing.TLS_PORT if target.is_tls else outgoing.PLAIN_PORT  # for the Host header
@@ -141,7 +141,7 @@ class RepositoryClient:
                 connection.request(method, target.path, headers=dict(headers))
                 response = connection.getresponse()
             except (OSError, http.client.HTTPException) as error:
-                raise errors.repository_silent(url, error) from None
+                raise errors.repository_unreachable(url, error) from None
             yield response
         finally:
             deadline.cancel()

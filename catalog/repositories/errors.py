@@ -28,7 +28,7 @@ def host_of(url: str) -> str:
     return urlsplit(url).netloc.rpartition("@")[2] or url[:100]
 
 
-def repository_silent(url: str, error: Exception) -> RepositoryFault:
+def repository_unreachable(url: str, error: Exception) -> RepositoryFault:
     """Return the error for a host that does not respond or drops the connection."""
     if isinstance(error, ssl.SSLCertVerificationError):
         detail = f"The certificate of {host_of(url)} is not trusted: {error.verify_message}. Specify its CA if private."

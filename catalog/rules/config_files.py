@@ -8,7 +8,7 @@ _FILE = re.compile(r"(?i)(^|[._-])(conf|config|cnf|cfg|ini|properties|env|toml)$
 _SECTION = re.compile(r"\[+\s*([^\[\]]+?)\s*\]+\s*([#;].*)?\Z")
 _ENTRY = re.compile(r"(?:export\s+)?([A-Za-z_][\w.-]*)\s*=\s*(.*)\Z|([A-Za-z_][\w.-]*):(?!//)\s*(\S.*)\Z")
 _QUOTED = re.compile(r"""(["'])((?:\\.|(?!\1)[^\\])*)\1\s*([#;].*)?\Z""")
-_LATE = re.compile(r"\$[{(]|\A\$\w+\Z|\{\{|%\(|\A<.*>\Z|\A@")  # a placeholder that is substituted later
+_PLACEHOLDER = re.compile(r"\$[{(]|\A\$\w+\Z|\{\{|%\(|\A<.*>\Z|\A@")  # a placeholder that is substituted later
 MAX_CHARACTERS = 256 * 1024
 
 
@@ -30,7 +30,7 @@ def entries(text: str) -> dict[str, str]:
         elif entry := _ENTRY.match(line):
             name, value = (entry[1], entry[2]) if entry[1] else (entry[3], entry[4])
             found[section + name] = _plain(value)
-    return {name: value for name, value in found.items() if value and not _LATE.search(value)}
+    return {name: value for name, value in found.items() if value and not _PLACEHOLDER.search(value)}
 
 
 def _plain(value: str) -> str:

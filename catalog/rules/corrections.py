@@ -22,7 +22,7 @@ PROTOCOLS = (
     "http", "https", "tcp", "postgresql", "mysql", "mongodb", "redis", "rabbitmq", "kafka", "cassandra", "nats",
     "memcached", "zookeeper", "etcd",
 )  # fmt: skip
-_AFTER_NAMED = 1000  # order offset that puts the chart's other form fields after the corrected ones
+_UNCORRECTED_OFFSET = 1000  # order offset that puts the chart's other form fields after the corrected ones
 _MISSING = object()
 Corrections = Mapping[str, Any]
 
@@ -64,10 +64,10 @@ def correct(chart: Published, corrections: Corrections) -> Corrected:
         found.schema = copy.deepcopy(dict(chart.schema))
         found.unfit |= _ask(found.schema, fields, chart)
     if defaults := corrections.get("defaults"):
-        found.definition["defaults"], unfit = _fitting_defaults(defaults, chart)
+        found.definition["defaults"], unfit = _valid_defaults(defaults, chart)
         found.unfit |= unfit
     if connect := {key: corrections[key] for key in ("address", "login") if key in corrections}:
-        unfit = dict(_unfit_places(connect, chart.reach or {}))
+        unfit = dict(_connect_problems(connect, chart.reach or {}))
         found.unfit |= unfit
         found.definition["connect"] = {key: value for key, value in connect.items() if key not in unfit}
     return found
@@ -93,8 +93,8 @@ def _ask(schema: dict[str, Any], fields: Sequence[Mapping[str, Any]], chart: Pub
             _hide(schema, node)
     for other, part in list(properties(schema)):
         form = _form(part)
-        if form and other not in named and form.get("order", 0) < _AFTER_NAMED:
-            form["order"] = form.get("order", 0) + _AFTER_NAMED
+        if form and other not in named and form.get("order", 0) < _UNCORRECTED_OFFSET:
+            form["order"] = form.get("order", 0) + _UNCORRECTED_OFFSET
     return unfit
 
 
@@ -148,7 +148,7 @@ def leaves(values: Mapping[str, Any], keys: tuple[str, ...] = ()) -> Iterator[tu
             yield path_of((*keys, key)), value
 
 
-def _fitting_defaults(defaults: Mapping[str, Any], chart: Published) -> tuple[dict[str, Any], dict[str, str]]:
+def _valid_defaults(defaults: Mapping[str, Any], chart: Published) -> tuple[dict[str, Any], dict[str, str]]:
     """Return (the defaults that are valid for new services, the reason for each rejected default)."""
     _, secrets = split_secrets(defaults, chart.secret_paths)
     whole = merge([("chart", chart.values), ("publisher", defaults)]).values
@@ -180,7 +180,7 @@ def with_defaults(definition: Mapping[str, Any], plan: Mapping[str, Any], values
     return overlay([missing, values])
 
 
-def _unfit_places(connect: Corrections, reach: Mapping[str, Any]) -> Iterator[tuple[str, str]]:
+def _connect_problems(connect: Corrections, reach: Mapping[str, Any]) -> Iterator[tuple[str, str]]:
     """Yield (part, reason) for an address or login that does not exist in the rendered chart."""
     services = {service["name"]: service["ports"] for service in reach.get("services") or []}
     if (address := connect.get("address")) and services:

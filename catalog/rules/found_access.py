@@ -49,8 +49,8 @@ _COMMAND = re.compile(  # the command that NOTES.txt gives for reading a passwor
 _NOTES_USER = re.compile(r"(?im)^\W*(?:echo\W+)?(?:user ?name|user|login)\W*[:=]\s*[\"'`]?([\w.@-]{2,40})[\"'`]?\s*$")
 _SASL_USER = re.compile(r"(?i)LoginModule required\s+username=\\?[\"']([\w.@-]{2,40})")
 _FIRST_OF_LIST = re.compile(r"cut -d ?[\"']?,[\"']? -f ?1")
-_FILED_PASSWORD = re.compile(r"(?i)(^|[._-])((default|admin|root|super)[._-]?(user[._-]?)?)?pass(word|wd)?$")
-_FILED_USER = re.compile(r"(?i)(^|[._-])(default|admin|root|super)?[._-]?(user([._-]?name)?|login)$")
+_CONFIG_PASSWORD = re.compile(r"(?i)(^|[._-])((default|admin|root|super)[._-]?(user[._-]?)?)?pass(word|wd)?$")
+_CONFIG_USER = re.compile(r"(?i)(^|[._-])(default|admin|root|super)?[._-]?(user([._-]?name)?|login)$")
 _INNER_SECTION = re.compile(
     r"(?i)(database|db|sql|redis|cache|session|ldap|oauth|proxy|remote|client|backup|storage|s3)"
 )
@@ -135,11 +135,11 @@ def _find_login(own: Sequence[Object], notes: str, inner: Collection[str], kind:
     seen = _seen_login(own, inner)
     password = in_notes.get("password") or seen.get("password")
     if password is None:
-        return _filed_login(own, kind)  # a user alone is mostly a guess
+        return _login_in_config_file(own, kind)  # a user alone is mostly a guess
     found = {"password": password}
     if (
         user := in_notes.get("username")
-        or _user_beside(password, own)
+        or _user_for_password(password, own)
         or seen.get("username")
         or _usual_user(password, kind)
     ):
@@ -218,15 +218,15 @@ def _environment(own: Sequence[Object]) -> Iterator[tuple[str, Any]]:
                 yield str(entry.get("name")), reference or entry.get("value")
 
 
-def _filed_login(own: Sequence[Object], kind: str) -> dict[str, Place]:
+def _login_in_config_file(own: Sequence[Object], kind: str) -> dict[str, Place]:
     """Return the login found in a configuration file of the chart, such as `default_user` and `default_pass`."""
     for place, text in _config_files(own):
         found = {name: name.rpartition(".")[0] for name in config_files.entries(text) if not _is_inner_entry(name)}
-        password = next((name for name in found if _FILED_PASSWORD.search(name)), None)
+        password = next((name for name in found if _CONFIG_PASSWORD.search(name)), None)
         if password is None:
             continue
         login = {"password": {**place, "entry": password}}
-        users = [name for name in found if _FILED_USER.search(name) and found[name] == found[password]]
+        users = [name for name in found if _CONFIG_USER.search(name) and found[name] == found[password]]
         if user := {**place, "entry": users[0]} if users else _usual_user(login["password"], kind):
             login = {"username": user, **login}
         return login
@@ -257,7 +257,7 @@ def _decoded(text: Any) -> str:
         return ""
 
 
-def _user_beside(password: Place, own: Sequence[Object]) -> Place | None:
+def _user_for_password(password: Place, own: Sequence[Object]) -> Place | None:
     """Return the user that the containers are configured with beside this password, such as POSTGRES_USER."""
     variables = list(_environment(own))
     for name, value in variables:

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Mapping
 from typing import Any
 
-from anywhere.kubernetes.kinds import LASTING, POD_KINDS, pod_count, pod_spec
+from anywhere.kubernetes.kinds import LONG_RUNNING, POD_KINDS, pod_count, pod_spec
 from anywhere.kubernetes.objects import is_hook
 from anywhere.lib import pod_resources
 from anywhere.lib.quantities import number
@@ -21,7 +21,7 @@ def total_requests(objects: Iterable[Mapping[str, Any]]) -> dict[str, float | in
             continue
         if obj.get("kind") == "PersistentVolumeClaim":
             total["storage"] += number(pod_resources.requested_storage(obj))
-        elif obj.get("kind") in LASTING:
+        elif obj.get("kind") in LONG_RUNNING:
             count = minimum_replicas(obj, pod_count(obj), least)
             _add_pods(total, pod_spec(obj) or {}, count)
             for claim in (obj.get("spec") or {}).get("volumeClaimTemplates") or []:

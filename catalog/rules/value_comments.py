@@ -16,7 +16,7 @@ _PARAM = re.compile(r"^\s*##?\s*@(?:param|extra)\s+(\S+)\s*(?:\[[^\]]*\])?\s*(.*
 _HELM_DOCS = re.compile(r"^\s*#\s*--\s?(?:\([^)]*\))?\s*(.*)$")  # helm-docs: `# -- (type) text`
 _NO_SENTENCE = re.compile(r"^(@|ref:|https?://|e\.?g|example|[-=#*]{3,}|[\w.-]+:\s*(\S+)?$|- )", re.I)
 _COMMENTED_KEY = re.compile(r"^\s*#\s*([A-Za-z]\w*):(?:\s|$)")
-_BEHIND = re.compile(r"\s#+\s*(?:--\s*)?(.+)$")
+_TRAILING_COMMENT = re.compile(r"\s#+\s*(?:--\s*)?(.+)$")
 
 
 def comments(text: str) -> dict[tuple[str, ...], str]:
@@ -27,7 +27,7 @@ def comments(text: str) -> dict[tuple[str, ...], str]:
         root = yaml.compose(text, Loader=getattr(yaml, "CSafeLoader", yaml.SafeLoader))
     except yaml.YAMLError:
         return {}  # several documents, which Helm merges
-    texts = {keys: named.get(".".join(keys)) or _beside(lines, line) for keys, line in _places(root, ())}
+    texts = {keys: named.get(".".join(keys)) or _comment_of_key(lines, line) for keys, line in _places(root, ())}
     return {keys: " ".join(comment.split())[:MAX_TEXT] for keys, comment in texts.items() if comment}
 
 
@@ -67,7 +67,7 @@ def _places(node: Any, keys: tuple[str, ...]) -> Iterator[tuple[tuple[str, ...],
         yield from _places(value, path)
 
 
-def _beside(lines: list[str], line: int) -> str:
+def _comment_of_key(lines: list[str], line: int) -> str:
     """Return the comment directly above a key at the same indent, else its trailing comment."""
     indent = len(lines[line]) - len(lines[line].lstrip())
     found: list[str] = []
@@ -81,5 +81,5 @@ def _beside(lines: list[str], line: int) -> str:
             found.insert(0, comment)
         elif found and not comment:
             break
-    behind = _BEHIND.search(lines[line])
+    behind = _TRAILING_COMMENT.search(lines[line])
     return " ".join(found) or (behind[1] if behind else "")

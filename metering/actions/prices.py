@@ -15,7 +15,7 @@ from catalog.models import Package
 from metering import errors
 from metering.models import Price
 
-CLOCKS = timedelta(minutes=5)  # tolerance for a client whose clock is behind
+CLOCK_SKEW = timedelta(minutes=5)  # tolerance for a client whose clock is behind
 
 
 def set_price(package: Package, user: User, plan: str, since: datetime | None, **amounts: Any) -> Price:
@@ -27,7 +27,7 @@ def set_price(package: Package, user: User, plan: str, since: datetime | None, *
     if plan and plan not in known:
         raise errors.unknown_plan(plan, known)
     now = timezone.now()
-    if since is not None and since < now - CLOCKS:
+    if since is not None and since < now - CLOCK_SKEW:
         raise errors.price_in_the_past()
     since = max(since or now, now)
     try:
@@ -40,11 +40,11 @@ def set_price(package: Package, user: User, plan: str, since: datetime | None, *
 
 
 def remove_price(price: Price, user: User) -> None:
-    """Remove a price that is not in effect yet; raise PriceHolds if it already is."""
+    """Remove a price that is not in effect yet; raise PriceInEffect if it already is."""
     with transaction.atomic():
         found = Price.objects.select_for_update().get(pk=price.pk)
         if found.since <= timezone.now():
-            raise errors.price_holds()
+            raise errors.price_in_effect()
         _audit(price.package, user, "package.remove_price", found)
         found.delete()
 

@@ -39,7 +39,7 @@ def record(now: datetime) -> int:
     with transaction.atomic():
         if not try_lock_until_commit(LOCK):
             return 0
-        taken = _taken()
+        taken = _current_usage()
         ended = []
         for span in UsageSpan.objects.filter(end=None):
             if taken.get(span.service_id) == _as_usage(span):
@@ -70,7 +70,7 @@ def _columns(one: CurrentUsage) -> dict[str, Any]:
     return {"organization_id": found.pop("organization"), "package_id": found.pop("package"), **found}
 
 
-def _taken() -> dict[UUID, CurrentUsage]:
+def _current_usage() -> dict[UUID, CurrentUsage]:
     """Return the current usage of each installed service, and of each uninstalled service with kept volumes."""
     is_installed = ~Q(release=ReleaseState.NONE) | Q(applied_generation__gt=0)
     rows = Service.objects.filter(is_installed, state=ServiceState.PRESENT)

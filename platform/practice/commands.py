@@ -27,7 +27,7 @@ async def serve(raw: web.Request, cluster: SimulatedCluster, command: tuple[str,
             done = simulated.SimulatedResult(
                 1, 0, [(simulated.STDERR, "The practice cluster is set to fail commands.\n")]
             )
-        if raw.query.get("stdin") == "true" and simulated.is_there(command) and not done.exit_code:
+        if raw.query.get("stdin") == "true" and simulated.has_program(command) and not done.exit_code:
             code = await consoles.talk(socket, tty=raw.query.get("tty") == "true")
             done = simulated.SimulatedResult(code)
         for stream, text in done.output:
@@ -54,7 +54,7 @@ async def _wait(socket: web.WebSocketResponse, seconds: float) -> None:
 
 
 def _status(command: tuple[str, ...], done: simulated.SimulatedResult) -> dict[str, Any]:
-    if not simulated.is_there(command):
+    if not simulated.has_program(command):
         message = f'error executing command in container: exec: "{command[0]}": executable file not found in $PATH'
         return {"kind": "Status", "status": "Failure", "reason": "InternalError", "message": message, "code": 500}
     if not done.exit_code:

@@ -24,7 +24,7 @@ _SECOND = 10**9
 
 
 @dataclass(frozen=True)
-class Printed:
+class ContainerLog:
     """All that one run of a container prints: `first` at its start, then `rate` lines a second until it ends."""
 
     image: str
@@ -70,7 +70,7 @@ def _stamp(whole: int) -> str:
     return second_prefix(whole)
 
 
-def printed(cluster: SimulatedCluster, pod: Obj, query: Mapping[str, str]) -> Printed:
+def container_log(cluster: SimulatedCluster, pod: Obj, query: Mapping[str, str]) -> ContainerLog:
     """Return the log of the container that the query selects; raise 400 when it never ran."""
     name, meta = query.get("container", ""), pod["metadata"]
     everyone = [*pod["spec"]["containers"], *(pod["spec"].get("initContainers") or [])]
@@ -90,7 +90,7 @@ def printed(cluster: SimulatedCluster, pod: Obj, query: Mapping[str, str]) -> Pr
     ended = run.get("finishedAt")
     fails = bool(run.get("exitCode")) if ended else will_crash(cluster, pod) and not row.get("ready")
     is_short = fails or pod["spec"].get("restartPolicy") != "Always" or one not in pod["spec"]["containers"]
-    return Printed(
+    return ContainerLog(
         one["image"], images.log_lines(one["image"], fails, bool(ended) and is_short),
         int(seconds(run.get("startedAt"))) * _SECOND, int(seconds(ended)) * _SECOND if ended else None,
         0.0 if is_short else cluster.settings.log_rate,
@@ -105,7 +105,7 @@ def _nothing(container: str, pod: str, state: Obj, is_previous: bool) -> Excepti
     return bad_request(f'container "{container}" in pod "{pod}" is waiting to start: {messages.get(why, why)}')
 
 
-def _begin(log: Printed, query: Mapping[str, str], now: int) -> int:
+def _begin(log: ContainerLog, query: Mapping[str, str], now: int) -> int:
     """Return the number of the first requested line that is still retained."""
     count = log.count(now)
     begin = max(0, count - max(KEPT_LINES, int(log.rate * KEPT_SECONDS)))
@@ -119,7 +119,7 @@ def _begin(log: Printed, query: Mapping[str, str], now: int) -> int:
 
 async def stream(cluster: SimulatedCluster, namespace: str, pod: Obj, query: Mapping[str, str]) -> AsyncIterator[bytes]:
     """Yield the requested lines; with `follow`, continue until the container ends."""
-    log, name = printed(cluster, pod, query), pod["metadata"]["name"]
+    log, name = container_log(cluster, pod, query), pod["metadata"]["name"]
     with_times, left = query.get("timestamps") == "true", query.get("limitBytes", "")
     bytes_left = int(left) if left.isdigit() else None
     number = _begin(log, query, time.time_ns())
@@ -140,10 +140,10 @@ async def stream(cluster: SimulatedCluster, namespace: str, pod: Obj, query: Map
         entry = cluster.store.get("pods", namespace, name)
         if entry is None or entry.terminating:
             return
-        log = _as_now(cluster, entry.obj(), query, log)
+        log = _refreshed(cluster, entry.obj(), query, log)
 
 
-def _as_now(cluster: SimulatedCluster, pod: Obj, query: Mapping[str, str], log: Printed) -> Printed:
+def _refreshed(cluster: SimulatedCluster, pod: Obj, query: Mapping[str, str], log: ContainerLog) -> ContainerLog:
     """Return the current state of the same container run; the terminated run if the container has restarted."""
-    now = printed(cluster, pod, query)
-    return now if now.began == log.began else printed(cluster, pod, {**query, "previous": "true"})
+    now = container_log(cluster, pod, query)
+    return now if now.began == log.began else container_log(cluster, pod, {**query, "previous": "true"})

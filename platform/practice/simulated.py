@@ -21,7 +21,7 @@ class SimulatedResult:
     output: list[tuple[int, str]] = field(default_factory=list)
 
 
-def is_there(command: Sequence[str]) -> bool:
+def has_program(command: Sequence[str]) -> bool:
     """Return whether a container would have the program."""
     return not command[0].startswith(NOWHERE)
 

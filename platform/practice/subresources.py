@@ -56,7 +56,7 @@ def _from_container(
         cluster.access.check(user, "get", target.resource, target.namespace or "", target.name, target.sub)
         port = ports.port_of(request.query, request.headers)
         return ApiAnswer(port=port, is_open=ports.listens(pod, port))
-    logs.printed(cluster, pod, request.query)  # raises before the response starts
+    logs.container_log(cluster, pod, request.query)  # raises before the response starts
     return ApiAnswer(content_type="text/plain", stream=logs.stream(cluster, target.namespace or "", pod, request.query))
 
 

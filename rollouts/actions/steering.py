@@ -124,7 +124,7 @@ def stop(rollout: Rollout, user: User) -> Rollout:
 def end(rollout: Rollout, reason: StopReason, user: User | None = None) -> None:
     """Stop a locked rollout and roll back the upgrades that no worker has begun; the others are still watched."""
     rollout.state, rollout.stop_reason, rollout.ended_at = RolloutState.STOPPED, reason, timezone.now()
-    rollout.total = selectors.services_in_reach(rollout)
+    rollout.total = selectors.count_eligible_services(rollout)
     rollout.save(update_fields=["state", "stop_reason", "ended_at", "total"])
     _withdraw_offers(rollout)
     waiting = rollout.offers.filter(
@@ -141,7 +141,7 @@ def end(rollout: Rollout, reason: StopReason, user: User | None = None) -> None:
 def finish(rollout: Rollout) -> None:
     """Mark a locked rollout as done: from now on its version is the newest for everybody."""
     rollout.state, rollout.ended_at = RolloutState.DONE, timezone.now()
-    rollout.total = selectors.services_in_reach(rollout)
+    rollout.total = selectors.count_eligible_services(rollout)
     rollout.save(update_fields=["state", "ended_at", "total"])
     releases.set_staged(rollout.version, False)
     _withdraw_offers(rollout)

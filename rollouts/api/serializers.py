@@ -94,7 +94,7 @@ class RolloutOut(Out):
     def get_total(self, row: Rollout) -> int:
         """Return how many services the last stage reaches."""
         known: Mapping[Any, int] = self.context.get("reach") or {}
-        return known[row.pk] if row.pk in known else selectors.services_in_reach(row, self._tally(row))
+        return known[row.pk] if row.pk in known else selectors.count_eligible_services(row, self._tally(row))
 
     @extend_schema_field(RolloutServicesOut)
     def get_services(self, row: Rollout) -> dict[str, int]:

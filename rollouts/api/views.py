@@ -31,7 +31,7 @@ class Rollouts(ApiView):
         """Return a page of rollouts, newest first."""
         provider = catalog.get_provider(request.user, slug)
         tallies = selectors.tallies(Offer.objects.filter(rollout__package__provider=provider))
-        reach = selectors.in_reach(provider, tallies)
+        reach = selectors.eligible_counts(provider, tallies)
         return self.page(selectors.rollouts(provider), RolloutOut, tallies=tallies, reach=reach)
 
     @extend_schema(operation_id="providers_start_rollout", request=StartRolloutIn, responses={201: RolloutOut})
@@ -56,7 +56,7 @@ class OneRollout(ApiView):
         return self.show(RolloutOut, access.get_rollout(request.user, id))
 
 
-def _steer(verb: str, action: Callable[[Rollout, User], Rollout], description: str) -> type[ApiView]:
+def _action_view(verb: str, action: Callable[[Rollout, User], Rollout], description: str) -> type[ApiView]:
     """Return a view that lets an owner apply one action to a rollout."""
 
     class Steer(ApiView):
@@ -70,12 +70,14 @@ def _steer(verb: str, action: Callable[[Rollout, User], Rollout], description: s
     return Steer
 
 
-Pause = _steer("pause", steering.pause, "Pause a rollout: the version is not offered until it continues. Owners only.")
-Continue = _steer("continue", steering.continue_rollout, "Continue a paused rollout, with the same services.")
-Stop = _steer(
+Pause = _action_view(
+    "pause", steering.pause, "Pause a rollout: the version is not offered until it continues. Owners only."
+)
+Continue = _action_view("continue", steering.continue_rollout, "Continue a paused rollout, with the same services.")
+Stop = _action_view(
     "stop", steering.stop, "Stop a rollout: the version is no longer offered; waiting upgrades are cancelled."
 )
-OfferToEverybody = _steer(
+OfferToEverybody = _action_view(
     "offer_to_everybody", steering.offer_to_everybody, "Skip to the last stage; failures still stop the rollout."
 )
 

@@ -143,7 +143,7 @@ def _begin_upgrades(rollout: Rollout, now: datetime) -> int:
     )
     waiting = list(rows.select_related("service__update_choice").defer(*LARGE))
     ready = [offer for offer in waiting if windows.is_open(offer.service.update_choice.window, now)]
-    free = progress.free_places(rollout.max_failures, selectors.tally(rollout).counts())
+    free = progress.free_slots(rollout.max_failures, selectors.tally(rollout).counts())
     begun = 0
     for offer in ready:
         if begun >= free:

@@ -6,9 +6,9 @@ from dataclasses import dataclass
 from datetime import datetime, timedelta
 from enum import StrEnum
 
-SICK_FOR = timedelta(seconds=20)  # replacing pods makes a service degraded for a moment
-SICK = ("failed", "degraded")
-WORKS = ("healthy", "suspended")
+UNHEALTHY_FOR = timedelta(seconds=20)  # replacing pods makes a service degraded for a moment
+UNHEALTHY = ("failed", "degraded")
+WORKING = ("healthy", "suspended")
 STOPPED = ("cancelled", "superseded")
 
 
@@ -53,14 +53,14 @@ def assess(seen: UpgradeObservation, now: datetime, watch: timedelta) -> tuple[U
         return UpgradeOutcome.LEFT, ""
     if seen.finished_at is None:
         return UpgradeOutcome.UPGRADING, ""
-    is_sick = seen.was_healthy and seen.verdict in SICK
+    is_sick = seen.was_healthy and seen.verdict in UNHEALTHY
     if is_sick and seen.is_touched:
         return UpgradeOutcome.LEFT, ""
-    if is_sick and now - max(seen.finished_at, seen.since or seen.finished_at) >= SICK_FOR:
+    if is_sick and now - max(seen.finished_at, seen.since or seen.finished_at) >= UNHEALTHY_FOR:
         return UpgradeOutcome.FAILED, seen.cause or f"health.{seen.verdict}"
     watched = now - seen.finished_at
     if watched < watch or is_sick:
         return UpgradeOutcome.WATCHED, ""
-    if not seen.was_healthy or seen.verdict in WORKS:
+    if not seen.was_healthy or seen.verdict in WORKING:
         return UpgradeOutcome.WORKS, ""
     return (UpgradeOutcome.LEFT if watched >= 2 * watch else UpgradeOutcome.WATCHED), ""

@@ -30,7 +30,7 @@ class RolloutCounts:
     failed: int = 0
 
 
-def free_places(max_failures: int, counts: RolloutCounts) -> int:
+def free_slots(max_failures: int, counts: RolloutCounts) -> int:
     """Return how many upgrades may begin now."""
     return max(0, max_failures - counts.failed - counts.under_way)
 

@@ -31,9 +31,9 @@ def main():
         )
         return 1
     sys.path.append(os.path.join(os.path.dirname(os.path.abspath(__file__)), "..", "..", "platform"))
-    from plan import carry_out
+    from plan import run_command
 
-    return carry_out(sys.argv[1:])
+    return run_command(sys.argv[1:])
 
 
 if __name__ == "__main__":

@@ -6,27 +6,27 @@ from pathlib import Path
 
 from anywhere.launcher.steps import Progress, clean_environment, hash_of_files, run, stamp_is, write_stamp
 from node import provide_node
-from places import Places
+from paths import Paths
 
 LEFT_OUT = {"node_modules", "dist", "coverage", ".tanstack", ".vite"}
 
 
-def build_frontend(places: Places, progress: Progress) -> str | None:
+def build_frontend(paths: Paths, progress: Progress) -> str | None:
     """Build frontend/dist; None when the build is up to date."""
-    if not (places.frontend / "package.json").exists():
+    if not (paths.frontend / "package.json").exists():
         return "frontend/ has no package.json, so there is no browser app to build; the API works without it"
-    wanted = hash_of_files(places.root, sources_of(places.frontend))
-    stamp = places.stamps / "frontend"
-    if stamp_is(stamp, wanted) and (places.frontend / "dist" / "index.html").exists():
+    wanted = hash_of_files(paths.root, sources_of(paths.frontend))
+    stamp = paths.stamps / "frontend"
+    if stamp_is(stamp, wanted) and (paths.frontend / "dist" / "index.html").exists():
         return None
-    provide_node(places, progress)
-    install_node_packages(places, progress)
+    provide_node(paths, progress)
+    install_node_packages(paths, progress)
     progress.show("building")
     run(
         ["npm", "run", "build"],
         progress,
-        cwd=places.frontend,
-        env=environment(places),
+        cwd=paths.frontend,
+        env=environment(paths),
         do="Read the message above. `make run` works again when the build does: (cd frontend && npm run build).",
         describe=lambda line: "building",
     )
@@ -34,19 +34,19 @@ def build_frontend(places: Places, progress: Progress) -> str | None:
     return "built"
 
 
-def install_node_packages(places: Places, progress: Progress) -> str | None:
+def install_node_packages(paths: Paths, progress: Progress) -> str | None:
     """Install the packages of the lock file; None when exactly these are installed."""
-    lock = places.frontend / "package-lock.json"
-    wanted = hash_of_files(places.root, [lock, places.frontend / "package.json"])
-    stamp = places.frontend / "node_modules" / ".anywhere-lock"
+    lock = paths.frontend / "package-lock.json"
+    wanted = hash_of_files(paths.root, [lock, paths.frontend / "package.json"])
+    stamp = paths.frontend / "node_modules" / ".anywhere-lock"
     if stamp_is(stamp, wanted):
         return None
     progress.show("npm ci")
     run(
         ["npm", "ci", "--no-audit", "--no-fund", "--ignore-scripts"],
         progress,
-        cwd=places.frontend,
-        env=environment(places),
+        cwd=paths.frontend,
+        env=environment(paths),
         do="Check the network (npm needs its registry), then run this again.",
         describe=lambda line: "npm ci",
     )
@@ -54,9 +54,9 @@ def install_node_packages(places: Places, progress: Progress) -> str | None:
     return "installed"
 
 
-def environment(places: Places) -> dict[str, str]:
+def environment(paths: Paths) -> dict[str, str]:
     """Return the environment for npm, our own Node first on PATH."""
-    return {"PATH": f"{places.bin}{os.pathsep}{clean_environment(None).get('PATH', os.defpath)}", "CI": "1"}
+    return {"PATH": f"{paths.bin}{os.pathsep}{clean_environment(None).get('PATH', os.defpath)}", "CI": "1"}
 
 
 def sources_of(folder: Path) -> Iterator[Path]:

@@ -6,21 +6,21 @@ import subprocess
 from pathlib import Path
 
 from anywhere.launcher.steps import Progress, run
-from places import Places
+from paths import Paths
 
 NEEDED_MAJOR = 22
 
 
-def provide_node(places: Places, progress: Progress) -> str | None:
+def provide_node(paths: Paths, progress: Progress) -> str | None:
     """Put node, npm and npx into ANYWHERE_HOME/bin; None when they are there or new enough ones are on PATH."""
-    if major_of(shutil.which("node", path=str(places.bin))) >= NEEDED_MAJOR:
+    if major_of(shutil.which("node", path=str(paths.bin))) >= NEEDED_MAJOR:
         return None
     on_path = shutil.which("node")
     if major_of(on_path) >= NEEDED_MAJOR and shutil.which("npm"):
         return f"{on_path} is used"
-    folder = places.home / "node"
+    folder = paths.home / "node"
     progress.show("fetching Node")
-    run([places.maker or places.python, "-m", "venv", "--clear", folder], progress, do="Run this again.")
+    run([paths.maker or paths.python, "-m", "venv", "--clear", folder], progress, do="Run this again.")
     run(
         [
             folder / "bin" / "python",
@@ -33,15 +33,15 @@ def provide_node(places: Places, progress: Progress) -> str | None:
             "off",
             "--disable-pip-version-check",
             "-r",
-            places.root / "requirements" / "node.txt",
+            paths.root / "requirements" / "node.txt",
         ],
         progress,
         do=f"Check the network, or put Node {NEEDED_MAJOR} or newer on PATH, then run this again.",
         describe=lambda line: "fetching Node",
     )
-    places.bin.mkdir(parents=True, exist_ok=True)
+    paths.bin.mkdir(parents=True, exist_ok=True)
     for name in ("node", "npm", "npx"):
-        link = places.bin / name
+        link = paths.bin / name
         link.unlink(missing_ok=True)
         link.symlink_to(folder / "bin" / name)
     return "Node from its wheel"

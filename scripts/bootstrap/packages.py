@@ -6,22 +6,22 @@ import sys
 from pathlib import Path
 
 from anywhere.launcher.steps import Progress, StepFailed, run, stamp_is, write_stamp
-from places import Places
+from paths import Paths
 
 INSTALL_AGAIN = "Check the network (pip needs a package index, PIP_INDEX_URL names another), then run this again."
 
 
-def make_environment(places: Places, progress: Progress) -> str | None:
+def make_environment(paths: Paths, progress: Progress) -> str | None:
     """Make the virtual environment; None when it is there."""
-    if places.python.exists() and works(places.python):
+    if paths.python.exists() and works(paths.python):
         return None
     progress.show("making it")
     run(
-        [sys.executable, "-m", "venv", "--clear", places.venv],
+        [sys.executable, "-m", "venv", "--clear", paths.venv],
         progress,
         do="Install Python's venv module (Debian: apt-get install python3-venv), then run this again.",
     )
-    return f"Python {sys.version.split()[0]} in {places.venv.name}"
+    return f"Python {sys.version.split()[0]} in {paths.venv.name}"
 
 
 def works(python: Path) -> bool:
@@ -32,15 +32,15 @@ def works(python: Path) -> bool:
         return False
 
 
-def install_packages(places: Places, files: list[str], stamp: str, progress: Progress) -> str | None:
+def install_packages(paths: Paths, files: list[str], stamp: str, progress: Progress) -> str | None:
     """Install the requirement files; None when exactly these are installed already."""
-    requirements = [places.root / "requirements" / name for name in files]
+    requirements = [paths.root / "requirements" / name for name in files]
     digest = hashlib.sha256()
     for path in requirements:
         digest.update(path.read_bytes())
     # The stamp is stored in the environment, so a new environment starts without it.
-    stamp_file = places.venv / f".installed-{stamp}"
-    write_paths(places)
+    stamp_file = paths.venv / f".installed-{stamp}"
+    write_paths(paths)
     if stamp_is(stamp_file, digest.hexdigest()):
         return None
     total = sum(line[:1].isalnum() and "==" in line for path in requirements for line in path.open())
@@ -58,7 +58,7 @@ def install_packages(places: Places, files: list[str], stamp: str, progress: Pro
     arguments = [part for path in requirements for part in ("-r", path)]
     run(
         [
-            places.python,
+            paths.python,
             "-m",
             "pip",
             "install",
@@ -78,19 +78,19 @@ def install_packages(places: Places, files: list[str], stamp: str, progress: Pro
     return f"{total} packages"
 
 
-def write_paths(places: Places) -> None:
+def write_paths(paths: Paths) -> None:
     """Put both source roots on the environment's path, and the `anywhere` command into its bin."""
     version = f"python{sys.version_info.major}.{sys.version_info.minor}"
-    folders = [path for path in (places.venv / "lib").glob("python3*/site-packages")]
+    folders = [path for path in (paths.venv / "lib").glob("python3*/site-packages")]
     if not folders:
-        raise StepFailed(f"{places.venv} has no site-packages for {version}", f"Remove {places.venv}, then run again.")
-    text = f"{places.root / 'platform'}\n{places.root}\n"
+        raise StepFailed(f"{paths.venv} has no site-packages for {version}", f"Remove {paths.venv}, then run again.")
+    text = f"{paths.root / 'platform'}\n{paths.root}\n"
     for folder in folders:
         target = folder / "anywhere-sources.pth"
         if not target.exists() or target.read_text() != text:
             target.write_text(text)
-    command = places.venv / "bin" / "anywhere"
-    script = f"#!{places.python}\nimport sys\n\nfrom anywhere.cli.__main__ import main\n\nsys.exit(main())\n"
+    command = paths.venv / "bin" / "anywhere"
+    script = f"#!{paths.python}\nimport sys\n\nfrom anywhere.cli.__main__ import main\n\nsys.exit(main())\n"
     if not command.exists() or command.read_text() != script:
         command.write_text(script)
         os.chmod(command, 0o755)

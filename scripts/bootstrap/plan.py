@@ -10,51 +10,51 @@ from browser import provide_chromium
 from frontend import build_frontend, install_node_packages
 from node import provide_node
 from packages import install_packages, make_environment
-from places import Places, here
+from paths import Paths, here
 
 COMMANDS = ("run", "test", "tools", "helm", "node")
 
 
-def carry_out(arguments: list[str]) -> int:
+def run_command(arguments: list[str]) -> int:
     """Run the command's steps; `run` then execs the launcher."""
     if len(arguments) != 1 or arguments[0] not in COMMANDS:
         print(f"usage: python3 scripts/bootstrap {'|'.join(COMMANDS)}", file=sys.stderr)
         return 2
     command = arguments[0]
-    places = here()
-    places.home.mkdir(parents=True, exist_ok=True)
-    failed = run_steps(steps_for(command, places))
+    paths = here()
+    paths.home.mkdir(parents=True, exist_ok=True)
+    failed = run_steps(steps_for(command, paths))
     if failed or command != "run":
         return failed
     os.environ.pop("PYTHONDONTWRITEBYTECODE", None)
     sys.stdout.flush()
-    os.chdir(places.root)
-    os.execv(places.python, [str(places.python), "-m", "anywhere.launcher"])
+    os.chdir(paths.root)
+    os.execv(paths.python, [str(paths.python), "-m", "anywhere.launcher"])
 
 
-def steps_for(command: str, places: Places) -> list[Step]:
+def steps_for(command: str, paths: Paths) -> list[Step]:
     """Return the steps of a command in their order."""
     if command == "helm":
-        return [Step("Helm", partial(provide_helm, places.bin, places.python))]
+        return [Step("Helm", partial(provide_helm, paths.bin, paths.python))]
     if command == "node":
-        return [Step("Browser app's packages", partial(node_for_tests, places))]
+        return [Step("Browser app's packages", partial(node_for_tests, paths))]
     files, stamp = (["run.txt"], "run") if command == "run" else (["run.txt", "test.txt"], "test")
     steps = [
-        Step("Virtual environment", partial(make_environment, places)),
-        Step("Python packages", partial(install_packages, places, files, stamp)),
-        Step("Helm", partial(provide_helm, places.bin, places.python)),
+        Step("Virtual environment", partial(make_environment, paths)),
+        Step("Python packages", partial(install_packages, paths, files, stamp)),
+        Step("Helm", partial(provide_helm, paths.bin, paths.python)),
     ]
     if command in ("run", "test"):
-        steps.append(Step("Browser app", partial(build_frontend, places)))
+        steps.append(Step("Browser app", partial(build_frontend, paths)))
     if command == "test":
-        steps.append(Step("Browser app's packages", partial(node_for_tests, places)))
+        steps.append(Step("Browser app's packages", partial(node_for_tests, paths)))
         steps.append(Step("Chromium", provide_chromium))
     return steps
 
 
-def node_for_tests(places: Places, progress: Progress) -> str | None:
+def node_for_tests(paths: Paths, progress: Progress) -> str | None:
     """Put Node and the app's packages in place also when the build is up to date; None when they are."""
-    if not (places.frontend / "package.json").exists():
+    if not (paths.frontend / "package.json").exists():
         return None
-    notes = [provide_node(places, progress), install_node_packages(places, progress)]
+    notes = [provide_node(paths, progress), install_node_packages(paths, progress)]
     return ", ".join(note for note in notes if note) or None

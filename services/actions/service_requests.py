@@ -292,11 +292,11 @@ def request_plan(service: Service, user: User, body: Mapping[str, Any]) -> Opera
     the service keeps although the new plan differs.
     """
     _check_present(service)
-    question = plan_question(service, choice_after_change(service, body))
+    question = plan_input(service, choice_after_change(service, body))
     return operations.request(kind="plan", organization=service.organization, requested_by=user, input=question)
 
 
-def plan_question(service: Service, choice: Choice) -> dict[str, Any]:
+def plan_input(service: Service, choice: Choice) -> dict[str, Any]:
     """Return the input of the plan operation for a choice."""
     is_other_plan = choice.plan != service.plan
     kept = sizes_overriding_plan(service, choice.version, choice.plan, choice.values) if is_other_plan else []

@@ -257,10 +257,8 @@ def request_plan(stack: Stack, user: User, body: Mapping[str, Any]) -> Operation
     parts = []
     for service, requested in _member_requests(stack, body)[1]:
         if service.state == ServiceState.PRESENT:
-            with _naming(service):
-                question = service_requests.plan_question(
-                    service, service_choices.choice_after_change(service, requested)
-                )
+            with _errors_naming_member(service):
+                question = service_requests.plan_input(service, service_choices.choice_after_change(service, requested))
             parts.append({**question, "member": service.member})
     return operations.request(
         kind="plan", organization=stack.organization, requested_by=user, input={"parts": parts}
@@ -276,7 +274,7 @@ def _check_members(named: Sequence[str], members: Sequence[str]) -> None:
 def _change_member(service: Service, requested: Mapping[str, Any]) -> list[dict[str, Any]]:
     """Save a member's new desired state and return the changes; errors name the member."""
     row = Service.objects.select_for_update(of=("self",)).select_related("version", "package").get(pk=service.pk)
-    with _naming(service):
+    with _errors_naming_member(service):
         choice = service_choices.choice_after_change(row, requested)
         if not service_choices.changed_fields(row, choice):
             return []
@@ -286,7 +284,7 @@ def _change_member(service: Service, requested: Mapping[str, Any]) -> list[dict[
 
 
 @contextmanager
-def _naming(service: Service) -> Iterator[None]:
+def _errors_naming_member(service: Service) -> Iterator[None]:
     """Name the member in the errors raised inside."""
     try:
         yield

@@ -18,7 +18,7 @@ from anywhere.kubernetes.watch import ClusterStream
 from anywhere.lib.api.errors import as_app_error
 from anywhere.lib.errors import AppError
 from anywhere.operations.api.changes import in_thread
-from anywhere.operations.api.stream import who
+from anywhere.operations.api.stream import authenticated_user
 from services import access, errors
 from services.actions import consoles as actions
 from services.api.socket_requests import Receive, Scope, Send, SocketSender, query_of, request_of
@@ -98,7 +98,7 @@ def _size(columns: Any, rows: Any) -> tuple[int, int]:
 
 def _allowed(scope: Scope, id_: str) -> tuple[LogTarget, User]:
     """Return the service and the requesting user, if that user may currently open its consoles."""
-    user = who(request_of(scope))
+    user = authenticated_user(request_of(scope))
     service = access.get_service_for_console(user, id_)
     assert user is not None
     return LogTarget.of(service), user

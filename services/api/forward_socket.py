@@ -26,7 +26,7 @@ from anywhere.lib.api.errors import as_app_error
 from anywhere.lib.errors import AppError
 from anywhere.lib.ids import uuid_of
 from anywhere.operations.api.changes import in_thread
-from anywhere.operations.api.stream import who
+from anywhere.operations.api.stream import authenticated_user
 from services import access, errors
 from services.actions import forwards
 from services.api.socket_requests import Receive, Scope, Send, SocketSender, query_of, request_of
@@ -107,7 +107,7 @@ class SocketClient:
 
 def _allowed(scope: Scope, id_: str) -> tuple[LogTarget, User]:
     """Return the service and the requesting user, if that user may currently see its credentials."""
-    user = who(request_of(scope))
+    user = authenticated_user(request_of(scope))
     service = access.get_service(user, id_, to="change")
     assert user is not None
     return LogTarget.of(service), user

@@ -25,7 +25,7 @@ from anywhere.lib.api.errors import as_app_error
 from anywhere.lib.api.faults import as_response
 from anywhere.lib.errors import AppError
 from anywhere.operations.api.changes import in_thread
-from anywhere.operations.api.stream import ClosedWithResponse, as_stream, page_or_stream, who
+from anywhere.operations.api.stream import ClosedWithResponse, as_stream, authenticated_user, page_or_stream
 from services import access, errors
 from services.api.log_query import parse_query
 from services.api.logs import ServiceLogs, line_documents
@@ -43,7 +43,7 @@ _open: Counter[Any] = Counter()
 def _open_service(request: HttpRequest, id_: UUID) -> tuple[LogTarget, User]:
     """Return the service and the requesting user, if that user may still see it."""
     request.__dict__.pop("_cached_user", None)
-    user = who(request)
+    user = authenticated_user(request)
     service = access.get_service(user, id_)
     assert user is not None
     return LogTarget.of(service), user

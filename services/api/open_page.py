@@ -23,7 +23,7 @@ def open_page(request: HttpRequest, label: str) -> HttpResponse:
     try:
         page_links.check_available()
         page = page_visits.page_for(user, label)
-        path = request.GET.get("to") or page_links.beginning(page)
+        path = request.GET.get("to") or page_links.start_path(page)
         code = page_visits.begin(page, user, request.session.session_key or "")
     except AppError as error:
         text = page_text.page_text(error.title, error.detail, "/", "To Anywhere")

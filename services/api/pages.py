@@ -81,4 +81,4 @@ async def _check(target: PageTarget) -> None:
         async with asyncio.timeout(CHECK_SECONDS):
             await check_answers(target)
     except TimeoutError:
-        raise errors.page_silent(target.service.name, CHECK_SECONDS) from None
+        raise errors.page_timeout(target.service.name, CHECK_SECONDS) from None

@@ -96,7 +96,7 @@ class StackDetail(GenerationView):
 class StackPlan(ApiView):
     """What a change of a stack would do."""
 
-    is_question = True
+    is_read_only = True
 
     @extend_schema(operation_id="stacks_plan", request=shapes.StackPatchIn, responses={202: OperationOut})
     def post(self, request: ApiRequest, id: UUID) -> Response:

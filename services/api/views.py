@@ -172,7 +172,7 @@ class Bindable(ApiView):
 class Preflight(ApiView):
     """Whether a package fits on clusters."""
 
-    is_question = True
+    is_read_only = True
 
     @extend_schema(operation_id="services_preflight", request=shapes.PreflightIn, responses={202: OperationOut})
     def post(self, request: ApiRequest, org: str) -> Response:
@@ -250,7 +250,7 @@ class ServiceSizes(ApiView):
 class ServicePlan(ApiView):
     """What a change would do."""
 
-    is_question = True
+    is_read_only = True
 
     @extend_schema(operation_id="services_plan", request=shapes.PlanIn, responses={202: OperationOut})
     def post(self, request: ApiRequest, id: UUID) -> Response:

@@ -27,13 +27,13 @@ from anywhere.kubernetes.errors import Forbidden, GatewayError
 from anywhere.kubernetes.gateway import KubernetesGateway, Objects
 from anywhere.kubernetes.objects import mapping_at, name_of, namespace_of, text_at
 from catalog.rules import promql
-from services.live.alert_questions import Answer, Questions
+from services.live.alert_queries import Answer, QueryBatcher
 from services.models import ActiveRule, RuleRound, Service, Verdict
 from services.rules.alerting import firing, memory_limits
 from services.rules.alerting.alert_rules import Rule
 from services.rules.alerting.firing import Active
 from services.rules.alerting.wording import describe
-from services.rules.metrics import fence
+from services.rules.metrics import scoping
 from services.rules.metrics.members import members_of
 from services.selectors.alert_rules import offers_metrics, others_by_namespace, rules_of, watched
 from services.selectors.monitoring import Endpoint, endpoint_of
@@ -45,7 +45,7 @@ START = timedelta(minutes=2)  # so no new alert fires for this long after such a
 OBJECTS_EVERY = timedelta(minutes=5)
 FORGOTTEN = timedelta(minutes=15)  # an alert without data ends after this long if the service is healthy
 KIND = "monitoring.coreos.com/v1/prometheusrules"
-NO_RIGHT = "The portal may not query Prometheus for alerts. Replace the credential on the cluster's page."
+NO_PERMISSION = "The portal may not query Prometheus for alerts. Replace the credential on the cluster's page."
 Key = tuple[Service, Rule]
 
 
@@ -65,7 +65,7 @@ def evaluate(cluster: Cluster, now: datetime) -> None:
         with open_cluster(access_of(cluster), cancelled=lambda: time.monotonic() > ends) as gateways:
             _Round(cluster, row, endpoint, gateways.kubernetes, now, ends).run()
     except (GatewayError, ClusterNotReady) as error:
-        row.problem = NO_RIGHT if isinstance(error, Forbidden) else error.detail[:500]
+        row.problem = NO_PERMISSION if isinstance(error, Forbidden) else error.detail[:500]
         row.save(update_fields=["problem"])
 
 
@@ -78,7 +78,7 @@ class _Round:
     ) -> None:  # fmt: skip
         self.cluster, self.row, self.now = cluster, row, now
         self.kubernetes = kubernetes
-        self.questions = Questions(kubernetes, endpoint, ends, row.longest)
+        self.batcher = QueryBatcher(kubernetes, endpoint, ends, row.longest)
         self.others = others_by_namespace(cluster)
         last = row.evaluated_at
         self.unseen = (now - last).total_seconds() if last and now - last > PAUSE else 0.0
@@ -95,14 +95,14 @@ class _Round:
             for rule in rules_of(service, self.others.get(service.namespace, ()), objects.get(str(service.pk), []))
             if not rule.problem and (rule.is_of_cluster or offers_metrics(service))
         ]
-        answers = self.questions.ask(self._with_limits(requested))
+        answers = self.batcher.ask(self._with_limits(requested))
         before = {(row.service_id, row.rule): row for row in ActiveRule.objects.filter(service__cluster=self.cluster)}
         states = self._states(requested, answers, before)
         refused: dict[str, dict[str, str]] = {}
         for (service, rule), answer in zip(requested, answers, strict=True):
             if isinstance(answer, str):
                 refused.setdefault(str(service.pk), {})[rule.name] = answer
-        self.row.refused, self.row.longest = refused, self.questions.longest
+        self.row.refused, self.row.longest = refused, self.batcher.longest
         self.row.evaluated_at, self.row.problem = self.now, ""
         self._write(states)
 
@@ -169,7 +169,7 @@ class _Round:
     def _without_data(self, silent: Sequence[tuple[Service, Rule, Active]]) -> list[tuple[Service, Rule, Active]]:
         """Return the alerts whose expression is empty because none of the series it reads exists."""
         questions = [self._presence(service, rule) for service, rule, _ in silent]
-        answers = self.questions.ask(questions) if questions else []
+        answers = self.batcher.ask(questions) if questions else []
         missing = []
         for (service, rule, old), answer in zip(silent, answers, strict=True):
             new = firing.is_missing(old, self.now.timestamp())
@@ -191,7 +191,7 @@ class _Round:
         """Return an expression that has a result if any series that the rule reads exists."""
         text = f"count({' or '.join(promql.sources(rule.expression))})"
         try:
-            fence.check(text, service.namespace, service.name, self.others.get(service.namespace, ()))
+            scoping.check(text, service.namespace, service.name, self.others.get(service.namespace, ()))
         except promql.ExpressionRefused:  # too long to query: assume that the series exist
             return "vector(1)"
         return text

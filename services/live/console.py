@@ -23,7 +23,7 @@ from services.operations import failures
 from services.rules.consoles import Console, guard
 from services.rules.logs.containers import Container
 
-SIGN_SECONDS = 10.0  # between heartbeats in both directions, and between checks of the user's permission
+HEARTBEAT_SECONDS = 10.0  # between heartbeats in both directions, and between checks of the user's permission
 SILENT_SECONDS = 45.0  # without a message for this long, the user is considered gone
 GUARD_SECONDS = 60  # without a heartbeat from the portal for this long, the guard ends the console
 WARNING_SECONDS = 60.0
@@ -164,7 +164,7 @@ class OpenTerminal:
             if (left <= WARNING_SECONDS) != warned:
                 warned = not warned
                 await self.person.send_event("closing" if warned else "staying", why=why, seconds=round(left))
-            if now - signed >= SIGN_SECONDS:
+            if now - signed >= HEARTBEAT_SECONDS:
                 signed = now
                 await keeper.write(b"\n")
                 await self.person.send_event("here")

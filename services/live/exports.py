@@ -36,7 +36,7 @@ def describe(service: Service) -> ReleaseDescription:
         raise errors.service_not_installed(service.name)
     secrets = {path: secret for path, secret in (revision.secrets or {}).items() if secret}
     wanted = _release(service, revision, secrets)
-    paths = description.places_of_secrets(wanted.values, secrets)
+    paths = description.paths_to_omit(wanted.values, secrets)
     key = f"exports.{__version__}.{revision.pk}"
     found = cache.get(key)
     if found is None:

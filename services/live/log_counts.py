@@ -15,8 +15,8 @@ from anywhere.kubernetes.watch import ClusterStream
 from anywhere.lib.errors import AppError
 from anywhere.lib.times import format_time, second_prefix
 from services import errors
-from services.live.answers import kept
 from services.live.pods import ServicePods
+from services.live.response_cache import get_or_read
 from services.models import Service
 from services.rules.logs.containers import Container, ContainerRun
 from services.rules.logs.counts import CountedLog, LogCounts, spikes
@@ -42,7 +42,7 @@ def read_log_counts(service: Service, start: float, end: float) -> dict[str, Any
     A cluster that cannot be read is reported in `state`, not raised as an error.
     """
     grid = _grid(start, end)
-    return kept(f"log-counts:{service.pk}:{grid}", CACHE_SECONDS, lambda: _read(service, grid))
+    return get_or_read(f"log-counts:{service.pk}:{grid}", CACHE_SECONDS, lambda: _read(service, grid))
 
 
 def _grid(start: float, end: float) -> Grid:

@@ -120,12 +120,12 @@ class LogReader:
         """
         await self.pods.read()
         self._reading = {one.place for one in self._chosen()[:MOST]}
-        yield Batch(containers=self._news())
+        yield Batch(containers=self._changed_containers())
         async with aclosing(self._history()) as batches:
             async for batch in batches:
                 yield batch
         if not self.wanted.follow or self.wanted.previous:
-            yield Batch(containers=self._news())
+            yield Batch(containers=self._changed_containers())
             return
         async with aclosing(self._live()) as batches:
             async for batch in batches:
@@ -134,7 +134,7 @@ class LogReader:
     def _chosen(self) -> list[Container]:
         return [one for one in self.pods.containers.values() if self.wanted.includes(one)]
 
-    def _news(self) -> list[dict[str, Any]] | None:
+    def _changed_containers(self) -> list[dict[str, Any]] | None:
         """Return all containers as the API shows them, the failing ones first; None when they are unchanged."""
         unread = {one.place for one in self._chosen()} - self._reading
         problems = self._problems | dict.fromkeys(unread, TOO_MANY)
@@ -234,7 +234,7 @@ class LogReader:
         try:
             async with aclosing(answer) as chunks:
                 async for chunk in chunks:
-                    await self._keep_pace(len(chunk))
+                    await self._throttle(len(chunk))
                     lines = log.feed(chunk)
                     if log.has_gap:
                         self._gaps.append(log.source)
@@ -259,7 +259,7 @@ class LogReader:
             return False
         return split_time(line.decode("utf-8", "replace"))[0] > log.position.latest
 
-    async def _keep_pace(self, size: int) -> None:
+    async def _throttle(self, size: int) -> None:
         """Throttle reading to RATE. A short pause earns credit, since logs come in bursts and timers fire late."""
         now = asyncio.get_running_loop().time()
         wait, self._next_at = self._next_at - now, max(self._next_at, now - BURST_SECONDS) + size / RATE
@@ -298,7 +298,7 @@ class LogReader:
                 lines, skipped, held.skipped = held.take(clock(), len(tasks) < 2), held.skipped, 0
                 first = lines[:BATCH_LINES]
                 batch = self._make_batch(first, skipped) if first or skipped or self._gaps else Batch()
-                batch.containers = self._news()
+                batch.containers = self._changed_containers()
                 if batch.cursor or batch.containers is not None:
                     yield batch
                 for start in range(BATCH_LINES, len(lines), BATCH_LINES):

@@ -16,8 +16,8 @@ from anywhere.kubernetes.errors import Forbidden, GatewayError, NotFound, Stoppe
 from anywhere.kubernetes.gateway import KubernetesGateway
 from anywhere.lib.log_context import ContextPool
 from catalog.monitoring import panels_of
-from services.live.answers import kept
 from services.live.prometheus import QueryResult, Source
+from services.live.response_cache import get_or_read
 from services.live.usage import RESOURCES, Usage, active_pods, read_usage, usage_of, volumes
 from services.live.volume_use import Fill, measure
 from services.models import Service
@@ -41,7 +41,7 @@ NO_DATA = (
 )
 RARE_VALUES = "There is no data in this time range yet: its plots have one point every {}. Choose a shorter range."
 SIMULATED = "This is a practice cluster: its containers do not really run, and the series are simulated."
-NO_RIGHT = "The portal may not query Prometheus there. Replace the credential on the cluster's page."
+NO_PERMISSION = "The portal may not query Prometheus there. Replace the credential on the cluster's page."
 TOO_SLOW = f"The cluster did not answer within {TOTAL_SECONDS:.0f} seconds. Retry, or choose a shorter range."
 
 
@@ -53,7 +53,7 @@ def read_metrics(service: Service, start: float, end: float, wanted: Collection[
     grid = Grid.covering(start, end)
     key = f"metrics:{service.pk}:{service.generation}:{service.version_id}:{service.cluster_id}:{grid}:{sorted(wanted)}"
     read_marks = cache(partial(marks, service, grid.start, grid.end + grid.step))
-    found = kept(key, CACHE_SECONDS, partial(_read, service, grid, wanted, meanwhile=read_marks))
+    found = get_or_read(key, CACHE_SECONDS, partial(_read, service, grid, wanted, meanwhile=read_marks))
     return {
         "state": found["state"], "detail": found["detail"], "source": found["source"],
         "from": datetime.fromtimestamp(grid.start, UTC), "to": datetime.fromtimestamp(grid.end, UTC),
@@ -116,7 +116,7 @@ def _ask(pool: ContextPool, source: Source | None, panels: Sequence[Panel], grid
 def _usage(kubernetes: KubernetesGateway, service: Service, members: Members) -> Usage:
     """Return the current usage, which does not depend on the time range."""
     key = f"usage:{service.pk}:{service.generation}:{members}"
-    return kept(key, CACHE_SECONDS, partial(read_usage, kubernetes, service.namespace, members))
+    return get_or_read(key, CACHE_SECONDS, partial(read_usage, kubernetes, service.namespace, members))
 
 
 def _measured(kubernetes: KubernetesGateway, service: Service, members: Members) -> dict[str, Fill]:
@@ -128,7 +128,7 @@ def _measured(kubernetes: KubernetesGateway, service: Service, members: Members)
         pods = active_pods(kubernetes, service.namespace, members)
         return {"state": "ready" if pods else "unreachable", "fills": measure(kubernetes, pods or [], members.claims)}
 
-    return dict(kept(f"volumes:{service.pk}:{members.claims}", VOLUME_CACHE_SECONDS, read)["fills"])
+    return dict(get_or_read(f"volumes:{service.pk}:{members.claims}", VOLUME_CACHE_SECONDS, read)["fills"])
 
 
 def _state(
@@ -158,7 +158,7 @@ def prometheus_gone(service: str, namespace: str) -> str:
 
 def _why(error: GatewayError, endpoint: Endpoint) -> str:
     if isinstance(error, Forbidden):
-        return NO_RIGHT
+        return NO_PERMISSION
     if isinstance(error, NotFound):
         return prometheus_gone(endpoint.service, endpoint.namespace)
     return TOO_SLOW if isinstance(error, Stopped) else f"Prometheus does not answer. {error.detail}"

@@ -51,7 +51,7 @@ async def _buckets(client: PageClient) -> web.Response:
     own = (await client.credentials()).get("bucket")
     try:
         names = (await _list(client, "/", {})).buckets
-    except errors.StoreRefuses as refusal:
+    except errors.StoreRejected as refusal:
         if not own or refusal.extra["reason"] != "AccessDenied":  # a key for one bucket often may not list buckets
             raise
         names = [own]
@@ -90,7 +90,7 @@ async def _list(client: PageClient, path: str, query: Mapping[str, str]) -> s3.B
 async def _ask(
     client: PageClient, method: str, target: str, upload: web.Request | None = None
 ) -> AsyncIterator[aiohttp.ClientResponse]:
-    """Yield the store's response to a signed request; raise StoreRefuses unless it succeeded."""
+    """Yield the store's response to a signed request; raise StoreRejected unless it succeeded."""
     name, host = client.target.service.name, client.target.page.service
     headers, body = s3.signed(method, host, target, await client.credentials(), timezone.now()), None
     if upload is not None and upload.body_exists:
@@ -99,7 +99,7 @@ async def _ask(
     try:
         async with client.http.request(method, address, headers=headers, data=body, allow_redirects=False) as found:
             if found.status != 200:
-                raise errors.store_refuses(name, found.status, s3.error_code(await _read(found)))
+                raise errors.store_rejected(name, found.status, s3.error_code(await _read(found)))
             yield found
     except (aiohttp.ClientError, ConnectionError) as error:
         raise errors.page_broken(name) from error

@@ -25,7 +25,7 @@ from services.models import Service
 from services.rules.pages import Page
 
 CONNECTIONS = 500  # per page: a notebook in a browser tab holds about five
-FURTHER_REQUESTS = 10  # to the cluster itself, for pods and credentials
+CLUSTER_REQUESTS = 10  # to the cluster itself, for pods and credentials
 CONNECT_SECONDS = 20.0  # includes waiting for a free connection
 KEPT_SECONDS = 20.0  # how long an idle connection is kept for the next request
 KNOWN_SECONDS = 10.0  # how long the last chosen pod is reused without a new lookup
@@ -114,7 +114,7 @@ class PageClient:
 
     def __init__(self, target: PageTarget) -> None:
         self.target = target
-        self._cluster = ClusterStream(target.access, CONNECTIONS + FURTHER_REQUESTS)
+        self._cluster = ClusterStream(target.access, CONNECTIONS + CLUSTER_REQUESTS)
         self._ports = PodPorts(self._cluster, target.service)
         self._pod: tuple[float, PodAddress] | None = None
         self._credentials: tuple[float, dict[str, str]] | None = None
@@ -165,7 +165,7 @@ class PageClient:
         except GatewayError as error:
             self._pod = None
             if error.code == "pod.port_closed":
-                raise errors.page_unanswered(self.target.service.name, self.target.page.port) from error
+                raise errors.page_unreachable(self.target.service.name, self.target.page.port) from error
             raise
 
     async def sign_in(self) -> str:

@@ -52,7 +52,7 @@ async def serve(request: web.Request) -> web.StreamResponse:
     if is_foreign(request):
         return notice(request, errors.foreign_page())
     try:
-        async with _clients.using(target) as client, _while_wanted(request, label, cookie):
+        async with _clients.using(target) as client, _while_connected_and_allowed(request, label, cookie):
             if target.page.kind == S3 and not target.service.cluster.is_practice:
                 return await page_buckets.serve(request, client)
             return await page_exchange.exchange(request, client, COOKIE)
@@ -101,7 +101,7 @@ def _send_to_portal(request: web.Request, label: str) -> web.Response:
 
 
 @asynccontextmanager
-async def _while_wanted(request: web.Request, label: str, cookie: str) -> AsyncIterator[None]:
+async def _while_connected_and_allowed(request: web.Request, label: str, cookie: str) -> AsyncIterator[None]:
     """End the response when the client disconnects or is no longer authorized."""
     serving = asyncio.current_task()
 

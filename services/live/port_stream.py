@@ -9,7 +9,7 @@ from typing import Protocol
 
 from anywhere.kubernetes.port_forward import PodPort
 
-SIGN_SECONDS = 20.0  # between keep-alives: proxies close idle connections
+KEEPALIVE_SECONDS = 20.0  # between keep-alives: proxies close idle connections
 CHECK_SECONDS = 60.0  # between checks of the user's permission
 LINGER_SECONDS = 30.0  # for a response after the client stops sending; port forwarding has no half-close
 
@@ -86,7 +86,7 @@ class PortStream:
                 return "longest"
             if now - self._moved > (LINGER_SECONDS if self._has_sent_all else self.limits.idle):
                 return "left" if self._has_sent_all else "idle"
-            if now - signed >= SIGN_SECONDS:
+            if now - signed >= KEEPALIVE_SECONDS:
                 signed = now
                 await self.client.sign()
             if now - checked >= CHECK_SECONDS:

@@ -12,7 +12,7 @@ from anywhere.kubernetes.gateway import KubernetesGateway
 from anywhere.lib import redact
 from catalog.rules import promql
 from services.models import Service
-from services.rules.metrics import fence
+from services.rules.metrics import scoping
 from services.rules.metrics.grid import Grid, Values
 from services.rules.metrics.panels import Query
 from services.selectors.monitoring import Endpoint
@@ -83,7 +83,7 @@ class Source:
 
     def _check(self, query: Query, of_package: bool) -> None:
         if of_package:
-            fence.check(query.expression, self.service.namespace, self.service.name, self.others)
+            scoping.check(query.expression, self.service.namespace, self.service.name, self.others)
 
     def _send(self, expression: str, grid: Grid, most_seconds: float, most: int) -> Rows:
         seconds = max(0.1, min(most_seconds, self.ends - time.monotonic()))

@@ -82,7 +82,9 @@ def _choice(run: Run, cluster: Cluster, chart: StoredChart, values: Mapping[str,
     )
     chosen = service_choices.plan_name(version, None)
     layer = effective_values.plan_values(version, chosen)
-    choice = service_choices.validated_choice(version, chosen, adoption.beside_plan(values, layer, version.values))
+    choice = service_choices.validated_choice(
+        version, chosen, adoption.with_defaults_over_plan(values, layer, version.values)
+    )
     run.secrets |= {str(secret) for secret in choice.secrets.values() if secret}
     return choice
 

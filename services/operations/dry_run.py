@@ -21,7 +21,7 @@ from anywhere.lib.log_context import ContextPool
 from catalog.rules.requests import autoscaler_minimums, minimum_replicas
 from services.operations.volume_expansion import HELM_FIELD_MANAGER
 from services.rules import demands
-from services.rules.admission import DryRunResult, Question
+from services.rules.admission import DryRunRequest, DryRunResult
 
 MAX_CONNECTIONS = 4  # matches the number of connections kept open to a cluster
 NO_UID = "00000000-0000-0000-0000-000000000000"
@@ -37,24 +37,24 @@ class DryRunNamespace:
     instead: str = ""
 
 
-def questions(objects: Sequence[Object], release: str, upgrade: bool = False) -> Iterator[Question]:
+def requests_for(objects: Sequence[Object], release: str, upgrade: bool = False) -> Iterator[DryRunRequest]:
     """Return the dry runs for a release: its objects, its hooks, its workloads' pods and claims, and Helm's record."""
-    yield Question(_helm_record(release))
+    yield DryRunRequest(_helm_record(release))
     least = autoscaler_minimums(objects)
     accounts = {demands.name_of(obj) for obj in objects if obj.get("kind") == "ServiceAccount"}
     for obj in objects:
         events = hook_events(obj)
         if events and not HOOK_EVENTS[upgrade] & events:
             continue
-        yield Question(obj, is_transient=bool(events), needs_owner=not upgrade)
+        yield DryRunRequest(obj, is_transient=bool(events), needs_owner=not upgrade)
         count = minimum_replicas(obj, kinds.pod_count(obj), least)
         if pod := _pod_from_workload(obj, accounts):
-            yield Question(pod, count, demands.name_of(obj), is_transient=bool(events))
+            yield DryRunRequest(pod, count, demands.name_of(obj), is_transient=bool(events))
         for claim in _claims_from_templates(obj):
-            yield Question(claim, count, demands.name_of(obj))
+            yield DryRunRequest(claim, count, demands.name_of(obj))
 
 
-def ask(kubernetes: KubernetesGateway, pending: Sequence[Question], place: DryRunNamespace) -> list[DryRunResult]:
+def ask(kubernetes: KubernetesGateway, pending: Sequence[DryRunRequest], place: DryRunNamespace) -> list[DryRunResult]:
     """Return the results in the order of the requests; transient errors are raised."""
     defined = demands.defined_kinds(question.obj for question in pending)
     with ContextPool(MAX_CONNECTIONS, "dry-run") as pool:
@@ -65,7 +65,7 @@ def _ask(
     kubernetes: KubernetesGateway,
     place: DryRunNamespace,
     defined: Mapping[tuple[str, str], demands.DefinedKind],
-    question: Question,
+    question: DryRunRequest,
 ) -> DryRunResult:
     obj = dict(question.obj)
     version, kind = str(obj.get("apiVersion")), str(obj.get("kind"))

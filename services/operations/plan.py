@@ -53,7 +53,7 @@ class Comparison:
     is_known: bool = True  # False when the chart cannot be rendered before a permission is granted
 
 
-@handler("plan", steps=(("compare", "Compare"),), deadline_seconds=90, is_question=True)
+@handler("plan", steps=(("compare", "Compare"),), deadline_seconds=90, is_read_only=True)
 def plan(run: Run) -> None:
     """Set the result to {values, sizes, changes, refusals, warnings, summary} of the change, without applying it.
 

@@ -24,8 +24,8 @@ from anywhere.lib.log_context import ContextPool
 from anywhere.operations.registry import handler
 from anywhere.operations.run import Run
 from catalog.models import Version
-from catalog.rules.misspelt import misspelt
 from catalog.rules.type_warnings import type_warnings
+from catalog.rules.typos import find_typos
 from services.models import Service
 from services.operations import (
     binding_copies,
@@ -134,7 +134,7 @@ def _remarks(wanted: DesiredRelease, objects: Sequence[Object], upgrade: bool = 
     found = [] if upgrade else domains.findings(version.definition, wanted.merged)
     if unusual := list(type_warnings(version.schema, wanted.merged)):
         found.append(preflight_findings.values_unusual(unusual))
-    if unknown := misspelt(version.schema, version.values, wanted.values):
+    if unknown := find_typos(version.schema, version.values, wanted.values):
         found.append(preflight_findings.values_unknown(unknown))
     if version.definition.get("derived") and (lost := demands.without_volumes(objects)):
         found.append(preflight_findings.data_not_stored(lost))
@@ -228,7 +228,7 @@ def _dry_run_answers(
     """Return the dry-run results of the objects; skipped where nothing can be applied."""
     if space.is_terminating or not space.exists and space.refusal:
         return []
-    return dry_run.ask(kubernetes, list(dry_run.questions(objects, wanted.release, upgrade)), space.place)
+    return dry_run.ask(kubernetes, list(dry_run.requests_for(objects, wanted.release, upgrade)), space.place)
 
 
 def _missing_binding_secrets(
@@ -259,7 +259,7 @@ def _name_conflict(
 Parts = Sequence[tuple[str, DesiredRelease]]
 
 
-@handler("preflight", steps=(("check", "Check each cluster"),), deadline_seconds=60, is_question=True)
+@handler("preflight", steps=(("check", "Check each cluster"),), deadline_seconds=60, is_read_only=True)
 def preflight(run: Run) -> None:
     """Set the result for every requested cluster: {clusters: [{cluster, verdict, findings, requests}]}.
 

@@ -25,7 +25,7 @@ from services.operations import binding_copies, failures
 from services.operations.desired_release import DesiredRelease
 from services.rules import admission, changes, conditions
 
-_BY_CHANCE = re.compile(  # matches in a template, or a subchart that is packed as its own archive
+_NONDETERMINISTIC = re.compile(  # matches in a template, or a subchart that is packed as its own archive
     rb"\{\{[^}]*\b(rand[A-Z]\w+|gen(PrivateKey|CA|SelfSigned|Signed)\w*|uuidv4|now|htpasswd|bcrypt|shuffle|encryptAES)\b"
     rb"|\.tgz\x00"
 )
@@ -67,7 +67,7 @@ def _online(gateways: Gateways, request: ReleaseRequest, *, upgrade: bool, crds:
 @lru_cache(maxsize=256)
 def may_differ_each_time(chart: Path) -> bool:
     """Return whether templates of a chart generate random or time-based values."""
-    return bool(_BY_CHANCE.search(gzip.decompress(chart.read_bytes())))
+    return bool(_NONDETERMINISTIC.search(gzip.decompress(chart.read_bytes())))
 
 
 @dataclass(frozen=True)

@@ -12,7 +12,7 @@ from django.utils import timezone
 
 from anywhere.accounts.models import AuditEntry
 from anywhere.alerts.models import Alert, Notice, ReceivedAlert
-from anywhere.alerts.received import UNHEARD
+from anywhere.alerts.received import STALE_AFTER
 from anywhere.operations.models import FINAL, Operation
 from services.models import Revision, Service, Sighting, Stack
 
@@ -30,7 +30,7 @@ def delete_old_history(now: datetime | None = None) -> dict[str, int]:
 
 
 def _expired_rows(now: datetime) -> Iterator[tuple[str, QuerySet[Any]]]:
-    yield "received_alerts", ReceivedAlert.objects.filter(heard_at__lt=now - UNHEARD)
+    yield "received_alerts", ReceivedAlert.objects.filter(heard_at__lt=now - STALE_AFTER)
     if days := settings.KEEP_OPERATIONS_DAYS:
         tables = (Revision, Service, Stack)
         named = [Exists(table._default_manager.filter(operation=OuterRef("pk"))) for table in tables]

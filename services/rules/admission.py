@@ -22,7 +22,7 @@ _LEAD = re.compile(r"^.*? is (?:forbidden|invalid): |^failed to create typed pat
 _POD_SECURITY = re.compile(r'violates PodSecurity "([^":]+)[^"]*": (.*)', re.S)
 _QUOTA = re.compile(r"(?:exceeded|failed) quota: ([^,:]+)[,:] (.*)", re.S)
 _LIMIT_RANGE = re.compile(r"(?:minimum|maximum) \S+ usage per |limit to request ratio per ")
-_NO_RIGHT = re.compile(r"\bcannot (\w+) (?:resource|path)|attempting to grant RBAC permissions")
+_NO_PERMISSION = re.compile(r"\bcannot (\w+) (?:resource|path)|attempting to grant RBAC permissions")
 _DENIED = re.compile(
     r'(?:"(?P<name>[^"]+)" )?is forbidden: User "[^"]*" cannot (?P<verb>\w+) resource "(?P<resource>[^"]+)" '
     r'in API group "(?P<group>[^"]*)"(?: in the namespace "(?P<namespace>[^"]+)")?'
@@ -31,7 +31,7 @@ _NOT_CHECKED = re.compile(r"does not support dry ?run|error looking up service a
 
 
 @dataclass(frozen=True)
-class Question:
+class DryRunRequest:
     """An object to dry-run; `count` is the number of copies that will exist.
 
     `part_of` names the workload whose controller creates the object ("" if the chart does); hooks are transient.
@@ -52,7 +52,7 @@ class DryRunResult:
     `resource` is named as in `count/…`: "pods", "deployments.apps". `is_there`: an object of that name exists.
     """
 
-    question: Question
+    question: DryRunRequest
     resource: str
     stored: Object | None = None
     is_there: bool = False
@@ -92,7 +92,7 @@ def finding_code(answer: DryRunResult) -> str:
     ):
         if pattern.search(answer.detail):
             return code
-    if _NO_RIGHT.search(answer.detail):
+    if _NO_PERMISSION.search(answer.detail):
         return "" if answer.question.part_of else "preflight.forbidden"  # its controller has permissions of its own
     return "preflight.invalid" if answer.code == "cluster.invalid" else "preflight.admission"
 
@@ -178,7 +178,7 @@ def _quota(several: Sequence[DryRunResult]) -> Finding:
 
 
 def _forbidden(several: Sequence[DryRunResult], denied: Sequence[Permission]) -> Finding:
-    named = [*map(_right, several), *(f"{one.verb} {one.resource}" for one in denied)]
+    named = [*map(_permission_text, several), *(f"{one.verb} {one.resource}" for one in denied)]
     return preflight_findings.permissions_missing(", ".join(dict.fromkeys(named)))
 
 
@@ -220,8 +220,8 @@ def missing_permissions(
     return lacking
 
 
-def _right(answer: DryRunResult) -> str:
-    match = _NO_RIGHT.search(answer.detail)
+def _permission_text(answer: DryRunResult) -> str:
+    match = _NO_PERMISSION.search(answer.detail)
     if match and match[1]:
         return f"{match[1]} {answer.resource.partition('.')[0]}"
     return f"create the {answer.kind} {answer.name}, which grants permissions that it does not have itself"

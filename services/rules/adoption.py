@@ -6,7 +6,9 @@ from collections.abc import Mapping
 from typing import Any
 
 
-def beside_plan(values: Mapping[str, Any], plan: Mapping[str, Any], chart: Mapping[str, Any]) -> dict[str, Any]:
+def with_defaults_over_plan(
+    values: Mapping[str, Any], plan: Mapping[str, Any], chart: Mapping[str, Any]
+) -> dict[str, Any]:
     """Return the values, adding the chart's default wherever the plan would override it.
 
     Plan and values together then give the same result as chart and values gave before.
@@ -15,7 +17,9 @@ def beside_plan(values: Mapping[str, Any], plan: Mapping[str, Any], chart: Mappi
     for key, of_plan in plan.items():
         default = chart.get(key)
         if isinstance(of_plan, Mapping) and isinstance(found.get(key, {}), Mapping):
-            below = beside_plan(found.get(key, {}), of_plan, default if isinstance(default, Mapping) else {})
+            below = with_defaults_over_plan(
+                found.get(key, {}), of_plan, default if isinstance(default, Mapping) else {}
+            )
             if below or key in found:
                 found[key] = below
         elif key not in found and of_plan != default:

@@ -11,7 +11,7 @@ from typing import Any
 
 import yaml
 
-from anywhere.kubernetes.kinds import LASTING, ROLLED_OUT, pod_count, type_meta
+from anywhere.kubernetes.kinds import LONG_RUNNING, ROLLED_OUT, pod_count, type_meta
 from anywhere.lib import quantities
 from anywhere.lib.pod_resources import requested_storage
 from anywhere.lib.redact import MASK
@@ -108,7 +108,7 @@ def created(obj: Object, namespace: str) -> ObjectChange:
 def deleted(obj: Object, namespace: str) -> ObjectChange:
     """Return the change of an object that the new version no longer has."""
     kind, where, name = key_of(obj, namespace)
-    severity = "data" if kind == "PersistentVolumeClaim" else "restart" if kind in LASTING else "none"
+    severity = "data" if kind == "PersistentVolumeClaim" else "restart" if kind in LONG_RUNNING else "none"
     kept = ((obj.get("metadata") or {}).get("annotations") or {}).get("helm.sh/resource-policy") == "keep"
     if kept:
         return ObjectChange(kind, name, where, "delete", "", "It is kept in the cluster, but no longer managed", "none")

@@ -140,7 +140,7 @@ def _node_ports(services: Mapping[str, Object], node: str) -> list[dict]:
         spec = service.get("spec") or {}
         if spec.get("type") == "NodePort" and node:
             ports = [port for port in spec.get("ports") or [] if port.get("nodePort")]
-            found += [_point(port, node, int(port["nodePort"]), name) for port in ports]
+            found += [_endpoint(port, node, int(port["nodePort"]), name) for port in ports]
     return found
 
 
@@ -150,7 +150,7 @@ def _balancers(services: Mapping[str, Object]) -> list[dict]:
         spec = service.get("spec") or {}
         if spec.get("type") == "LoadBalancer":
             for host in _hosts(service):
-                points = [_point(port, host, int(port["port"]), name) for port in spec.get("ports") or []]
+                points = [_endpoint(port, host, int(port["port"]), name) for port in spec.get("ports") or []]
                 found += [{**point, "given": True} for point in points]
     return found
 
@@ -161,7 +161,7 @@ def _hosts(obj: Object) -> list[str]:
     return [str(host) for one in given if (host := one.get("hostname") or one.get("ip"))]
 
 
-def _point(port: Mapping[str, Any], host: str, number: int, service: str) -> dict[str, Any]:
+def _endpoint(port: Mapping[str, Any], host: str, number: int, service: str) -> dict[str, Any]:
     name = port.get("name") or str(port["port"])
     return {"name": name, "host": host, "port": number, "scope": "outside", "protocol": "tcp", "service": service}
 

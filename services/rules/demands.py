@@ -73,12 +73,12 @@ def without_volumes(objects: Sequence[Object]) -> list[str]:
         claims = (obj.get("spec") or {}).get("volumeClaimTemplates")
         if claims or any("persistentVolumeClaim" in volume for volume in mounted):
             continue
-        if obj["kind"] == "StatefulSet" or _has_passing_data(pod):
+        if obj["kind"] == "StatefulSet" or _has_ephemeral_data(pod):
             found.append(name_of(obj))
     return found
 
 
-def _has_passing_data(pod: Mapping[str, Any]) -> bool:
+def _has_ephemeral_data(pod: Mapping[str, Any]) -> bool:
     passing = {volume.get("name") for volume in pod.get("volumes") or [] if "emptyDir" in volume}
     mounts = [mount for container in pod.get("containers") or [] for mount in container.get("volumeMounts") or []]
     return any(_DATA_FOLDER.search(str(mount.get("mountPath"))) for mount in mounts if mount.get("name") in passing)

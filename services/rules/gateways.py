@@ -29,10 +29,14 @@ def parents(route: Object, namespace: str) -> list[str]:
 
 def listeners(gateway: Object, namespace: Object | str) -> list[Object]:
     """Return the listeners that accept HTTPRoutes from a namespace: the object, or its name if it is unreadable."""
-    return [one for one in mappings_at(gateway, "spec", "listeners") if _takes(one, namespace_of(gateway), namespace)]
+    return [
+        one
+        for one in mappings_at(gateway, "spec", "listeners")
+        if _accepts_routes(one, namespace_of(gateway), namespace)
+    ]
 
 
-def _takes(listener: Object, home: str, namespace: Object | str) -> bool:
+def _accepts_routes(listener: Object, home: str, namespace: Object | str) -> bool:
     allowed = mapping_at(listener, "allowedRoutes")
     kinds = mappings_at(allowed, "kinds")
     if listener.get("protocol") not in _PROTOCOLS or (kinds and all(one.get("kind") != "HTTPRoute" for one in kinds)):

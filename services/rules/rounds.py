@@ -64,7 +64,7 @@ class Round:
             *([(f"{self.name}-apply", self._change())] if self.applies and not self.late else []),
             *([(f"{self.name}-settle", self._wait())] if not self.late else []),
             *((task.step, task.title) for task in self.then),
-            *([(f"{self.name}-claims", f"Delete the volumes of {self._who()}")] if self.claims else []),
+            *([(f"{self.name}-claims", f"Delete the volumes of {self._pods_text()}")] if self.claims else []),
         ]
 
     @property
@@ -74,12 +74,12 @@ class Round:
         return tasks + SETTLE_SECONDS
 
     def _change(self) -> str:
-        return f"{'Remove' if self.shrinks else 'Add'} {self._who()}"
+        return f"{'Remove' if self.shrinks else 'Add'} {self._pods_text()}"
 
     def _wait(self) -> str:
-        return f"Wait for {self._who()} to {'leave' if self.shrinks else 'join'} and for all pods to be ready"
+        return f"Wait for {self._pods_text()} to {'leave' if self.shrinks else 'join'} and for all pods to be ready"
 
-    def _who(self) -> str:
+    def _pods_text(self) -> str:
         """Return the names of the added or removed pods, or their count; only a StatefulSet's new names are known."""
         count = abs(self.after - self.before)
         names = self.leaving or self.joining
@@ -152,7 +152,7 @@ def plan(
     found: list[Round] = []
     for entry, name in moving:
         before, goal = now[name].replicas, wanted[name]
-        for after in _stops(before, goal, bool(entry.get("oneAtATime"))):
+        for after in _intermediate_sizes(before, goal, bool(entry.get("oneAtATime"))):
             numbers = {**numbers, entry["path"]: after}
             proven = (worked or {}).get(entry["path"], before)
             found.append(_round(f"r{len(found) + 1}", entry, name, now[name], (before, after), numbers, place, proven))
@@ -166,7 +166,7 @@ def _is_guided_move(entry: Mapping[str, Any], before: int, after: int) -> bool:
     return before != after and entry.get("in" if after < before else "out") == "guided"
 
 
-def _stops(before: int, goal: int, one_at_a_time: bool) -> list[int]:
+def _intermediate_sizes(before: int, goal: int, one_at_a_time: bool) -> list[int]:
     if not one_at_a_time:
         return [goal]
     return list(range(before - 1, goal - 1, -1)) if goal < before else list(range(before + 1, goal + 1))
@@ -228,7 +228,7 @@ def unfinished_rounds(
         if all(states.get(name) == "done" for name in names) or not _was_applied(one, states, now):
             continue
         if one.shrinks or not one.workload or one.after <= wanted.get(one.workload, 0):
-            found.append(_carried(one, len(found) + 1, states))
+            found.append(_carried_over(one, len(found) + 1, states))
     return found
 
 
@@ -245,7 +245,7 @@ def _was_applied(one: Round, states: Mapping[str, str], now: Mapping[str, LiveWo
     return replicas <= one.after if one.shrinks else replicas >= one.after
 
 
-def _carried(one: Round, number: int, states: Mapping[str, str]) -> Round:
+def _carried_over(one: Round, number: int, states: Mapping[str, str]) -> Round:
     name = f"c{number}"
     then = [task for task in one.then if states.get(task.step) != "done"]
     renamed = tuple(replace(task, step=f"{name}-a-{index}") for index, task in enumerate(then))

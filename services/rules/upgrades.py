@@ -15,7 +15,7 @@ def refusals(
 ) -> list[GuardRefusal]:
     """Return the upgrades that the package refuses, each with its reason and an alternative."""
     found = []
-    for entry in _taken(entries, old, new):
+    for entry in _matching_entries(entries, old, new):
         if entry["how"] == "refused":
             before, after = find(old, entry["path"]), find(new, entry["path"])
             detail = f"{entry['path']}: {before} → {after}. {entry.get('reason', '')}".strip()
@@ -27,10 +27,10 @@ def commands_after(
     entries: Sequence[Mapping[str, Any]], old: Mapping[str, Any], new: Mapping[str, Any]
 ) -> list[Mapping[str, Any]]:
     """Return the commands to run after the matching upgrades, in order."""
-    return [command for entry in _taken(entries, old, new) for command in entry.get("after") or []]
+    return [command for entry in _matching_entries(entries, old, new) for command in entry.get("after") or []]
 
 
-def _taken(
+def _matching_entries(
     entries: Sequence[Mapping[str, Any]], old: Mapping[str, Any], new: Mapping[str, Any]
 ) -> list[Mapping[str, Any]]:
     """Return the first entry of each path whose ranges contain the old and the new version."""

@@ -46,7 +46,7 @@ def services(known: Known, now: datetime) -> Iterator[Observation]:
     seen = [row for row in bad if _is_seen(row, now)]
     causes = wider_causes(seen, now)
     yield from (_failing(row, causes[row["id"]]) for row in seen if row["id"] in causes)
-    yield from _well(known, now)
+    yield from _recovered(known, now)
 
 
 def _key(service: UUID) -> str:
@@ -81,7 +81,7 @@ def _failing(row: Row, covered_by: tuple[str, ...]) -> Observation:
     )
 
 
-def _well(known: Known, now: datetime) -> Iterator[Observation]:
+def _recovered(known: Known, now: datetime) -> Iterator[Observation]:
     """Yield observations of the services with an alert that have recovered or are no longer present."""
     ids = {key.removeprefix(PREFIX): organization for organization, key in known if key.startswith(PREFIX)}
     found = {str(row["id"]): row for row in Service.objects.filter(pk__in=list(ids)).values(*COLUMNS)}

@@ -8,7 +8,7 @@ from typing import Any
 from django.db.models import QuerySet
 
 from anywhere.lib.compiled import Parameter, compiled
-from anywhere.operations.models import QUESTIONS, Operation, State
+from anywhere.operations.models import READ_ONLY_KINDS, Operation, State
 from services.models import Service, Sighting
 
 MOST_MARKS = 100
@@ -34,7 +34,7 @@ def marks(service: Service, start: int, end: int) -> list[dict[str, Any]]:
 
 @compiled
 def _operations(service: Parameter, start: Parameter, end: Parameter) -> QuerySet[Operation]:
-    rows = Operation.objects.filter(subject_type="service", subject_id=service).exclude(kind__in=QUESTIONS)
+    rows = Operation.objects.filter(subject_type="service", subject_id=service).exclude(kind__in=READ_ONLY_KINDS)
     rows = rows.filter(created_at__gte=start, created_at__lte=end).order_by("-created_at")
     return rows.only("kind", "summary", "state", "created_at", "started_at")[:MOST_MARKS]
 

@@ -28,7 +28,7 @@ def origin(label: str) -> str:
     return f"{url.scheme}://{label}.{url.netloc}"
 
 
-def beginning(page: ServicePage) -> str:
+def start_path(page: ServicePage) -> str:
     """Return the start path of a page."""
     return next((one.path for one in service_details.pages(page.service) if one.name == page.name), "/")
 

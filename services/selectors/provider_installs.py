@@ -28,7 +28,7 @@ MAX_EXPORTED = 50_000
 HEADER = (
     "organization", "package", "version", "version_state", "newest", "health", "cause", "since", "cloud", "installed_at"
 )  # fmt: skip
-SICK = (Verdict.FAILED, Verdict.DEGRADED)
+UNHEALTHY = (Verdict.FAILED, Verdict.DEGRADED)
 
 
 def installs(provider: Provider, package: str = "", version: str = "", is_affected: bool = False) -> QuerySet[Service]:
@@ -57,7 +57,7 @@ def installs(provider: Provider, package: str = "", version: str = "", is_affect
 
 def cause(service: Service) -> str:
     """Return why a service is not healthy, as a predefined text; the cluster's messages stay with its organization."""
-    return title_of(service.health_code) if service.verdict in SICK and service.health_code else ""
+    return title_of(service.health_code) if service.verdict in UNHEALTHY and service.health_code else ""
 
 
 def export(provider: Provider) -> str:

@@ -10,7 +10,7 @@ from uuid import UUID
 
 from anywhere.alerts.models import ReceivedAlert
 from anywhere.alerts.observations import Known, Observation, Subject, source
-from anywhere.alerts.received import ALERTMANAGER, UNHEARD
+from anywhere.alerts.received import ALERTMANAGER, STALE_AFTER
 from anywhere.clusters.models import Cluster, ClusterState
 from anywhere.kubernetes.kinds import ROLLED_OUT
 from services.models import Service, ServiceState
@@ -27,11 +27,11 @@ Row = Mapping[str, Any]
 def received_alerts(known: Known, now: datetime) -> Iterator[Observation]:
     """Yield an observation for each firing Alertmanager alert, and a recovery for known alerts that stopped firing."""
     firing: dict[UUID, list[ReceivedAlert]] = defaultdict(list)
-    for row in ReceivedAlert.objects.filter(heard_at__gte=now - UNHEARD):
+    for row in ReceivedAlert.objects.filter(heard_at__gte=now - STALE_AFTER):
         firing[row.organization_id].append(row)
     there = set()
     for organization, rows in firing.items():
-        places = _Places(organization, [row.labels for row in rows])
+        places = _LabelTargets(organization, [row.labels for row in rows])
         for row in rows:
             key = f"{PREFIX}{row.fingerprint}"
             there.add((organization, key))
@@ -41,7 +41,7 @@ def received_alerts(known: Known, now: datetime) -> Iterator[Observation]:
             yield Observation(organization, key, is_failing=False)
 
 
-def _observation(row: ReceivedAlert, key: str, places: _Places) -> Observation:
+def _observation(row: ReceivedAlert, key: str, places: _LabelTargets) -> Observation:
     service = places.service(row.labels)
     cluster = Subject(service["cluster_id"], service["cluster__name"]) if service else places.cluster(row.labels)
     return Observation(
@@ -61,7 +61,7 @@ def _observation(row: ReceivedAlert, key: str, places: _Places) -> Observation:
     )
 
 
-class _Places:
+class _LabelTargets:
     """The clusters and services of an organization that labels can name."""
 
     def __init__(self, organization: UUID, labels: Sequence[Mapping[str, str]]) -> None:
@@ -93,12 +93,12 @@ class _Places:
 
     def service(self, labels: Mapping[str, str]) -> Row | None:
         """Return the one service that the labels name; None when there is none, or several."""
-        found = {row["id"]: row for row in self._fitting(labels)}
+        found = {row["id"]: row for row in self._matching_services(labels)}
         if "cluster" in labels:
             found = {id_: row for id_, row in found.items() if row["cluster__name"] == labels["cluster"]}
         return next(iter(found.values())) if len(found) == 1 else None
 
-    def _fitting(self, labels: Mapping[str, str]) -> list[Row]:
+    def _matching_services(self, labels: Mapping[str, str]) -> list[Row]:
         """Return the services that own the labelled pod, volume claim or workload, else those with the labelled name.
 
         The label `service` comes last: next to a `pod` label it often names the exporter that measured the pod.

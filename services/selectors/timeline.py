@@ -12,7 +12,7 @@ from django.db.models import BigIntegerField, F, Max, Min, Q, Subquery, Sum
 from django.db.models.functions import Cast, Coalesce, Extract, Floor, Least
 
 from anywhere.alerts.models import Alert, AlertState
-from anywhere.operations.models import QUESTIONS, Operation, State
+from anywhere.operations.models import READ_ONLY_KINDS, Operation, State
 from services.models import Service, ServiceState, Sighting
 from services.selectors.attention import failure_reason
 
@@ -84,7 +84,7 @@ def _uninstalled_at(service: Service) -> datetime | None:
 
 def _operations(service: Service, start: datetime, end: datetime) -> list[Entry]:
     rows = Operation.objects.filter(subject_type="service", subject_id=service.pk, created_at__lte=end)
-    rows = rows.exclude(kind__in=QUESTIONS).filter(Q(finished_at=None) | Q(finished_at__gte=start))
+    rows = rows.exclude(kind__in=READ_ONLY_KINDS).filter(Q(finished_at=None) | Q(finished_at__gte=start))
     rows = rows.select_related("requested_by").only(
         "kind", "summary", "state", "error", "created_at", "started_at", "finished_at", "requested_by__email"
     )

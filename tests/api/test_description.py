@@ -8,7 +8,7 @@ import sys
 import httpx2 as httpx
 import pytest
 
-from anywhere.launcher.places import ROOT
+from anywhere.launcher.paths import ROOT
 from tests.support.portal import EMAIL, PASSWORD, running_portal
 
 pytestmark = pytest.mark.long

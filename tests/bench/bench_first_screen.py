@@ -7,7 +7,7 @@ import re
 from collections.abc import Iterator
 from pathlib import Path
 
-from anywhere.launcher.places import ROOT
+from anywhere.launcher.paths import ROOT
 from tests.bench.result import Result
 
 LIMIT = 200 * 1024

@@ -23,7 +23,7 @@ import httpx2 as httpx
 import yaml
 
 from anywhere.kubernetes.tls import tls_context
-from anywhere.launcher.places import ROOT
+from anywhere.launcher.paths import ROOT
 from services.rules.metrics.members import Members
 from services.rules.metrics.panels import common_panels, package_panels
 from tests.bench.cluster import direct_access, install, kubectl, portal_on_cluster, some_namespace, wait_for

@@ -12,7 +12,7 @@ from playwright.sync_api import expect
 
 from anywhere.accounts.errors import invalid_credentials
 from anywhere.kubernetes.health import images
-from anywhere.launcher.places import ROOT
+from anywhere.launcher.paths import ROOT
 from services.errors import service_name_taken
 from services.operations.failures import revision_applied
 from tests.support.browser import Seat

@@ -9,7 +9,7 @@ from collections.abc import Callable
 from pathlib import Path
 from typing import Any
 
-from anywhere.launcher.places import ROOT
+from anywhere.launcher.paths import ROOT
 from tests.catalog.archives import CHART, DEPLOYMENT, VALUES, chart
 from tests.support.browser import Seat
 from tests.support.issuer import running_issuer

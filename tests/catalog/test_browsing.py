@@ -6,7 +6,7 @@ import pytest
 from django.core.cache import cache
 
 from catalog import access, facets
-from catalog.reach import Reach
+from catalog.visibility import Visibility
 from tests.support import factories
 
 pytestmark = pytest.mark.django_db
@@ -164,11 +164,11 @@ def test_list_queries_and_single_package_access_agree_on_visibility(alice, acme,
     withdrawn = factories.package("withdrawn", hidden, is_offered=False)
     withdrawn.shares.create(organization=acme.organization)
     for person in (alice, factories.user()):
-        reach = Reach.of(person)
+        reach = Visibility.of(person)
         found = set(reach.packages())
         assert found == set(access.visible_packages(person))
         assert sum(cell.number for cell in facets.of_catalogue(reach)) == len(found)
-    assert {given, installed} <= set(Reach.of(alice).packages())
+    assert {given, installed} <= set(Visibility.of(alice).packages())
 
 
 def test_the_counts_of_a_large_catalogue_are_kept_for_a_while(client, many, monkeypatch, request):

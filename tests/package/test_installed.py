@@ -16,7 +16,7 @@ import httpx2 as httpx
 import pytest
 
 from anywhere.cli.errors import portal_not_installed
-from anywhere.launcher.places import ROOT
+from anywhere.launcher.paths import ROOT
 from tests.support.command_line import CommandLine
 from tests.support.portal import Portal, free_ports
 

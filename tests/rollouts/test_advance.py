@@ -144,7 +144,7 @@ def test_a_bad_version_stops_after_three_failures_and_is_rolled_back() -> None:
     assert Operation.objects.filter(kind="rollback").count() == 3
     assert not Service.objects.filter(version=world.new).exists()
     assert world.offered() == 0
-    assert selectors.services_in_reach(rollout) == 20
+    assert selectors.count_eligible_services(rollout) == 20
     [told] = stopped_rollouts((), world.now)
     assert told.organization == world.package.provider.organization_id
     assert f"{title_of('image.not_found')} (3)" in told.detail

@@ -9,7 +9,7 @@ from uuid import UUID, uuid4
 import pytest
 
 from rollouts.rules.outcomes import UpgradeObservation, UpgradeOutcome, assess
-from rollouts.rules.progress import NextStep, RolloutCounts, free_places, next_step
+from rollouts.rules.progress import NextStep, RolloutCounts, free_slots, next_step
 from rollouts.rules.shares import chosen, size
 from rollouts.rules.windows import is_open
 
@@ -46,7 +46,7 @@ def test_another_rollout_begins_with_other_services() -> None:
 def test_concurrent_upgrades_are_limited_by_the_remaining_failure_budget(
     failed: int, under_way: int, free: int
 ) -> None:
-    assert free_places(3, RolloutCounts(offered=20, failed=failed, under_way=under_way)) == free
+    assert free_slots(3, RolloutCounts(offered=20, failed=failed, under_way=under_way)) == free
 
 
 @pytest.mark.parametrize(

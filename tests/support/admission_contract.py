@@ -8,7 +8,7 @@ import pytest
 
 from anywhere.clusters.gateways import Gateways
 from anywhere.kubernetes.gateway import Object, Ref
-from services.operations.dry_run import DryRunNamespace, ask, questions
+from services.operations.dry_run import DryRunNamespace, ask, requests_for
 from services.rules.admission import foreign
 from services.rules.preflight import Facts, assess
 
@@ -40,7 +40,7 @@ def store(replicas: int = 3, pod: Object | None = None, **security: Any) -> list
 
 def against(gateways: Gateways, objects: list[Object], place: DryRunNamespace) -> dict[str, str]:
     """Return the preflight errors for the objects: the detail of each finding, by its code."""
-    answers = ask(gateways.kubernetes, list(questions(objects, "store")), place)
+    answers = ask(gateways.kubernetes, list(requests_for(objects, "store")), place)
     quotas = gateways.kubernetes.list("v1/resourcequotas", place.namespace)
     facts = Facts(None, answers, quotas, namespace_exists=not place.instead, namespace=place.namespace, release="store")
     return {one.code: one.detail for one in assess(objects, facts, {}) if one.level == "error"}
@@ -157,5 +157,5 @@ class AdmissionContract:
         notes = {"meta.helm.sh/release-name": owner, "meta.helm.sh/release-namespace": namespace}
         meta = {"name": "store", "namespace": namespace, "annotations": notes}
         gateways.kubernetes.apply({"apiVersion": "v1", "kind": "Secret", "metadata": meta}, field_manager="helm")
-        answers = ask(gateways.kubernetes, list(questions(store(), "store")), DryRunNamespace(namespace))
+        answers = ask(gateways.kubernetes, list(requests_for(store(), "store")), DryRunNamespace(namespace))
         assert [one.level for one in foreign(answers, "store", namespace)] == levels

@@ -10,7 +10,7 @@ from typing import Any
 
 from playwright.sync_api import Browser, BrowserContext, Page, sync_playwright
 
-from anywhere.launcher.places import ROOT
+from anywhere.launcher.paths import ROOT
 from tests.support.portal import EMAIL, PASSWORD
 
 PATIENCE = 60_000  # milliseconds; a busy machine takes its time

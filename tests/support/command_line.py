@@ -10,7 +10,7 @@ from collections.abc import Callable
 from pathlib import Path
 from typing import Any
 
-from anywhere.launcher.places import ROOT
+from anywhere.launcher.paths import ROOT
 from tests.support import forked
 from tests.support.portal import EMAIL, PASSWORD, Portal
 from tests.support.waiting import wait_for

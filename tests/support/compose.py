@@ -7,7 +7,7 @@ from typing import Any
 
 import yaml
 
-from anywhere.launcher.places import ROOT
+from anywhere.launcher.paths import ROOT
 
 INNERMOST = re.compile(r"\$\{(\w+):[-?]([^{}]*)\}")  # a default may have a variable in it
 

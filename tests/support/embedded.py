@@ -17,7 +17,7 @@ import tempfile
 import time
 from pathlib import Path
 
-from anywhere.launcher.places import ROOT, Home
+from anywhere.launcher.paths import ROOT, Home
 from anywhere.launcher.ports import free_port
 from anywhere.launcher.postgres import FAST_WITHOUT_DURABILITY, Postgres, embedded_postgres
 from anywhere.launcher.program import Program

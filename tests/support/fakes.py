@@ -343,7 +343,7 @@ class FakeKubernetes:
         names = [one["name"] for one in (found.get("spec") or {}).get("containers") or []]
         if container and names and container not in names:
             raise Invalid(f"container {container} is not valid for pod {pod}")
-        if not simulated.is_there(command):
+        if not simulated.has_program(command):
             raise Invalid(f"{command[0]}: executable file not found in $PATH", code="command.not_started")
         done = self.cluster.commands(namespace, pod, list(command))
         output = "".join(text for _, text in done.output)

@@ -16,7 +16,7 @@ from collections.abc import Mapping, Sequence
 from multiprocessing import forkserver
 from unittest.mock import patch
 
-from anywhere.launcher.places import ROOT
+from anywhere.launcher.paths import ROOT
 
 Done = subprocess.CompletedProcess[str]
 processes = multiprocessing.get_context("forkserver")

@@ -20,7 +20,7 @@ from pathlib import Path
 import httpx2 as httpx
 
 from anywhere.launcher.kernel import die_with_parent
-from anywhere.launcher.places import ROOT
+from anywhere.launcher.paths import ROOT
 from anywhere.launcher.ports import is_free
 
 EMAIL, PASSWORD = "owner@example.com", "correct-horse-battery"

@@ -9,7 +9,7 @@ from pathlib import Path
 
 import yaml
 
-from anywhere.launcher.places import ROOT
+from anywhere.launcher.paths import ROOT
 from tests.support.portal import Portal
 
 IMAGE = "docker.io/library/postgres:18.6"

@@ -9,7 +9,7 @@ import time
 from contextlib import suppress
 from pathlib import Path
 
-from anywhere.launcher.places import ROOT
+from anywhere.launcher.paths import ROOT
 from tests.support.portal import OF_THE_TEST_RUN
 
 RUN = "import os, tests.support.embedded, time; print(os.environ['ANYWHERE_TEST_HOME'], flush=True); time.sleep(600)"

@@ -10,7 +10,7 @@ import subprocess
 import threading
 from functools import cache
 
-from anywhere.launcher.places import ROOT
+from anywhere.launcher.paths import ROOT
 
 ANY = "ANYTHING"  # a parameter that the test does not know; see `like`
 _ONE_AT_A_TIME = threading.Lock()

@@ -61,7 +61,7 @@ def waiting_queue(organization: UUID, is_failing: bool) -> Observation:
     )
 
 
-def is_well(now: datetime) -> bool:
+def is_healthy(now: datetime) -> bool:
     """Return whether every process is running, the queue is not stuck and alerts are being evaluated."""
     alive = {one.kind for one in process_heartbeats.processes() if one.is_alive}
     evaluated = Evaluation.objects.filter(evaluated_at__gt=now - EVALUATED_WITHIN)

@@ -23,11 +23,11 @@ ALERTMANAGER = "alertmanager"  # the source of these alerts
 MAX_SENT, MAX_KEPT = 500, 2000  # alerts per message, and firing alerts per organization
 MAX_LABELS, LONGEST_NAME, LONGEST_VALUE = 50, 100, 500
 LONGEST_LINK = 2000
-UNHEARD = timedelta(hours=25)  # Alertmanager resends firing alerts, by default every 4 hours; many choose a day
-Given = Mapping[str, Any]
+STALE_AFTER = timedelta(hours=25)  # Alertmanager resends firing alerts, by default every 4 hours; many choose a day
+AlertPayload = Mapping[str, Any]
 
 
-def receive(organization: Organization, given: Sequence[Given], now: datetime | None = None) -> None:
+def receive(organization: Organization, given: Sequence[AlertPayload], now: datetime | None = None) -> None:
     """Store firing alerts and delete resolved alerts; ignore alerts that this portal sent itself.
 
     Raise TooManyReceived for new alerts over the limit, after storing the others.
@@ -43,8 +43,8 @@ def receive(organization: Organization, given: Sequence[Given], now: datetime | 
     firing = {key: one for key, one in sorted(last.items()) if one["status"] == "firing"}
     known = set(stored.filter(fingerprint__in=list(firing)).values_list("fingerprint", flat=True))
     new = [key for key in firing if key not in known]
-    room = max(0, MAX_KEPT - stored.filter(heard_at__gte=now - UNHEARD).count()) if new else 0
-    refused = set(new[room:])
+    free_slots = max(0, MAX_KEPT - stored.filter(heard_at__gte=now - STALE_AFTER).count()) if new else 0
+    refused = set(new[free_slots:])
     ReceivedAlert.objects.bulk_create(
         [_row(organization, key, one, now) for key, one in firing.items() if key not in refused],
         update_conflicts=True,
@@ -55,7 +55,7 @@ def receive(organization: Organization, given: Sequence[Given], now: datetime | 
         raise errors.too_many_received(len(refused), MAX_KEPT)
 
 
-def _sent_by_this_portal(given: Iterable[Given]) -> set[str]:
+def _sent_by_this_portal(given: Iterable[AlertPayload]) -> set[str]:
     """Return the values of the label `alert` that are ids of this portal's alerts; its channels set that label."""
     labels = {one["labels"].get("alert", "") for one in given}
     ids = {label: id_ for label in labels if (id_ := uuid_of(label))}
@@ -63,7 +63,7 @@ def _sent_by_this_portal(given: Iterable[Given]) -> set[str]:
     return {label for label, id_ in ids.items() if id_ in sent}
 
 
-def _row(organization: Organization, fingerprint: str, one: Given, now: datetime) -> ReceivedAlert:
+def _row(organization: Organization, fingerprint: str, one: AlertPayload, now: datetime) -> ReceivedAlert:
     labels = {name[:LONGEST_NAME]: value[:LONGEST_VALUE] for name, value in sorted(one["labels"].items())[:MAX_LABELS]}
     notes = one["annotations"]
     title = notes.get("summary") or one["labels"].get("alertname") or "An alert without a name"

@@ -18,7 +18,7 @@ MAX_NOTICES = 100  # per alert
 LATE = timedelta(seconds=30)
 PACKAGE = "package"  # the source of alerts whose rules come from packages
 AROUND = timedelta(minutes=30)
-AFTERMATH = timedelta(minutes=3)  # a wider cause still covers others for this long after it has recovered
+COVER_AFTER_RECOVERY = timedelta(minutes=3)  # a wider cause still covers others for this long after it has recovered
 
 
 def alerts(
@@ -39,7 +39,7 @@ def alerts(
 def covering_alerts(now: datetime) -> QuerySet[Alert]:
     """Return the alerts of all organizations that can cover others: they fail, or did until a moment ago."""
     failing = Q(state=AlertState.OPEN) | Q(state=AlertState.PENDING, is_failing=True)
-    return Alert.objects.filter(failing | Q(resolved_at__gt=now - AFTERMATH))
+    return Alert.objects.filter(failing | Q(resolved_at__gt=now - COVER_AFTER_RECOVERY))
 
 
 def open_counts(organization: Organization) -> dict[str, int]:

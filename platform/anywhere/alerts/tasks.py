@@ -29,7 +29,7 @@ def evaluate() -> None:
 @shared_task(name="alerts.send_heartbeat", ignore_result=True, expires=50)
 def send_heartbeat() -> None:
     """Ping the external heartbeat URL, if set, while the portal is healthy; that monitor alerts when pings stop."""
-    if settings.HEARTBEAT_URL and portal.is_well(timezone.now()):
+    if settings.HEARTBEAT_URL and portal.is_healthy(timezone.now()):
         try:
             requests.get(settings.HEARTBEAT_URL)
         except NotDelivered as error:

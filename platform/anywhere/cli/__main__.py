@@ -101,7 +101,7 @@ def common(
 def main() -> None:
     """Run the command; turn every error into a message and an exit code."""
     terminal.prepare()
-    given, client = connect.divided(sys.argv[1:])
+    given, client = connect.split_arguments(sys.argv[1:])
     arguments = [a for a in given if a != "--json"]
     output.options.json = len(arguments) != len(given)
     try:

@@ -15,7 +15,7 @@ from anywhere.cli.auth import connected, fill_time_zone
 from anywhere.cli.client import Client
 from anywhere.cli.completion import clusters, services
 from anywhere.cli.errors import NOT_FOUND, USAGE, CliError
-from anywhere.cli.moments import length, local, moment
+from anywhere.cli.times import length, local, moment
 from anywhere.lib.times import format_time
 
 app = typer.Typer(help="List the open alerts; acknowledge and mute them.")

@@ -10,7 +10,7 @@ import typer
 from anywhere.cli import config, errors, files, output
 from anywhere.cli.client import Client
 from anywhere.cli.errors import CliError
-from anywhere.cli.moments import own_time_zone
+from anywhere.cli.times import own_time_zone
 
 
 def connected() -> Client:

@@ -31,7 +31,7 @@ NO_LOGIN = "No login was found in what the chart installed. If it needs one, set
 NAMED = re.compile(r"\{(\w+)\}")
 
 
-def divided(arguments: Sequence[str]) -> tuple[list[str], list[str]]:
+def split_arguments(arguments: Sequence[str]) -> tuple[list[str], list[str]]:
     """Split a command line into our arguments (`--forward` may have no value) and the client's, from --exec on."""
     given: list[str] = list(arguments)
     rest: list[str] = []

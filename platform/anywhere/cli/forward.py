@@ -20,7 +20,7 @@ from anywhere.cli.client import Client
 from anywhere.cli.errors import CliError
 
 HOST = "127.0.0.1"
-SIGN_SECONDS = 20.0  # keep-alive interval: proxies close idle connections
+KEEPALIVE_SECONDS = 20.0  # keep-alive interval: proxies close idle connections
 SILENT_SECONDS = 90.0  # the portal sends a keep-alive every 20 s; after this much silence it counts as gone
 CHUNK = 64 * 1024
 PORTAL_SILENT = "The portal stopped responding. Connections to the service were closed."
@@ -127,7 +127,7 @@ class Forwarder:
         try:
             # Not aiohttp's heartbeat: it ends a connection that is only slow to read.
             async with http.ws_connect(self.address, params=given, max_msg_size=0, compress=0) as there:
-                parts = [asyncio.create_task(part) for part in (_send(reader, there), _sign(there))]
+                parts = [asyncio.create_task(part) for part in (_send(reader, there), _send_keepalives(there))]
                 try:
                     await self._receive(there, writer)
                 finally:
@@ -191,8 +191,8 @@ async def _send(reader: asyncio.StreamReader, there: aiohttp.ClientWebSocketResp
         await there.close()  # the local program disconnected
 
 
-async def _sign(there: aiohttp.ClientWebSocketResponse) -> None:
+async def _send_keepalives(there: aiohttp.ClientWebSocketResponse) -> None:
     with suppress(OSError, aiohttp.ClientError):
         while True:
-            await asyncio.sleep(SIGN_SECONDS)
+            await asyncio.sleep(KEEPALIVE_SECONDS)
             await there.send_str("")

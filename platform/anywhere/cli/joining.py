@@ -63,7 +63,7 @@ def join(
     if not wait:
         return DONE
     until = time.monotonic() + timeout
-    operation = output.watch(client, _arrival(client, invitation, until), max(until - time.monotonic(), 1))
+    operation = output.watch(client, _wait_for_join(client, invitation, until), max(until - time.monotonic(), 1))
     if operation["state"] != "succeeded":
         if output.options.json:
             output.document(operation)
@@ -78,20 +78,20 @@ def _run(client: Client, invitation: dict[str, Any]) -> None:
     shell = shutil.which("sh")
     if shell is None:
         raise errors.shell_missing()
-    script = client.http.get(_here(client, invitation["command"])).text
+    script = client.http.get(_script_url(client, invitation["command"])).text
     done = subprocess.run([shell], input=script, text=True, check=False)
     if done.returncode:
         client.call("DELETE", f"{client.org}clusters/join/{invitation['id']}/")
         raise typer.Exit(FAILED)
 
 
-def _here(client: Client, command: str) -> str:
+def _script_url(client: Client, command: str) -> str:
     """Return the script's URL on the signed-in server."""
     code = command.partition("/join/")[2].split(" ")[0].strip("'")
     return f"{client.config.server.rstrip('/')}/join/{code}"
 
 
-def _arrival(client: Client, invitation: dict[str, Any], until: float) -> dict[str, Any]:
+def _wait_for_join(client: Client, invitation: dict[str, Any], until: float) -> dict[str, Any]:
     """Wait for the cluster to join and return its registration operation; print each new refusal meanwhile."""
     refusal = None
     try:

@@ -8,7 +8,7 @@ from typing import Annotated, Any
 import typer
 from rich.text import Text
 
-from anywhere.cli import errors, moments, output
+from anywhere.cli import errors, output, times
 from anywhere.cli.auth import connected
 from anywhere.cli.client import Client
 from anywhere.cli.completion import PackageName
@@ -29,7 +29,7 @@ def start(
     failures: Annotated[int, typer.Option(help="This many failures stop it.")] = 3,
 ) -> None:
     """Offer a version to a growing share of the services. It stops automatically when upgrades fail."""
-    length = moments.length(watch)
+    length = times.length(watch)
     if length is None:
         raise errors.no_length(watch)
     if not re.fullmatch(r"[0-9]{1,3}(,[0-9]{1,3})*", stages):
@@ -100,7 +100,7 @@ def show(package: PackageName) -> None:
     _show(_newest(connected(), package))
 
 
-def _steer(package: str, verb: str) -> None:
+def _post_action(package: str, verb: str) -> None:
     client = connected()
     _show(client.post(f"rollouts/{_newest(client, package)['id']}/{verb}/"))
 
@@ -108,22 +108,22 @@ def _steer(package: str, verb: str) -> None:
 @app.command("pause")
 def pause(package: PackageName) -> None:
     """Stop offering the version until the rollout is continued. Upgrades in progress still finish."""
-    _steer(package, "pause")
+    _post_action(package, "pause")
 
 
 @app.command("continue")
 def continue_rollout(package: PackageName) -> None:
     """Continue a paused rollout, with the same services."""
-    _steer(package, "continue")
+    _post_action(package, "continue")
 
 
 @app.command("everybody")
 def everybody(package: PackageName) -> None:
     """Offer the version to all services now. Failures still stop it."""
-    _steer(package, "everybody")
+    _post_action(package, "everybody")
 
 
 @app.command("stop")
 def stop(package: PackageName) -> None:
     """End the rollout: nobody is offered the version any more."""
-    _steer(package, "stop")
+    _post_action(package, "stop")

@@ -292,7 +292,7 @@ def nodes(name: ServiceName, cluster: Cluster = "", namespace: Namespace = "") -
         output.document(found)
         return
     rows = [
-        (n["name"], n["title"], "ready" if n["ready"] else "not ready", n["role"] or "", _behind(n["lag"]), n["node"],
+        (n["name"], n["title"], "ready" if n["ready"] else "not ready", n["role"] or "", _lag_text(n["lag"]), n["node"],
          n["zone"], n["problem"])
         for n in found
     ]  # fmt: skip
@@ -300,7 +300,7 @@ def nodes(name: ServiceName, cluster: Cluster = "", namespace: Namespace = "") -
     output.table(columns, rows, "Its package does not describe its pods.")
 
 
-def _behind(lag: dict[str, Any] | None) -> str:
+def _lag_text(lag: dict[str, Any] | None) -> str:
     return f"{lag['value']:g} {lag['unit']}" if lag else ""
 
 

@@ -12,8 +12,8 @@ from rich.text import Text
 from anywhere.cli import output
 from anywhere.cli.auth import connected
 from anywhere.cli.completion import Namespace, ServiceName
-from anywhere.cli.moments import length, local, moment
 from anywhere.cli.services import Cluster
+from anywhere.cli.times import length, local, moment
 from anywhere.lib.times import format_time, require_time
 
 SEVERITIES = {"critical": "red", "warning": "yellow"}

@@ -110,7 +110,7 @@ def replace_credential(
     """
     with transaction.atomic():
         row = Cluster.objects.select_for_update().get(pk=cluster.pk)
-        check_stays(row)
+        check_not_removed(row)
         operation = _request("replace_credential", cluster, user, _input(record, cluster.namespace, account))
         save_uploaded_credential(cluster, record, agent=agent)
         if row.state == ClusterState.FAILED:
@@ -181,7 +181,7 @@ def check_not_practice(cluster: Cluster) -> None:
         raise errors.practice_credential_fixed()
 
 
-def check_stays(cluster: Cluster) -> None:
+def check_not_removed(cluster: Cluster) -> None:
     """Raise ClusterNotReady for a cluster that was removed or is being removed."""
     if cluster.state == ClusterState.REMOVING:
         raise errors.cluster_being_removed(cluster.name)

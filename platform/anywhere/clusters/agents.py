@@ -17,7 +17,7 @@ def expected_agent(cluster_id: str) -> ExpectedAgent | None:
 
     The server certificate is always verified, because nothing else distinguishes the cluster from an impostor.
     """
-    given = _given_with_agent([cluster_id]).get(cluster_id)
+    given = _pending_agent_credentials([cluster_id]).get(cluster_id)
     cluster = Cluster.objects.filter(pk=cluster_id).exclude(state=ClusterState.REMOVED).first()
     if cluster is None or not (cluster.through_agent or given):
         return None
@@ -31,13 +31,13 @@ def expected_agent(cluster_id: str) -> ExpectedAgent | None:
 
 def without_agent(cluster_ids: Collection[str]) -> set[str]:
     """Return the ids of the given clusters that no longer have an agent, for example because they were removed."""
-    given = _given_with_agent(cluster_ids)
+    given = _pending_agent_credentials(cluster_ids)
     present = Cluster.objects.filter(pk__in=list(cluster_ids)).exclude(state=ClusterState.REMOVED)
     known = {str(key): through_agent for key, through_agent in present.values_list("pk", "through_agent")}
     return {key for key in cluster_ids if not (known.get(key) or (key in given and key in known))}
 
 
-def _given_with_agent(cluster_ids: Collection[str]) -> dict[str, dict[str, Any]]:
+def _pending_agent_credentials(cluster_ids: Collection[str]) -> dict[str, dict[str, Any]]:
     """Return the credentials, by cluster, with which an operation is about to connect through an agent.
 
     Call this before reading the clusters: the operation deletes the credential when it sets `through_agent`.

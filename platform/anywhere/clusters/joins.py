@@ -106,7 +106,7 @@ def find(code: Any, token: str = "") -> Join:
     """Return the join for a code if it is pending or has accepted this token; raise JoinCodeRefused otherwise."""
     rows = Join.objects.select_related("organization", "requested_by", "cluster")
     join = rows.filter(code_digest=_digest(str(code)), expires_at__gt=timezone.now()).first()
-    if join is None or not (join.state == JoinState.WAITING or _has_got(join, token)):
+    if join is None or not (join.state == JoinState.WAITING or _joined_with_token(join, token)):
         raise errors.join_code_refused()
     people.check(people.role_of(join.requested_by, join.organization), "change")
     return join
@@ -114,7 +114,7 @@ def find(code: Any, token: str = "") -> Join:
 
 def arrive(join: Join, report: Mapping[str, Any]) -> str:
     """Return the objects for the script to create; if the cluster is refused, store the reason for the page."""
-    return _keeping_refusal(join, lambda: _arrive(join, report))
+    return _recording_refusal(join, lambda: _arrive(join, report))
 
 
 def accept(join: Join, token: str, visit: str = "") -> Join:
@@ -122,7 +122,7 @@ def accept(join: Join, token: str, visit: str = "") -> Join:
 
     `visit` is the value that `arrive` returned. Raise OtherCluster when another cluster has run the command since.
     """
-    return join if _has_got(join, token) else _keeping_refusal(join, lambda: _accept(join, token, visit))
+    return join if _joined_with_token(join, token) else _recording_refusal(join, lambda: _accept(join, token, visit))
 
 
 def _arrive(join: Join, report: Mapping[str, Any]) -> str:
@@ -143,7 +143,7 @@ def _arrive(join: Join, report: Mapping[str, Any]) -> str:
             with_agent = True
     if with_agent:
         endpoint = join_agent.endpoint(report)
-    plan = rules.plan(_account_there(known) or join.account, namespace)
+    plan = rules.plan(_existing_account(known) or join.account, namespace)
     if report["rights"] is not None:
         plan = join_objects.reduced(plan, join_objects.permissions(report["rights"]))
     seen = {
@@ -158,20 +158,20 @@ def _arrive(join: Join, report: Mapping[str, Any]) -> str:
     if not Join.objects.filter(pk=join.pk, state=JoinState.WAITING).update(seen=seen, cluster=known, refusal=None):
         raise errors.join_code_refused()
     join.seen, join.cluster, join.refusal = seen, known, None
-    return join_objects.answer(plan, _visit(join))
+    return join_objects.answer(plan, _report_digest(join))
 
 
 def _accept(join: Join, token: str, visit: str) -> Join:
     if not join.seen:
         raise errors.join_code_refused()
-    if visit and visit != _visit(join):
+    if visit and visit != _report_digest(join):
         raise errors.joined_by_two()
     record = _record(join.seen["cluster"], token)
     account, namespace, with_agent = (join.seen[key] for key in ("account", "namespace", "agent"))
     with transaction.atomic():
         if not Join.objects.filter(pk=join.pk, state=JoinState.WAITING).update(state=JoinState.JOINED):
             join.refresh_from_db()
-            if _has_got(join, token):
+            if _joined_with_token(join, token):
                 return join
             raise errors.join_code_refused()
         user, organization = join.requested_by, join.organization
@@ -189,16 +189,16 @@ def _accept(join: Join, token: str, visit: str) -> Join:
     return join
 
 
-def _visit(join: Join) -> str:
+def _report_digest(join: Join) -> str:
     """Return a short digest of the most recent report from a cluster."""
     return _digest(json.dumps(join.seen, sort_keys=True))[:16]
 
 
-def _has_got(join: Join, token: str) -> bool:
+def _joined_with_token(join: Join, token: str) -> bool:
     return join.state == JoinState.JOINED and join.seen.get("token") == _digest(token)
 
 
-def _keeping_refusal(join: Join, act: Callable[[], Answer]) -> Answer:
+def _recording_refusal(join: Join, act: Callable[[], Answer]) -> Answer:
     """Call `act`; store and audit a refusal, unless it repeats the previous one, so that the page can show it."""
     try:
         return act()
@@ -275,7 +275,7 @@ def _known(join: Join, identity: str, server: str, namespace: str) -> Cluster | 
     join was meant to renew a different cluster.
     """
     if join.renews and join.cluster is not None:
-        actions.check_stays(join.cluster)
+        actions.check_not_removed(join.cluster)
         if identity and join.cluster.identity and identity != join.cluster.identity:
             raise errors.joined_other_cluster(join.cluster.name)
         return join.cluster
@@ -301,10 +301,10 @@ def _account_name(organization: Organization, name: str, namespace: str, cluster
     planned = rules.account_name(organization.pk, f"joined as {name}", namespace)
     if Credential.objects.filter(service_account=planned).exclude(cluster=cluster).exists():
         planned = rules.account_name(secrets.token_hex(8))
-    return _account_there(cluster) or planned
+    return _existing_account(cluster) or planned
 
 
-def _account_there(cluster: Cluster | None) -> str:
+def _existing_account(cluster: Cluster | None) -> str:
     """Return the service account that the portal created in the cluster earlier; "" when there is none."""
     own = Credential.objects.filter(cluster=cluster, purpose=PORTAL, kind="service-account") if cluster else None
     found = own.first() if own else None

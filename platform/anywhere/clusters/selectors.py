@@ -38,13 +38,13 @@ def registrations(cluster: Cluster, *, removed: bool = False) -> QuerySet[Cluste
 
     A cluster is identified by the uid of its kube-system namespace, or by its address if the account may not read that.
     """
-    same = _same_cluster(cluster.pk, cluster.identity, cluster.server, **_known_by(cluster))
+    same = _same_cluster(cluster.pk, cluster.identity, cluster.server, **_match_flags(cluster))
     return (Cluster.objects.all() if removed else present()).filter(same)
 
 
 def registration_states(cluster: Cluster) -> list[tuple[UUID, UUID, str]]:
     """Return id, organization and state of each of `registrations`, the removed ones too."""
-    return list(_registration_states(cluster.pk, cluster.identity, cluster.server, **_known_by(cluster)))
+    return list(_registration_states(cluster.pk, cluster.identity, cluster.server, **_match_flags(cluster)))
 
 
 def registration_ids(cluster: Cluster) -> list[UUID]:
@@ -57,7 +57,7 @@ def _registration_states(*place: Parameter, **known_by: bool) -> QuerySet[Cluste
     return Cluster.objects.filter(_same_cluster(*place, **known_by)).values_list("pk", "organization_id", "state")
 
 
-def _known_by(cluster: Cluster) -> dict[str, bool]:
+def _match_flags(cluster: Cluster) -> dict[str, bool]:
     return {"by_identity": bool(cluster.identity), "by_address": bool(cluster.server), "practice": cluster.is_practice}
 
 

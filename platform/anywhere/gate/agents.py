@@ -141,8 +141,8 @@ class Agents:
         Otherwise close the connection with the reason.
         """
         try:
-            await self._add_tunnel(visit, tunnel, await self._proved(visit, tunnel, HELLO_SECONDS))
-            await self._while_proved(visit, tunnel)
+            await self._add_tunnel(visit, tunnel, await self._verified_hello(visit, tunnel, HELLO_SECONDS))
+            await self._keep_verifying(visit, tunnel)
         except Exception as error:  # on any error, an unauthenticated agent must be disconnected
             is_known = isinstance(error, AppError | StreamBroken | TimeoutError)
             reason = _reason(error) if is_known else "The portal cannot authenticate the agent."
@@ -150,7 +150,7 @@ class Agents:
             logger.warning("agent.refused", extra=extra, exc_info=not is_known)
             await visit.socket.close(code=1008, message=reason.encode()[:LONGEST_REASON])
 
-    async def _proved(self, visit: Visit, tunnel: Tunnel, seconds: float) -> Hello:
+    async def _verified_hello(self, visit: Visit, tunnel: Tunnel, seconds: float) -> Hello:
         """Wait for the agent's next hello message, verify it with the cluster, and return it."""
         async with asyncio.timeout(seconds):
             hello = Hello.read(await visit.hellos.get())
@@ -167,7 +167,7 @@ class Agents:
         await self._on_change(visit.cluster, hello.digest)
         await self._close(self.tunnels[visit.cluster][:-MOST_EACH], "Newer agents of this cluster have connected.")
 
-    async def _while_proved(self, visit: Visit, tunnel: Tunnel) -> None:
+    async def _keep_verifying(self, visit: Visit, tunnel: Tunnel) -> None:
         """Wait until the tunnel closes; raise StreamBroken once the token is refused, or unverified for an hour.
 
         Agents of earlier versions authenticate only once. They reconnect immediately, until they are upgraded.
@@ -177,7 +177,7 @@ class Agents:
             if tunnel.reason:  # checked too, because some calls swallow the task's cancellation
                 return
             with suppress(TimeoutError, GatewayError):  # the API server may be unavailable for a while
-                await self._proved(visit, tunnel, left)
+                await self._verified_hello(visit, tunnel, left)
                 ends = time.monotonic() + PROVED_SECONDS
         raise StreamBroken("The agent has not authenticated for an hour.")
 

@@ -90,11 +90,11 @@ class Proxy:
             opening = asyncio.open_connection(host, int(port), limit=4 * PIECE)
             there, to_there = await asyncio.wait_for(opening, CONNECT_SECONDS)
         except (OSError, TimeoutError, RedisError) as error:
-            raise Refusal(503, await self._away(wanted.cluster)) from error
+            raise Refusal(503, await self._disconnected_reason(wanted.cluster)) from error
         to_there.write(wanted.head.replace(b"\r\n\r\n", f"\r\n{PASSED_ON}: 1\r\n\r\n".encode()))
         await asyncio.gather(_copy(reader, to_there), _copy(there, writer))
 
-    async def _away(self, cluster: str) -> str:
+    async def _disconnected_reason(self, cluster: str) -> str:
         with suppress(RedisError):
             if seen := await self.holders.seen_at(cluster):
                 return f"The cluster's agent is not connected since {seen:%d %b %Y %H:%M} UTC"

@@ -19,7 +19,7 @@ from anywhere.helm import private_dirs, process, storage, unset_replicas
 from anywhere.helm.command import QUICK_LOCALE, READ_SECONDS, HelmCommand, run_coroutine
 from anywhere.helm.errors import InvalidName
 from anywhere.helm.gateway import Release, ReleaseRequest
-from anywhere.helm.held import HeldHelm
+from anywhere.helm.paused import PausedHelm
 from anywhere.helm.render import check_chart, check_names, explain, has_definitions, render, uses_lookup
 from anywhere.kubernetes import kinds
 from anywhere.kubernetes.errors import BadResponse, NotFound
@@ -54,7 +54,7 @@ class HelmClient:
         self.cancelled = cancelled or (lambda: False)
         self._private_dir: Path | None = None
         self._waiting: dict[tuple[str, ...], Popen[bytes]] = {}
-        self._held: dict[tuple[str, ...], HeldHelm] = {}
+        self._paused: dict[tuple[str, ...], PausedHelm] = {}
         self._staged: dict[Path, Path] = {}  # chart → the placeholder file given to a prestarted Helm
         self._records: dict[tuple[str, str, int], Object] = {}  # cached: a revision's manifest never changes
 
@@ -64,7 +64,7 @@ class HelmClient:
     def __exit__(self, *exc: object) -> None:
         while self._waiting:
             process.discard(self._waiting.popitem()[1])
-        self._discard_held()
+        self._discard_paused()
         if self._private_dir is not None:
             private_dirs.remove(self._private_dir)
             self._private_dir = None
@@ -188,16 +188,16 @@ class HelmClient:
 
     def begin_install(self, request: ReleaseRequest) -> list[Object] | None:
         """Start an install, pause it until `install_or_upgrade`, and return its objects; None if that is impossible."""
-        self._discard_held()
+        self._discard_paused()
         chart = check_chart(request.chart)
         if has_definitions(chart) or self._command(online=True).client_version().major < 4:
             return None
         self._upgrade(request, chart, h.never, only_renders=True)
-        return next((held.objects for held in self._held.values()), None)
+        return next((held.objects for held in self._paused.values()), None)
 
-    def _discard_held(self) -> None:
-        while self._held:
-            self._held.popitem()[1].discard()
+    def _discard_paused(self) -> None:
+        while self._paused:
+            self._paused.popitem()[1].discard()
 
     def warm_up(self, request: ReleaseRequest) -> None:
         """Start a helm process that waits for the values of this request, and return at once.
@@ -242,7 +242,7 @@ class HelmClient:
         is_server_side = command.client_version().major >= 4
         command.cancelled = lambda: self.cancelled() or should_abort()
         command.waiting, command.only_starts = self._waiting, only_starts
-        command.held, command.only_renders = self._held, only_renders
+        command.held, command.only_renders = self._paused, only_renders
         # The API server rejects unknown fields itself; Helm would fetch the whole OpenAPI document just to learn that.
         command.added = ("--disable-openapi-validation",) if is_server_side else ()
         if request.unset_replicas and is_server_side:

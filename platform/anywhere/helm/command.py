@@ -14,8 +14,8 @@ from typing import Any
 import semver
 from pyhelm3 import Command
 
-from anywhere.helm import error_rules, held, process
-from anywhere.helm.held import HeldHelm
+from anywhere.helm import error_rules, paused, process
+from anywhere.helm.paused import PausedHelm
 from anywhere.lib import helm_yaml, tracing
 
 logger = logging.getLogger(__name__)
@@ -54,7 +54,7 @@ class HelmCommand(Command):
         self.added: tuple[str, ...] = ()
         self.waiting: dict[tuple[str, ...], Popen[bytes]] = {}  # started, and not given their input yet
         self.only_starts = False
-        self.held: dict[tuple[str, ...], HeldHelm] = {}  # have rendered their input and are paused
+        self.held: dict[tuple[str, ...], PausedHelm] = {}  # have rendered their input and are paused
         self.only_renders = False
 
     async def run(self, command: list[Any], input: bytes | None = None) -> bytes:
@@ -73,7 +73,7 @@ class HelmCommand(Command):
         if input is not None:  # values; pyhelm3 writes escapes that Helm does not know
             input = helm_yaml.to_json(json.loads(input)).encode()
         if self.only_renders:
-            found = held.start(
+            found = paused.start(
                 argv, input or b"", env=self.env, cwd=self.cwd, limits=self.limits, cancelled=self.cancelled
             )
             if found is not None:

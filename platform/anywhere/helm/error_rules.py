@@ -9,7 +9,7 @@ from dataclasses import dataclass
 from anywhere.helm.errors import ChartTooHeavy, HelmFailed, InvalidChart, RefusedByChart, ReleaseBusy
 from anywhere.helm.process import ProcessResult
 from anywhere.kubernetes.errors import (
-    AgentAway,
+    AgentDisconnected,
     Conflict,
     Forbidden,
     GatewayError,
@@ -80,7 +80,7 @@ RULES = (
         code="cluster.immutable_field",
     ),
     _rule(r"x509:|certificate signed by unknown authority|certificate is (not )?valid", TlsFailed),
-    _rule(r"cluster's agent", AgentAway, retryable=True, outcome_unknown=True),
+    _rule(r"cluster's agent", AgentDisconnected, retryable=True, outcome_unknown=True),
     _rule(
         r"connection refused|no route to host|i/o timeout|network is unreachable|connection reset|unexpected EOF"
         r"|client connection lost|TLS handshake timeout|cluster unreachable|etcdserver|no such host|\bEOF\b"

@@ -13,7 +13,7 @@ from typing import Any, Self, TypeVar
 from urllib.parse import unquote, urlsplit
 
 from anywhere.kubernetes.endpoint import CheckedEndpoint
-from anywhere.kubernetes.errors import AgentAway, Stopped, TimedOut, TlsFailed, TooLarge, Unreachable
+from anywhere.kubernetes.errors import AgentDisconnected, Stopped, TimedOut, TlsFailed, TooLarge, Unreachable
 from anywhere.kubernetes.tls import tls_error
 
 CONNECT_SECONDS = 5.0
@@ -149,14 +149,14 @@ def _connect_to(address: str, port: int) -> socket.socket:
 
 
 def _connect_via(endpoint: CheckedEndpoint) -> socket.socket:
-    """Return a connection to the cluster that the portal's own proxy has opened; AgentAway when it cannot."""
+    """Return a connection to the cluster that the portal's own proxy has opened; AgentDisconnected when it cannot."""
     proxy = urlsplit(endpoint.via)
     credential = base64.b64encode(f"{unquote(proxy.username or '')}:{unquote(proxy.password or '')}".encode()).decode()
     target = urlsplit(endpoint.url(endpoint.host)).netloc
     try:
         raw = _connect_to(proxy.hostname or "", proxy.port or 80)
     except OSError as exc:
-        raise gate_away() from exc
+        raise gate_unreachable() from exc
     try:
         raw.sendall(f"CONNECT {target} HTTP/1.1\r\nProxy-Authorization: Basic {credential}\r\n\r\n".encode())
         head = b""
@@ -164,7 +164,7 @@ def _connect_via(endpoint: CheckedEndpoint) -> socket.socket:
             raw.settimeout(_current.get().remaining())
             part = raw.recv(4096)
             if not part or len(head) > MAX_HEAD:
-                raise gate_away()
+                raise gate_unreachable()
             head += part
     except BaseException:
         raw.close()
@@ -172,11 +172,11 @@ def _connect_via(endpoint: CheckedEndpoint) -> socket.socket:
     status, _, reason = head.split(b"\r\n")[0].decode("latin-1").partition(" ")[2].partition(" ")
     if status != "200":
         raw.close()
-        raise AgentAway(f"{reason}.")
+        raise AgentDisconnected(f"{reason}.")
     return raw
 
 
-def gate_away() -> Unreachable:
+def gate_unreachable() -> Unreachable:
     """Return the error for a gate process that does not respond."""
     return Unreachable("The portal's gate process, which connects to the cluster's agent, does not answer.")
 

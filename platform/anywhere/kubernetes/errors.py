@@ -35,7 +35,7 @@ class Unreachable(GatewayError):
     retryable = True
 
 
-class AgentAway(Unreachable):
+class AgentDisconnected(Unreachable):
     """The cluster is reached through its agent, which is not connected now."""
 
     code = "cluster.agent_away"

@@ -248,7 +248,7 @@ WORKLOADS = tuple(
     name for name, wanted in _PODS.items() if wanted.lasting and wanted.template
 )  # which keep pods running
 SCALABLE = tuple(name for name, wanted in _PODS.items() if wanted.count == "replicas")
-LASTING = tuple(name for name, wanted in _PODS.items() if wanted.lasting)  # workloads and pods
+LONG_RUNNING = tuple(name for name, wanted in _PODS.items() if wanted.lasting)  # workloads and pods
 ROLLED_OUT = tuple(name for name, wanted in _PODS.items() if wanted.rolled_out)
 REPLICATED = tuple(name for name in ROLLED_OUT if name in SCALABLE)  # kinds that charts use to run their servers
 

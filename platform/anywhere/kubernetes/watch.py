@@ -17,9 +17,9 @@ import aiohttp
 from aiohttp.abc import AbstractResolver, ResolveResult
 from yarl import URL
 
-from anywhere.kubernetes.connection import MAX_BYTES, gate_away
+from anywhere.kubernetes.connection import MAX_BYTES, gate_unreachable
 from anywhere.kubernetes.endpoint import CheckedEndpoint, endpoint_of
-from anywhere.kubernetes.errors import AgentAway, BadResponse, GatewayError, TimedOut, TooLarge, Unreachable
+from anywhere.kubernetes.errors import AgentDisconnected, BadResponse, GatewayError, TimedOut, TooLarge, Unreachable
 from anywhere.kubernetes.exec_protocol import MAX_MESSAGE, PING_SECONDS, PROTOCOLS
 from anywhere.kubernetes.interactive import InteractiveCommand
 from anywhere.kubernetes.port_forward import PROTOCOL as PORT_FORWARD
@@ -301,9 +301,9 @@ def _event(line: bytes) -> tuple[str, dict[str, Any]]:
 
 def _error(exc: BaseException, seconds: float) -> GatewayError:
     if isinstance(exc, aiohttp.ClientHttpProxyError):
-        return AgentAway(f"{exc.message}.")
+        return AgentDisconnected(f"{exc.message}.")
     if isinstance(exc, aiohttp.ClientProxyConnectionError):
-        return gate_away()
+        return gate_unreachable()
     if isinstance(exc, aiohttp.ClientConnectorCertificateError | aiohttp.ClientConnectorSSLError | ssl.SSLError):
         return _tls_error(exc)
     if isinstance(exc, aiohttp.ConnectionTimeoutError):

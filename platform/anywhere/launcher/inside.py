@@ -14,7 +14,7 @@ from pathlib import Path
 
 from anywhere.launcher.keys import load_keys
 from anywhere.launcher.options import Options, read_options
-from anywhere.launcher.places import Home
+from anywhere.launcher.paths import Home
 from anywhere.launcher.postgres import address
 from anywhere.launcher.preparation import STATE
 from anywhere.launcher.programs import shared_environment

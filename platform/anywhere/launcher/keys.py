@@ -9,7 +9,7 @@ from collections.abc import Callable, Collection
 from dataclasses import dataclass
 
 from anywhere.launcher import errors
-from anywhere.launcher.places import Home
+from anywhere.launcher.paths import Home
 
 FILE = "secrets.json"
 

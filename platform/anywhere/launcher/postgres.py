@@ -17,7 +17,7 @@ from anywhere.launcher import errors
 from anywhere.launcher.account import SystemAccount, server_account
 from anywhere.launcher.data_folder import move_to_home, move_tree
 from anywhere.launcher.kernel import kill, processes_in, works_in
-from anywhere.launcher.places import write_private
+from anywhere.launcher.paths import write_private
 from anywhere.launcher.program import MARK, Program
 
 USER = DATABASE = "anywhere"

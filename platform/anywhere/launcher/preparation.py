@@ -14,7 +14,7 @@ from pathlib import Path
 from anywhere.launcher import errors
 from anywhere.launcher.logs import last_lines
 from anywhere.launcher.options import Options
-from anywhere.launcher.places import Home, write_private
+from anywhere.launcher.paths import Home, write_private
 from anywhere.lib.installation import ROOT, SOURCES, folder_of
 
 STATE = "state.json"

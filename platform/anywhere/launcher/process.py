@@ -14,7 +14,7 @@ from pathlib import Path
 from anywhere.launcher.commands import ListenConfig, commands
 from anywhere.launcher.keys import load_keys
 from anywhere.launcher.options import TUNNELS
-from anywhere.launcher.places import Home, write_private
+from anywhere.launcher.paths import Home, write_private
 
 USAGE = (
     "usage: python -m anywhere.launcher.process web|events|worker|beat|watcher|gate|practice|charts|prepare [--keys]"

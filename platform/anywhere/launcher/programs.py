@@ -14,7 +14,7 @@ from anywhere.launcher.commands import ListenConfig, commands
 from anywhere.launcher.helm import NEEDED_MAJOR, major_of, provide_helm
 from anywhere.launcher.keys import Keys
 from anywhere.launcher.options import GATE, PRACTICE, TUNNELS, WEB, Options
-from anywhere.launcher.places import Home
+from anywhere.launcher.paths import Home
 from anywhere.launcher.program import MARK, Program
 from anywhere.launcher.steps import Progress, StepFailed
 from anywhere.lib.installation import ROOT, has_practice, python_path

@@ -14,7 +14,7 @@ from anywhere.launcher.data_folder import in_use
 from anywhere.launcher.keys import Keys, load_keys
 from anywhere.launcher.logs import last_lines
 from anywhere.launcher.options import GATE, PRACTICE, TUNNELS, WEB, Options
-from anywhere.launcher.places import Home
+from anywhere.launcher.paths import Home
 from anywhere.launcher.ports import free_port, is_free
 from anywhere.launcher.postgres import Postgres, embedded_postgres
 from anywhere.launcher.preparation import STATE, fingerprint, is_prepared, prepare
@@ -22,7 +22,7 @@ from anywhere.launcher.program import MARK
 from anywhere.launcher.programs import application_programs, shared_environment
 from anywhere.launcher.readiness import missing_for_ready
 from anywhere.launcher.screen import report, step
-from anywhere.launcher.supervisor import KEEPS_ENDING, Supervisor
+from anywhere.launcher.supervisor import CRASH_LOOP_EXITS, Supervisor
 from anywhere.launcher.valkey import Valkey
 from anywhere.lib.installation import has_practice
 
@@ -172,7 +172,7 @@ def wait_until_ready(options: Options, supervisor: Supervisor) -> None:
         if not missing:
             return
         for child in supervisor.children.values():
-            if child.quick_ends >= KEEPS_ENDING:
+            if child.quick_ends >= CRASH_LOOP_EXITS:
                 lines = "\n".join("    " + line for line in last_lines(child.log))
                 raise errors.program_ending(child.program.name, lines, child.log)
         if time.monotonic() > deadline:

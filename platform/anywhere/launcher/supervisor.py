@@ -16,7 +16,7 @@ from anywhere.launcher.logs import rotate
 from anywhere.launcher.program import Program
 
 FIRST_PAUSE, LONGEST_PAUSE, STABLE_SECONDS = 0.2, 15.0, 30.0
-KEEPS_ENDING = 4
+CRASH_LOOP_EXITS = 4
 ORPHANS_EVERY, LOGS_EVERY = 2.0, 5.0
 GRACE_FOR_PROGRAMS, GRACE_FOR_DATABASES = 5.0, 3.0
 
@@ -117,9 +117,9 @@ class Supervisor:
         pause = min(FIRST_PAUSE * 2 ** max(0, child.quick_ends - 1), LONGEST_PAUSE)
         child.start_due = now + pause
         name, end = child.program.name, describe_exit(child.last_exit)
-        if child.quick_ends < KEEPS_ENDING:
+        if child.quick_ends < CRASH_LOOP_EXITS:
             self.report(f"{name} {end}; it starts again in {pause:.1f} s.")
-        elif child.quick_ends == KEEPS_ENDING:
+        elif child.quick_ends == CRASH_LOOP_EXITS:
             self.report(f"{name} {end} and keeps exiting: read {child.log}. It is restarted each time.")
         self._orphans_due = 0.0
 

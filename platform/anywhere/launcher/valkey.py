@@ -10,7 +10,7 @@ from pathlib import Path
 
 from anywhere.launcher import errors
 from anywhere.launcher.kernel import kill, processes_in
-from anywhere.launcher.places import write_private
+from anywhere.launcher.paths import write_private
 from anywhere.launcher.program import MARK, Program
 
 

@@ -123,7 +123,7 @@ class AddressPolicy:
     def check_address(self, address: IPAddress | str) -> None:
         """Raise AddressRefused for an IP address that may not be connected to."""
         given = ipaddress.ip_address(address) if isinstance(address, str) else address
-        for one in _meanings(given):
+        for one in _with_embedded_ipv4(given):
             if one in METADATA_ADDRESSES:
                 raise _refused("metadata", f"{given} is a cloud's metadata service, not a cluster.")
             if one.is_loopback:
@@ -250,7 +250,7 @@ def _number(label: str) -> int:
     return int(label, 8) if label.startswith("0") and label != "0" else int(label)
 
 
-def _meanings(address: IPAddress) -> list[IPAddress]:
+def _with_embedded_ipv4(address: IPAddress) -> list[IPAddress]:
     """Return the address and every IPv4 address embedded in it (mapped, NAT64, 6to4, Teredo)."""
     found: list[IPAddress] = [address]
     if isinstance(address, ipaddress.IPv6Address):

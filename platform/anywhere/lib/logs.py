@@ -14,7 +14,7 @@ from celery import current_app
 from anywhere.lib import log_context, redact
 from anywhere.lib.times import format_time
 
-OFTEN = timedelta(minutes=10)
+FREQUENT_INTERVAL = timedelta(minutes=10)
 OPERATION = "operations.run["
 _STANDARD = frozenset(logging.LogRecord("", 0, "", 0, "", (), None).__dict__) | {"message", "asctime", "taskName"}
 
@@ -39,13 +39,13 @@ class PeriodicTaskFilter(logging.Filter):
         """Return False for routine records about a periodic task or an operation."""
         if record.levelno > logging.INFO or not record.name.startswith("celery."):
             return True
-        return not any(name in record.getMessage() for name in (*_sent_often(), OPERATION))
+        return not any(name in record.getMessage() for name in (*_frequent_tasks(), OPERATION))
 
 
-def _sent_often() -> list[str]:
+def _frequent_tasks() -> list[str]:
     """Return the names of the tasks that beat sends more often than every ten minutes."""
     scheduled = current_app.conf.beat_schedule.values()
-    return [entry["task"] for entry in scheduled if entry["schedule"].run_every < OFTEN]
+    return [entry["task"] for entry in scheduled if entry["schedule"].run_every < FREQUENT_INTERVAL]
 
 
 def facts_of(record: logging.LogRecord) -> dict[str, Any]:

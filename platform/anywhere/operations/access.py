@@ -9,7 +9,7 @@ from django.db.models import QuerySet
 from anywhere.accounts import access
 from anywhere.accounts.models import Membership, Role, User
 from anywhere.lib.compiled import Parameter, compiled
-from anywhere.operations.models import QUESTIONS, Operation
+from anywhere.operations.models import READ_ONLY_KINDS, Operation
 
 
 def get_operation(user: User | None, operation_id: Any, *, to: access.To = "view") -> Operation:
@@ -25,7 +25,7 @@ def is_still_allowed(operation: Operation) -> bool:
     """Return whether the requester may still run this operation; one without a requester is always allowed."""
     if operation.requested_by_id is None:
         return True
-    least = Role.VIEWER if operation.kind in QUESTIONS else Role.MEMBER
+    least = Role.VIEWER if operation.kind in READ_ONLY_KINDS else Role.MEMBER
     return _active_members(operation.organization_id, operation.requested_by_id, least=least).exists()
 
 

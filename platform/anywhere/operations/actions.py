@@ -17,7 +17,7 @@ from anywhere.accounts.models import Organization, User
 from anywhere.lib.compiled import Parameter, compiled
 from anywhere.operations import ended, errors, lease, registry
 from anywhere.operations.errors import superseded_document
-from anywhere.operations.models import ACTIVE, HELD, Operation, State
+from anywhere.operations.models import ACTIVE, LEASED, Operation, State
 from anywhere.operations.rules.steps import step
 
 logger = logging.getLogger(__name__)
@@ -107,7 +107,7 @@ def cancel(operation: Operation, user: User | None = None) -> Operation:
             row.save()
             _count_on_commit(row, State.CANCELLED)
             _resume_on_commit(row.parent_id)
-        elif row.state in HELD:
+        elif row.state in LEASED:
             fields: dict[str, Any] = {"cancel_requested_at": Now()}
             if row.state != State.VERIFYING:
                 fields["state"] = State.CANCELLING

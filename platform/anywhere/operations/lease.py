@@ -20,7 +20,7 @@ from django.db.models.functions import Now
 
 from anywhere.lib.compiled import Parameter, compiled
 from anywhere.operations import access
-from anywhere.operations.models import HELD, Operation, State
+from anywhere.operations.models import LEASED, Operation, State
 
 logger = logging.getLogger(__name__)
 SAFE_FRACTION = 0.65  # of the lease's duration; without a renewal in that time the owner stops automatically
@@ -53,7 +53,7 @@ def release_dead_leases() -> int:
     """End the leases whose process, in this scope, no longer exists, and return how many there were."""
     ended = 0
     held = Operation.objects.filter(
-        state__in=HELD, lease_expires_at__gt=Now(), lease_owner__startswith=f"{process_scope()}:"
+        state__in=LEASED, lease_expires_at__gt=Now(), lease_owner__startswith=f"{process_scope()}:"
     )
     for pk, epoch, name in held.values_list("pk", "epoch", "lease_owner"):
         pid, life = name.removeprefix(f"{process_scope()}:").split(":")[:2]
@@ -94,7 +94,7 @@ def acquire(operation_id: str, owner: str, deadline_seconds: int) -> Operation |
 @compiled
 def _available(operation: Parameter) -> QuerySet[Operation]:
     due = Q(next_attempt_at=None) | is_attempt_due()
-    free = Q(state=State.QUEUED) | Q(state__in=HELD, lease_expires_at__lt=Now())
+    free = Q(state=State.QUEUED) | Q(state__in=LEASED, lease_expires_at__lt=Now())
     rows = Operation.objects.select_for_update(skip_locked=True).filter(due, free, pk=operation)
     return rows.annotate(database_now=Now())
 
@@ -141,7 +141,7 @@ def correct_times_after_clock_change() -> int:
     """
     lease = timedelta(seconds=settings.OPERATION_LEASE_SECONDS)
     heartbeat = timedelta(seconds=settings.OPERATION_HEARTBEAT_SECONDS) + GRACE
-    held = Operation.objects.filter(state__in=HELD)
+    held = Operation.objects.filter(state__in=LEASED)
     resting, taken = held.filter(lease_owner=""), held.exclude(lease_owner="")
     passed = ExpressionWrapper(F("deadline_at") + (Now() - F("lease_expires_at")), output_field=DateTimeField())
     return (
@@ -157,7 +157,7 @@ def correct_times_after_clock_change() -> int:
 
 def release(operation: Operation) -> bool:
     """End the lease now, so that another worker can acquire it; return whether this worker still held it."""
-    own = Operation.objects.filter(pk=operation.pk, epoch=operation.epoch, state__in=HELD)
+    own = Operation.objects.filter(pk=operation.pk, epoch=operation.epoch, state__in=LEASED)
     return bool(own.update(lease_expires_at=Now()))
 
 
@@ -195,7 +195,7 @@ def suspend(operation: Operation, after_seconds: float) -> bool:
 
 def resume(operation_id: UUID) -> bool:
     """Make a suspended or requeued operation due now; return whether it was waiting."""
-    waiting = Operation.objects.filter(pk=operation_id, state__in=HELD, lease_expires_at__lte=Now())
+    waiting = Operation.objects.filter(pk=operation_id, state__in=LEASED, lease_expires_at__lte=Now())
     return bool(waiting.filter(next_attempt_at__gt=Now()).update(next_attempt_at=Now()))
 
 
@@ -268,7 +268,7 @@ class Heartbeat:
 
     def _renew(self) -> bool:
         lease = timedelta(seconds=settings.OPERATION_LEASE_SECONDS)
-        own = Operation.objects.filter(pk=self.operation_id, epoch=self.epoch, state__in=HELD).exclude(lease_owner="")
+        own = Operation.objects.filter(pk=self.operation_id, epoch=self.epoch, state__in=LEASED).exclude(lease_owner="")
         left = timedelta(seconds=self.finish_by - time.monotonic())
         return bool(own.update(lease_expires_at=Now() + lease, deadline_at=Now() + left))
 

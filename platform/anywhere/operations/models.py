@@ -16,7 +16,7 @@ class State(models.TextChoices):
 
         queued ──take──▶ running ──succeed──▶ succeeded
           │  ▲             │  │ ──fail─────▶ failed
-          │  └──put back───┤  └──lost──▶ verifying ──confirm──▶ running
+          │  └──requeue────┤  └──lost──▶ verifying ──confirm──▶ running
           │                └──ask──▶ cancelling ──stop──▶ cancelled | superseded
           └──ask──▶ cancelled | superseded
 
@@ -33,14 +33,14 @@ class State(models.TextChoices):
     SUPERSEDED = "superseded"
 
 
-HELD = (State.RUNNING, State.VERIFYING, State.CANCELLING)  # a worker holds it
-ACTIVE = (State.QUEUED, *HELD)
+LEASED = (State.RUNNING, State.VERIFYING, State.CANCELLING)  # a worker holds it
+ACTIVE = (State.QUEUED, *LEASED)
 FINAL = (State.SUCCEEDED, State.FAILED, State.CANCELLED, State.SUPERSEDED)
-QUESTIONS = ("preflight", "plan", "fetch")
+READ_ONLY_KINDS = ("preflight", "plan", "fetch")
 
 
 class Operation(Row):
-    """Long-running work on one subject (a service, a cluster, or none for the kinds in QUESTIONS).
+    """Long-running work on one subject (a service, a cluster, or none for the kinds in READ_ONLY_KINDS).
 
     `epoch` is the fencing token: it is incremented each time a worker acquires the lease, and every later write is
     conditional on it. A subject has at most one running and one queued operation; a newer request supersedes older
@@ -83,7 +83,7 @@ class Operation(Row):
         constraints = [
             models.UniqueConstraint(
                 fields=["subject_type", "subject_id"],
-                condition=Q(state__in=[s.value for s in HELD]) & ~Q(subject_type="none"),
+                condition=Q(state__in=[s.value for s in LEASED]) & ~Q(subject_type="none"),
                 name="operation_one_running_a_subject",
             ),
             models.UniqueConstraint(

@@ -8,7 +8,7 @@ from datetime import datetime, timedelta
 from django.db.models import Count, Exists, Min, OuterRef, Q
 from django.db.models.functions import Coalesce
 
-from anywhere.operations.models import ACTIVE, HELD, QUESTIONS, Operation, State
+from anywhere.operations.models import ACTIVE, LEASED, READ_ONLY_KINDS, Operation, State
 
 STUCK_AFTER = timedelta(minutes=5)
 
@@ -31,7 +31,7 @@ def queue(now: datetime) -> Queue:
     waiting, running = {}, {}
     counts = Operation.objects.filter(state__in=ACTIVE).order_by("kind")
     for kind, queued, held in counts.values_list("kind").annotate(
-        queued=Count("pk", filter=Q(state=State.QUEUED)), held=Count("pk", filter=Q(state__in=HELD))
+        queued=Count("pk", filter=Q(state=State.QUEUED)), held=Count("pk", filter=Q(state__in=LEASED))
     ):
         waiting[kind], running[kind] = queued, held
     return Queue(waiting, running, _oldest_since(now) if any(waiting.values()) else None)
@@ -41,6 +41,6 @@ def _oldest_since(now: datetime) -> datetime | None:
     """Return the earliest due time among queued operations that no other operation on their subject blocks."""
     others = Operation.objects.filter(subject_type=OuterRef("subject_type"), subject_id=OuterRef("subject_id"))
     due = Operation.objects.filter(Q(next_attempt_at=None) | Q(next_attempt_at__lte=now), state=State.QUEUED)
-    free = due.exclude(kind__in=QUESTIONS).exclude(Exists(others.filter(state__in=HELD)))
+    free = due.exclude(kind__in=READ_ONLY_KINDS).exclude(Exists(others.filter(state__in=LEASED)))
     found: datetime | None = free.aggregate(since=Min(Coalesce("next_attempt_at", "created_at")))["since"]
     return found

@@ -18,14 +18,14 @@ def handler(
     *,
     steps: Sequence[tuple[str, str]],
     deadline_seconds: int,
-    is_question: bool = False,
+    is_read_only: bool = False,
     verifies: bool = False,
     stops_itself: bool = False,
 ) -> Callable[[HandlerFunction], HandlerFunction]:
     """Register the decorated function for a kind."""
 
     def register(function: HandlerFunction) -> HandlerFunction:
-        options = (deadline_seconds, is_question, verifies, stops_itself)
+        options = (deadline_seconds, is_read_only, verifies, stops_itself)
         _handlers[kind] = Handler(kind, function, tuple(steps), *options)
         return function
 

@@ -44,7 +44,7 @@ class Handler:
     function: HandlerFunction
     steps: tuple[tuple[str, str], ...]
     deadline_seconds: int
-    is_question: bool
+    is_read_only: bool
     verifies: bool
     stops_itself: bool
 

@@ -7,17 +7,17 @@ from django.db.models import Q, QuerySet
 from anywhere.accounts.models import Organization
 from anywhere.lib.compiled import Parameter, compiled
 from anywhere.lib.ids import uuid_of
-from anywhere.operations.models import FINAL, QUESTIONS, Operation, OperationEvent
+from anywhere.operations.models import FINAL, READ_ONLY_KINDS, Operation, OperationEvent
 
 MAX_EVENTS = 500  # per page
 
 
 def list_operations(organization: Organization, **filters: str) -> QuerySet[Operation]:
-    """Return an organization's operations, except QUESTIONS; filters: state, service, cluster, stack, kind.
+    """Return an organization's operations, except READ_ONLY_KINDS; filters: state, service, cluster, stack, kind.
 
     `state` may also be "active"; service, cluster and stack are an id or a name.
     """
-    rows = Operation.objects.filter(organization=organization).exclude(kind__in=QUESTIONS)
+    rows = Operation.objects.filter(organization=organization).exclude(kind__in=READ_ONLY_KINDS)
     rows = rows.select_related("organization", "requested_by").defer("input_blob")
     for kind in ("service", "cluster", "stack"):
         if value := filters.get(kind):

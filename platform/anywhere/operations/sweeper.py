@@ -9,9 +9,9 @@ from django.db.models.functions import Now
 
 from anywhere.operations import broker, lease
 from anywhere.operations.actions import enqueue
-from anywhere.operations.models import HELD, QUESTIONS, Operation, State
+from anywhere.operations.models import LEASED, READ_ONLY_KINDS, Operation, State
 
-QUESTION_RETENTION = timedelta(hours=1)
+READ_ONLY_RETENTION = timedelta(hours=1)
 GRACE = timedelta(seconds=3)  # a message normally arrives sooner than this
 
 
@@ -23,8 +23,8 @@ def sweep(limit: int = 200) -> int:
     lease.correct_times_after_clock_change()
     waited = Q(created_at__lt=Now() - GRACE) | Q(created_at__gt=Now() + GRACE)
     due = (Q(next_attempt_at=None) & waited) | lease.is_attempt_due()
-    lost = Q(state__in=HELD, lease_expires_at__lt=Now())
-    running = Operation.objects.filter(state__in=HELD).exclude(subject_id=None).values("subject_id")
+    lost = Q(state__in=LEASED, lease_expires_at__lt=Now())
+    running = Operation.objects.filter(state__in=LEASED).exclude(subject_id=None).values("subject_id")
     waiting = Q(state=State.QUEUED) & ~Q(subject_id__in=running)
     unsent = Operation.objects.filter(due, lost | waiting).exclude(pk__in=broker.queued_ids())
     found = unsent.order_by("created_at").values_list("pk", flat=True)[:limit]
@@ -33,7 +33,7 @@ def sweep(limit: int = 200) -> int:
     return len(found)
 
 
-def delete_old_questions() -> int:
+def delete_old_read_only_operations() -> int:
     """Delete preflight, plan and fetch operations that are older than an hour, and return how many."""
-    old = Operation.objects.filter(kind__in=QUESTIONS, created_at__lt=Now() - QUESTION_RETENTION)
+    old = Operation.objects.filter(kind__in=READ_ONLY_KINDS, created_at__lt=Now() - READ_ONLY_RETENTION)
     return old.delete()[0]

@@ -28,10 +28,10 @@ def sweep() -> None:
 
 
 @shared_task(name="operations.forget_old_questions", ignore_result=True, expires=300)
-def delete_old_questions() -> None:
+def delete_old_read_only_operations() -> None:
     """Delete old preflight, plan and fetch operations, and row changes past their retention period."""
     changes.delete_old()
-    sweeper.delete_old_questions()
+    sweeper.delete_old_read_only_operations()
 
 
 @worker_ready.connect

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from practice import events, images
 from practice.cluster import SimulatedCluster
-from practice.controllers.containers import back_off, everyone, path_of
+from practice.controllers.containers import all_containers, back_off, path_of
 from practice.kinds import Obj
 from practice.store import Entry
 
@@ -12,8 +12,8 @@ from practice.store import Entry
 def missing_images(cluster: SimulatedCluster, pod: Obj) -> list[Obj]:
     """Return the containers whose images cannot be pulled."""
     if cluster.settings.fail == "image_pull":
-        return everyone(pod)
-    return [c for c in everyone(pod) if images.is_missing(c["image"])]
+        return all_containers(pod)
+    return [c for c in all_containers(pod) if images.is_missing(c["image"])]
 
 
 def fail_pull(cluster: SimulatedCluster, entry: Entry, pod: Obj, broken: list[Obj]) -> float:
@@ -84,7 +84,7 @@ def config_problem(cluster: SimulatedCluster, pod: Obj) -> dict[str, str]:
     """Return the kubelet's message for each container whose environment has a missing reference."""
     found: dict[str, str] = {}
     space = pod["metadata"]["namespace"]
-    for one in everyone(pod):
+    for one in all_containers(pod):
         for key, source in _references(one):
             if not source or source.get("optional"):
                 continue
@@ -106,7 +106,7 @@ def fail_config(cluster: SimulatedCluster, pod: Obj, missing: dict[str, str]) ->
                 state = {"waiting": {"reason": "CreateContainerConfigError", "message": missing[row["name"]]}}
                 changed = changed or row["state"] != state
                 row["state"] = state
-    for one in everyone(pod):
+    for one in all_containers(pod):
         if one["name"] in missing:
             events.record(
                 cluster, pod, "Warning", "Failed", f"Error: {missing[one['name']]}", "kubelet", path_of(pod, one)

@@ -161,7 +161,7 @@ def will_crash(cluster: SimulatedCluster, pod: Obj) -> bool:
     return cluster.settings.fail == "crash_loop" or any(images.crashes(c["image"]) for c in pod["spec"]["containers"])
 
 
-def everyone(pod: Obj) -> list[Obj]:
+def all_containers(pod: Obj) -> list[Obj]:
     """Return all containers of a pod, in the order in which they are started."""
     return [*(pod["spec"].get("initContainers") or []), *pod["spec"]["containers"]]
 
@@ -174,7 +174,7 @@ def path_of(pod: Obj, one: Obj) -> str:
 
 def record_pulling(cluster: SimulatedCluster, pod: Obj) -> None:
     """Record a Pulling event for each container."""
-    for one in everyone(pod):
+    for one in all_containers(pod):
         events.record(
             cluster, pod, "Normal", "Pulling", f'Pulling image "{one["image"]}"', "kubelet", path_of(pod, one)
         )

@@ -102,7 +102,7 @@ def _spread_refusal(pod: Obj, node: Obj, nodes: dict[str, Obj], neighbours: list
     return ""
 
 
-def _lacks(cluster: SimulatedCluster, pod: Obj, node: Obj) -> tuple[list[str], bool]:
+def _insufficient_resources(cluster: SimulatedCluster, pod: Obj, node: Obj) -> tuple[list[str], bool]:
     allocatable = (node.get("status") or {}).get("allocatable") or {}
     used = cluster.controllers.capacity.used(node["metadata"]["name"])
     found, never = [], False
@@ -125,7 +125,7 @@ def place(cluster: SimulatedCluster, pod: Obj) -> tuple[str, str]:
     free: list[str] = []
     for name, node in nodes.items():
         why = node_refusal(pod["spec"], node) or _spread_refusal(pod, node, nodes, neighbours)
-        lacks, never = ([why], "anti-affinity" not in why) if why else _lacks(cluster, pod, node)
+        lacks, never = ([why], "anti-affinity" not in why) if why else _insufficient_resources(cluster, pod, node)
         reasons.update(lacks)
         if lacks:
             after[_NOT_HELPFUL if never else "No preemption victims found for incoming pod"] += 1

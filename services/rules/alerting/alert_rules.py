@@ -11,7 +11,7 @@ from promql_parser import parse_duration
 
 from catalog.rules import promql
 from services.rules.alerting.memory_limits import METRIC as LIMITS
-from services.rules.metrics import fence
+from services.rules.metrics import scoping
 from services.rules.metrics.panels import fill_in
 
 SEVERITIES = {"critical": "critical", "page": "critical", "warning": "warning", "info": "info"}
@@ -92,7 +92,7 @@ def _checked(rule: Rule, lasts: str, place: ServiceScope, *, confine: bool = Fal
     """Return the rule with flags for the metrics it reads, or with the reason why it cannot be evaluated."""
     try:
         expression = promql.confine(rule.expression, place.namespace) if confine else rule.expression
-        fence.check(expression, place.namespace, place.name, place.others)
+        scoping.check(expression, place.namespace, place.name, place.others)
         metrics = promql.metrics(expression)
         seconds = 0.0 if re.fullmatch(r"0[a-z]*", lasts) else parse_duration(lasts).total_seconds()
     except promql.ExpressionRefused as refusal:

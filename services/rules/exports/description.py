@@ -61,7 +61,7 @@ class Export:
     notes: Sequence[str] = ()
 
 
-def places_of_secrets(values: Mapping[str, Any], paths: Iterable[str]) -> list[str]:
+def paths_to_omit(values: Mapping[str, Any], paths: Iterable[str]) -> list[str]:
     """Return the paths to omit: each secret's path, or the path of the whole list if the secret is inside a list.
 
     Helm replaces lists as a whole, so applying a list without its secrets would remove them.

@@ -17,7 +17,9 @@ from services.rules.exports.description import Export, LeftOut, ReleaseDescripti
 _JQ_KEY = re.compile(r"[A-Za-z_][A-Za-z0-9_]*\Z")
 _VALUES_KEY = "values.yaml"
 _TOKEN = "The repository is on this portal: its password is an API token of yours, and any user name will do."
-_ONE_HAND = "{0} and Anywhere would undo each other's changes. Once {0} manages the release, remove its entry here: {1}"
+_HANDOVER_NOTE = (
+    "{0} and Anywhere would undo each other's changes. Once {0} manages the release, remove its entry here: {1}"
+)
 
 
 def export(release: ReleaseDescription, tool: str) -> Export:
@@ -89,7 +91,7 @@ def argocd(release: ReleaseDescription) -> Export:
         "metadata": {"name": release.name, "namespace": "argocd"},
         "spec": spec,
     }
-    notes.append(_one_hand(release, "Argo CD"))
+    notes.append(_handover_note(release, "Argo CD"))
     return Export(f"{release.name}-application.yaml", _head(release) + to_yaml(application), commands, notes)
 
 
@@ -142,7 +144,7 @@ def flux(release: ReleaseDescription) -> Export:
         },
     ]
     text = _head(release) + "---\n".join(to_yaml(obj) for obj in objects)
-    return Export(f"{release.name}-helmrelease.yaml", text, commands, [_one_hand(release, "Flux")])
+    return Export(f"{release.name}-helmrelease.yaml", text, commands, [_handover_note(release, "Flux")])
 
 
 def terraform(release: ReleaseDescription) -> Export:
@@ -175,7 +177,7 @@ def terraform(release: ReleaseDescription) -> Export:
     resource = "\n".join([f'resource "helm_release" "{name}" {{', *lines, "}"])
     commands.append(ShellCommand("Show what would change", "terraform plan"))
     text = _head(release) + "\n\n".join([*declared, imported, resource]) + "\n"
-    return Export(f"{release.name}.tf", text, commands, [_one_hand(release, "Terraform")])
+    return Export(f"{release.name}.tf", text, commands, [_handover_note(release, "Terraform")])
 
 
 TOOLS: Mapping[str, Callable[[ReleaseDescription], Export]] = {
@@ -186,8 +188,8 @@ TOOLS: Mapping[str, Callable[[ReleaseDescription], Export]] = {
 }
 
 
-def _one_hand(release: ReleaseDescription, tool: str) -> str:
-    return _ONE_HAND.format(tool, f"anywhere services uninstall {release.name} --forget")
+def _handover_note(release: ReleaseDescription, tool: str) -> str:
+    return _HANDOVER_NOTE.format(tool, f"anywhere services uninstall {release.name} --forget")
 
 
 def _head(release: ReleaseDescription) -> str:

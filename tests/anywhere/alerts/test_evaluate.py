@@ -274,8 +274,8 @@ def test_a_source_that_breaks_silences_no_other(world, monkeypatch):
 def test_the_heartbeat_stops_when_alerts_are_not_evaluated(world):
     for kind in portal.PROCESSES:
         process_heartbeats.record(kind, kind)
-    assert portal.is_well(world.now)
-    assert not portal.is_well(world.now + timedelta(minutes=3))
+    assert portal.is_healthy(world.now)
+    assert not portal.is_healthy(world.now + timedelta(minutes=3))
 
 
 def test_the_heartbeat_address_is_called_only_while_the_portal_is_well(world, settings):

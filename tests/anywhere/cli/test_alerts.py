@@ -9,7 +9,7 @@ from pathlib import Path
 import httpx2 as httpx
 import pytest
 
-from anywhere.cli.moments import own_time_zone
+from anywhere.cli.times import own_time_zone
 from tests.support.command_line import CommandLine
 
 

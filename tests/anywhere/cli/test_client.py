@@ -22,7 +22,7 @@ from anywhere.cli import edits, output
 from anywhere.cli.client import Client
 from anywhere.cli.config import Config
 from anywhere.cli.errors import FAILED, NOT_FOUND, REFUSED, TIMED_OUT, CliError
-from anywhere.launcher.places import ROOT
+from anywhere.launcher.paths import ROOT
 from anywhere.launcher.ports import free_port
 
 Answer = tuple[int, Any]

@@ -11,7 +11,7 @@ import urllib.request
 
 import pytest
 
-from anywhere.cli.connect import divided
+from anywhere.cli.connect import split_arguments
 from tests.support.command_line import CommandLine
 
 SHOWS = "import os; print(os.environ['PGHOST'], os.environ['PGHOSTADDR'], len(os.environ['ANYWHERE_SERVICE_PASSWORD']))"
@@ -23,13 +23,13 @@ def _service(aw: CommandLine) -> None:
 
 
 def test_the_clients_own_arguments_are_left_alone() -> None:
-    assert divided(["connect", "db", "--forward"]) == (["connect", "db", "--forward=any"], [])
-    assert divided(["connect", "--forward", "5433", "db"]) == (["connect", "--forward=5433", "db"], [])
-    assert divided(["connect", "db", "--exec", "psql", "--json", "--forward"]) == (
+    assert split_arguments(["connect", "db", "--forward"]) == (["connect", "db", "--forward=any"], [])
+    assert split_arguments(["connect", "--forward", "5433", "db"]) == (["connect", "--forward=5433", "db"], [])
+    assert split_arguments(["connect", "db", "--exec", "psql", "--json", "--forward"]) == (
         ["connect", "db"],
         ["--exec", "--", "psql", "--json", "--forward"],
     )
-    assert divided(["services", "list"]) == (["services", "list"], [])
+    assert split_arguments(["services", "list"]) == (["services", "list"], [])
 
 
 def test_a_port_of_this_machine_leads_to_the_service_until_it_is_stopped(aw: CommandLine) -> None:

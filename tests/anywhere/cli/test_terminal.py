@@ -9,7 +9,7 @@ import sys
 
 import pytest
 
-from anywhere.launcher.places import ROOT
+from anywhere.launcher.paths import ROOT
 
 PRINT = """
 from anywhere.cli import output, terminal

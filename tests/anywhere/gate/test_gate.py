@@ -16,8 +16,8 @@ from redis.exceptions import RedisError
 from anywhere.gate import agent, agents, holders, tunnel
 from anywhere.gate.manifest import CODE_DIGEST
 from anywhere.kubernetes.client import KubernetesClient
-from anywhere.kubernetes.connection import gate_away
-from anywhere.kubernetes.errors import AgentAway, TlsFailed, Unreachable
+from anywhere.kubernetes.connection import gate_unreachable
+from anywhere.kubernetes.errors import AgentDisconnected, TlsFailed, Unreachable
 from anywhere.kubernetes.watch import ClusterStream
 from anywhere.launcher.ports import free_port
 from anywhere.web import tunnels
@@ -121,7 +121,7 @@ async def test_pending_handshakes_over_the_limit_get_503(world):
 
 async def test_a_missing_agent_is_named_and_may_be_tried_again(world):
     gate = await world.gate()
-    with pytest.raises(AgentAway) as away:
+    with pytest.raises(AgentDisconnected) as away:
         await version(world, gate)
     assert away.value.retryable
     assert not re.search(r"\d\d:\d\d", away.value.detail), "it was never seen"
@@ -129,7 +129,7 @@ async def test_a_missing_agent_is_named_and_may_be_tried_again(world):
     await until(connected.exists)
     world.running.pop().cancel()
     await until(lambda: not gate.agents.tunnels)
-    with pytest.raises(AgentAway, match=r"\d\d \w+ \d{4} \d\d:\d\d UTC"):
+    with pytest.raises(AgentDisconnected, match=r"\d\d \w+ \d{4} \d\d:\d\d UTC"):
         await asyncio.to_thread(lambda: KubernetesClient(world.via(gate)).version())
 
 
@@ -150,10 +150,10 @@ async def test_a_gate_that_is_down_is_named(world):
     await gate.stop()
     with pytest.raises(Unreachable) as refused:
         await version(world, gate)
-    assert refused.value.detail == gate_away().detail
+    assert refused.value.detail == gate_unreachable().detail
     with pytest.raises(Unreachable) as refused:
         await asyncio.to_thread(lambda: KubernetesClient(world.via(gate)).version())
-    assert refused.value.detail == gate_away().detail
+    assert refused.value.detail == gate_unreachable().detail
 
 
 async def test_connecting_through_the_gate_requires_the_proxy_credentials(world):
@@ -163,7 +163,7 @@ async def test_connecting_through_the_gate_requires_the_proxy_credentials(world)
     access = world.via(gate)
     for wrong in (access.via.replace("one:", "one:x"), access.via.replace("one:", "two:")):
         async with ClusterStream(type(access)(access.server, access.ca_data, via=wrong)) as stream:
-            with pytest.raises(AgentAway, match="Authentication"):
+            with pytest.raises(AgentDisconnected, match="Authentication"):
                 await stream.get("/version")
     assert access.via not in repr(access)
 
@@ -220,7 +220,7 @@ async def test_another_gate_passes_the_connection_on_to_the_one_that_holds_the_a
     async with ClusterStream(world.via(other)) as stream:
         assert len((await stream.get("/large"))["items"]) == LARGE
     await holder.stop()
-    with pytest.raises(AgentAway, match=r"\d\d:\d\d UTC"):
+    with pytest.raises(AgentDisconnected, match=r"\d\d:\d\d UTC"):
         await version(world, other)
 
 
@@ -350,4 +350,4 @@ async def test_reverification_stops_when_the_agent_disconnects(world):
     await until(world.agent(gate).exists)
     [held] = gate.agents.tunnels["one"]
     held.close("it has left")
-    await asyncio.wait_for(gate.agents._while_proved(None, held), 5)
+    await asyncio.wait_for(gate.agents._keep_verifying(None, held), 5)

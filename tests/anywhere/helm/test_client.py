@@ -327,7 +327,7 @@ def test_a_prestarted_install_that_is_never_requested_exits_without_changes(
     session.make("/api/v1/namespaces", {"metadata": {"name": "shop"}})
     with connect(access) as gateways:
         assert gateways.helm.begin_install(ReleaseRequest("web", "shop", chart))
-        (held,) = gateways.helm._held.values()  # type: ignore[attr-defined]
+        (held,) = gateways.helm._paused.values()  # type: ignore[attr-defined]
         assert held.pipes.process.poll() is None
     assert held.pipes.process.poll() is not None
     with connect(access) as gateways:
@@ -341,10 +341,10 @@ def test_a_prestarted_install_of_a_dead_worker_changes_nothing(
     session.make("/api/v1/namespaces", {"metadata": {"name": "shop"}})
     with connect(access) as gateways:
         assert gateways.helm.begin_install(ReleaseRequest("web", "shop", chart))
-        ((argv, held),) = gateways.helm._held.items()  # type: ignore[attr-defined]
+        ((argv, held),) = gateways.helm._paused.items()  # type: ignore[attr-defined]
         os.close(held.word)  # as the OS does when the worker exits
         assert held.pipes.process.wait(20) != 0
-        gateways.helm._held[argv] = replace(held, word=os.open(os.devnull, os.O_WRONLY))  # type: ignore[attr-defined]
+        gateways.helm._paused[argv] = replace(held, word=os.open(os.devnull, os.O_WRONLY))  # type: ignore[attr-defined]
         assert gateways.helm.status("web", "shop") is None
 
 
@@ -355,7 +355,7 @@ def test_an_install_whose_helm_was_killed_while_it_waited_is_done_by_another(
     request = ReleaseRequest("web", "shop", chart)
     with connect(access) as gateways:
         assert gateways.helm.begin_install(request)
-        (held,) = gateways.helm._held.values()  # type: ignore[attr-defined]
+        (held,) = gateways.helm._paused.values()  # type: ignore[attr-defined]
         os.killpg(held.pipes.process.pid, signal.SIGKILL)
         wait_for(lambda: not _has_reader(held.word))
         assert gateways.helm.install_or_upgrade(request).revision == 1

@@ -9,7 +9,7 @@ import pytest
 from anywhere.launcher.errors import CannotStart
 from anywhere.launcher.keys import load_keys
 from anywhere.launcher.options import read_options
-from anywhere.launcher.places import Home
+from anywhere.launcher.paths import Home
 from anywhere.launcher.run import required_keys
 
 

@@ -13,7 +13,7 @@ import pytest
 from anywhere.launcher.errors import CannotStart
 from anywhere.launcher.keys import load_keys
 from anywhere.launcher.options import DEFAULT_EMAIL, read_options
-from anywhere.launcher.places import ROOT, Home
+from anywhere.launcher.paths import ROOT, Home
 from anywhere.launcher.preparation import fingerprint, is_prepared
 from anywhere.launcher.program import MARK
 from anywhere.launcher.programs import application_programs, shared_environment

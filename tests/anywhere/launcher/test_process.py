@@ -8,7 +8,7 @@ from typing import Any
 import pytest
 import yaml
 
-from anywhere.launcher.places import ROOT, Home
+from anywhere.launcher.paths import ROOT, Home
 from anywhere.launcher.process import command_of, main, make_key_files
 from tests.support.compose import compose_services
 

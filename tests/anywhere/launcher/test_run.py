@@ -18,7 +18,7 @@ import httpx2 as httpx
 import psycopg2
 import pytest
 
-from anywhere.launcher.places import ROOT
+from anywhere.launcher.paths import ROOT
 from anywhere.launcher.run import PREPARATION
 from tests.support.portal import EMAIL, OF_THE_TEST_RUN, Portal, free_ports
 from tests.support.waiting import wait_for

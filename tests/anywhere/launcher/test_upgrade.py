@@ -19,7 +19,7 @@ from typing import Any, NamedTuple
 import httpx2 as httpx
 import pytest
 
-from anywhere.launcher.places import ROOT
+from anywhere.launcher.paths import ROOT
 from tests.support.portal import Portal, free_ports
 
 pytestmark = pytest.mark.long

@@ -485,7 +485,7 @@ def test_only_old_preflight_operations_are_deleted(kind):
     question, real = asked(kind(both_steps)), asked(kind(both_steps), a_service())
     Operation.objects.filter(pk=question.pk).update(kind="preflight")
     Operation.objects.update(created_at=Now() - timedelta(hours=2))
-    sweeper.delete_old_questions()
+    sweeper.delete_old_read_only_operations()
     assert list(Operation.objects.values_list("pk", flat=True)) == [real.pk]
 
 
@@ -639,8 +639,8 @@ def test_an_operation_of_somebody_whose_role_is_lowered_stops_while_it_runs(kind
 def test_a_viewer_may_run_read_only_operations_and_system_operations_need_no_requester(kind, monkeypatch):
     viewer = factories.user()
     organization = factories.organization(viewer=viewer)
-    name = kind(both_steps, is_question=True)
-    monkeypatch.setattr(access, "QUESTIONS", (name,))
+    name = kind(both_steps, is_read_only=True)
+    monkeypatch.setattr(access, "READ_ONLY_KINDS", (name,))
     assert runner.run(str(actions.request(kind=name, organization=organization, requested_by=viewer).pk)) == "succeeded"
     assert runner.run(str(actions.request(kind=kind(both_steps), organization=organization).pk)) == "succeeded"
 

@@ -15,7 +15,7 @@ import pytest
 import yaml
 
 from anywhere.gate import manifest
-from anywhere.launcher.places import ROOT
+from anywhere.launcher.paths import ROOT
 from tests.bench.cluster import wait_for
 from tests.support.command_line import CommandLine
 from tests.support.console import ConsolePerson

@@ -12,7 +12,7 @@ from pathlib import Path
 import httpx2 as httpx
 import pytest
 
-from anywhere.launcher.places import ROOT
+from anywhere.launcher.paths import ROOT
 from tests.cluster.path import foreign
 from tests.cluster.path.chaos import Api
 from tests.support.command_line import CommandLine

@@ -12,7 +12,7 @@ from anywhere.alerts.operations.evaluate import evaluate as evaluate_alerts
 from anywhere.clusters.models import Credential
 from anywhere.kubernetes.errors import Forbidden, Unreachable
 from services.live import alert_rules
-from services.live.alert_rules import NO_RIGHT
+from services.live.alert_rules import NO_PERMISSION
 from services.models import ActiveRule, RuleRound, Service
 from services.selectors import alert_rules as selectors
 from services.selectors.rule_observations import NO_ANSWER, NO_DATA
@@ -242,7 +242,7 @@ def test_a_cluster_without_monitoring_is_asked_nothing_and_its_alerts_end(world)
 def test_a_missing_permission_is_reported(world):
     world.prometheus.away = Forbidden("no")
     world.wait()
-    assert RuleRound.objects.get().problem == NO_RIGHT
+    assert RuleRound.objects.get().problem == NO_PERMISSION
 
 
 def test_the_page_of_a_service_says_which_rules_hold_or_why_none_is_evaluated(world):

@@ -137,7 +137,7 @@ async def test_foreign_origins_and_unauthorized_users_are_refused(service, beare
 
 
 async def test_a_console_closes_on_lost_permissions_or_idle_timeout(service, bearer, install, monkeypatch, settings):
-    monkeypatch.setattr(live, "SIGN_SECONDS", 0.5)
+    monkeypatch.setattr(live, "HEARTBEAT_SECONDS", 0.5)
     await sync_to_async(install)(1)
     async with opened(service, bearer) as browser:
         await browser.read("here")

@@ -201,7 +201,7 @@ def test_the_cluster_itself_tells_what_is_used(there):
     ("error", "message"),
     [
         (Unreachable("no endpoints available"), "no endpoints available"),
-        (Forbidden("is forbidden"), metrics.NO_RIGHT),
+        (Forbidden("is forbidden"), metrics.NO_PERMISSION),
         (None, metrics.prometheus_gone("prometheus", "monitoring")),
     ],
 )

@@ -25,7 +25,7 @@ from anywhere.kubernetes.errors import Forbidden, Unreachable
 from anywhere.kubernetes.watch import ClusterStream
 from anywhere.lib.errors import PlatformFault
 from services.actions import page_visits
-from services.errors import foreign_page, page_broken, page_unanswered
+from services.errors import foreign_page, page_broken, page_unreachable
 from services.live import page_client, pages
 from services.live import page_visits as visits
 from services.live.page_clients import PageClients
@@ -357,7 +357,7 @@ async def test_wrong_cookies_leave_nothing_behind(gate):
     ("error", "words"),
     [
         (Forbidden("no"), "Replace credential"),
-        (Unreachable("closed", code="pod.port_closed"), page_unanswered("web", 80).detail),
+        (Unreachable("closed", code="pod.port_closed"), page_unreachable("web", 80).detail),
         (Unreachable("The cluster's server does not answer."), Unreachable.title),
         (OSError(24, "Too many open files"), page_broken("web").detail),
         (RuntimeError("Session is closed"), PlatformFault.title),

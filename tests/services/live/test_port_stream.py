@@ -57,7 +57,7 @@ async def test_the_answer_is_waited_for_when_the_client_has_sent_all(monkeypatch
 
 @pytest.mark.parametrize(("limits", "why"), [(Limits(1.5, 60), "idle"), (Limits(60, 1.5), "longest")])
 async def test_heartbeats_are_sent_until_a_limit_ends_the_stream(monkeypatch, limits, why):
-    monkeypatch.setattr(port_stream, "SIGN_SECONDS", 0.5)
+    monkeypatch.setattr(port_stream, "KEEPALIVE_SECONDS", 0.5)
     client = Side()
     assert (await run(Side(), client, limits))[0] == why
     assert client.signs >= 1

@@ -119,7 +119,7 @@ def test_the_plan_of_a_stack_is_that_of_its_members_together(world: World) -> No
     for name, size in (("db", 2), ("cache", 3)):
         service = world.installed(name)
         choice = service_choices.choice_after_change(service, {"merge": True, "values": {"replicas": size}})
-        parts.append({**service_requests.plan_question(service, choice), "member": name})
+        parts.append({**service_requests.plan_input(service, choice), "member": name})
     answer = finish(operations.request(kind="plan", organization=world.organization, input={"parts": parts})).result
     assert [value["path"] for value in answer["values"]] == ["db.replicas", "cache.replicas"]
     assert [c["object"]["name"] for c in answer["changes"] if c["object"]["kind"] == "StatefulSet"] == ["db", "cache"]

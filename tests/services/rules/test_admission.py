@@ -8,7 +8,7 @@ import pytest
 import yaml
 
 from anywhere.clusters.rules import grants
-from services.rules.admission import DryRunResult, Question, findings, foreign, missing_permissions
+from services.rules.admission import DryRunRequest, DryRunResult, findings, foreign, missing_permissions
 from services.rules.preflight_findings import quota_needs_limits
 
 SECURITY = (
@@ -29,7 +29,7 @@ HOOK = 'admission webhook "rules.example.com" denied the request: every object n
 def answer(kind: str, code: str, detail: str, part_of: str = "", resource: str = "x") -> DryRunResult:
     """Return the refusal of an object."""
     obj = {"apiVersion": "v1", "kind": kind, "metadata": {"name": "db"}}
-    return DryRunResult(Question(obj, part_of=part_of), resource, code=code, detail=detail)
+    return DryRunResult(DryRunRequest(obj, part_of=part_of), resource, code=code, detail=detail)
 
 
 @pytest.mark.parametrize(
@@ -63,7 +63,7 @@ def forbidden(kind: str, resource: str, *, is_namespaced: bool = True, **fields:
     obj = {"apiVersion": "v1", "kind": kind, "metadata": {"name": "db"}, **fields}
     refusal = f'cannot create resource "{resource}"'
     return DryRunResult(
-        Question(obj), resource, is_namespaced=is_namespaced, code="cluster.forbidden", detail=refusal
+        DryRunRequest(obj), resource, is_namespaced=is_namespaced, code="cluster.forbidden", detail=refusal
     )  # fmt: skip
 
 
@@ -121,5 +121,5 @@ def test_a_dry_run_refusal_that_would_not_affect_the_apply_is_not_reported(refus
 def test_existing_objects_are_classified_by_their_owning_release(release: str, found: list[Any]) -> None:
     notes = {"meta.helm.sh/release-name": release, "meta.helm.sh/release-namespace": "team"} if release else {}
     obj = {"apiVersion": "v1", "kind": "Secret", "metadata": {"name": "db-auth", "annotations": notes}}
-    reported = foreign([DryRunResult(Question(obj), "secrets", obj, is_there=True)], "db", "team")
+    reported = foreign([DryRunResult(DryRunRequest(obj), "secrets", obj, is_there=True)], "db", "team")
     assert [(one.level, one.detail[: len(words)]) for one, (_, words) in zip(reported, found, strict=True)] == found

@@ -3,7 +3,7 @@
 import pytest
 
 from catalog.rules.values import merge
-from services.rules.adoption import beside_plan
+from services.rules.adoption import with_defaults_over_plan
 
 CHART = {"replicas": 1, "resources": {"cpu": "100m", "memory": "1Gi"}, "labels": {}}
 
@@ -14,5 +14,5 @@ CHART = {"replicas": 1, "resources": {"cpu": "100m", "memory": "1Gi"}, "labels":
 @pytest.mark.parametrize("values", [{}, {"replicas": 2}, {"resources": {"cpu": "1"}}, {"labels": None}, {"other": 5}])
 def test_splitting_values_into_plan_and_overrides_gives_the_same_result(plan, values):
     alone = merge([("chart", CHART), ("person", values)]).values
-    both = merge([("chart", CHART), ("plan", plan), ("person", beside_plan(values, plan, CHART))]).values
+    both = merge([("chart", CHART), ("plan", plan), ("person", with_defaults_over_plan(values, plan, CHART))]).values
     assert {k: v for k, v in both.items() if v is not None} == {k: v for k, v in alone.items() if v is not None}

@@ -21,7 +21,7 @@ from services.rules.exports.description import (
     LeftOut,
     ReleaseDescription,
     differences,
-    places_of_secrets,
+    paths_to_omit,
     secret_with,
     without,
 )
@@ -162,7 +162,7 @@ def test_what_is_left_out_is_read_from_the_release():
 
 def test_a_list_with_a_secret_is_left_out_as_a_whole():
     values = {"users": [{"name": "a", "password": "1"}], "auth": {"password": "2"}, "size": 1, "deep": {"a": {"b": 1}}}
-    paths = places_of_secrets(values, ["users.0.password", "auth.password", "deep.a.b"])
+    paths = paths_to_omit(values, ["users.0.password", "auth.password", "deep.a.b"])
     assert paths == ["users", "auth.password", "deep.a.b"]
     assert without(values, paths) == {"size": 1}
     assert without({"a": {"b": 1, "c": {}}}, ["a.b", "x.y"]) == {"a": {"c": {}}}

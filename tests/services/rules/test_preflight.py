@@ -8,7 +8,7 @@ from typing import Any
 import pytest
 
 from services.rules import demands, preflight
-from services.rules.admission import DryRunResult, Question
+from services.rules.admission import DryRunRequest, DryRunResult
 from services.rules.preflight import Facts, assess, verdict
 
 GIB = 2**30
@@ -133,9 +133,11 @@ def answers(objects: list[dict[str, Any]], **refused: str) -> list[DryRunResult]
     for obj in objects:
         name, spec = obj["metadata"]["name"], obj["spec"]
         pod = {"kind": "Pod", "metadata": {"name": name}, "spec": spec["template"]["spec"]}
-        found.append(DryRunResult(Question(pod, spec["replicas"], part_of=name), "pods", pod, **refused))
+        found.append(DryRunResult(DryRunRequest(pod, spec["replicas"], part_of=name), "pods", pod, **refused))
         claims = [{**one, "kind": "PersistentVolumeClaim"} for one in spec.get("volumeClaimTemplates") or []]
-        found += [DryRunResult(Question(one, spec["replicas"], name), "persistentvolumeclaims", one) for one in claims]
+        found += [
+            DryRunResult(DryRunRequest(one, spec["replicas"], name), "persistentvolumeclaims", one) for one in claims
+        ]
     return found
 
 
@@ -186,7 +188,7 @@ def test_name_namespace_and_permission_problems_are_reported():
 
 def test_a_kind_comes_with_the_release_or_is_missing():
     custom = {"apiVersion": "example.org/v1", "kind": "Thing", "metadata": {"name": "t"}}
-    unknown = facts(answers=[DryRunResult(Question(custom), "things.example.org", code="cluster.unknown_kind")])
+    unknown = facts(answers=[DryRunResult(DryRunRequest(custom), "things.example.org", code="cluster.unknown_kind")])
     assert codes([custom], unknown) == ["preflight.kind_missing"]
     names = {"kind": "Thing", "plural": "things"}
     spec = {"group": "example.org", "names": names, "versions": [{"name": "v1"}]}

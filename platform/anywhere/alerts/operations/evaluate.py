@@ -183,7 +183,7 @@ def _enter(row: Alert, history: Lifecycle, now: datetime) -> None:
         row.resolved_at = history.since
     else:
         row.occurrence += row.state == AlertState.RESOLVED
-        row.started_at, row.resolved_at = min([history.since, *history.turns[-lifecycle.TURNS :]]), None
+        row.started_at, row.resolved_at = min([history.since, *history.turns[-lifecycle.FLAP_TRANSITIONS :]]), None
         row.acknowledged_at = row.acknowledged_by = None
         row.told_severity = ""
         row.remind_at = lifecycle.next_reminder(row.started_at, now)

@@ -50,7 +50,7 @@ FIRST_RETRY, LONGEST_RETRY = timedelta(seconds=30), timedelta(minutes=30)
 GIVE_UP = timedelta(days=1)
 FAULTY_ATTEMPTS = 5  # for a message that fails with an internal error; then the next message is sent
 UNREADABLE = "The portal has lost the key of this channel's secrets. Enter them again."
-ONLY_TO_WHO_KNOWS = (Event.RESOLVED, Event.REMINDER)
+FOLLOW_UP_EVENTS = (Event.RESOLVED, Event.REMINDER)
 ESCALATING = (ChannelKind.PAGERDUTY, ChannelKind.ALERTMANAGER)  # these receivers decide whom to page by severity
 AlertEvents = Sequence[tuple[Alert, str]]
 
@@ -60,7 +60,7 @@ def write(events: AlertEvents, now: datetime) -> None:
     if not events:
         return
     knows = _notified_channels(
-        [alert for alert, event in events if event in ONLY_TO_WHO_KNOWS or _has_grown(alert, event)]
+        [alert for alert, event in events if event in FOLLOW_UP_EVENTS or _has_grown(alert, event)]
     )
     organizations = {alert.organization_id for alert, _ in events}
     channels = Channel.objects.filter(organization__in=organizations, enabled=True)
@@ -68,10 +68,10 @@ def write(events: AlertEvents, now: datetime) -> None:
         wanted = selectors.filter_of_channel(channel)
         own: list[tuple[Alert, str]] = []
         for alert, event in events:
-            if alert.organization_id != channel.organization_id or _knows_already(channel, alert):
+            if alert.organization_id != channel.organization_id or _is_alertmanager_loop(channel, alert):
                 continue
             has_notice = channel.pk in knows[alert.pk]
-            if not (has_notice if event in ONLY_TO_WHO_KNOWS else is_routed(wanted, alert)):
+            if not (has_notice if event in FOLLOW_UP_EVENTS else is_routed(wanted, alert)):
                 continue
             if not _has_grown(alert, event):
                 own.append((alert, event))
@@ -93,7 +93,7 @@ def _needs_severity(channel: Channel, alert: Alert, now: datetime) -> bool:
     return channel.kind in ESCALATING or held.exists()
 
 
-def _knows_already(channel: Channel, alert: Alert) -> bool:
+def _is_alertmanager_loop(channel: Channel, alert: Alert) -> bool:
     """Return whether the alert came from an Alertmanager and would go to one, causing a duplicate or a loop."""
     return channel.kind == ChannelKind.ALERTMANAGER and alert.source == ALERTMANAGER
 

@@ -12,8 +12,8 @@ from __future__ import annotations
 from dataclasses import dataclass, replace
 from datetime import datetime, timedelta
 
-LASTS = timedelta(seconds=30)  # how long a cause must last before it counts, so that a wider cause can cover it
-TURNS = 4
+MIN_DURATION = timedelta(seconds=30)  # how long a cause must last before it counts, so that a wider cause can cover it
+FLAP_TRANSITIONS = 4
 WITHIN = timedelta(minutes=30)
 STEADY = timedelta(minutes=15)
 FIRST_REMINDER, NEXT_REMINDERS = timedelta(hours=3), timedelta(days=1)
@@ -44,7 +44,7 @@ def observe(current: Lifecycle, is_failing: bool, now: datetime) -> Lifecycle:
     if current.is_failing != is_failing:
         turns = (*(turn for turn in current.turns if now - turn < WITHIN), now)
         current = replace(current, is_failing=is_failing, since=now, turns=turns)
-        if len(turns) >= TURNS and not current.is_unsteady:
+        if len(turns) >= FLAP_TRANSITIONS and not current.is_unsteady:
             return replace(current, state=OPEN, is_unsteady=True, unsent_event=UNSTEADY)
     return _settle(current, now)
 
@@ -53,7 +53,7 @@ def _settle(current: Lifecycle, now: datetime) -> Lifecycle:
     """Return the lifecycle, opened or resolved if the cause has been stable for long enough."""
     if current.state == PENDING and not current.is_failing:  # nobody was notified of it
         return current
-    if now - current.since < (STEADY if current.is_unsteady else LASTS):
+    if now - current.since < (STEADY if current.is_unsteady else MIN_DURATION):
         return current
     state = OPEN if current.is_failing else RESOLVED
     if state == current.state and not current.is_unsteady:

@@ -17,7 +17,9 @@ from anywhere.alerts.senders import requests
 from anywhere.alerts.senders.sender import Delivery, Sender, Setting, optional_text_of
 from anywhere.lib.times import format_time, require_time
 
-LASTS = timedelta(days=30)  # the alert expires after this time; without `endsAt` it would expire after five minutes
+EXPIRES_AFTER = timedelta(
+    days=30
+)  # the alert expires after this time; without `endsAt` it would expire after five minutes
 SEVERITIES = ("critical", "warning")
 
 
@@ -39,7 +41,7 @@ def _alerts(entry: MessageEntry, message: Message, now: datetime) -> list[dict[s
         ended |= {(entry.code, severity) for severity in SEVERITIES}
     identity = (entry.code, entry.severity)
     return [_alert(entry, message.organization, *one, now) for one in sorted(ended - {identity})] + [
-        _alert(entry, message.organization, *identity, now if is_over else now + LASTS)
+        _alert(entry, message.organization, *identity, now if is_over else now + EXPIRES_AFTER)
     ]
 
 

@@ -60,7 +60,7 @@ def _request(method: str, url: str, data: bytes | None, headers: Mapping[str, st
     except ssl.SSLCertVerificationError:
         raise NotDelivered("The certificate of the receiver is not trusted.", retryable=True) from None
     except OSError as error:
-        raise _silent(error) from None
+        raise _no_response(error) from None
     connection = http.client.HTTPConnection(target.host, target.port)
     connection.sock = sock
     deadline = threading.Timer(DEADLINE_SECONDS, sock.shutdown, [socket.SHUT_RDWR])  # socket timeouts are per read
@@ -70,7 +70,7 @@ def _request(method: str, url: str, data: bytes | None, headers: Mapping[str, st
         answer = connection.getresponse()
         received = answer.read(MAX_READ)
     except (OSError, http.client.HTTPException) as error:
-        raise _silent(error) from None
+        raise _no_response(error) from None
     finally:
         deadline.cancel()
         connection.close()
@@ -81,7 +81,7 @@ def _request(method: str, url: str, data: bytes | None, headers: Mapping[str, st
     raise NotDelivered(f"The receiver answered {answer.status}: {excerpt or 'no reason'}", retryable=is_passing)
 
 
-def _silent(error: Exception) -> NotDelivered:
+def _no_response(error: Exception) -> NotDelivered:
     reason = (
         "did not answer in time" if isinstance(error, TimeoutError) else f"does not answer ({type(error).__name__})"
     )

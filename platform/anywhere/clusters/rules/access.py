@@ -382,13 +382,13 @@ def grantable(rules: Sequence[AccessRule], may: HasPermission) -> list[AccessRul
     for rule in rules:
         for group in rule.api_groups:
             for resource in rule.resources:
-                verbs = rule.verbs if may("*", group, resource) else _held(rule, group, resource, may)
+                verbs = rule.verbs if may("*", group, resource) else _granted_verbs(rule, group, resource, may)
                 if verbs:
                     found.append(AccessRule((group,), (resource,), verbs, rule.why, rule.without, rule.resource_names))
     return found
 
 
-def _held(rule: AccessRule, group: str, resource: str, may: HasPermission) -> tuple[str, ...]:
+def _granted_verbs(rule: AccessRule, group: str, resource: str, may: HasPermission) -> tuple[str, ...]:
     return tuple(verb for verb in rule.verbs if may(verb, group, resource))
 
 

@@ -7,7 +7,7 @@ import re
 _BACK_OFF = re.compile(r'^Back-off pulling image "[^"]*":?\s*')
 _NOT_FOUND = re.compile(r"not found|manifest unknown|NotFound|does not exist|no such manifest|name unknown", re.I)
 _DENIED = re.compile(r"401|403|unauthorized|denied|forbidden|authoriz|no basic auth", re.I)
-_AWAY = re.compile(
+_UNREACHABLE = re.compile(
     r"no such host|timeout|timed out|connection refused|i/o|dial tcp|TLS|x509|EOF|reset by peer|429|toomany", re.I
 )
 
@@ -32,9 +32,9 @@ def read(image: str, reason: str, message: str) -> tuple[str, str, bool]:
         return "image.not_found", f"Image {image} was not found, or its registry requires a login", True
     if missing:
         return "image.not_found", f"Image {image} was not found", True
-    if denied and not _AWAY.search(text):
+    if denied and not _UNREACHABLE.search(text):
         return "image.pull_denied", f"The registry requires a login for the image {image}", True
     backing_off = reason == "ImagePullBackOff"
-    if _AWAY.search(text):
+    if _UNREACHABLE.search(text):
         return "image.registry_unreachable", f"The registry of image {image} cannot be reached from the cluster", False
     return "image.pull_failed", f"Image {image} cannot be pulled", backing_off and bool(text)

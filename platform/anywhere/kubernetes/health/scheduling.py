@@ -18,7 +18,7 @@ _NODES = re.compile(r"(\d+)/(\d+) nodes? (?:are|is) available")
 _SHORT = re.compile(r"(\d+) Insufficient ([\w./-]+)")
 _CLAIM = re.compile(r"unbound immediate PersistentVolumeClaims|persistentvolumeclaim \"[^\"]*\" not found", re.I)
 _VOLUME = re.compile(r"volume node affinity conflict|didn't find available persistent volumes", re.I)
-_PASSING = re.compile(
+_TRANSIENT = re.compile(
     r"node\.kubernetes\.io/(not-ready|unreachable)|were unschedulable|network-unavailable|uninitialized"
 )
 _TAINT = re.compile(r"untolerated taint(?:\(s\))?(?: \{([^}]*)\})?")
@@ -43,8 +43,8 @@ def cause(pod: Raw, message: str, since: datetime | None, now: datetime | None) 
     total = nodes[2] if nodes else ""
     waited = elapsed(now, since) >= GRACE_SECONDS
     lacks = sorted(((int(count), what.rstrip(".")) for count, what in _SHORT.findall(message)), reverse=True)
-    code, title, rank = _reading(pod, message, lacks, total)
-    passing = bool(_CLAIM.search(message)) or bool(_PASSING.search(message)) and not lacks
+    code, title, rank = _interpret_message(pod, message, lacks, total)
+    passing = bool(_CLAIM.search(message)) or bool(_TRANSIENT.search(message)) and not lacks
     text = shorten(message)
     return Cause(
         code=code,
@@ -62,7 +62,7 @@ def cause(pod: Raw, message: str, since: datetime | None, now: datetime | None) 
     )
 
 
-def _reading(pod: Raw, message: str, lacks: list[tuple[int, str]], total: str) -> tuple[str, str, int]:
+def _interpret_message(pod: Raw, message: str, lacks: list[tuple[int, str]], total: str) -> tuple[str, str, int]:
     name = name_of(pod)
     if _CLAIM.search(message):
         return "storage.claim_pending", f"Pod {name} waits for its volume", 28

@@ -36,11 +36,11 @@ def counts(obj: Raw) -> ReplicaCounts:
     return ReplicaCounts(number_at(obj, "status", "readyReplicas"), number_at(obj, "spec", "replicas", default=1))
 
 
-def _down(seen: ReplicaCounts) -> str:
+def _failed_or_degraded(seen: ReplicaCounts) -> str:
     return FAILED if seen.ready == 0 else DEGRADED
 
 
-def _coming(seen: ReplicaCounts, why: str, code: str = "workload.progressing") -> Health:
+def _progressing(seen: ReplicaCounts, why: str, code: str = "workload.progressing") -> Health:
     return Health(PROGRESSING, code, f"{seen.ready} of {plural(seen.desired, 'pod')} ready: {why}.")
 
 
@@ -58,7 +58,7 @@ def deployment(obj: Raw, now: datetime | None = None) -> Health:
     if value_at(obj, "spec", "paused") is True:
         return Health(SUSPENDED, "workload.paused", "The rollout is paused.")
     if has_unobserved_changes(obj):
-        return _coming(seen, "the cluster has not observed the change yet", "workload.not_observed")
+        return _progressing(seen, "the cluster has not observed the change yet", "workload.not_observed")
     if seen.desired == 0:
         left = number_at(obj, "status", "replicas")
         if left:
@@ -68,18 +68,20 @@ def deployment(obj: Raw, now: datetime | None = None) -> Health:
     if stuck.get("reason") == "ProgressDeadlineExceeded":
         since = parse_time(stuck.get("lastUpdateTime"))
         why = "The rollout made no progress within its deadline."
-        return Health(_down(seen), "workload.deadline_exceeded", why, since)
+        return Health(_failed_or_degraded(seen), "workload.deadline_exceeded", why, since)
     if is_condition_true(obj, "ReplicaFailure"):
         return Health(
-            _down(seen), "workload.cannot_create_pods", sentence(text_at(condition(obj, "ReplicaFailure"), "message"))
+            _failed_or_degraded(seen),
+            "workload.cannot_create_pods",
+            sentence(text_at(condition(obj, "ReplicaFailure"), "message")),
         )
     updated, total = number_at(obj, "status", "updatedReplicas"), number_at(obj, "status", "replicas")
     if updated < seen.desired:
-        return _coming(seen, f"{updated} of them on the new version")
+        return _progressing(seen, f"{updated} of them on the new version")
     if total > updated:
-        return _coming(seen, f"{plural(total - updated, 'old pod')} still to stop")
+        return _progressing(seen, f"{plural(total - updated, 'old pod')} still to stop")
     if number_at(obj, "status", "availableReplicas") < seen.desired or seen.ready < seen.desired:
-        return _coming(seen, _awaited(seen))
+        return _progressing(seen, _awaited(seen))
     return Health(HEALTHY)
 
 
@@ -87,27 +89,27 @@ def stateful_set(obj: Raw, now: datetime | None = None) -> Health:
     """Return the health of a StatefulSet."""
     seen = counts(obj)
     if number_at(obj, "status", "observedGeneration") == 0 or has_unobserved_changes(obj):
-        return _coming(seen, "the cluster has not observed the change yet", "workload.not_observed")
+        return _progressing(seen, "the cluster has not observed the change yet", "workload.not_observed")
     if seen.desired == 0:
         left = number_at(obj, "status", "replicas")
         if left:
             return Health(PROGRESSING, "workload.scaling_down", f"{plural(left, 'pod')} still to stop.")
         return Health(SUSPENDED, "workload.no_replicas", "It is scaled to 0.")
     if seen.ready < seen.desired:
-        return _coming(seen, _awaited(seen))
+        return _progressing(seen, _awaited(seen))
     if number_at(obj, "status", "replicas") > seen.desired:
         more = plural(number_at(obj, "status", "replicas") - seen.desired, "pod")
-        return _coming(seen, f"{more} more than wanted still to stop")
+        return _progressing(seen, f"{more} more than wanted still to stop")
     if text_at(obj, "spec", "updateStrategy", "type") == "OnDelete":
         return Health(HEALTHY)
     updated = number_at(obj, "status", "updatedReplicas")
     partition = number_at(obj, "spec", "updateStrategy", "rollingUpdate", "partition")
     if partition:
         if updated < seen.desired - partition:
-            return _coming(seen, f"{updated} of {seen.desired - partition} on the new version")
+            return _progressing(seen, f"{updated} of {seen.desired - partition} on the new version")
         return Health(HEALTHY)
     if text_at(obj, "status", "updateRevision") != text_at(obj, "status", "currentRevision"):
-        return _coming(seen, f"{updated} of them on the new version")
+        return _progressing(seen, f"{updated} of them on the new version")
     return Health(HEALTHY)
 
 
@@ -115,12 +117,12 @@ def daemon_set(obj: Raw, now: datetime | None = None) -> Health:
     """Return the health of a DaemonSet."""
     seen = counts(obj)
     if number_at(obj, "status", "observedGeneration") == 0 or has_unobserved_changes(obj):
-        return _coming(seen, "the cluster has not observed the change yet", "workload.not_observed")
+        return _progressing(seen, "the cluster has not observed the change yet", "workload.not_observed")
     on_delete = text_at(obj, "spec", "updateStrategy", "type") == "OnDelete"
     if not on_delete and number_at(obj, "status", "updatedNumberScheduled") < seen.desired:
-        return _coming(seen, f"{number_at(obj, 'status', 'updatedNumberScheduled')} of them on the new version")
+        return _progressing(seen, f"{number_at(obj, 'status', 'updatedNumberScheduled')} of them on the new version")
     if number_at(obj, "status", "numberAvailable") < seen.desired or seen.ready < seen.desired:
-        return _coming(seen, _awaited(seen))
+        return _progressing(seen, _awaited(seen))
     return Health(HEALTHY)
 
 
@@ -128,13 +130,15 @@ def replica_set(obj: Raw, now: datetime | None = None) -> Health:
     """Return the health of a ReplicaSet."""
     seen = counts(obj)
     if has_unobserved_changes(obj):
-        return _coming(seen, "the cluster has not observed the change yet", "workload.not_observed")
+        return _progressing(seen, "the cluster has not observed the change yet", "workload.not_observed")
     if seen.desired == 0:
         return Health(SUSPENDED, "workload.no_replicas", "It is scaled to 0.")
     if is_condition_true(obj, "ReplicaFailure"):
         return Health(
-            _down(seen), "workload.cannot_create_pods", sentence(text_at(condition(obj, "ReplicaFailure"), "message"))
+            _failed_or_degraded(seen),
+            "workload.cannot_create_pods",
+            sentence(text_at(condition(obj, "ReplicaFailure"), "message")),
         )
     if number_at(obj, "status", "availableReplicas") < seen.desired:
-        return _coming(seen, _awaited(seen))
+        return _progressing(seen, _awaited(seen))
     return Health(HEALTHY)

@@ -230,12 +230,12 @@ def _of_pod(pod: Raw, events: Sequence[Raw], now: datetime | None, others: bool)
         return
     if found.certain and found.code in _CRASHES and others and _restarts(pod) < TOLERATED_RESTARTS_WITH_OTHERS:
         found = replace(found, certain=False)
-    if found.certain and found.reason == "Unschedulable" and _is_node_coming(events, pod, now):
+    if found.certain and found.reason == "Unschedulable" and _is_node_provisioning(events, pod, now):
         found = replace(found, certain=False, detail=f"{found.detail} The cluster is adding a node.")
     yield found
 
 
-def _is_node_coming(events: Sequence[Raw], pod: Raw, now: datetime | None) -> bool:
+def _is_node_provisioning(events: Sequence[Raw], pod: Raw, now: datetime | None) -> bool:
     recent = event_causes.events_about(events, "Pod", name_of(pod), text_at(pod, "metadata", "uid"), now)
     return any(text_at(event, "reason") in ("TriggeredScaleUp", "Nominated") for event in recent)
 

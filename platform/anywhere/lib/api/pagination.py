@@ -76,7 +76,7 @@ class CursorPages(CursorPagination):
         return Response(page | (extra or {}))
 
 
-class PlacePages(CursorPages):
+class OffsetPages(CursorPages):
     """Offset pagination for lists that can be sliced but not compared: the cursor is an offset."""
 
     def paginate_queryset(self, queryset: Any, request: Request, view: Any = None) -> list[Any]:

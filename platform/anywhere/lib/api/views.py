@@ -39,7 +39,7 @@ class ApiView(APIView):
     - `self.accepted(operation_data)` gives 202 with `Location` of the operation.
     - Every GET response has an ETag and is 304 when `If-None-Match` matches (`has_etag = False` turns it off). Writes
       to the same path accept it as `If-Match`, as do actions below it, such as `…/pause/`. A resource with a
-      generation uses `GenerationView`. A POST that changes nothing sets `is_question = True`: it ignores the header.
+      generation uses `GenerationView`. A POST that changes nothing sets `is_read_only = True`: it ignores the header.
     - Every POST takes an Idempotency-Key, and so does each method in `keyed_methods`. `keep_answers` says how its
       response is stored for 24 hours: "clear", "sealed" (it has a secret) or "no" (the request has no effect, or
       nothing may be stored). With a key the whole request is one transaction: queue work with `transaction.on_commit`.
@@ -51,7 +51,7 @@ class ApiView(APIView):
     keep_answers: ClassVar[idempotency.Keep] = "clear"
     keyed_methods: ClassVar[tuple[str, ...]] = ("POST",)
     has_etag: ClassVar[bool] = True
-    is_question: ClassVar[bool] = False
+    is_read_only: ClassVar[bool] = False
     is_paged: ClassVar[bool] = False
     is_compressed: ClassVar[bool] = False
     ordering: ClassVar[str | tuple[str, ...]] = ("-created_at", "-id")
@@ -85,8 +85,8 @@ class ApiView(APIView):
 
     def takes_if_match(self, method: str | None) -> bool:
         """Return whether this method's `If-Match` header is compared with the resource's ETag."""
-        is_question = method == "POST" and (self.is_question or self.keep_answers == "no")
-        is_change = method in conditions.METHODS and method in self.allowed_methods and not is_question
+        is_read_only = method == "POST" and (self.is_read_only or self.keep_answers == "no")
+        is_change = method in conditions.METHODS and method in self.allowed_methods and not is_read_only
         return is_change and self.has_etag
 
     def _is_conditional(self, request: HttpRequest) -> bool:

@@ -30,7 +30,7 @@ from anywhere.lib.api.views import ApiRequest, ApiView
 from anywhere.lib.errors import AppError
 from anywhere.operations import changes
 from anywhere.operations.api.serializers import OperationMessageOut
-from anywhere.operations.api.stream import as_stream, hub, page_or_stream, who
+from anywhere.operations.api.stream import as_stream, authenticated_user, hub, page_or_stream
 from anywhere.operations.changes import Changes, Moment
 from anywhere.operations.models import RowChange
 
@@ -140,7 +140,7 @@ def _poller() -> ChangePoller:
 
 def _organization(request: HttpRequest, slug: str) -> UUID:
     request.__dict__.pop("_cached_user", None)
-    id_: UUID = access.get_organization(who(request), slug, is_used=False).pk
+    id_: UUID = access.get_organization(authenticated_user(request), slug, is_used=False).pk
     return id_
 
 

@@ -109,7 +109,7 @@ def hub() -> Hub:
     return _hubs.setdefault(asyncio.get_running_loop(), Hub())
 
 
-def who(request: HttpRequest) -> User | None:
+def authenticated_user(request: HttpRequest) -> User | None:
     """Return the user who makes the request, by token or session."""
     from rest_framework.request import Request
 
@@ -123,7 +123,7 @@ def who(request: HttpRequest) -> User | None:
 def _allowed(request: HttpRequest, operation_id: str) -> bool:
     close_old_connections()
     request.__dict__.pop("_cached_user", None)
-    access.get_operation(who(request), operation_id)
+    access.get_operation(authenticated_user(request), operation_id)
     return True
 
 

@@ -19,14 +19,14 @@ from anywhere.operations.api.serializers import (
     OperationStoryOut,
 )
 from anywhere.operations.api.stream import page_or_stream, stream
-from anywhere.operations.models import QUESTIONS, State
+from anywhere.operations.models import READ_ONLY_KINDS, State
 
 PARAMETERS = [
     OpenApiParameter(
         "state", str, enum=["active", *State.values], description="`active` means all that have not ended."
     ),
     *(OpenApiParameter(name, str, description="An id or a name.") for name in ("service", "cluster", "stack")),
-    OpenApiParameter("kind", str, enum=[kind for kind in registry.kinds() if kind not in QUESTIONS]),
+    OpenApiParameter("kind", str, enum=[kind for kind in registry.kinds() if kind not in READ_ONLY_KINDS]),
 ]
 
 

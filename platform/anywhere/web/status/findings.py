@@ -15,7 +15,7 @@ from anywhere.web.status.database import Database
 from anywhere.web.status.disk import DiskSpace
 from anywhere.web.status.watched import Watched
 
-NOBODY = UUID(int=0)  # the alert belongs to an organization, the status to none
+NO_ORGANIZATION = UUID(int=0)  # the alert belongs to an organization, the status to none
 FEW_CONNECTIONS = 0.8  # share of the server's max_connections
 FULL_DISK = 0.9
 
@@ -42,7 +42,7 @@ def of_processes(processes: Sequence[Process]) -> Iterator[StatusFinding]:
 def of_queue(queue: Queue, now: datetime) -> Iterator[StatusFinding]:
     """Yield a finding when operations have been queued for too long."""
     if queue.is_stuck(now):
-        alert = waiting_queue(NOBODY, is_failing=True)
+        alert = waiting_queue(NO_ORGANIZATION, is_failing=True)
         yield StatusFinding("queue", Severity.WARNING, alert.title, alert.detail, alert.next)
 
 

@@ -10,7 +10,7 @@ from anywhere.clusters.connection import access_of
 from anywhere.clusters.models import Cluster
 from anywhere.clusters.operations import agent
 from anywhere.gate import manifest
-from anywhere.kubernetes.errors import AgentAway
+from anywhere.kubernetes.errors import AgentDisconnected
 
 pytestmark = pytest.mark.django_db(transaction=True)
 
@@ -88,7 +88,7 @@ def test_the_agent_is_not_handed_to_an_account_of_another_registration(hidden, a
 
 
 def test_removal_with_a_disconnected_agent_gives_one_manual_cleanup_command(hidden, alice, carry_out, fake):
-    fake.fail("get", AgentAway("The cluster's agent is not connected."))
+    fake.fail("get", AgentDisconnected("The cluster's agent is not connected."))
     operation = carry_out(actions.request_remove(hidden, alice))
     name = manifest.name_of(hidden.pk)
     assert f"deployment/{name} configmap/{name} secret/{name} serviceaccount/{name}" in operation.result["left"][0]

@@ -17,7 +17,7 @@ from prometheus_client.parser import text_string_to_metric_families
 
 from anywhere import __version__
 from anywhere.launcher.commands import ListenConfig, commands
-from anywhere.launcher.places import ROOT
+from anywhere.launcher.paths import ROOT
 from anywhere.launcher.ports import free_port
 from anywhere.lib import counters, redis_client
 from anywhere.operations import actions, ended, process_heartbeats

@@ -13,7 +13,7 @@ from django.db import connection
 from django.db.models import Model, QuerySet
 
 from catalog.models import Package, Provider, SearchWord
-from catalog.reach import installed_of
+from catalog.visibility import installed_rows
 
 COLUMNS = ("pk", "name", "provider", "category", "weight", "signed", "deprecated", "document")
 SCORED = ("pk", "name", "provider", "deprecated", "score")
@@ -81,7 +81,7 @@ class Card(NamedTuple):
     installs: int
 
 
-class FoundRows:
+class PackageQuery:
     """A set of packages, queried with raw SQL."""
 
     def __init__(self, rows: QuerySet[Package], columns: Sequence[str] = COLUMNS) -> None:
@@ -118,7 +118,7 @@ class FoundRows:
 
     def _ask(self, statement: str, before: list[Any], after: list[Any]) -> list[tuple[Any, ...]]:
         """Run a statement and return its rows; `before` and `after` are the parameters around the subquery's."""
-        installed = {what: installed_of(what).model for what in ("services", "stacks")}
+        installed = {what: installed_rows(what).model for what in ("services", "stacks")}
         tables: dict[str, type[Model]] = {"provider": Provider, "words": SearchWord, **installed}
         names = {name: model._meta.db_table for name, model in tables.items()}
         with connection.cursor() as cursor:

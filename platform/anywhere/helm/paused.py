@@ -31,7 +31,7 @@ tee "$1" && echo rendered > "/dev/fd/$2" && read -r word < "/dev/fd/$3" && [ "$w
 
 
 @dataclass(frozen=True)
-class HeldHelm:
+class PausedHelm:
     """A paused Helm process; it is killed by `discard`, or runs to completion after `apply`."""
 
     pipes: process.Pipes
@@ -64,7 +64,7 @@ def start(
     cwd: Path,
     limits: process.ProcessLimits,
     cancelled: Callable[[], bool],
-) -> HeldHelm | None:
+) -> PausedHelm | None:
     """Start an `upgrade` command and return it paused after rendering; None when it did not get that far."""
     manifests = cwd / f"{NAME}.yaml"
     rendered, says = os.pipe()
@@ -84,7 +84,7 @@ def start(
         try:
             _wait(pipes, cancelled)
             if signal.read(1):
-                return HeldHelm(pipes, word, _objects(manifests), values)
+                return PausedHelm(pipes, word, _objects(manifests), values)
         except GatewayError:
             pass  # errors in the chart or its manifests are reported by the separate render
         except BaseException:
@@ -95,7 +95,7 @@ def start(
 
 
 def _end(pipes: process.Pipes, word: int) -> None:
-    HeldHelm(pipes, word, [], b"").discard()
+    PausedHelm(pipes, word, [], b"").discard()
 
 
 def _wait(pipes: process.Pipes, cancelled: Callable[[], bool]) -> None:

@@ -2,7 +2,7 @@
 
 import pytest
 
-from catalog.rules.misspelt import misspelt
+from catalog.rules.typos import find_typos
 
 SCHEMA = {"properties": {"extra": {}, "service": {"properties": {"ports": {}}}}}
 DEFAULTS = {"replicaCount": 1, "service": {"port": 80, "type": "ClusterIP"}, "env": {"HOST": "a"}, "labels": {}}
@@ -21,4 +21,4 @@ DEFAULTS = {"replicaCount": 1, "service": {"port": 80, "type": "ClusterIP"}, "en
     ],
 )
 def test_misspelt_values_get_a_suggestion(given, told):
-    assert misspelt(SCHEMA, DEFAULTS, given) == told
+    assert find_typos(SCHEMA, DEFAULTS, given) == told

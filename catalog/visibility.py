@@ -19,7 +19,7 @@ MANY = 1_000  # above this many installs, the counts are cached
 KEPT_SECONDS = 60
 
 
-def found_by(published: Q, shared: Q, installed: Q) -> Q:
+def visibility_filter(published: Q, shared: Q, installed: Q) -> Q:
     """Return the visibility filter, given the filters for published, shared and installed packages.
 
     Public packages are visible to all. A package with no installable version is visible only to organizations that
@@ -28,13 +28,13 @@ def found_by(published: Q, shared: Q, installed: Q) -> Q:
     return (Q(listing=Listing.PUBLIC) | shared) & Q(is_offered=True) | published | installed
 
 
-def installed_of(what: str) -> QuerySet[Any]:
+def installed_rows(what: str) -> QuerySet[Any]:
     """Return all "services" or "stacks"."""
     return Package._meta.get_field(what).related_model.objects.order_by()  # type: ignore[union-attr]
 
 
 def _table(what: str) -> str:
-    return installed_of(what).model._meta.db_table
+    return installed_rows(what).model._meta.db_table
 
 
 # (providers, nearest, shared, installed) of the organizations of a person
@@ -49,7 +49,7 @@ SELECT ARRAY(SELECT id FROM {provider} WHERE organization_id IN (TABLE mine)),
 
 
 @dataclass(frozen=True)
-class Reach:
+class Visibility:
     """The IDs that determine what a user can see, loaded once to keep list queries short and their plans efficient."""
 
     providers: frozenset[UUID]  # of the person's organizations
@@ -58,8 +58,8 @@ class Reach:
     installed: frozenset[UUID]  # packages that they have installed
 
     @classmethod
-    def of(cls, user: User) -> Reach:
-        """Load the reach of a user."""
+    def of(cls, user: User) -> Visibility:
+        """Load the visibility of a user."""
         tables = {"membership": Membership, "provider": Provider, "share": PackageShare}
         names = {key: model._meta.db_table for key, model in tables.items()}
         with connection.cursor() as cursor:
@@ -71,7 +71,7 @@ class Reach:
         """Return the visible packages that have a version."""
         published = Q(provider__in=self.providers)
         shared, installed = Q(pk__in=self.shared), Q(pk__in=self.installed)
-        return Package.objects.filter(found_by(published, shared, installed)).exclude(newest="")
+        return Package.objects.filter(visibility_filter(published, shared, installed)).exclude(newest="")
 
 
 def installs() -> Mapping[UUID, int]:
@@ -79,7 +79,7 @@ def installs() -> Mapping[UUID, int]:
     found: dict[UUID, int] | None = cache.get("catalog.installs")
     if found is None:
         present = [
-            installed_of(what).filter(state="present").values_list("package").annotate(number=Count("*"))
+            installed_rows(what).filter(state="present").values_list("package").annotate(number=Count("*"))
             for what in ("services", "stacks")
         ]
         found = dict(present[0].union(present[1], all=True))  # a package is one service or a stack, never both

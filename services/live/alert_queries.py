@@ -22,7 +22,7 @@ Answer = list[Found] | str  # the series, or why Prometheus refuses the expressi
 
 
 @dataclass
-class Questions:
+class QueryBatcher:
     """Queries one Prometheus until the deadline `ends`, on the monotonic clock.
 
     Expressions are joined by `or`, each with its own label. If Prometheus rejects a batch, the batch is bisected down

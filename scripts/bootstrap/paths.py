@@ -8,7 +8,7 @@ ROOT = Path(__file__).resolve().parents[2]
 
 
 @dataclass(frozen=True)
-class Places:
+class Paths:
     """The folders that the steps write to."""
 
     root: Path
@@ -37,11 +37,11 @@ class Places:
         return self.root / "frontend"
 
 
-def here() -> Places:
-    """Return the places of this checkout, ANYWHERE_HOME and VENV taken from the environment."""
+def here() -> Paths:
+    """Return the paths of this checkout, ANYWHERE_HOME and VENV taken from the environment."""
     home = Path(os.environ.get("ANYWHERE_HOME") or ROOT / ".anywhere")
     venv = Path(os.environ.get("VENV") or ROOT / ".venv")
-    return Places(root=ROOT, venv=absolute(venv), home=absolute(home))
+    return Paths(root=ROOT, venv=absolute(venv), home=absolute(home))
 
 
 def absolute(path: Path) -> Path:

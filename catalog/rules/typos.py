@@ -15,7 +15,7 @@ _LIKENESS = 0.85
 _MAX_FOUND = 20
 
 
-def misspelt(
+def find_typos(
     schema: Mapping[str, Any], defaults: Mapping[str, Any], values: Mapping[str, Any]
 ) -> list[tuple[str, str]]:
     """Return (path, path that was probably meant) of values that neither the schema nor the defaults know."""

@@ -10,7 +10,7 @@ from django.core.cache import cache
 from redis.exceptions import RedisError
 
 
-def kept(key: str, seconds: int, read: Callable[[], dict[str, Any]]) -> dict[str, Any]:
+def get_or_read(key: str, seconds: int, read: Callable[[], dict[str, Any]]) -> dict[str, Any]:
     """Return the cached result, or read and cache it; a result in the state "unreachable" is not cached."""
     name = hashlib.sha256(key.encode()).hexdigest()
     try:
