@@ -7,6 +7,7 @@ from dataclasses import replace
 from datetime import timedelta
 
 from django.db.models import QuerySet
+from django.db.models.functions import Now
 
 from anywhere.clusters import selectors as clusters
 from anywhere.clusters.connection import access_of
@@ -39,7 +40,7 @@ def save(service: Service, kept: Sequence[ReleaseObject]) -> None:
             defaults={
                 "organization": service.organization, "service": service, "uid": item.uid, "size": item.size or "",
                 "storage_class": item.storage_class or "", "operation": None,
-                "made_at": parse_time(item.made_at),
+                "made_at": parse_time(item.made_at), "created_at": Now(),  # kept from now on, also if it was before
             },
         )  # fmt: skip
 

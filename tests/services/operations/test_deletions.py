@@ -115,6 +115,14 @@ def test_a_kept_volume_without_a_uid_is_deleted_only_when_its_claim_is_older(wor
     assert (ended.state, claims(world)) == ("succeeded", left)
 
 
+def test_a_reused_volume_is_kept_since_its_last_uninstall(world):
+    uninstall(world, with_volume(world), delete_data=False)
+    yesterday = timezone.now() - timedelta(days=1)
+    Volume.objects.update(created_at=yesterday)
+    uninstall(world, world.installed(), delete_data=False)
+    assert Volume.objects.get().created_at > yesterday + timedelta(hours=23)
+
+
 def test_a_kept_volume_that_another_release_has_adopted_is_not_deleted(world):
     uninstall(world, with_volume(world), delete_data=False)
     world.cell.objects.pop(("v1", "Pod", "db", "db-0"))
