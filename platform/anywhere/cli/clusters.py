@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from datetime import UTC, datetime
+from enum import StrEnum
 from shlex import quote
 from typing import Annotated, Any
 
@@ -167,6 +168,29 @@ def set_(
     output.result(
         cluster, f"The logs of {name} link to {log_link}" if log_link else f"The logs of {name} link nowhere."
     )
+
+
+class SimulatedFailure(StrEnum):
+    """The failures that a practice cluster can simulate."""
+
+    NONE = "none"
+    IMAGE_PULL = "image_pull"
+    QUOTA = "quota"
+    CRASH_LOOP = "crash_loop"
+    SLOW = "slow"
+    UNREACHABLE = "unreachable"
+
+
+@app.command("simulate")
+def simulate(
+    name: ClusterName,
+    failure: Annotated[SimulatedFailure, typer.Argument(help="The failure; none stops it.")],
+) -> None:
+    """Simulate a failure on a practice cluster."""
+    client = connected()
+    fail = None if failure is SimulatedFailure.NONE else failure.value
+    settings = client.save("PATCH", f"clusters/{client.cluster(name)['id']}/practice/", {"fail": fail})
+    output.result(settings, f"{name} simulates {fail or 'no failure'}.")
 
 
 @app.command("refresh")

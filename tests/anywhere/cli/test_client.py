@@ -436,6 +436,8 @@ ANYTHING = {
         ("catalog promote web 1.0.0 --channel edge", {"name": "edge", "version": "1.0.0"}),
         ("catalog verify acme", {"verified": True}),
         ("clusters set web --log-link=", {"log_link": ""}),
+        ("clusters simulate web image_pull", {"fail": "image_pull"}),
+        ("clusters simulate web none", {"fail": None}),
         ("services follow web edge", {"channel": "edge"}),
         ("services label web team=shop", {"labels": {"team": "shop"}}),
         ("services updates web --automatic", {"automatic": True, "window": HOURS}),
