@@ -11,8 +11,8 @@ links:
 maintainer: Anywhere
 plans:
   - {name: small, title: Small, summary: "A tenth of a core, 256 MiB of memory, 5 GiB of disk. For trying things out and small applications.", values: plans/small.yaml, recommended: true}
-  - {name: standard, title: Standard, summary: "Three servers, each 1 core, 2 GiB of memory, 50 GiB of disk. Two have every commit; one may be lost.", values: plans/standard.yaml}
-  - {name: large, title: Large, summary: "Three servers, each 4 cores, 16 GiB of memory, 500 GiB of disk. Two have every commit; one may be lost.", values: plans/large.yaml}
+  - {name: standard, title: Standard, summary: "Three servers, each 1 core, 2 GiB of memory, 50 GiB of disk. Each commit is on two of them, so one can fail.", values: plans/standard.yaml}
+  - {name: large, title: Large, summary: "Three servers, each 4 cores, 16 GiB of memory, 500 GiB of disk. Each commit is on two of them, so one can fail.", values: plans/large.yaml}
 requires: {kubernetes: ">=1.29.0-0", storage: true}
 creates:
   - 1 StatefulSet with a pod for each server

@@ -30,7 +30,7 @@ export const sharedTexts = {
 
 /** Who can fix a failure, by its cause. */
 export const faultTexts = {
-  yours: 'A value caused this. Change it, then retry.',
+  yours: 'The values of the service probably caused this. Check them, then retry.',
   cluster: 'The cluster caused this: capacity, permissions or storage. Contact its administrator.',
   package: 'The package caused this. If the message above does not help, contact its provider.',
   ours: 'This is an internal error in Anywhere. Your service was not changed.',

@@ -1,4 +1,4 @@
-# For an application in production: two of three servers have every commit, and one may be lost.
+# For an application in production: each commit is on two of three servers, so one can fail.
 replicas: 3
 synchronous: {replicas: 1}
 resources: {cpu: "1", memory: 2Gi}

@@ -188,7 +188,7 @@ def announce(options: Options, home: Home, new_password: str | None, seconds: fl
     elif options.admin_password:
         report(f"Sign in as {options.admin_email} with the password from ANYWHERE_ADMIN_PASSWORD.")
     elif home.admin_password.exists():
-        report(f"Sign in as {options.admin_email}; the password is in {home.admin_password}.")
+        report(f"Sign in as {options.admin_email}; the initial password is in {home.admin_password}.")
     report(f"Started in {seconds:.1f} s. Logs are in {home.logs}. Ctrl-C stops everything.")
 
 
