@@ -5,7 +5,7 @@ import type { ReactElement } from 'react'
 import type { Service } from '../../api/types'
 import { CopyButton } from '../../components/copy-button'
 import { Icon } from '../../components/icon'
-import { Skeleton } from '../../components/states'
+import { QueryView, Skeleton } from '../../components/states'
 import { Moment, useNow } from '../../components/time'
 import { Verdict } from '../../components/verdict'
 import { absenceText } from '../../lib/services'
@@ -66,7 +66,7 @@ function Facts({ service, org }: { service: Service; org: string }): ReactElemen
 }
 
 function Endpoints({ service, org }: { service: Service; org: string }): ReactElement | null {
-  const { data } = useQuery(connectionQuery(service.id))
+  const query = useQuery(connectionQuery(service.id))
   if (service.state !== 'present') return null
   return (
     <section className="card">
@@ -77,24 +77,31 @@ function Endpoints({ service, org }: { service: Service; org: string }): ReactEl
         </Link>
       </header>
       <div className="pad stack" style={{ '--gap': 'var(--aw-2)' }}>
-        {!data && <Skeleton />}
-        {data?.endpoints.length === 0 && (
-          <p className="dim">
-            {service.health.verdict === 'healthy'
-              ? serviceTexts.noAddress
-              : 'None yet. They appear when the service is up.'}
-          </p>
-        )}
-        {data &&
-          endpointLines(data.endpoints, service.cluster.name).map((line) => (
-            <div key={line.key}>
-              <div className="row apart">
-                <span className="small faint">{line.title}</span>
-                <CopyButton icon text={line.url || line.address} label={`Copy ${line.url || line.address}`} />
+        <QueryView
+          query={query}
+          what="the endpoints"
+          skeleton={<Skeleton />}
+          isEmpty={(connection) => connection.endpoints.length === 0}
+          empty={
+            <p className="dim">
+              {service.health.verdict === 'healthy'
+                ? serviceTexts.noAddress
+                : 'None yet. They appear when the service is up.'}
+            </p>
+          }
+        >
+          {(connection) =>
+            endpointLines(connection.endpoints, service.cluster.name).map((line) => (
+              <div key={line.key}>
+                <div className="row apart">
+                  <span className="small faint">{line.title}</span>
+                  <CopyButton icon text={line.url || line.address} label={`Copy ${line.url || line.address}`} />
+                </div>
+                <EndpointAddress line={line} className="addr" />
               </div>
-              <EndpointAddress line={line} className="addr" />
-            </div>
-          ))}
+            ))
+          }
+        </QueryView>
       </div>
     </section>
   )
