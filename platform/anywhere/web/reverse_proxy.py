@@ -1,7 +1,7 @@
 """The reverse proxy (ASGI): serves event streams and WebSockets itself and forwards every other request to web.
 
 One address for browsers and clients, while long-lived streams never hold a thread of the process that answers requests.
-One ASGI process that did both would need no proxy; this pair serves 1.7 times its requests per second (see
+One ASGI process that did both would need no proxy; this pair serves 1.8 times its requests per second (see
 docs/reference/measurements.md). Under ASGI, Django hands every synchronous view and middleware to a thread.
 """
 
