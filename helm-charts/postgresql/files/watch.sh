@@ -45,7 +45,10 @@ stuck=0 applied=
 streams() { [ "$(own "SELECT status FROM pg_stat_wal_receiver")" = streaming ]; }
 attend() {
   local wanted=$1 mine timeline place ahead last oldest
-  if [ "$wanted" = "$HOSTNAME" ]; then pause=1; elif [ $((round % 20)) != 0 ] && streams; then return; fi
+  # After stepping down, record the new primary at once. Until then its restart would let this server promote itself, since the
+  # mounted configuration may still designate it.
+  if [ "$wanted" = "$HOSTNAME" ] || [ "$(cat "$last_primary" 2>/dev/null)" = "$HOSTNAME" ]; then pause=1
+  elif [ $((round % 20)) != 0 ] && streams; then return; fi
   survey
   if [ -n "$leader" ]; then
     follow "$leader" primary
