@@ -80,6 +80,8 @@ test('it says what it is, its plans, what it creates and needs, and where it fit
   expect(await screen.findByRole('heading', { level: 1, name: 'Kafka' })).toBeInTheDocument()
   expect(screen.getByText('1 StatefulSet with a volume')).toBeInTheDocument()
   expect(screen.getByText('0.25 cores')).toBeInTheDocument()
+  expect(screen.getByText('For trying.')).toBeInTheDocument()
+  expect(screen.getByText(packageTexts.license('Apache-2.0'))).toBeInTheDocument()
   expect(screen.getByText(packageTexts.orNewer('1.29'))).toBeInTheDocument()
   expect(screen.getByRole('heading', { name: 'Topics' })).toBeInTheDocument()
   expect(screen.getByRole('link', { name: 'Install Kafka' })).toHaveAttribute('href', '/o/tern/catalogue/kafka/install')

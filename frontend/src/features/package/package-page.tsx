@@ -67,7 +67,6 @@ function Plans({ item }: { item: Package }): ReactElement {
         <thead>
           <tr>
             <th>Plan</th>
-            <th>For</th>
             <th className="right">CPU</th>
             <th className="right">Memory</th>
             <th className="right">Disk</th>
@@ -78,8 +77,8 @@ function Plans({ item }: { item: Package }): ReactElement {
             <tr key={plan.name}>
               <td>
                 <b>{plan.title}</b> {plan.recommended && <span className="tag brand">recommended</span>}
+                <div className="small dim">{plan.summary}</div>
               </td>
-              <td data-m="For">{plan.summary}</td>
               <td data-l="CPU" className="right">
                 {amounts(plan.requests).cpu}
               </td>
@@ -205,7 +204,7 @@ function Ready({ org, item }: { org: string; item: Package }): ReactElement {
           {item.license && (
             <>
               <span>·</span>
-              <span>{item.license}</span>
+              <span>{packageTexts.license(item.license)}</span>
             </>
           )}
           {isMaintainer && item.kind === 'package' && (

@@ -5,6 +5,7 @@ export const packageTexts = {
   notChecked: 'Not checked yet:',
   optional: 'optional',
   stackOf: (members: number) => `Stack of ${count(members, 'service')}`,
+  license: (name: string) => `Licence: ${name}`,
   members: 'What it installs',
   orNewer: (version: string) => `${version} or newer`,
   storage: 'Storage',
