@@ -11,6 +11,7 @@ import subprocess
 import time
 from collections.abc import Iterator
 from dataclasses import dataclass
+from functools import partial
 from pathlib import Path
 from typing import Any
 
@@ -21,10 +22,10 @@ import redis
 from tests.charts.chart import ROOT as CHARTS
 from tests.charts.chart import find_helm
 from tests.cluster.portal.conftest import ROOT, finished, run
+from tests.support.ingress import gateway
 from tests.support.waiting import wait_for
 
 pytestmark = [pytest.mark.cluster, pytest.mark.portal]
-INGRESS = os.environ.get("ANYWHERE_TEST_INGRESS", "10.100.0.1")
 HOST = "portal.test"
 
 
@@ -97,8 +98,9 @@ def portal(place: Place) -> Place:
 def client(portal: Place) -> Iterator[httpx.Client]:
     """Return an HTTP client that connects through the ingress, signed in as the first administrator."""
     login = {"email": "admin@anywhere.local", "password": portal.secret("anywhere-keys", "admin-password")}
-    with httpx.Client(base_url=f"http://{INGRESS}", headers={"Host": HOST}, timeout=30) as http:
-        wait_for(lambda: http.get("/readyz").status_code == 200, seconds=60)
+    address = gateway(partial(run, portal.kubectl), portal.namespace)
+    with httpx.Client(base_url=f"http://{address}", headers={"Host": HOST}, timeout=30) as http:
+        wait_for(lambda: http.get("/readyz").status_code == 200, f"the portal is ready at {address}", seconds=60)
         answer = http.post("/api/v1/auth/tokens/", json=login)
         assert answer.status_code == 201, answer.text
         http.headers["Authorization"] = f"Bearer {answer.json()['token']}"
