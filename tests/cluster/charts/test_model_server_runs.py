@@ -125,6 +125,8 @@ def test_a_version_that_does_not_load_gets_no_request(models: Release, asked: Cl
 def test_a_custom_model_class_is_loaded_with_its_folder_and_gets_its_share(models: Release, asked: Client) -> None:
     one, two = models.external["models"]
     models.bring_up({**models.external, "models": [one, two, RULE]})
+    # Nodes route to a terminating router for a moment, and that one does not know the version.
+    eventually(lambda: len(models.pods()) == 1, "the former router is gone", 120)
     assert asked.infer(version="3") == ("3", [pytest.approx(100)])
     assert asked.share(40).keys() == {"1", "2"}
 
