@@ -125,6 +125,9 @@ procedures:
     danger: Rows of the snapshot are merged with those written since.
     steps:
       - {title: "Restore the snapshot of {pod}", pods: each, component: server, container: cassandra, command: [bash, /settings/ring.sh, restore], timeoutSeconds: 86400}
+failover:
+  - {when: {path: replicas, above: 2}, mode: automatic, summary: "The other servers continue, for keyspaces with three replicas."}
+  - {mode: none, summary: "With fewer than three servers, the loss of one interrupts the service.", fix: scale}
 consoles:
   - name: cqlsh
     title: cqlsh

@@ -74,6 +74,14 @@ procedures:
     showIf: {path: backup.enabled, equals: true}
     steps:
       - {title: Restore the latest backup, pods: one, component: server, container: jupyter, command: [python, /etc/anywhere/backup.py, restore], timeoutSeconds: 86400}
+backups:
+  enabled: backup.enabled
+  destination: bindings.objectStore
+  keep: backup.keep
+  folder: backup.folder
+  list: {title: List the backups, pods: one, component: server, container: jupyter, command: [python, /etc/anywhere/backup.py, list]}
+failover:
+  - {mode: none, summary: A notebook server is one pod with one volume.}
 monitoring: {alerts: monitoring/alerts.yaml, dashboard: monitoring/dashboard.yaml}
 binding: {secret: "{fullname}-binding", type: jupyter}
 fullname: "{release}"

@@ -132,6 +132,9 @@ procedures:
     showIf: {path: filer.replicas, equals: 1}
     steps:
       - {title: "Restore filer metadata from {pod}", pods: one, component: volume, command: [sh, /etc/anywhere/keep-names.sh, load], timeoutSeconds: 7200}
+failover:
+  - {when: {path: filer.replicas, equals: 1}, mode: none, summary: "There is one filer: while it is down, nothing can be read or written."}
+  - {mode: none, summary: "One server: while it is down, nothing can be read or written."}
 volumes:
   - {path: persistence.size, template: data}
   - {path: persistence.size, template: names}

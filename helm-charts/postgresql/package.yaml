@@ -89,7 +89,7 @@ procedures:
       - {title: Take a base backup, pods: one, component: server, container: postgresql, command: [bash, /etc/postgresql/conf/backup.sh, run], timeoutSeconds: 86400}
   - name: restore
     title: List backups
-    summary: Lists the backups. To restore one, install another PostgreSQL with this object store, and set restore.prefix and optionally restore.time.
+    summary: Lists the backups. One is restored as a new service, on the Backups tab or by an install with restore.prefix and optionally restore.time.
     showIf: {path: backup.enabled, equals: true}
     steps:
       - {title: List the backups, pods: one, component: server, container: postgresql, command: [bash, /etc/postgresql/conf/backup.sh, list], timeoutSeconds: 300}
@@ -100,6 +100,17 @@ procedures:
     danger: Commits that only the former primary had are lost. With synchronous replication, none of them was acknowledged. Make sure that the former primary is no longer running.
     steps:
       - {title: "Promote the designated server", pods: one, component: server, container: postgresql, command: [bash, /etc/postgresql/conf/node.sh, promote], timeoutSeconds: 180}
+backups:
+  enabled: backup.enabled
+  destination: bindings.objectStore
+  schedule: backup.schedule
+  keep: backup.keep
+  folder: backup.prefix
+  list: {title: List the backups, pods: one, component: server, container: postgresql, command: [bash, /etc/postgresql/conf/backup.sh, list]}
+  restore: {folder: restore.prefix, time: restore.time, without: [primary, service, fullnameOverride]}
+failover:
+  - {when: {path: replicas, above: 1}, mode: manual, summary: "No automatic failover: a replica takes over only when you make it the primary."}
+  - {mode: none, summary: "One server. Replicas allow a manual switchover, not automatic failover.", fix: scale}
 consoles:
   - name: psql
     title: psql

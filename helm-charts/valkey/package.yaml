@@ -139,6 +139,13 @@ procedures:
     showIf: {path: cluster.enabled, equals: true}
     steps:
       - {title: "Restore the keys saved on {pod}", pods: each, component: server, container: valkey, command: [sh, /settings/restore.sh], timeoutSeconds: 86400}
+failover:
+  - when: [{path: cluster.enabled, equals: true}, {path: cluster.copies, above: 0}]
+    mode: automatic
+    summary: A replica takes over the shard of a lost primary.
+  - {when: {path: cluster.enabled, equals: true}, mode: none, summary: The shards have no replicas.}
+  - {when: {path: replicas, above: 2}, mode: automatic, summary: The sentinels promote a replica when the primary is lost.}
+  - {mode: none, summary: "One server. With three, a replica takes over automatically.", fix: scale}
 consoles:
   - name: valkey-cli
     title: valkey-cli
