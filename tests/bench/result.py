@@ -4,6 +4,8 @@ from __future__ import annotations
 
 from dataclasses import dataclass
 
+MET, MISSED = "✓", "✗"
+
 
 @dataclass(frozen=True)
 class Result:
@@ -20,7 +22,7 @@ class Result:
     def line(self) -> str:
         """Return the line to print."""
         peer = "" if self.peer is None else f"  peer {self.peer:.4g} {self.unit}  ratio {self.ours / self.peer:.3g}"
-        mark = "✓" if self.met else "✗"
+        mark = MET if self.met else MISSED
         note = f"  ({self.note})" if self.note else ""
         return f"{mark} {self.name}: ours {self.ours:.4g} {self.unit}{peer}  goal {self.goal}{note}"
 
