@@ -43,10 +43,7 @@ WORKDIR /code
 COPY manage.py ./
 COPY platform platform
 COPY catalog catalog
-COPY metering metering
-COPY rollouts rollouts
 COPY services services
-COPY support support
 COPY helm-charts helm-charts
 RUN [ "$ANYWHERE_PRACTICE" != 0 ] || rm -r platform/practice
 

@@ -54,7 +54,7 @@ lint: tools ## Check the style of the code and which part may import which
 	cd frontend && npm run --silent lint
 
 types: tools ## Check the types
-	$(SETTINGS) $(PY) -m mypy platform/anywhere platform/practice catalog metering rollouts services support
+	$(SETTINGS) $(PY) -m mypy platform/anywhere platform/practice catalog services
 
 bench: tools ## Measure Anywhere beside its peers
 	$(PY) -m tests.bench

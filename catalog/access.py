@@ -2,16 +2,14 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable
 from typing import Any
 from uuid import UUID
 
 from django.db.models import Q, QuerySet
 
 from anywhere.accounts import access
-from anywhere.accounts.models import Membership, Organization, User
+from anywhere.accounts.models import Organization, User
 from anywhere.lib.api.faults import InvalidRequest
-from anywhere.lib.compiled import Parameter, compiled
 from anywhere.lib.errors import NotFoundFault
 from anywhere.operations.models import Operation
 from catalog import errors, references
@@ -20,7 +18,6 @@ from catalog.models import (
     Listing,
     Package,
     PackageKind,
-    PackageShare,
     Provider,
     ReleaseChannel,
     Repository,
@@ -28,8 +25,7 @@ from catalog.models import (
     VersionState,
 )
 from catalog.models.packages import INSTALLABLE, UNLISTED
-from catalog.repositories.verification import check_verified
-from catalog.visibility import visibility_filter
+from catalog.visibility import Visibility
 
 MAX_VERSIONS_NAMED = 10  # versions that a refusal names
 
@@ -68,30 +64,16 @@ def get_repository(user: User | None, id: Any, *, to: access.To = "view") -> Rep
 
 
 def visible_packages(user: User | None) -> QuerySet[Package]:
-    """Return the packages visible to the user: public ones, and those published by, shared with or installed in the
-    user's organizations. `visibility.Visibility` is the equivalent for long lists.
-
-    Portal administrators also see packages that await approval.
-    """
-    return Package.objects.none() if user is None else _visible_packages(user.pk, is_staff=user.is_staff)
-
-
-def _visible_packages(user: UUID | Parameter, *, is_staff: bool) -> QuerySet[Package]:
-    reviewed = Q(listing=Listing.REQUESTED, is_offered=True) if is_staff else Q(pk__in=())
-    own = Membership.objects.filter(user=user).values("organization")
-    return Package.objects.filter(_visible_to_organizations(own) | reviewed)
+    """Return the packages visible to the user; portal administrators also see those that await approval."""
+    if user is None:
+        return Package.objects.none()
+    reviewed = Q(listing=Listing.REQUESTED, is_offered=True) if user.is_staff else Q()
+    return Package.objects.filter(Visibility.of(user).condition | reviewed)
 
 
 def packages_of(organization: Organization) -> QuerySet[Package]:
     """Return the packages visible to every member of an organization."""
-    return Package.objects.filter(_visible_to_organizations([organization.pk]))
-
-
-def _visible_to_organizations(organizations: Iterable[Any]) -> Q:
-    shared = Q(pk__in=PackageShare.objects.filter(organization__in=organizations).values("package"))
-    services = Q(pk__in=Package.objects.filter(services__organization__in=organizations).values("pk"))
-    stacks = Q(pk__in=Package.objects.filter(stacks__organization__in=organizations).values("pk"))
-    return visibility_filter(Q(provider__organization__in=organizations), shared, services | stacks)
+    return Package.objects.filter(Visibility.of_organizations([organization.pk]).condition)
 
 
 def get_package(user: User | None, reference: str) -> Package:
@@ -99,18 +81,7 @@ def get_package(user: User | None, reference: str) -> Package:
 
     Raise NotFoundFault if there is no match, or AmbiguousPackage with the candidates if there are several.
     """
-    provider, _, name = reference.rpartition("/")
-    named = _visible_named(user.pk, provider, name, is_staff=user.is_staff, any_provider=not provider) if user else ()
-    return _single(references.matching(reference, named), reference)
-
-
-@compiled
-def _visible_named(
-    user: Parameter, provider: Parameter, name: Parameter, *, is_staff: bool, any_provider: bool
-) -> QuerySet[Package]:
-    rows = _visible_packages(user, is_staff=is_staff).filter(name=name)
-    rows = rows if any_provider else rows.filter(provider__slug=provider)
-    return references.by_precedence(rows.select_related("provider__organization", "latest"))
+    return _only(visible_packages(user), reference)
 
 
 def _only(rows: QuerySet[Package], reference: str) -> Package:
@@ -193,6 +164,19 @@ def get_offered(user: User | None, package: Package, version: str = "") -> Versi
         raise errors.version_withdrawn(package.name, found.version, found.state_reason, found.successor or newest)
     check_verified(found)
     return found
+
+
+def check_verified(version: Version) -> None:
+    """Raise WrongSignature when the repository's key refused the version, NotFetched when it has not checked it yet."""
+    if not version.package.provider.is_repository:
+        return
+    repository = Repository.objects.filter(provider=version.package.provider_id).first()
+    if repository is None or not repository.key_digest:
+        return
+    if version.key_digest != repository.key_digest:
+        raise errors.not_verified(version.package.reference, version.version)
+    if version.signature_refusal:
+        raise errors.WrongSignature(version.signature_refusal)
 
 
 def get_version(user: User | None, package: Package, version: str = "") -> Version:

@@ -1,7 +1,5 @@
 """The catalog app."""
 
-from importlib import import_module
-
 from django.apps import AppConfig
 
 
@@ -14,5 +12,5 @@ class CatalogConfig(AppConfig):
 
     def ready(self) -> None:
         """Register the operations of this app."""
-        for name in ("publish", "repositories"):
-            import_module(f"catalog.operations.{name}")
+        import catalog.publishing.operations
+        import catalog.repositories.operations  # noqa: F401

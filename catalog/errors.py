@@ -70,6 +70,14 @@ def not_fetched(package: str, version: str) -> NotFetched:
     return _to_fetch(package, version, detail)
 
 
+class WrongSignature(UserFault):
+    """The repository has a verification key, but the chart has no valid signature from that key."""
+
+    code = "package.wrong_signature"
+    http_status = 422
+    title = "The chart's signature is invalid"
+
+
 def not_verified(package: str, version: str) -> NotFetched:
     """Return the error for a chart that was fetched before its repository's current key was set."""
     detail = f"{package} {version} has not been checked with its repository's present key. Refresh the repository."

@@ -20,11 +20,11 @@ def find(rows: QuerySet[Package], references: Iterable[str], home: Provider | No
     else the only one from a repository.
     """
     requested = set(references)
-    packages = list(by_precedence(rows.filter(named("", requested)), home))
-    return {reference: matching(reference, packages) for reference in requested}
+    packages = list(_by_precedence(rows.filter(named("", requested)), home))
+    return {reference: _matching(reference, packages) for reference in requested}
 
 
-def by_precedence(rows: QuerySet[Package], home: Provider | None = None) -> QuerySet[Package]:
+def _by_precedence(rows: QuerySet[Package], home: Provider | None = None) -> QuerySet[Package]:
     """Order the packages by their precedence in resolving a bare name."""
     nearness = Case(
         *([When(provider=home, then=Value(0))] if home else []),
@@ -35,8 +35,8 @@ def by_precedence(rows: QuerySet[Package], home: Provider | None = None) -> Quer
     return rows.select_related("provider").annotate(nearness=nearness).order_by("nearness")
 
 
-def matching(reference: str, packages: Iterable[Package]) -> list[Package]:
-    """Return the candidates for a reference among `packages`, which must be ordered with `by_precedence`."""
+def _matching(reference: str, packages: Iterable[Package]) -> list[Package]:
+    """Return the candidates for a reference among `packages`, which must be ordered with `_by_precedence`."""
     return _nearest([row for row in packages if _fits(row, reference)])
 
 

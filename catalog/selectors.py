@@ -6,9 +6,11 @@ from collections.abc import Iterable
 from pathlib import Path
 from typing import Any
 
-from django.db.models import Case, Count, IntegerField, OuterRef, QuerySet, Subquery, Value, When
+from django.db.models import IntegerField, QuerySet
+from django.db.models.expressions import RawSQL
 
-from catalog import cache, references
+from catalog import installs, references
+from catalog.charts import cache
 from catalog.models import ListedVersion, Package, PackageKind, Provider, Version, VersionState
 from catalog.rules import versions as order
 from catalog.rules.stack import Member, PackageFacts, bound_members, install_order, plan_of
@@ -42,22 +44,17 @@ def chart_path(version: Version) -> Path:
 
 
 def cards(packages: QuerySet[Package] | None = None) -> QuerySet[Package]:
-    """Return the packages (all by default) with their card fields and number of installs, in one query."""
+    """Return the packages (all by default) with their card fields and number of installs."""
     rows = Package.objects.all() if packages is None else packages
-    return without_installs(rows.exclude(newest="")).annotate(installs=_number_of("services") + _number_of("stacks"))
+    number = installs.COUNT_SQL.format(package="catalog_package.id")
+    counted = RawSQL(number, [installs.as_json(installs.counts())], IntegerField())
+    return without_installs(rows.exclude(newest="")).annotate(installs=counted)
 
 
 def without_installs(packages: QuerySet[Package]) -> QuerySet[Package]:
     """Return the packages with their card fields, except the number of installs."""
     unused = (*(f"latest__{name}" for name in LARGE_FIELDS if name != "plans"), "document", "search_text")
     return packages.select_related("provider", "latest").defer(*unused)
-
-
-def _number_of(what: str) -> Any:
-    """Return how many present services or stacks a package has, counted only for packages that have any."""
-    rows = Package._meta.get_field(what).related_model.objects.filter(state="present")  # type: ignore[union-attr]
-    one = rows.filter(package=OuterRef("pk")).order_by().values("package").annotate(number=Count("*")).values("number")
-    return Case(When(pk__in=rows.values("package"), then=Subquery(one)), default=Value(0), output_field=IntegerField())
 
 
 def package_facts(names: Iterable[str], home: Provider) -> dict[str, PackageFacts]:

@@ -20,7 +20,9 @@ from anywhere.accounts.errors import not_found
 from anywhere.accounts.tokens import BasicTokenAuthentication, TokenAuthentication
 from anywhere.lib.api.views import ApiRequest, ApiView
 from anywhere.lib.helm_yaml import to_yaml
-from catalog import access, cache, served_charts
+from catalog import access
+from catalog.charts import cache
+from catalog.publishing import served_charts
 
 ARCHIVE = "application/gzip"
 

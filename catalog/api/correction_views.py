@@ -9,9 +9,10 @@ from rest_framework.response import Response
 
 from anywhere.accounts.access import To
 from anywhere.lib.api.views import ApiRequest, ApiView
-from catalog import access, corrections, releases
+from catalog import access
 from catalog.api.correction_serializers import CorrectionsIn, CorrectionsOut
 from catalog.models import Version
+from catalog.publishing import corrections, releases
 
 
 class Corrections(ApiView):

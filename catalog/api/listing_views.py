@@ -8,9 +8,10 @@ from rest_framework.response import Response
 from anywhere.accounts.access import check_administrator, found
 from anywhere.lib.api.serializers import EmptyIn, page_of
 from anywhere.lib.api.views import ApiRequest, ApiView
-from catalog import access, listing
+from catalog import access
 from catalog.api.serializers import DeclineIn, ListingOut, PackageShareOut, ShareIn, VerificationIn, VerificationOut
 from catalog.models import Listing, Package, Provider
+from catalog.publishing import listing
 
 
 class Share(ApiView):

@@ -13,7 +13,7 @@ from rest_framework.request import Request
 from anywhere.accounts.models import User
 from anywhere.accounts.tokens import TokenAuthentication, digest
 from catalog.models import PublishToken
-from catalog.trusted_jobs import TOKEN_PREFIX, is_owner
+from catalog.publishing.trusted_jobs import TOKEN_PREFIX, is_owner
 
 
 class PublishTokenAuthentication(BaseAuthentication):

@@ -9,9 +9,10 @@ from rest_framework.response import Response
 
 from anywhere.lib.api.serializers import page_of
 from anywhere.lib.api.views import ApiRequest, ApiView
-from catalog import access, releases, selectors
+from catalog import access, selectors
 from catalog.api import serializers as shapes
 from catalog.api.publish_authentication import PUBLISHERS
+from catalog.publishing import releases
 
 
 class OneVersion(ApiView):

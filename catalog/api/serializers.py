@@ -13,11 +13,12 @@ from anywhere.lib import chart_findings, outgoing
 from anywhere.lib.addresses import AddressRefused
 from anywhere.lib.api.serializers import In, Out
 from anywhere.operations.models import Operation, State
-from catalog import facets, references, selectors
+from catalog import references, selectors
 from catalog.models import Listing, Package, PackageKind, Version, VersionState
 from catalog.references import icon_url
 from catalog.rules import derive, readme
 from catalog.rules.release_notes import MAX_CHARACTERS
+from catalog.search import facets
 
 
 def _icon(package: str) -> str:

@@ -11,8 +11,9 @@ from rest_framework.response import Response
 from anywhere.accounts.access import found
 from anywhere.lib.api.serializers import page_of
 from anywhere.lib.api.views import ApiRequest, ApiView
-from catalog import access, trusted_jobs
+from catalog import access
 from catalog.api import serializers as shapes
+from catalog.publishing import trusted_jobs
 
 
 class TrustedJobs(ApiView):

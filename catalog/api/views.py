@@ -18,14 +18,16 @@ from anywhere.lib.api.parsers import StrictJSONParser
 from anywhere.lib.api.serializers import page_of
 from anywhere.lib.api.views import ApiRequest, ApiView
 from anywhere.operations.api.serializers import OperationOut
-from catalog import access, actions, browsing, errors, facets, selectors
+from catalog import access, errors, selectors
 from catalog.api import serializers as shapes
 from catalog.api.publish_authentication import PUBLISHERS
 from catalog.api.publish_serializers import PublishFileIn, PublishIn
 from catalog.models import PackageKind, Provider, Version
+from catalog.publishing import actions
 from catalog.rules import icon
 from catalog.rules.definition import CATEGORIES
-from catalog.search import SearchResult, search, words_of
+from catalog.search import browsing, facets
+from catalog.search.words import SearchResult, search, words_of
 from catalog.visibility import Visibility
 
 SANDBOX = "default-src 'none'; style-src 'unsafe-inline'; sandbox"

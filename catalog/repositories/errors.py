@@ -8,6 +8,7 @@ from urllib.parse import urlsplit
 from anywhere.lib.addresses import AddressRefused
 from anywhere.lib.errors import ConflictFault, NotFoundFault, UserFault
 from anywhere.lib.outgoing import UnknownHost, reason
+from catalog.errors import WrongSignature
 
 
 def repository_removed() -> NotFoundFault:
@@ -130,14 +131,6 @@ class TooManyRepositories(ConflictFault):
 def too_many_repositories(most: int) -> TooManyRepositories:
     """Return the error for exceeding the repository limit."""
     return TooManyRepositories(f"An organization has at most {most} repositories. Remove one first.")
-
-
-class WrongSignature(UserFault):
-    """The repository has a verification key, but the chart has no valid signature from that key."""
-
-    code = "package.wrong_signature"
-    http_status = 422
-    title = "The chart's signature is invalid"
 
 
 def no_signature(name: str) -> WrongSignature:

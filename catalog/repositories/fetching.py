@@ -3,8 +3,10 @@
 from __future__ import annotations
 
 from anywhere.lib.errors import AppError
-from catalog import actions, errors, reading
+from catalog import errors, installs
+from catalog.charts import reading
 from catalog.models import ListedVersion, Listing, Package, Repository, Version
+from catalog.publishing import actions
 from catalog.repositories import downloads, verification
 from catalog.repositories.errors import another_chart
 
@@ -40,9 +42,11 @@ def fetch_upgrades(repository: Repository) -> list[dict[str, str]]:
 
     Return the versions that cannot be offered, with the reason: [{package, version, detail}].
     """
-    packages = Package.objects.filter(provider=repository.provider_id, services__state="present").exclude(newest="")
+    packages = Package.objects.filter(provider=repository.provider_id, pk__in=list(installs.counts())).exclude(
+        newest=""
+    )
     refused = []
-    for package in packages.select_related("provider__organization").distinct():
+    for package in packages.select_related("provider__organization"):
         try:
             fetch(package, package.newest)
         except AppError as fault:

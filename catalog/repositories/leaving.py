@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from django.db.models import OuterRef, QuerySet, Subquery
 
+from catalog import installs
 from catalog.models import Listing, Package, Version
 
 
@@ -12,6 +13,6 @@ def delete_unused(packages: QuerySet[Package]) -> int:
 
     Return the number kept; they are visible only to organizations that have them installed.
     """
-    packages.filter(services__isnull=True, stacks__isnull=True).delete()
+    packages.exclude(pk__in=installs.packages()).delete()
     newest = Version.objects.filter(pk=OuterRef("latest"))
     return packages.update(newest=Subquery(newest.values("version")), listing=Listing.ORGANIZATION, signed=False)

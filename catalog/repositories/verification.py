@@ -7,23 +7,10 @@ from contextlib import suppress
 from django.db.models import Exists, OuterRef, QuerySet
 
 from anywhere.lib.errors import AppError
-from catalog.errors import not_verified
+from catalog.errors import WrongSignature
 from catalog.models import ListedVersion, Package, Repository, Version
 from catalog.repositories import downloads, errors
 from catalog.rules.packing import digest
-
-
-def check_verified(version: Version) -> None:
-    """Raise WrongSignature when the repository's key refused the version, NotFetched when it has not checked it yet."""
-    if not version.package.provider.is_repository:
-        return
-    repository = Repository.objects.filter(provider=version.package.provider_id).first()
-    if repository is None or not repository.key_digest:
-        return
-    if version.key_digest != repository.key_digest:
-        raise not_verified(version.package.reference, version.version)
-    if version.signature_refusal:
-        raise errors.WrongSignature(version.signature_refusal)
 
 
 def verify(repository: Repository, version: Version) -> None:
@@ -39,7 +26,7 @@ def verify(repository: Repository, version: Version) -> None:
     try:
         if listed is None or digest(downloads.download(repository, listed)) != version.digest:
             raise errors.signature_unavailable(name)
-    except errors.WrongSignature as refusal:
+    except WrongSignature as refusal:
         record(repository, version, refusal.detail)
         raise
     record(repository, version)

@@ -6,6 +6,7 @@ import asyncio
 import logging
 from concurrent.futures import ThreadPoolExecutor
 
+from django.conf import settings
 from django.db import Error as DatabaseError
 from django.db import close_old_connections, connections
 
@@ -43,7 +44,9 @@ def _evaluate() -> None:
     from anywhere.alerts import portal  # noqa: F401
     from anywhere.alerts.operations import evaluate, outbox
     from anywhere.clusters import observations as clusters  # noqa: F401
-    from services.selectors import health_observations, received_alerts, rule_observations  # noqa: F401
+
+    if "services.alerting" in settings.APPS:
+        from services.alerting.selectors import health_observations, received_alerts, rule_observations  # noqa: F401
 
     if evaluate.evaluate():
         for channel in outbox.channels_with_due_notices():

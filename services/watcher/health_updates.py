@@ -15,7 +15,7 @@ from anywhere.kubernetes.health.pods import just_restarted
 from anywhere.kubernetes.kinds import POD_KINDS
 from anywhere.kubernetes.release_health import objects_seen, service_health
 from anywhere.lib import redact
-from services.rules import connection
+from services.core.rules import connection
 from services.watcher.object_cache import CachedObjects, ObjectCache, WatchedService
 from services.watcher.sources import RELEASE
 

@@ -16,7 +16,7 @@ from anywhere.clusters.models import Cluster, ClusterState, Credential
 from anywhere.kubernetes.access import ClusterAccess
 from anywhere.kubernetes.health.sentences import sentence
 from anywhere.lib.errors import AppError
-from services.models import ReleaseState, Revision, Service, ServiceState
+from services.core.models import ReleaseState, Revision, Service, ServiceState
 from services.watcher.health_updates import ShownHealth
 from services.watcher.object_cache import WatchedService
 

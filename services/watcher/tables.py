@@ -40,7 +40,7 @@ class CatalogTables(AppConfig):
 class ServiceTables(AppConfig):
     """The tables of services."""
 
-    name, label, default_auto_field = "services", "services", "django.db.models.BigAutoField"
+    name, label, default_auto_field = "services.core", "services", "django.db.models.BigAutoField"
 
 
 def set_up() -> None:

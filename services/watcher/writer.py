@@ -21,7 +21,7 @@ from anywhere.kubernetes.health.sentences import without_empty_reason
 from anywhere.kubernetes.release_health.event_causes import count_of, seen_at
 from anywhere.lib import redact
 from anywhere.operations import changes, process_heartbeats
-from services.models import Service, ServiceState, Sighting
+from services.core.models import Service, ServiceState, Sighting
 from services.watcher.health_updates import HealthUpdate
 
 logger = logging.getLogger(__name__)

@@ -13,7 +13,7 @@ from pathlib import Path
 import pytest
 from django.conf import settings
 
-SOURCES = ("platform", "catalog", "metering", "rollouts", "services", "support", "scripts", "helm-charts")
+SOURCES = ("platform", "catalog", "services", "scripts", "helm-charts")
 NO_IMPERATIVE = re.compile(
     r"[^A-Z]|(A|An|The|This|These|That|Those|It|One|All|Each|Every|No|None|True|False|If"
     r"|How|What|When|Where|Whether|Which|Who|Whoever|Why|\w+[^s\W]s)\b"  # the last: "Returns", "Seconds"

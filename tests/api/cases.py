@@ -7,7 +7,7 @@ from typing import Any
 from uuid import uuid4
 
 from anywhere.clusters import joins
-from catalog import cache
+from catalog.charts import cache
 from tests.catalog import archives
 from tests.support import factories
 

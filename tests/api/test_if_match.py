@@ -9,7 +9,7 @@ from anywhere.accounts.models import Organization
 from anywhere.lib.api.conditions import parent_of
 from anywhere.lib.api.pagination import CursorPages
 from catalog.models import ReleaseChannel
-from services.models import Service
+from services.core.models import Service
 from tests.api.cases import ADMINISTRATOR, EVERY, INVITED, PUBLIC
 from tests.api.test_tenancy import address as address_of
 from tests.support import factories

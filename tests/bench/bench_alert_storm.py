@@ -66,7 +66,7 @@ def _fail(organization: Any) -> None:
     """Create the services as the watcher would record them just after they failed."""
     from django.utils import timezone
 
-    from services.models import Service
+    from services.core.models import Service
     from tests.support import factories
 
     first, now = factories.service(organization), timezone.now()
@@ -82,7 +82,7 @@ def _fail(organization: Any) -> None:
 def _round() -> None:
     """Run the periodic tasks: evaluate alerts and send the due notices."""
     from anywhere.alerts.operations import evaluate, outbox
-    from services.selectors import health_observations  # noqa: F401  (registers the source)
+    from services.alerting.selectors import health_observations  # noqa: F401  (registers the source)
 
     if evaluate.evaluate():
         for channel in outbox.channels_with_due_notices():

@@ -24,8 +24,8 @@ import yaml
 
 from anywhere.kubernetes.tls import tls_context
 from anywhere.launcher.paths import ROOT
-from services.rules.metrics.members import Members
-from services.rules.metrics.panels import common_panels, package_panels
+from services.metrics.rules.members import Members
+from services.metrics.rules.panels import common_panels, package_panels
 from tests.bench.cluster import direct_access, install, kubectl, portal_on_cluster, some_namespace, wait_for
 from tests.bench.result import Result, percentile
 from tests.support.browser import chromium, seat, sign_in

@@ -79,7 +79,7 @@ def _fill(organization: Any, count: int) -> None:
     from anywhere.clusters.models import Cluster
     from anywhere.operations.models import Operation
     from catalog.models import Package
-    from services.models import Service
+    from services.core.models import Service
     from tests.support import factories
 
     package = Package.objects.filter(name="bench").first() or factories.package("bench")
@@ -106,7 +106,7 @@ def _bare_view() -> Any:
     from rest_framework import serializers, viewsets
     from rest_framework.test import APIRequestFactory
 
-    from services.models import Service
+    from services.core.models import Service
 
     columns = ["id", "name", "namespace", "state", "plan", "verdict", "reason", "generation", "created_at", "cluster"]
 

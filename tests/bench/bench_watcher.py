@@ -91,7 +91,7 @@ def _seeded(server: Any, folder: Path) -> Any:
 
     from anywhere.clusters.models import Cluster, ClusterState, Credential
     from practice import client
-    from services.models import Service
+    from services.core.models import Service
     from tests.support import factories
 
     session = server.cluster(folder)
@@ -145,7 +145,7 @@ def _clear(server: Any, session: Any) -> None:
 
 def _cold(server: Any, session: Any) -> list[Result]:
     """Measure the real process from its start until every service is seen as healthy, then its idle resource use."""
-    from services.models import Service
+    from services.core.models import Service
 
     _clear(server, session)
     _have_workers_evaluate_alerts()
@@ -246,7 +246,7 @@ def _helm_list(server: Any, session: Any) -> dict[str, float]:
 
 def _helm_status(server: Any, session: Any) -> dict[str, float]:
     """Measure `helm status` on a sample of the releases, extrapolated to all of them."""
-    from services.models import Service
+    from services.core.models import Service
 
     rows = Service.objects.filter(cluster=session.row).values_list("name", "namespace")[:SAMPLE]
     calls = [["status", name, "--namespace", namespace, "--output", "json"] for name, namespace in rows]

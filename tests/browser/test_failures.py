@@ -13,8 +13,8 @@ from playwright.sync_api import expect
 from anywhere.accounts.errors import invalid_credentials
 from anywhere.kubernetes.health import images
 from anywhere.launcher.paths import ROOT
-from services.errors import service_name_taken
-from services.operations.failures import revision_applied
+from services.core.errors import service_name_taken
+from services.core.operations.failures import revision_applied
 from tests.support.browser import Seat
 from tests.support.waiting import wait_for
 from tests.support.wording import ANY, area_text, exported, like, operation_title, shared

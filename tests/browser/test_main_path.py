@@ -9,7 +9,7 @@ from typing import Any
 import pytest
 from playwright.sync_api import Page, expect
 
-from services.rules.changes import restart_text
+from services.core.rules.changes import restart_text
 from tests.support.browser import Seat
 from tests.support.wording import area_text, exported, operation_title, verdict_word
 

@@ -10,7 +10,7 @@ import pytest
 from playwright.sync_api import Page, Response, expect
 
 from practice import ports
-from services.errors import page_of_uninstalled
+from services.pages.errors import page_of_uninstalled
 from tests.support.browser import Seat, sign_in
 from tests.support.waiting import wait_for
 

@@ -8,8 +8,8 @@ from typing import Any
 import pytest
 
 from anywhere.kubernetes.health import images
-from services.actions.stack_requests import PREFLIGHT_STEP
-from services.rules.stacks import progress_message
+from services.core.actions.stack_requests import PREFLIGHT_STEP
+from services.core.rules.stacks import progress_message
 from tests.support import stacks
 from tests.support.browser import Seat
 from tests.support.portal import Portal

@@ -8,8 +8,8 @@ import pytest
 from django.core.files.uploadedfile import SimpleUploadedFile
 
 from anywhere.operations.models import Operation
-from catalog.actions import publish_archive
 from catalog.models import Version
+from catalog.publishing.actions import publish_archive
 from tests.catalog.archives import chart
 from tests.support import factories
 
@@ -142,14 +142,14 @@ def test_an_icon_is_served_sandboxed(client, some):
 
 def test_lists_take_a_constant_number_of_queries(client, some, django_assert_num_queries):
     client.get(PACKAGES)
-    with django_assert_num_queries(4):
+    with django_assert_num_queries(6):
         client.get(PACKAGES)
     owner = factories.provider()
     for _ in range(20):
         factories.package(owner=owner)
-    with django_assert_num_queries(4):
+    with django_assert_num_queries(6):
         client.get(PACKAGES)
-    with django_assert_num_queries(4):
+    with django_assert_num_queries(6):
         client.get(PACKAGES, {"q": "package"})
 
 

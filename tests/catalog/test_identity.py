@@ -13,7 +13,7 @@ from anywhere.lib.errors import NotFoundFault
 from catalog import access
 from catalog.errors import AmbiguousPackage, package_ambiguous
 from catalog.models import Package, Provider
-from services.actions import stack_requests
+from services.core.actions import stack_requests
 from tests.support import factories
 
 pytestmark = pytest.mark.django_db

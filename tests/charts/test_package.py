@@ -13,9 +13,9 @@ import yaml
 
 from catalog.rules.requests import total_requests
 from catalog.rules.values import conditions, merge
-from services.rules.conditions import in_force, scaling
-from services.rules.connection import snippets
-from services.rules.costs import counted
+from services.core.rules.conditions import in_force, scaling
+from services.core.rules.connection import snippets
+from services.core.rules.costs import counted
 from tests.charts.chart import REPOSITORY, ROOT, Chart, leaves, of_kind, only, told_pods
 
 RULES = json.loads((REPOSITORY / "catalog/rules/package.schema.json").read_text())

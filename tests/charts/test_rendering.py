@@ -12,7 +12,7 @@ import yaml
 from anywhere.clusters.rules import access
 from catalog.rules.schema import generated_secrets
 from catalog.rules.values import overlay, put
-from services.operations.desired_release import make_secret
+from services.core.operations.desired_release import make_secret
 from tests.charts.chart import CHARTS, ROOT, Chart, containers, documents, has, of_kind, only, pod_specs, told_pods
 from tests.support.kubernetes_schemas import validate
 

@@ -24,7 +24,7 @@ from anywhere.clusters.models import Cluster, Credential
 from anywhere.clusters.rules import kubeconfig
 from anywhere.helm.gateway import ReleaseRequest
 from anywhere.kubernetes.gateway import Ref
-from services.models import Service
+from services.core.models import Service
 from tests.support import factories
 from tests.support.charts import write_chart
 from tests.support.gateway_contract import some_namespace

@@ -20,11 +20,12 @@ from anywhere.clusters.rules import kubeconfig as rules
 from anywhere.kubernetes.gateway import KubernetesGateway, Ref
 from anywhere.operations import runner
 from anywhere.operations.models import FINAL, Operation
-from catalog import access, bundled
-from catalog.actions import bundled_provider, publish_archive, publish_bundled_stacks
-from services import errors
-from services.actions import service_requests, stack_requests
-from services.models import Service, Stack
+from catalog import access
+from catalog.charts import bundled
+from catalog.publishing.actions import bundled_provider, publish_archive, publish_bundled_stacks
+from services.core import errors
+from services.core.actions import service_requests, stack_requests
+from services.core.models import Service, Stack
 from tests.charts.chart import ROOT
 from tests.support import factories
 from tests.support import stacks as shop

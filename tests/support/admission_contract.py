@@ -8,9 +8,9 @@ import pytest
 
 from anywhere.clusters.gateways import Gateways
 from anywhere.kubernetes.gateway import Object, Ref
-from services.operations.dry_run import DryRunNamespace, ask, requests_for
-from services.rules.admission import foreign
-from services.rules.preflight import Facts, assess
+from services.core.operations.dry_run import DryRunNamespace, ask, requests_for
+from services.core.rules.admission import foreign
+from services.core.rules.preflight import Facts, assess
 
 PAUSE = "registry.k8s.io/pause:3.10.1"
 SAFE = {

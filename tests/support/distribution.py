@@ -13,7 +13,10 @@ LONGEST = (
     "tests/anywhere/launcher/test_run.py",
     "tests/anywhere/launcher/test_upgrade.py",
     "tests/services/watcher/",  # these mostly wait, so they run well in parallel with others
-    "tests/services/live/",
+    "tests/services/logs/",
+    "tests/services/pages/",
+    "tests/services/consoles/",
+    "tests/services/forwarding/",
 )
 
 

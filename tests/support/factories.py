@@ -16,10 +16,10 @@ from anywhere.alerts.models import Alert, Channel, Mute
 from anywhere.clusters.models import Cluster, ClusterState
 from anywhere.operations.models import Operation, State
 from catalog.models import Package, Provider, Repository, Version
-from metering.models import Price
-from rollouts.models import Rollout
-from services.models import Revision, Service, Stack, Volume
-from support.models import SupportRequest
+from services.core.models import Revision, Service, Stack, Volume
+from services.metering.models import Price
+from services.rollouts.models import Rollout
+from services.support.models import SupportRequest
 
 PASSWORD = "correct horse battery"
 _number = itertools.count(1)

@@ -10,7 +10,7 @@ from typing import Any
 from asgiref.sync import sync_to_async
 from django.test import AsyncClient
 
-from services.models import Service
+from services.core.models import Service
 
 
 class Reader:

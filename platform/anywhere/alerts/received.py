@@ -1,6 +1,6 @@
 """Stores the alerts received from an Alertmanager.
 
-`services/selectors/received_alerts.py` is their alert source, because it knows the services that their labels name.
+Their alert source is in `services/alerting`, which knows the services that their labels name.
 """
 
 from __future__ import annotations

@@ -16,7 +16,7 @@ PACKAGE = Path(__file__).resolve().parents[1]
 FILES = PACKAGE / "files"
 IS_CHECKOUT = not FILES.is_dir()
 ROOT = PACKAGE.parents[1] if IS_CHECKOUT else FILES
-SOURCES = ("anywhere", "catalog", "metering", "rollouts", "services", "support")
+SOURCES = ("anywhere", "catalog", "services")
 
 
 def default_home(environment: Mapping[str, str] = os.environ) -> Path:

@@ -10,27 +10,32 @@ import os
 from urllib.parse import urlsplit
 
 from aiohttp import web
-from aiohttp.typedefs import Handler
+from aiohttp.typedefs import Handler, Middleware
+from django.conf import settings
 
 LEAVE_SECONDS = 2.0  # grace period for in-flight requests on shutdown
 
 
 def application(pages_url: str) -> web.Application:
     """Return the application; every page has its own subdomain of `pages_url`, which may be ""."""
-    from services.live import pages
+    app = web.Application(middlewares=[_pages(pages_url)] if pages_url and "services.pages" in settings.APPS else [])
+    app.router.add_get("/livez", _alive)
+    return app
 
-    below = f".{urlsplit(pages_url).hostname}" if pages_url else ""
+
+def _pages(pages_url: str) -> Middleware:
+    from services.pages.live import serving
+
+    below = f".{urlsplit(pages_url).hostname}"
 
     @web.middleware
     async def choose_by_host(request: web.Request, handler: Handler) -> web.StreamResponse:
         host = (urlsplit(f"//{request.host}").hostname or "").rstrip(".")
-        if below and host.endswith(below):
-            return await pages.serve(request)
+        if host.endswith(below):
+            return await serving.serve(request)
         return await handler(request)
 
-    app = web.Application(middlewares=[choose_by_host])
-    app.router.add_get("/livez", _alive)
-    return app
+    return choose_by_host
 
 
 async def _alive(_: web.Request) -> web.Response:
@@ -50,8 +55,6 @@ def main() -> None:
     from services.watcher.tables import set_up
 
     set_up()
-    from django.conf import settings
-
     from anywhere.web import heartbeats
     from anywhere.web.tunnels import Tunnels
 

@@ -291,7 +291,7 @@ def __getattr__(name: str) -> ReverseProxy:
     from anywhere.lib import env
     from anywhere.web import heartbeats
     from anywhere.web.asgi import application as streams
-    from services.api.sockets import serve as sockets
+    from anywhere.web.sockets import serve as sockets
 
     web_url, proxies = env.text("ANYWHERE_WEB_URL"), env.number("ANYWHERE_PROXIES", 1)
     proxy = ReverseProxy(web_url, streams, proxies, settings.PUBLIC_URL, sockets=sockets)

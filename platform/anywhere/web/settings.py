@@ -25,6 +25,26 @@ AGENT_IMAGE = env.text("ANYWHERE_AGENT_IMAGE", "docker.io/library/python:3.13-sl
 PUBLIC_KEY_PIN = connections.public_key_pin(env.text("ANYWHERE_PUBLIC_KEY_PIN", ""))
 CSRF_TRUSTED_ORIGINS = [origin.rstrip("/") for origin in env.word_list("ANYWHERE_TRUSTED_ORIGINS", PUBLIC_URL)]
 
+APPS = [  # ours: the routes, tasks and operations of each are found from this list
+    "anywhere.accounts",
+    "anywhere.operations",
+    "anywhere.alerts",
+    "anywhere.clusters",
+    "catalog",
+    "services.core",
+    "services.adoption",
+    "services.alerting",
+    "services.consoles",
+    "services.exports",
+    "services.forwarding",
+    "services.logs",
+    "services.metering",
+    "services.metrics",
+    "services.pages",
+    "services.rollouts",
+    "services.support",
+    "services.timeline",
+]
 INSTALLED_APPS = [
     "django.contrib.auth",
     "django.contrib.contenttypes",
@@ -33,15 +53,7 @@ INSTALLED_APPS = [
     "django.contrib.staticfiles",
     "rest_framework",
     "drf_spectacular",
-    "anywhere.accounts",
-    "anywhere.operations",
-    "anywhere.alerts",
-    "anywhere.clusters",
-    "catalog",
-    "services",
-    "metering",
-    "rollouts",
-    "support",
+    *APPS,
 ]
 MIDDLEWARE = [
     "anywhere.lib.api.middleware.RequestIdMiddleware",
@@ -146,8 +158,8 @@ SPECTACULAR_SETTINGS = {
         "PackageKindEnum": "catalog.models.PackageKind",
         "RepositoryKindEnum": "catalog.models.RepositoryKind",
         "RepositoryStateEnum": "catalog.api.repository_serializers.STATES",
-        "ServiceStateEnum": "services.models.ServiceState",
-        "StackStateEnum": "services.models.StackState",
+        "ServiceStateEnum": "services.core.models.ServiceState",
+        "StackStateEnum": "services.core.models.StackState",
         "VersionStateEnum": "catalog.models.VersionState",
     },
 }

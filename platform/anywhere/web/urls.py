@@ -7,23 +7,20 @@ from django.urls import URLPattern, URLResolver, include, path, re_path
 from anywhere.clusters.api import join_script
 from anywhere.lib.api import description
 from anywhere.web import health, portal
+from anywhere.web.apps import api_modules
 from anywhere.web.status import scraping
 from anywhere.web.status.api import StatusView
-from services.api import open_page
 
-APPS = (
-    "anywhere.accounts", "anywhere.alerts", "anywhere.clusters", "anywhere.operations", "catalog", "services",
-    "metering", "rollouts", "support",
-)  # fmt: skip
+ROUTES = api_modules("urls")
 
-urlpatterns: list[URLPattern | URLResolver] = [path("api/v1/", include(f"{app}.api.urls")) for app in APPS]
+urlpatterns: list[URLPattern | URLResolver] = [path("api/v1/", include(routes)) for routes in ROUTES]
 urlpatterns += [path("api/v1/openapi.json", description.as_json), path("api/v1/openapi.yaml", description.as_yaml)]
 urlpatterns += [path("healthz", health.healthz), path("readyz", health.readyz)]
 urlpatterns.append(path("api/v1/status/", StatusView.as_view()))
 urlpatterns.append(path("metrics", scraping.metrics))
 urlpatterns += [path("join/", join_script.step), path("join/<str:code>", join_script.script)]
 urlpatterns += [path("docs/errors", portal.errors), path("docs/command-line", portal.command_line)]
-urlpatterns.append(re_path(r"^open/(?P<label>[a-z0-9-]{1,63})/?$", open_page.open_page))
+urlpatterns += [route for routes in ROUTES for route in getattr(routes, "root_urlpatterns", ())]
 urlpatterns.append(re_path(r"^(?!api/|assets/).*$", portal.index))
 
 handler400 = "anywhere.lib.api.errors.bad_request"

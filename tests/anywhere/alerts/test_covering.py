@@ -9,7 +9,7 @@ import pytest
 from anywhere.alerts.models import Alert, Channel, Notice
 from anywhere.alerts.operations import outbox
 from anywhere.clusters.models import Cluster
-from services.models import ActiveRule, RuleRound
+from services.alerting.models import ActiveRule, RuleRound
 from tests.support import factories
 
 NODE, CLUSTER = "cluster.node_away", "cluster.unreachable"

@@ -10,7 +10,7 @@ from anywhere.alerts.operations import outbox
 from anywhere.clusters.models import Credential
 from anywhere.operations import process_heartbeats
 from anywhere.operations.models import Operation
-from services.models import Service
+from services.core.models import Service
 from tests.support import factories, receivers
 
 

@@ -8,7 +8,7 @@ import pytest
 
 from anywhere.alerts import received
 from anywhere.alerts.models import Alert, Notice, ReceivedAlert
-from services.operations import retention
+from services.core.operations import retention
 from tests.support import factories
 
 ZERO = "0001-01-01T00:00:00Z"  # Go's zero time: the alert has not ended

@@ -21,7 +21,7 @@ from anywhere.operations import changes, pubsub
 from anywhere.operations.api import changes as live
 from anywhere.operations.api import stream
 from anywhere.operations.models import Operation, RowChange
-from services.models import Service, Stack
+from services.core.models import Service, Stack
 from services.watcher import writer
 from services.watcher.health_updates import HealthUpdate
 from services.watcher.writer import write_health

@@ -8,7 +8,7 @@ import pytest
 from aiohttp.test_utils import TestClient, TestServer
 
 from anywhere.web import gate
-from services.errors import VisitEnded
+from services.pages.errors import VisitEnded
 
 
 @pytest.mark.parametrize(

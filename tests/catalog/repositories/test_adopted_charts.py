@@ -4,10 +4,10 @@ from __future__ import annotations
 
 import pytest
 
-from catalog import adopted_charts
 from catalog.models import Package, Repository, Version
 from catalog.repositories import actions, fetching
 from catalog.rules import archive
+from services.adoption import charts as adopted_charts
 from tests.catalog.archives import CHART, chart
 from tests.catalog.repositories.test_refreshing import refresh
 from tests.catalog.repositories.test_verification import KEY, pem

@@ -6,9 +6,10 @@ import subprocess
 
 import pytest
 
+from catalog.errors import WrongSignature
 from catalog.models import Package
 from catalog.repositories import fetching, verification
-from catalog.repositories.errors import WrongSignature, no_signature, wrong_signature
+from catalog.repositories.errors import no_signature, wrong_signature
 from tests.catalog.repositories.test_refreshing import at, refresh
 
 pytestmark = pytest.mark.django_db

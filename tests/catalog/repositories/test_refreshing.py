@@ -7,8 +7,8 @@ import json
 import pytest
 from django.utils import timezone
 
-from catalog import listing
 from catalog.models import ListedVersion, Package, Repository
+from catalog.publishing import listing
 from catalog.repositories import actions, fetching, refreshing
 from catalog.repositories.errors import RepositoryFault
 from tests.catalog.archives import CHART, chart

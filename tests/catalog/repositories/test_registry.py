@@ -9,9 +9,10 @@ import pytest
 from cryptography.hazmat.primitives import hashes, serialization
 from cryptography.hazmat.primitives.asymmetric import ec
 
+from catalog.errors import WrongSignature
 from catalog.models import ListedVersion, Package
 from catalog.repositories import fetching
-from catalog.repositories.errors import RepositoryFault, WrongSignature
+from catalog.repositories.errors import RepositoryFault
 from tests.catalog.repositories.test_refreshing import at, refresh
 
 pytestmark = pytest.mark.django_db

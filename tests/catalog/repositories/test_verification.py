@@ -11,9 +11,9 @@ from cryptography.hazmat.primitives.asymmetric import ec
 
 from anywhere.accounts.models import User
 from anywhere.operations.models import Operation
+from catalog.errors import WrongSignature
 from catalog.models import Package, Repository, Version
 from catalog.repositories import actions, fetching
-from catalog.repositories.errors import WrongSignature
 from tests.catalog.repositories.test_refreshing import at, refresh
 from tests.catalog.repositories.test_registry import address, sign
 from tests.support import factories

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from catalog.reading import package_schema
+from catalog.charts.reading import package_schema
 from catalog.rules import validation
 from catalog.rules.pages import problems
 

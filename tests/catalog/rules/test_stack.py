@@ -6,7 +6,7 @@ import pytest
 import yaml
 from django.conf import settings
 
-from catalog.reading import stack_schema
+from catalog.charts.reading import stack_schema
 from catalog.rules import stack as rules
 from catalog.rules.faults import ArchiveRefused
 from catalog.rules.stack import PackageFacts, PackagesMissing

@@ -14,13 +14,13 @@ from anywhere.clusters.connection import access_of, endpoint_from_record
 from anywhere.clusters.gateways import open_cluster
 from anywhere.clusters.models import Credential
 from anywhere.clusters.rules import kubeconfig as rules
-from catalog.actions import publish_archive
-from catalog.bundled import pack_folder
-from services.live.prometheus import Source
-from services.models import Service
-from services.rules.metrics.grid import Grid
-from services.rules.metrics.panels import Query
-from services.selectors.monitoring import endpoint_of
+from catalog.charts.bundled import pack_folder
+from catalog.publishing.actions import publish_archive
+from services.core.models import Service
+from services.core.rules.grid import Grid
+from services.metrics.live.prometheus import Source
+from services.metrics.rules.panels import Query
+from services.metrics.selectors.monitoring import endpoint_of
 from tests.charts.chart import ROOT
 from tests.cluster.charts.release import SLOW, Release, eventually
 from tests.cluster.charts.valkey_client import by_proxy

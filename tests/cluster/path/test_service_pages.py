@@ -15,7 +15,7 @@ import httpx2 as httpx
 import pytest
 from playwright.sync_api import Page, expect
 
-from services.live.page_buckets import ROWS
+from services.pages.live.buckets import ROWS
 from tests.cluster.charts.model_client import REQUEST, RULES
 from tests.cluster.charts.s3_client import store
 from tests.cluster.path.notebook import open_and_compute

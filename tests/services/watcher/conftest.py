@@ -19,7 +19,7 @@ from anywhere.clusters.gateways import connect
 from anywhere.clusters.models import Cluster, ClusterState, Credential
 from anywhere.helm.gateway import ReleaseRequest
 from practice import client
-from services.models import Service
+from services.core.models import Service
 from services.watcher.intervals import Intervals
 from services.watcher.main import Watcher
 from services.watcher.release_cache import ReleaseCache

@@ -10,8 +10,8 @@ from typing import Any
 
 from anywhere.operations.models import ProcessHeartbeat
 from practice import client
-from services.live import connection
-from services.models import Service, Sighting
+from services.core.live import connection
+from services.core.models import Service, Sighting
 from tests.services.watcher.conftest import Place, Running
 from tests.support.charts import DEPLOYMENT, STATEFUL_SET, write_chart
 from tests.support.waiting import wait_for

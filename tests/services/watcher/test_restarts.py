@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from services.models import Sighting
+from services.core.models import Sighting
 from services.watcher import writer
 from services.watcher.restarts import restarts
 from services.watcher.writer import ServiceEvent

@@ -9,7 +9,7 @@ from uuid import uuid4
 import pytest
 
 from anywhere.kubernetes.access import ClusterAccess
-from services.models import Sighting
+from services.core.models import Sighting
 from services.watcher import writer
 from services.watcher.cluster import ClusterWatch
 from services.watcher.health_updates import ShownHealth

@@ -10,7 +10,7 @@ import pytest
 from django.db import Error, connection, connections
 
 from anywhere.operations.models import RowChange
-from services.models import Service, Sighting
+from services.core.models import Service, Sighting
 from services.watcher import writer
 from services.watcher.health_updates import HealthUpdate
 from services.watcher.main import Watcher

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from typing import Any
 
+from django.apps import apps
 from drf_spectacular.openapi import AutoSchema
 from drf_spectacular.utils import OpenApiParameter
 
@@ -42,8 +43,10 @@ class Schema(AutoSchema):
         return found
 
     def get_tags(self) -> list[str]:
-        """Return the endpoint's tag: the app of its view."""
-        return [self.view.__module__.split(".api")[0].rsplit(".", 1)[-1]]
+        """Return the `api_tag` of the view's app, or else its package: generated clients are named after tags."""
+        module = self.view.__module__
+        package = module.removeprefix("anywhere.").partition(".")[0]
+        return [getattr(apps.get_containing_app_config(module), "api_tag", package)]
 
     def _get_serializer_name(self, serializer: Any, direction: Any, bypass_extensions: bool = False) -> str:
         """Return the component's name: the class without `Out` or `In`."""

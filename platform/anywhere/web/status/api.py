@@ -137,7 +137,7 @@ class StatusView(ApiView):
 
     has_etag = False  # the response includes the current time
 
-    @extend_schema(operation_id="status_show", responses=PortalStatusOut)
+    @extend_schema(operation_id="status_show", tags=["status"], responses=PortalStatusOut)
     def get(self, request: ApiRequest) -> Response:
         """Return the portal's processes, queue, clusters, database, failed deliveries and disk; administrators only."""
         check_administrator(request.user)

@@ -200,7 +200,7 @@ def test_a_cluster_is_renamed_and_a_taken_name_is_refused(api, acme):
 
 
 def test_removing_a_cluster_with_services_lists_them_and_requires_forget(api, acme):
-    from services.models import Service
+    from services.core.models import Service
 
     cluster, package = a_cluster(acme), factories.package()
     Service.objects.create(

@@ -21,7 +21,7 @@ from anywhere.clusters.operations.periodic import (
 from anywhere.clusters.operations.remove import REMOVED
 from anywhere.kubernetes.errors import Unauthorized, Unreachable
 from anywhere.operations.models import Operation, OperationEvent
-from services.models import Service
+from services.core.models import Service
 from tests.anywhere.clusters.kubeconfigs import text
 from tests.support import factories
 from tests.support.fakes import FakeCluster

@@ -1,0 +1,32 @@
+"""Requests to adopt a Helm release that was installed outside the portal."""
+
+from __future__ import annotations
+
+from uuid import uuid4
+
+from anywhere.accounts.models import User
+from anywhere.clusters.models import Cluster
+from anywhere.operations import actions as operations
+from anywhere.operations.models import Operation
+from services.adoption import errors
+from services.core.actions.service_requests import check_cluster
+from services.core.rules import names
+
+
+def request_adopt(cluster: Cluster, user: User, name: str, namespace: str) -> Operation:
+    """Return the operation that adopts a release as a service.
+
+    Raise ClusterNotConnected, or NotFoundFault for a reserved namespace.
+    """
+    check_cluster(cluster)
+    if names.is_reserved(namespace):
+        raise errors.release_not_there(name, namespace)
+    return operations.request(
+        kind="adopt",
+        organization=cluster.organization,
+        requested_by=user,
+        summary=f"Adopt {name}",
+        subject=("none", cluster.pk, name),
+        is_first=True,
+        input={"cluster": str(cluster.pk), "name": name, "namespace": namespace, "service": str(uuid4())},
+    )

@@ -1,0 +1,112 @@
+"""The chart of an adopted release: found in the catalogue, or rebuilt from Helm's release record."""
+
+from __future__ import annotations
+
+import logging
+from collections.abc import Iterator, Mapping, Sequence
+from itertools import chain
+from typing import Any
+
+from django.db.models import Q, QuerySet
+
+from anywhere.accounts.models import Organization, User
+from anywhere.lib.errors import AppError
+from catalog import access, errors, references
+from catalog.charts import bundled, cache
+from catalog.models import ListedVersion, Package, PackageKind, Provider, Version
+from catalog.models.packages import INSTALLABLE
+from catalog.publishing import actions
+from catalog.repositories import fetching, verification
+from catalog.rules import archive, documents
+from catalog.rules.packing import pack
+
+logger = logging.getLogger(__name__)
+MAX_COMPARED = 10  # versions of the same name and number whose templates are compared
+
+
+def version_of(
+    organization: Organization,
+    actor: User | None,
+    name: str,
+    number: str,
+    files: Mapping[str, bytes],
+    subcharts: Sequence[str],
+    values: Mapping[str, Any],
+) -> Version:
+    """Return the catalogue version with the same templates, or publish the files privately for the organization.
+
+    An existing package of that name may be visible to others, so the new version is not listed or offered as an
+    upgrade.
+    Raise ChartIncomplete when the chart has subcharts, which Helm does not keep, and the catalogue does not have it.
+    """
+    if found := _known(organization, name, number, files, subcharts):
+        return found
+    if subcharts:
+        raise errors.chart_incomplete(name, number, list(subcharts))
+    provider = provider_of(organization, actor)
+    data, is_held = pack(name, files), provider.packages.filter(name=name).exists()
+    try:
+        return actions.publish_archive(provider, data, actor=actor, is_held=is_held, example=values)
+    except errors.VersionExists:
+        other = bundled.with_version(files, bundled.changed_version(number, data))
+        return actions.publish_archive(provider, pack(name, other), actor=actor, is_held=True, example=values)
+
+
+def _known(
+    organization: Organization, name: str, number: str, files: Mapping[str, bytes], subcharts: Sequence[str]
+) -> Version | None:
+    """Return a version that the organization may install and that renders the same objects, or None.
+
+    Versions that a repository lists are fetched only if no stored version matches.
+    """
+    packages = access.packages_of(organization).filter(kind=PackageKind.PACKAGE, name=name)
+    is_number = Q(version=number) | Q(version__startswith=f"{number}+")
+    rows = Version.objects.filter(is_number, package__in=packages, state__in=INSTALLABLE).select_related("package")
+    values = documents.load_values(files["values.yaml"], "values.yaml")
+    for row in chain(rows.order_by("-position")[:MAX_COMPARED], _fetch_listed(packages, name, is_number)):
+        if not _is_verified(row):
+            continue
+        has_values = bool(subcharts) or row.values == values  # Helm merges subchart values into the stored values
+        if has_values and _templates(archive.scan(cache.fetch(row.digest).read_bytes()).files) == _templates(files):
+            return row
+    return None
+
+
+def _is_verified(version: Version) -> bool:
+    """Return whether the version was verified with its repository's key, or needs no verification."""
+    try:
+        verification.check_verified(version)
+    except AppError:
+        return False
+    return True
+
+
+def _fetch_listed(packages: QuerySet[Package], name: str, is_number: Q) -> Iterator[Version]:
+    """Lazily fetch and yield the listed versions with this version number that have not been fetched yet."""
+    rows = ListedVersion.objects.filter(
+        is_number, repository__provider__in=packages.values("provider"), name=name, gone=False, refusal=""
+    )
+    for provider, number in rows.order_by("id").values_list("repository__provider", "version")[:MAX_COMPARED]:
+        package = packages.select_related("provider__organization").get(provider=provider)
+        if package.versions.filter(version=number).exists():
+            continue
+        try:
+            yield fetching.fetch(package, number)
+        except AppError as fault:  # it may be another chart of this name, which must not prevent the adoption
+            logger.warning("package.not_compared", extra={"package": package.reference, "code": fault.code})
+
+
+def _templates(files: Mapping[str, bytes]) -> dict[str, bytes]:
+    return {path: data for path, data in files.items() if path.startswith("templates/") and data.strip()}
+
+
+def provider_of(organization: Organization, actor: User | None) -> Provider:
+    """Return the provider for an organization's private charts; create one named after the organization if needed."""
+    own = organization.providers.filter(is_repository=False).exclude(slug=references.PORTAL)
+    found = own.order_by("created_at").first()
+    if found is not None:
+        return found
+    for slug in (organization.slug, f"{organization.slug[:33]}-charts"):
+        if not Provider.objects.filter(slug=slug).exists():
+            return actions.create_provider(organization, actor, slug, organization.name)
+    raise errors.provider_slug_taken()

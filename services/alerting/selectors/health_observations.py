@@ -1,0 +1,92 @@
+"""Alert observations from the health verdicts that the watcher wrote for services."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping
+from datetime import datetime
+from typing import Any
+from uuid import UUID
+
+from anywhere.alerts.observations import Known, Observation, Subject, source
+from anywhere.clusters.observations import cluster_key
+from anywhere.operations.models import ACTIVE
+from services.alerting.rules import remedies
+from services.alerting.selectors.lost_nodes import wider_causes
+from services.core.models import Service, ServiceState, Verdict
+from services.core.selectors.attention import NOT_INSTALLED
+from services.core.selectors.service_details import STALE_AFTER
+
+PREFIX = "service:"
+BAD = {Verdict.FAILED: ("critical", "has failed"), Verdict.DEGRADED: ("warning", "is degraded")}
+GOOD = (Verdict.HEALTHY, Verdict.SUSPENDED)
+COLUMNS = (
+    "id", "name", "namespace", "organization_id", "state", "verdict", "reason", "health_code", "health_since",
+    "observed_at", "cluster_id", "cluster__name", "cluster__reachable", "package__name", "operation__state",
+    "operation__finished_at", "labels",
+)  # fmt: skip
+Row = Mapping[str, Any]
+
+
+@source
+def services(known: Known, now: datetime) -> Iterator[Observation]:
+    """Yield observations of failing services, recovered services with an alert, and those on unreachable clusters."""
+    present = Service.objects.filter(state=ServiceState.PRESENT)
+    bad = list(present.filter(verdict__in=BAD).exclude(health_code=NOT_INSTALLED).values(*COLUMNS))
+    away = present.filter(cluster__reachable=False, cluster__state="registered")
+    for row in away.values("id", "name", "namespace", "organization_id", "cluster_id", "package__name", "labels"):
+        yield Observation(
+            row["organization_id"],
+            _key(row["id"]),
+            is_failing=None,
+            service=Subject(row["id"], row["name"]),
+            package=row["package__name"],
+            labels={**row["labels"], "namespace": row["namespace"]},
+            covered_by=(cluster_key(row["cluster_id"]),),
+        )
+    seen = [row for row in bad if _is_seen(row, now)]
+    causes = wider_causes(seen, now)
+    yield from (_failing(row, causes[row["id"]]) for row in seen if row["id"] in causes)
+    yield from _recovered(known, now)
+
+
+def _key(service: UUID) -> str:
+    return f"{PREFIX}{service}"
+
+
+def _is_seen(row: Row, now: datetime) -> bool:
+    """Return whether the verdict counts: it is fresh, and no operation is changing the service."""
+    is_fresh = row["observed_at"] is not None and now - row["observed_at"] < STALE_AFTER
+    return is_fresh and row["cluster__reachable"] is not False and row["operation__state"] not in ACTIVE
+
+
+def _failing(row: Row, covered_by: tuple[str, ...]) -> Observation:
+    """Return the observation of a service that fails."""
+    severity, text = BAD[Verdict(row["verdict"])]
+    times = [time for time in (row["health_since"], row["operation__finished_at"]) if time is not None]
+    return Observation(
+        row["organization_id"],
+        _key(row["id"]),
+        since=max(times, default=None),
+        severity=severity,
+        source="health",
+        code=row["health_code"],
+        title=f"{row['name']} {text}",
+        detail=row["reason"],
+        next=remedies.remedy(row["health_code"]),
+        cluster=Subject(row["cluster_id"], row["cluster__name"]),
+        service=Subject(row["id"], row["name"]),
+        package=row["package__name"],
+        labels={**row["labels"], "namespace": row["namespace"]},
+        covered_by=covered_by,
+    )
+
+
+def _recovered(known: Known, now: datetime) -> Iterator[Observation]:
+    """Yield observations of the services with an alert that have recovered or are no longer present."""
+    ids = {key.removeprefix(PREFIX): organization for organization, key in known if key.startswith(PREFIX)}
+    found = {str(row["id"]): row for row in Service.objects.filter(pk__in=list(ids)).values(*COLUMNS)}
+    for id_, organization in ids.items():
+        row = found.get(id_)
+        is_gone = row is None or row["state"] != ServiceState.PRESENT
+        if is_gone or (row is not None and row["verdict"] in GOOD and _is_seen(row, now)):
+            yield Observation(organization, f"{PREFIX}{id_}", is_failing=False)

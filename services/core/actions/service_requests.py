@@ -1,0 +1,307 @@
+"""Requests for services. Each one writes desired state, operation and audit entry in one transaction."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping, Sequence
+from typing import Any
+
+from django.db import IntegrityError, transaction
+
+from anywhere.accounts.actions import write_audit
+from anywhere.accounts.models import Organization, User
+from anywhere.clusters.models import Cluster, ClusterState
+from anywhere.operations import actions as operations
+from anywhere.operations.models import ACTIVE, Operation
+from catalog.models import Version
+from services.core import errors
+from services.core.actions.label_requests import check_labels
+from services.core.actions.service_choices import (
+    Choice,
+    changed_fields,
+    check_guards,
+    choice_after_change,
+    secrets_of_predecessor,
+    sizes_overriding_plan,
+    validated_choice,
+    values_of_new,
+)
+from services.core.models import Service, ServiceState
+from services.core.rules import names, procedures
+from services.core.rules.refused_apply import RETRY_OPTIONS
+from services.core.selectors import bindings, effective_values, free_names, service_details
+from services.core.selectors.service_row import service_row
+
+
+def request_install(
+    organization: Organization,
+    user: User,
+    *,
+    cluster: Cluster,
+    version: Version,
+    name: str,
+    namespace: str,
+    plan: str | None = None,
+    values: Mapping[str, Any] | None = None,
+    hook_seconds: int | None = None,
+    labels: Mapping[str, str] | None = None,
+) -> tuple[Service, Operation]:
+    """Return the new service and the operation that installs it.
+
+    Raise ServiceNameTaken, InvalidServiceName, InvalidLabels, InvalidValues or ClusterNotConnected.
+    """
+    check_cluster(cluster)
+    if problem := names.problem_with_name(name):
+        raise errors.InvalidServiceName.of_field("name", problem)
+    if problem := names.problem_with_namespace(namespace):
+        raise errors.InvalidServiceName.of_field("namespace", problem)
+    check_labels(labels or {})
+    values = values_of_new(version, plan, values or {})
+    choice = validated_choice(version, plan, values, secrets_of_predecessor(cluster, namespace, name, version))
+    try:
+        with transaction.atomic():
+            free_names.lock_namespace(cluster, namespace)
+            if taken := free_names.name_conflict(cluster, namespace, [name]):
+                raise taken
+            service = Service(
+                organization=organization, cluster=cluster, package=version.package, version=choice.version,
+                name=name, namespace=namespace, plan=choice.plan, values=choice.values, requested_by=user,
+                reason="Being installed", hook_seconds=hook_seconds, labels=labels or {},
+            )  # fmt: skip
+            service.secrets = choice.secrets
+            service.save(force_insert=True)
+            operation = start_operation(service, user, "install", f"Install {version.package.title} {version.version}")
+    except IntegrityError as exc:
+        if "service_name_once" not in str(exc):
+            raise
+        raise errors.service_name_taken(name, namespace, cluster.name) from None
+    return service, operation
+
+
+def check_cluster(cluster: Cluster) -> None:
+    """Raise ClusterNotConnected unless the cluster is registered."""
+    if cluster.state != ClusterState.REGISTERED:
+        raise errors.cluster_not_connected(cluster.name, cluster.state)
+
+
+def start_operation(
+    service: Service,
+    user: User | None,
+    kind: str,
+    summary: str,
+    extra: Mapping[str, Any] | None = None,
+    parent: Operation | None = None,
+    supersede: bool = True,
+    changes: Sequence[Mapping[str, Any]] | None = None,
+) -> Operation:
+    """Create and return an operation; record it as the service's latest operation and audit the request."""
+    operation = operations.request(
+        kind=kind,
+        organization=service.organization,
+        summary=summary,
+        subject=("service", service.pk, service.name),
+        requested_by=user,
+        generation=service.generation,
+        input=extra,
+        parent=parent,
+        supersede=supersede,
+        changes=changes,
+        is_first=kind == "install",
+    )
+    service_row(service.pk).update(operation=operation.pk)
+    service.operation = operation
+    detail = {"summary": summary, "cluster": service.cluster.name, "operation": str(operation.pk)}
+    write_audit(service.organization, user, f"service.{kind}", ("service", service.pk, service.name), detail)
+    return operation
+
+
+def _lock_present(service: Service) -> Service:
+    row = Service.objects.select_for_update(of=("self",)).select_related(
+        "organization", "cluster", "package", "version"
+    ).get(pk=service.pk)  # fmt: skip
+    _check_present(row)
+    return row
+
+
+def _check_present(service: Service) -> None:
+    if service.state == ServiceState.PLANNED:
+        raise errors.service_not_installed(service.name)
+    if service.state != ServiceState.PRESENT:
+        raise errors.service_uninstalled(service.name)
+
+
+def _request_edit(service: Service, user: User, kind: str, choice: Choice, summary: str) -> Operation:
+    changes = save_choice(service, choice)
+    return start_operation(service, user, kind, summary, changes=changes)
+
+
+def save_choice(service: Service, choice: Choice) -> list[dict[str, Any]]:
+    """Save a choice as the service's desired state and return the changes, field by field."""
+    changes = changed_fields(service, choice)
+    service.version, service.plan, service.values = choice.version, choice.plan, choice.values
+    service.secrets, service.scaled = choice.secrets, list(choice.scaled)
+    service.generation += 1
+    service.save(update_fields=["version", "plan", "values", "secrets_blob", "scaled", "generation"])
+    return changes
+
+
+@transaction.atomic
+def request_change(service: Service, user: User, body: Mapping[str, Any]) -> Operation:
+    """Return the operation that changes values, plan or version."""
+    row = _lock_present(service)
+    choice = choice_after_change(row, body)
+    check_guards(row, choice)
+    hook_seconds = body.get("hook_seconds")
+    summary = _change_summary(row, choice, hook_seconds)
+    _save_hook_seconds(row, hook_seconds)
+    return _request_edit(row, user, "change", choice, summary)
+
+
+def _save_hook_seconds(service: Service, seconds: int | None) -> None:
+    """Save how long a hook may run from now on; None leaves it as it is."""
+    if seconds is not None:
+        service.hook_seconds = seconds
+        service.save(update_fields=["hook_seconds"])
+
+
+def _change_summary(service: Service, choice: Choice, hook_seconds: int | None) -> str:
+    phrases = []
+    if choice.version.pk != service.version_id:
+        phrases.append(f"version {service.version.version} → {choice.version.version}")
+    if choice.plan != service.plan:
+        phrases.append(f"plan {service.plan} → {choice.plan}")
+    if choice.values != service.values or choice.secrets != (service.secrets or {}):
+        phrases.append("values")
+    if hook_seconds not in (None, service.hook_seconds):
+        phrases.append(f"hook timeout → {hook_seconds} s")
+    return "Change " + (", ".join(phrases) or "nothing")
+
+
+@transaction.atomic
+def request_rollback(service: Service, user: User, number: int) -> Operation:
+    """Return the operation that rolls back to a revision; guards apply to rollbacks too."""
+    row = _lock_present(service)
+    choice = choice_after_change(row, {"revision": number})
+    check_guards(row, choice)
+    return _request_edit(row, user, "rollback", choice, f"Roll back to revision {number}")
+
+
+@transaction.atomic
+def request_scale(service: Service, user: User, component: str | None, replicas: int) -> Operation:
+    """Return the operation that scales a component."""
+    row = _lock_present(service)
+    parts = [part for part in service_details.scaling(row) if component in (None, "", part["component"])]
+    choice = choice_after_change(row, {"component": component, "replicas": replicas})
+    check_guards(row, choice)
+    return _request_edit(row, user, "scale", choice, _scale_summary(parts[0], replicas))
+
+
+def _scale_summary(part: Mapping[str, Any], replicas: int) -> str:
+    title = str(part["title"])
+    return f"Scale {title[:1].lower()}{title[1:]} from {part['replicas']} to {replicas}"
+
+
+@transaction.atomic
+def request_procedure(service: Service, user: User, name: str) -> Operation:
+    """Return the operation that runs a procedure; raise ProcedureNotFound or OperationInProgress."""
+    row = _lock_present(service)
+    offered = procedures.offered(row.version.definition, effective_values.merged_values(row))
+    chosen = next((one for one in offered if one["name"] == name), None)
+    if chosen is None:
+        raise errors.procedure_not_found(row.package.title, name, [one["name"] for one in offered])
+    return start_operation(row, user, "procedure", chosen["title"], {"procedure": name}, supersede=False)
+
+
+@transaction.atomic
+def request_restart(service: Service, user: User) -> Operation:
+    """Return the operation that replaces the service's pods.
+
+    Raise OperationInProgress while another is under way. Raise RestartRefused after an apply that failed: a restart
+    would hide that failure, and neither publish the address nor make the revision the current one.
+    """
+    row = _lock_present(service)
+    if not row.is_installed:
+        raise errors.service_not_installed(row.name)
+    is_busy = row.operation is not None and row.operation.state in ACTIVE  # refused below, with that reason
+    newest = row.revisions.order_by("-number").values_list("status", flat=True).first()
+    if not is_busy and (row.applied_generation < row.generation or newest == "failed"):
+        raise errors.restart_refused(row.name)
+    return start_operation(row, user, "restart", "Restart", supersede=False)
+
+
+@transaction.atomic
+def request_retry(service: Service, user: User, ways: Sequence[str] = (), hook_seconds: int | None = None) -> Operation:
+    """Return the operation that applies the present desired state again.
+
+    `ways` are options that are off by default (`refused_apply.RETRY_OPTIONS`); the options of a retry that has just
+    failed stay enabled. `hook_seconds` is the new timeout for hooks.
+    """
+    row = _lock_present(service)
+    _save_hook_seconds(row, hook_seconds)
+    last = row.operation
+    before = last.memory.get("ways", []) if last and last.kind == "retry" and last.state == "failed" else []
+    allowed = sorted({*before, *ways}) if ways else []
+    summary = f"Apply again: {', '.join(RETRY_OPTIONS[way] for way in allowed)}" if allowed else "Apply again"
+    return start_operation(row, user, "retry", summary, {"ways": allowed})
+
+
+@transaction.atomic
+def request_uninstall(
+    service: Service, user: User, *, delete_data: bool, confirm: str, force: bool = False, forget: bool = False
+) -> Operation:
+    """Return the uninstall operation; deleting the data requires the name as confirmation (ConfirmationMissing).
+
+    A service that others are bound to also requires `force` (ServiceInUse). With `forget` the service is only removed
+    from the list and its objects stay in the cluster; this is for clusters that are permanently unreachable.
+    """
+    row = _lock_present(service)
+    if not force and (users := [other.name for other in bindings.bound_by(row)]):
+        raise errors.service_in_use(row.name, users)
+    if delete_data and confirm != row.name:
+        raise errors.confirmation_missing(row.name)
+    if forget:
+        return start_operation(row, user, "uninstall", "Remove the entry only", {"forget": True})
+    summary = "Uninstall and delete the data" if delete_data else "Uninstall"
+    return start_operation(row, user, "uninstall", summary, {"delete_data": delete_data})
+
+
+def request_preflight(
+    organization: Organization,
+    user: User,
+    *,
+    version: Version,
+    plan: str | None,
+    values: Mapping[str, Any],
+    name: str,
+    namespace: str,
+    clusters: Sequence[Cluster],
+) -> Operation:
+    """Return the preflight operation; its result says for each cluster whether the service fits."""
+    choice = validated_choice(version, plan, values_of_new(version, plan, values))
+    body = {
+        "version": str(version.pk), "plan": choice.plan, "values": choice.values, "secrets": choice.secrets,
+        "name": name or version.package.name, "namespace": namespace or name or version.package.name,
+        "any_namespace": not namespace, "clusters": [str(c.pk) for c in clusters],
+    }  # fmt: skip
+    return operations.request(kind="preflight", organization=organization, requested_by=user, input=body)
+
+
+def request_plan(service: Service, user: User, body: Mapping[str, Any]) -> Operation:
+    """Return the plan operation; its result says what the change would do.
+
+    In the result, `values` are the changed values, including those reset to their defaults; `sizes` are the sizes that
+    the service keeps although the new plan differs.
+    """
+    _check_present(service)
+    question = plan_input(service, choice_after_change(service, body))
+    return operations.request(kind="plan", organization=service.organization, requested_by=user, input=question)
+
+
+def plan_input(service: Service, choice: Choice) -> dict[str, Any]:
+    """Return the input of the plan operation for a choice."""
+    is_other_plan = choice.plan != service.plan
+    kept = sizes_overriding_plan(service, choice.version, choice.plan, choice.values) if is_other_plan else []
+    return {
+        "service": str(service.pk), "version": str(choice.version.pk), "plan": choice.plan,
+        "values": choice.values, "secrets": choice.secrets,
+        "values_changed": changed_fields(service, choice), "sizes": [one.as_dict() for one in kept],
+    }  # fmt: skip

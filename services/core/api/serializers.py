@@ -1,0 +1,689 @@
+"""API serializers for installed services."""
+
+from __future__ import annotations
+
+from typing import Any
+
+from django.utils import timezone
+from drf_spectacular.utils import extend_schema_field
+from rest_framework import serializers
+
+from anywhere.lib.api.serializers import In, Out, ProblemOut
+from anywhere.operations.api.serializers import FieldChangeOut, OperationOut
+from anywhere.operations.models import State
+from catalog import references
+from catalog.api.serializers import PackageReferenceField
+from catalog.models import Listing, Package, VersionState
+from services.core.api.domains import DomainIn, DomainOut
+from services.core.api.values import ValuesField
+from services.core.models import Service, ServiceState, Verdict
+from services.core.rules import sizes
+from services.core.rules.refused_apply import RETRY_OPTIONS
+from services.core.selectors import effective_values, service_details
+
+MAX_HOOK_SECONDS = 24 * 3600
+
+
+class ClusterRefOut(Out):
+    """A reference to a cluster."""
+
+    id = serializers.UUIDField()
+    name = serializers.CharField()
+    is_practice = serializers.BooleanField()
+    reachable = serializers.BooleanField(allow_null=True, required=False)
+
+
+class PackageRefOut(Out):
+    """A reference to a package."""
+
+    name = serializers.CharField()
+    provider = serializers.CharField(help_text="The first part of the package reference provider/name.")
+    title = serializers.CharField()
+    icon_url = serializers.CharField()
+
+
+class ServicePackageOut(PackageRefOut):
+    """The package of a service, with its publisher."""
+
+    provider_name = serializers.CharField()
+
+
+def package_reference(package: Package) -> dict[str, str]:
+    """Return the reference to a package that API responses use."""
+    return references.short(package.provider.slug, package.name, package.title)
+
+
+class DesiredOut(Out):
+    """The desired state of a service."""
+
+    version = serializers.CharField()
+    plan = serializers.CharField()
+    generation = serializers.IntegerField()
+    replicas = serializers.DictField(child=serializers.IntegerField())
+
+
+class HealthOut(Out):
+    """The health verdict."""
+
+    verdict = serializers.ChoiceField(choices=Verdict.choices)
+    reason = serializers.CharField(allow_blank=True)
+    code = serializers.CharField(allow_blank=True)
+    since = serializers.DateTimeField(allow_null=True)
+    observed_at = serializers.DateTimeField(allow_null=True)
+    stale = serializers.BooleanField()
+
+
+class ScalingOut(Out):
+    """How one component may be scaled. `in` and `out` are free or refused."""
+
+    component = serializers.CharField()
+    title = serializers.CharField()
+    replicas = serializers.IntegerField()
+    minimum = serializers.IntegerField()
+    maximum = serializers.IntegerField(allow_null=True)
+    allowed = serializers.ListField(child=serializers.IntegerField(), allow_null=True)
+    out = serializers.CharField()
+    reason = serializers.CharField(allow_blank=True)
+
+    def get_fields(self) -> dict[str, Any]:
+        """Return the fields; "in" is a Python keyword, so it is added here."""
+        return {**super().get_fields(), "in": serializers.CharField()}
+
+
+class UpdateOut(Out):
+    """A newer version."""
+
+    version = serializers.CharField()
+
+
+class CostOut(Out):
+    """A resource request of a service: `each` is the amount of `unit`, requested `times` times."""
+
+    unit = serializers.ChoiceField(choices=["cpu", "memory", "disk", "gpu"])
+    each = serializers.CharField()
+    times = serializers.IntegerField()
+
+
+class KeptClaimOut(Out):
+    """A volume that was kept."""
+
+    name = serializers.CharField()
+    size = serializers.CharField(allow_null=True)
+    storage_class = serializers.CharField(allow_null=True)
+
+
+class StackRefOut(Out):
+    """The stack that a service is a part of."""
+
+    id = serializers.UUIDField()
+    name = serializers.CharField()
+
+
+class BoundServiceOut(Out):
+    """A service at the other end of a binding."""
+
+    id = serializers.UUIDField()
+    name = serializers.CharField()
+    title = serializers.CharField(source="package.title")
+    verdict = serializers.ChoiceField(choices=Verdict.choices)
+
+
+class ServiceOut(Out):
+    """An installed service: its desired state, latest operation and health."""
+
+    id = serializers.UUIDField()
+    name = serializers.CharField()
+    organization = serializers.CharField(source="organization.slug")
+    cluster = serializers.SerializerMethodField()
+    namespace = serializers.CharField()
+    package = serializers.SerializerMethodField()
+    version = serializers.CharField(source="version.version")
+    version_state = serializers.ChoiceField(choices=VersionState.choices, source="version.state")
+    version_reason = serializers.CharField(
+        source="version.state_reason", help_text="Why its publisher deprecated or withdrew the version."
+    )
+    successor = serializers.CharField(
+        source="version.successor", help_text="The version or package that its publisher says to use in its place."
+    )
+    channel = serializers.CharField(
+        source="channel.name", default=None, allow_null=True, help_text="The release channel that the service follows."
+    )
+    server_version = serializers.SerializerMethodField()
+    plan = serializers.CharField()
+    desired = serializers.SerializerMethodField()
+    operation = OperationOut(allow_null=True)
+    health = serializers.SerializerMethodField()
+    scaling = serializers.SerializerMethodField()
+    costs = serializers.SerializerMethodField()
+    labels = serializers.DictField(child=serializers.CharField())
+    update = serializers.SerializerMethodField()  # type: ignore[assignment]
+    state = serializers.ChoiceField(choices=ServiceState.choices)
+    installed = serializers.BooleanField(source="is_installed")
+    data_kept = KeptClaimOut(many=True)
+    stack = StackRefOut(allow_null=True)
+    bound_to = serializers.SerializerMethodField()
+    bound_by = serializers.SerializerMethodField()
+    created_at = serializers.DateTimeField()
+    created_by = serializers.SerializerMethodField()
+
+    @extend_schema_field(ClusterRefOut)
+    def get_cluster(self, service: Service) -> dict[str, Any]:
+        """Return the cluster's reference."""
+        cluster = service.cluster
+        return {
+            "id": cluster.pk, "name": cluster.name, "is_practice": cluster.is_practice, "reachable": cluster.reachable
+        }  # fmt: skip
+
+    @extend_schema_field(ServicePackageOut)
+    def get_package(self, service: Service) -> dict[str, Any]:
+        """Return the package's reference."""
+        return package_reference(service.package) | {"provider_name": service.package.provider.name}
+
+    def get_server_version(self, service: Service) -> str:
+        """Return the version of the server itself; `version` is that of its package. Empty when it is not known."""
+        return effective_values.server_version(service.version, service.plan, service.values)
+
+    @extend_schema_field(DesiredOut)
+    def get_desired(self, service: Service) -> dict[str, Any]:
+        """Return the desired state."""
+        replicas = {row["component"]: row["replicas"] for row in service_details.scaling(service)}
+        version = service.version.version
+        return {"version": version, "plan": service.plan, "generation": service.generation, "replicas": replicas}
+
+    @extend_schema_field(HealthOut)
+    def get_health(self, service: Service) -> dict[str, Any]:
+        """Return the observed health; it is stale when the service has not been observed recently."""
+        seen = service.observed_at
+        stale = (
+            service.cluster.reachable is False or seen is None or timezone.now() - seen > service_details.STALE_AFTER
+        )
+        return {
+            "verdict": service.verdict, "reason": service.reason, "code": service.health_code,
+            "since": service.health_since, "observed_at": seen, "stale": stale,
+        }  # fmt: skip
+
+    @extend_schema_field(ScalingOut(many=True))
+    def get_scaling(self, service: Service) -> list[dict[str, Any]]:
+        """Return how the service may be scaled."""
+        return service_details.scaling(service)
+
+    @extend_schema_field(BoundServiceOut(many=True, allow_null=True))
+    def get_bound_to(self, service: Service) -> Any:
+        """Return the services whose address and credentials this service uses; only in the detail response."""
+        return self._bound("bound_to")
+
+    @extend_schema_field(BoundServiceOut(many=True, allow_null=True))
+    def get_bound_by(self, service: Service) -> Any:
+        """Return the services that use this service's address and credentials; only in the detail response."""
+        return self._bound("bound_by")
+
+    def _bound(self, side: str) -> Any:
+        rows = self.context.get(side)
+        return None if rows is None else BoundServiceOut(rows, many=True).data
+
+    @extend_schema_field(CostOut(many=True))
+    def get_costs(self, service: Service) -> list[dict[str, Any]]:
+        """Return the service's resource requests, as its package calculates them."""
+        return service_details.costs(service)
+
+    @extend_schema_field(UpdateOut(allow_null=True))
+    def get_update(self, service: Service) -> dict[str, str] | None:
+        """Return the newer version, when there is one."""
+        newer = service_details.newest_version(service)
+        return {"version": newer.version} if newer else None
+
+    @extend_schema_field(serializers.EmailField(allow_null=True))
+    def get_created_by(self, service: Service) -> str | None:
+        """Return the e-mail address of the user who requested the service."""
+        return service.requested_by.email if service.requested_by else None
+
+
+def _hook_seconds() -> serializers.IntegerField:
+    help_text_ = "How long each hook of the chart may run, for this service from now on."
+    return serializers.IntegerField(required=False, min_value=1, max_value=MAX_HOOK_SECONDS, help_text=help_text_)
+
+
+class ClusterNameOut(Out):
+    """A summary of a cluster."""
+
+    id = serializers.UUIDField()
+    name = serializers.CharField()
+    is_practice = serializers.BooleanField()
+
+
+class ReplicasOut(Out):
+    """The desired replicas by component, and the generation of the desired state."""
+
+    generation = serializers.IntegerField(help_text="Send it as If-Match with the next change.")
+    replicas = serializers.DictField(child=serializers.IntegerField())
+
+
+class HealthSummaryOut(Out):
+    """A summary of the observed health."""
+
+    verdict = serializers.ChoiceField(choices=Verdict.choices)
+    reason = serializers.CharField(allow_blank=True)
+    since = serializers.DateTimeField(allow_null=True)
+    stale = serializers.BooleanField()
+
+
+class OperationSummaryOut(Out):
+    """A summary of an operation."""
+
+    id = serializers.UUIDField()
+    kind = serializers.CharField()
+    state = serializers.ChoiceField(choices=State.choices)
+    summary = serializers.CharField(allow_blank=True)
+
+
+class ServiceSummaryOut(Out):
+    """A service in a list: a subset of the full service's fields, with the same names and meanings."""
+
+    id = serializers.UUIDField()
+    name = serializers.CharField()
+    namespace = serializers.CharField()
+    state = serializers.ChoiceField(choices=ServiceState.choices)
+    installed = serializers.BooleanField()
+    cluster = ClusterNameOut()
+    package = PackageRefOut()
+    version = serializers.CharField()
+    version_state = serializers.ChoiceField(choices=VersionState.choices)
+    server_version = serializers.CharField(allow_blank=True)
+    update = UpdateOut(allow_null=True)  # type: ignore[assignment]
+    plan = serializers.CharField(allow_blank=True)
+    desired = ReplicasOut()
+    health = HealthSummaryOut()
+    operation = OperationSummaryOut(allow_null=True)
+    stack = StackRefOut(allow_null=True)
+    labels = serializers.DictField(child=serializers.CharField())
+    created_at = serializers.DateTimeField()
+
+
+class InstallIn(In):
+    """An install."""
+
+    package = PackageReferenceField()
+    version = serializers.CharField(required=False, max_length=60)
+    plan = serializers.CharField(required=False, allow_blank=True, max_length=40)
+    name = serializers.CharField(max_length=63)
+    cluster = serializers.CharField(max_length=63)
+    namespace = serializers.CharField(required=False, allow_blank=True, max_length=63)
+    values = ValuesField(required=False)
+    hook_seconds = _hook_seconds()
+    labels = serializers.DictField(child=serializers.CharField(allow_blank=True, max_length=63), required=False)
+
+
+class RetryIn(In):
+    """Options of a retry beyond applying the same state again: the actions that an error's `next` offers."""
+
+    ways = serializers.ListField(
+        child=serializers.ChoiceField(choices=list(RETRY_OPTIONS)), required=False, max_length=3
+    )
+    hook_seconds = _hook_seconds()
+
+
+class PreflightIn(In):
+    """A preflight request: checks whether a package fits on clusters."""
+
+    package = PackageReferenceField()
+    version = serializers.CharField(required=False, max_length=60)
+    plan = serializers.CharField(required=False, allow_blank=True, max_length=40)
+    name = serializers.CharField(required=False, allow_blank=True, max_length=63)
+    namespace = serializers.CharField(required=False, allow_blank=True, max_length=63)
+    values = ValuesField(required=False, help_text="For a stack, the values are keyed by member.")
+    without = serializers.ListField(child=serializers.CharField(max_length=20), required=False, max_length=12)
+    clusters = serializers.ListField(child=serializers.UUIDField(), required=False, max_length=50)
+
+
+class NamesIn(In):
+    """The names that the user has typed so far."""
+
+    package = PackageReferenceField(required=False)
+    name = serializers.CharField(required=False, allow_blank=True, max_length=300)
+    cluster = serializers.CharField(required=False, allow_blank=True, max_length=63)
+    namespace = serializers.CharField(required=False, allow_blank=True, max_length=300)
+
+
+class NameCheckOut(Out):
+    """Whether a name can be used."""
+
+    available = serializers.BooleanField()
+    reason = serializers.CharField(allow_null=True)
+
+
+class NamespaceCheckOut(Out):
+    """What is known of a namespace."""
+
+    suggested = serializers.CharField()
+    exists = serializers.BooleanField(allow_null=True)
+    reason = serializers.CharField(allow_null=True)
+
+
+class KeptDataOut(Out):
+    """Where an install under this name finds the volumes that were kept of its predecessor."""
+
+    cluster = serializers.UUIDField()
+    namespace = serializers.CharField()
+    plan = serializers.CharField(help_text="The plan that the predecessor had last.")
+
+
+class NamesOut(Out):
+    """Name suggestions and checks for use while the user types."""
+
+    suggested = serializers.CharField()
+    name = NameCheckOut()
+    namespace = NamespaceCheckOut()
+    kept = KeptDataOut(allow_null=True)
+
+
+class BindableOut(Out):
+    """A service that another one can be bound to: `secret` is the value that binds it.
+
+    `namespace` is its namespace, returned with `scope=cluster`. The portal copies a Secret from another namespace.
+    """
+
+    service = serializers.CharField()
+    package = serializers.CharField()
+    title = serializers.CharField()
+    type = serializers.CharField()
+    secret = serializers.CharField()
+    namespace = serializers.CharField(required=False)
+
+
+SIZES = "With another plan: keep the sizes in the service's custom values, or use those of the plan."
+
+
+class ChangeIn(In):
+    """A change of values, plan or version. The values replace all existing values."""
+
+    values = ValuesField(required=False)
+    plan = serializers.CharField(required=False, max_length=40)
+    version = serializers.CharField(required=False, max_length=60)
+    sizes = serializers.ChoiceField(choices=[sizes.KEEP, sizes.PLAN], default=sizes.KEEP, help_text=SIZES)
+    hook_seconds = _hook_seconds()
+
+
+def _domain() -> DomainIn:
+    help_text_ = "Share the service under a domain; null stops sharing. Changes the values that its package declares."
+    return DomainIn(required=False, allow_null=True, help_text=help_text_)
+
+
+class PatchIn(ChangeIn):
+    """A merge patch (RFC 7396): omitted values are kept, and null resets a value to its default."""
+
+    values = ValuesField(required=False, allow_null=True)
+    domain = _domain()
+
+
+class PlanIn(ChangeIn):
+    """A change to preview without applying it."""
+
+    values = ValuesField(required=False, allow_null=True)
+    domain = _domain()
+    merge = serializers.BooleanField(
+        required=False, default=False, help_text="Treat the values as a merge patch, as in PATCH of the service."
+    )
+    revision = serializers.IntegerField(required=False, min_value=1)
+    replicas = serializers.IntegerField(required=False, min_value=0, max_value=1000)
+    component = serializers.CharField(required=False, max_length=40)
+
+
+class RollbackIn(In):
+    """The revision to roll back to."""
+
+    revision = serializers.IntegerField(min_value=1)
+
+
+class ScaleIn(In):
+    """The component to scale and its number of replicas."""
+
+    component = serializers.CharField(required=False, max_length=40)
+    replicas = serializers.IntegerField(min_value=0, max_value=1000)
+
+
+class UninstallIn(In):
+    """Whether to delete the data too; if so, `confirm` must be the service's name."""
+
+    delete_data = serializers.BooleanField(required=False, default=False)
+    confirm = serializers.CharField(required=False, allow_blank=True, default="", max_length=63)
+    force = serializers.BooleanField(required=False, default=False, help_text="Even if other services are bound to it.")
+    forget = serializers.BooleanField(
+        required=False, default=False, help_text="Only remove the entry, and leave everything in the cluster."
+    )
+
+
+class RemovalItemOut(Out):
+    """An object that an uninstall deletes or leaves."""
+
+    kind = serializers.CharField()
+    name = serializers.CharField()
+    size = serializers.CharField(allow_null=True)
+    made_at = serializers.DateTimeField(allow_null=True)
+    note = serializers.CharField(allow_blank=True)
+
+
+class RemovalOut(Out):
+    """What an uninstall would do: `data` is kept unless its deletion is requested; `deleted` and `kept` always apply.
+
+    `is_current` is false where the cluster could not be read and the last known state is returned.
+    """
+
+    deleted = RemovalItemOut(many=True)
+    data = RemovalItemOut(many=True)  # type: ignore[assignment]
+    kept = RemovalItemOut(many=True)
+    notes = serializers.ListField(child=serializers.CharField())
+    is_current = serializers.BooleanField()
+
+
+class SizeOut(Out):
+    """A size in the service's custom values that overrides a plan: `now` is the current size, `plan` the plan's."""
+
+    kind = serializers.ChoiceField(choices=["nodes", "volume"])
+    component = serializers.CharField(allow_blank=True)
+    title = serializers.CharField()
+    path = serializers.CharField()
+    now = serializers.JSONField()
+    plan = serializers.JSONField()
+
+
+class SizesOut(Out):
+    """The sizes to ask the user about before switching plans."""
+
+    results = SizeOut(many=True)
+
+
+class EditOut(Out):
+    """One edit of a service: who asked for what, when."""
+
+    at = serializers.DateTimeField()
+    by = serializers.EmailField(allow_null=True)
+    kind = serializers.CharField()
+    summary = serializers.CharField()
+    operation = serializers.UUIDField()
+    changes = FieldChangeOut(many=True)
+
+
+class ChangedMeanwhileOut(ProblemOut):
+    """The error for a change to a service that was modified since the client read it, with the edits made since."""
+
+    generation = serializers.IntegerField(help_text="Send it as If-Match with the next change.")
+    edits = EditOut(many=True)
+
+
+class ValuesOut(Out):
+    """The values of a service; secrets are masked."""
+
+    values = serializers.DictField()
+    merged_yaml = serializers.CharField()
+    defaults = serializers.DictField()
+    schema = serializers.DictField()
+    version = serializers.CharField()
+    plan = serializers.CharField()
+
+
+class EndpointOut(Out):
+    """An address."""
+
+    name = serializers.CharField()
+    host = serializers.CharField()
+    port = serializers.IntegerField()
+    scope = serializers.ChoiceField(choices=["inside", "outside"])
+    protocol = serializers.CharField()
+    url = serializers.CharField(
+        allow_blank=True, help_text="External URL for a browser; empty if there is no web page."
+    )
+
+
+class SnippetOut(Out):
+    """A code snippet to copy."""
+
+    id = serializers.CharField()
+    title = serializers.CharField()
+    language = serializers.CharField()
+    text = serializers.CharField()
+
+
+class ConnectOut(Out):
+    """How to connect; `credentials` is null until revealed, and `public` has the entries that are not secret."""
+
+    endpoints = EndpointOut(many=True)
+    credential_keys = serializers.ListField(child=serializers.CharField())
+    public = serializers.DictField(child=serializers.CharField())
+    credentials = serializers.DictField(allow_null=True)
+    snippets = SnippetOut(many=True)
+    port_forward = serializers.CharField(allow_blank=True)
+    domain = DomainOut(allow_null=True, help_text="null where the package cannot be shared under a domain.")
+    is_found = serializers.BooleanField(
+        help_text="Whether the address and login were auto-detected because the package declares none."
+    )
+
+
+class RevealOut(Out):
+    """The revealed credentials; each request is audited."""
+
+    credentials = serializers.DictField(child=serializers.CharField())
+
+
+class ServiceEventOut(Out):
+    """An event of a service."""
+
+    at = serializers.DateTimeField()
+    kind = serializers.ChoiceField(choices=["cluster", "health", "operation"])
+    level = serializers.CharField()
+    reason = serializers.CharField(allow_blank=True)
+    object = serializers.CharField(allow_blank=True)
+    message = serializers.CharField(allow_blank=True)
+    count = serializers.IntegerField()
+
+
+class ServiceEventsOut(Out):
+    """What happened to a service, newest first."""
+
+    results = ServiceEventOut(many=True)
+
+
+class RevisionOut(Out):
+    """One applied state of a service."""
+
+    revision = serializers.IntegerField(source="number")
+    at = serializers.DateTimeField(source="created_at")
+    by = serializers.SerializerMethodField()
+    kind = serializers.CharField()
+    version = serializers.CharField(source="version.version")
+    server_version = serializers.SerializerMethodField()
+    plan = serializers.CharField()
+    status = serializers.CharField()
+    operation_id = serializers.UUIDField(allow_null=True)
+    summary = serializers.CharField(allow_blank=True)
+    can_roll_back = serializers.SerializerMethodField()
+
+    @extend_schema_field(serializers.EmailField(allow_null=True))
+    def get_by(self, revision: Any) -> str | None:
+        """Return the e-mail address of the user who requested the revision."""
+        return revision.requested_by.email if revision.requested_by else None
+
+    def get_server_version(self, revision: Any) -> str:
+        """Return the version of the server itself; `version` is that of its package. Empty when it is not known."""
+        return effective_values.server_version(revision.version, revision.plan, revision.values)
+
+    def get_can_roll_back(self, revision: Any) -> bool:
+        """Return whether the revision is a valid rollback target."""
+        return bool(revision.status == "superseded")
+
+
+class ObjectsOut(Out):
+    """The workloads, pods and volumes of a service as last observed."""
+
+    observed_at = serializers.DateTimeField(allow_null=True)
+    workloads = serializers.ListField(child=serializers.DictField())
+    claims = serializers.ListField(child=serializers.DictField())
+    others = serializers.ListField(child=serializers.DictField())
+
+
+class ProcedureOut(Out):
+    """A procedure, such as a backup; `danger` describes its risk, which the user is asked to confirm first."""
+
+    name = serializers.CharField()
+    title = serializers.CharField()
+    summary = serializers.CharField()
+    danger = serializers.CharField(allow_blank=True)
+
+
+class ProceduresOut(Out):
+    """The procedures that can be run on a service."""
+
+    results = ProcedureOut(many=True)
+
+
+class LagOut(Out):
+    """The replication lag of a pod."""
+
+    value = serializers.FloatField()
+    unit = serializers.ChoiceField(choices=["bytes", "seconds", "records", "partitions"])
+
+
+class ServiceNodeOut(Out):
+    """A pod of a service with the role and lag it reports; `problem` says why it reports none."""
+
+    name = serializers.CharField()
+    component = serializers.CharField()
+    title = serializers.CharField()
+    ready = serializers.BooleanField()
+    node = serializers.CharField(allow_blank=True)
+    zone = serializers.CharField(allow_blank=True)
+    role = serializers.CharField(allow_null=True)
+    lag = LagOut(allow_null=True)
+    problem = serializers.CharField(allow_blank=True)
+
+
+class ServiceNodesOut(Out):
+    """The pods of a service; empty when its package does not describe them."""
+
+    results = ServiceNodeOut(many=True)
+
+
+class OpenAlertsOut(Out):
+    """How many alerts are open."""
+
+    critical = serializers.IntegerField()
+    warning = serializers.IntegerField()
+
+
+class OverviewOut(Out):
+    """The home page: items that need attention, service and alert counts, and recent operations."""
+
+    needs_attention = serializers.ListField(child=serializers.DictField())
+    counts = serializers.DictField(child=serializers.IntegerField())
+    open_alerts = OpenAlertsOut()
+    recent = OperationOut(many=True)
+
+
+class ProviderPackageOut(Out):
+    """A package as its provider sees it."""
+
+    package = serializers.DictField()
+    listing = serializers.ChoiceField(choices=Listing.choices)
+    message = serializers.CharField(help_text="Why an administrator of the portal does not list it for everybody.")
+    installs = serializers.IntegerField()
+    versions = serializers.ListField(child=serializers.DictField())
+    failed_operations = serializers.ListField(child=serializers.DictField())

@@ -1,0 +1,508 @@
+"""API endpoints for installed services."""
+
+from __future__ import annotations
+
+from typing import Any
+from uuid import UUID
+
+from django.db.models import QuerySet
+from drf_spectacular.utils import OpenApiParameter, extend_schema
+from rest_framework.response import Response
+
+from anywhere.accounts import access as organizations
+from anywhere.alerts import selectors as alerts
+from anywhere.clusters import access as clusters
+from anywhere.clusters.models import Cluster
+from anywhere.lib import helm_yaml
+from anywhere.lib.api.faults import CONTENT_TYPE
+from anywhere.lib.api.keyset import KeysetPages
+from anywhere.lib.api.pagination import CursorPages
+from anywhere.lib.api.parsers import MergePatchParser, StrictJSONParser
+from anywhere.lib.api.serializers import EmptyIn, page_of
+from anywhere.lib.api.views import ApiRequest, ApiView, GenerationView
+from anywhere.operations import selectors as operation_selectors
+from anywhere.operations.api.serializers import OperationOut
+from catalog import access as catalog
+from catalog.models import PackageKind
+from services.core import access
+from services.core.actions import service_choices, service_requests, stack_requests
+from services.core.actions.preconditions import require_unchanged
+from services.core.api import serializers as shapes
+from services.core.live import connection, nodes, uninstall_preview
+from services.core.models import Revision, Service, ServiceState, Verdict
+from services.core.selectors import (
+    attention,
+    bindings,
+    effective_values,
+    name_suggestions,
+    provider_packages,
+    service_details,
+    service_lists,
+)
+
+ALLOWED = {  # allowed values of the query parameters that have choices
+    "verdict": Verdict.values,
+    "state": [*ServiceState.values, "all"],
+    "sort": [sign + name for name in service_lists.SORTS for sign in ("", "-")],
+}
+FILTERS = {
+    "cluster": "Name or id.",
+    "package": "Name.",
+    "verdict": "The health verdict.",
+    "namespace": "Name.",
+    "stack": "Name or id.",
+    "label": "`name=value`, or a name alone for any value. Filters on different labels must all match.",
+    "state": "`present` when left out.",
+    "q": "Words that must all be found in the names of service, package, cluster, stack or namespace.",
+}
+QUERY = [
+    *(
+        OpenApiParameter(name, str, many=True, enum=ALLOWED.get(name), description=f"{help_text} May be repeated.")
+        for name, help_text in FILTERS.items()
+    ),
+    OpenApiParameter(
+        "sort",
+        str,
+        enum=ALLOWED["sort"],
+        description="`severity` is worst first, `age` newest first; `-` reverses the order.",
+    ),
+]
+IF_MATCH = OpenApiParameter(
+    "If-Match",
+    str,
+    OpenApiParameter.HEADER,
+    description="The ETag of the service or of its values as you saw them, or the generation in quotes. When the "
+    "service was changed since, the response is 412 and lists the changes. Without the header the request is "
+    "unconditional.",
+)
+ACCEPTED = {202: OperationOut, (412, CONTENT_TYPE): shapes.ChangedMeanwhileOut}
+
+
+class Services(ApiView):
+    """The services of an organization."""
+
+    is_paged = True
+
+    @extend_schema(operation_id="services_list", parameters=QUERY, responses=page_of(shapes.ServiceOut))
+    def get(self, request: ApiRequest, org: str) -> Response:
+        """Return a page of services, newest first unless `sort` says otherwise."""
+        rows, pages = _filtered_services(request, org, "age")
+        return self.page(service_details.with_related(rows), shapes.ServiceOut, pages=pages)
+
+    @extend_schema(operation_id="services_install", request=shapes.InstallIn, responses={202: OperationOut})
+    def post(self, request: ApiRequest, org: str) -> Response:
+        """Return the operation that installs the service."""
+        organization = organizations.get_organization(request.user, org, to="change")
+        body = self.read(shapes.InstallIn)
+        cluster = clusters.get_cluster_by_name(organization, body["cluster"])
+        _, operation = service_requests.request_install(
+            organization,
+            request.user,
+            cluster=cluster,
+            version=catalog.get_chart(request.user, body["package"], body.get("version", "")),
+            name=body["name"],
+            namespace=body.get("namespace") or name_suggestions.namespace_for(cluster, body["name"]),
+            plan=body.get("plan"),
+            values=body.get("values"),
+            hook_seconds=body.get("hook_seconds"),
+            labels=body.get("labels"),
+        )
+        return self.accepted(OperationOut(operation).data)
+
+
+class ServiceSummaries(ApiView):
+    """The services of an organization as lists show them."""
+
+    is_paged = True
+
+    @extend_schema(operation_id="services_summaries", parameters=QUERY, responses=page_of(shapes.ServiceSummaryOut))
+    def get(self, request: ApiRequest, org: str) -> Response:
+        """Return a page of service summaries, worst health first unless `sort` says otherwise."""
+        rows, pages = _filtered_services(request, org, "severity")
+        found = pages.paginate_queryset(rows.values(*service_lists.COLUMNS), request, self)
+        return pages.get_paginated_response(service_lists.summaries(found))
+
+
+def _filtered_services(request: ApiRequest, org: str, sort: str) -> tuple[QuerySet[Service], KeysetPages]:
+    """Return the services that match the query, and a paginator for the requested order."""
+    organization = organizations.get_organization(request.user, org)
+    given = {name: [text for text in texts if text] for name, texts in request.query_params.lists()}
+    for cluster in given.get("cluster", ()):
+        clusters.check_filter(organization, cluster)
+    for package in given.get("package", ()):
+        catalog.check_filter(request.user, package)
+    filters = {name: given[name] for name in FILTERS if name in given}
+    return service_lists.services(organization, **filters), KeysetPages(
+        service_lists.order((given.get("sort") or [sort])[-1])
+    )
+
+
+class Names(ApiView):
+    """Name suggestions and checks for use while the user types."""
+
+    keep_answers = "no"
+
+    @extend_schema(operation_id="services_names", request=shapes.NamesIn, responses=shapes.NamesOut)
+    def post(self, request: ApiRequest, org: str) -> Response:
+        """Return a suggested name and any problems with the given name and namespace."""
+        organization = organizations.get_organization(request.user, org)
+        return self.show(shapes.NamesOut, name_suggestions.suggest_names(organization, **self.read(shapes.NamesIn)))
+
+
+class Bindable(ApiView):
+    """The services that a new service can be bound to."""
+
+    @extend_schema(
+        operation_id="services_bindable",
+        parameters=[
+            *(OpenApiParameter(name, str, required=True) for name in ("cluster", "namespace")),
+            OpenApiParameter("scope", str, enum=["namespace", "cluster"], description="`namespace` when left out."),
+        ],
+        responses=shapes.BindableOut(many=True),
+    )
+    def get(self, request: ApiRequest, org: str) -> Response:
+        """Return the services that publish a binding, in the namespace or, with `scope=cluster`, the whole cluster."""
+        organization = organizations.get_organization(request.user, org)
+        where = (request.query_params.get(name, "") for name in ("cluster", "namespace"))
+        is_wide = request.query_params.get("scope") == "cluster"
+        offered = (bindings.bindable_on_cluster if is_wide else bindings.bindable)(organization, *where)
+        return Response(shapes.BindableOut(offered, many=True).data)
+
+
+class Preflight(ApiView):
+    """Whether a package fits on clusters."""
+
+    is_read_only = True
+
+    @extend_schema(operation_id="services_preflight", request=shapes.PreflightIn, responses={202: OperationOut})
+    def post(self, request: ApiRequest, org: str) -> Response:
+        """Return the preflight operation; its result has the findings for each cluster."""
+        organization = organizations.get_organization(request.user, org)
+        body = self.read(shapes.PreflightIn)
+        found = Cluster.objects.filter(organization=organization).exclude(state__in=("removed", "removing"))
+        if body.get("clusters"):
+            found = found.filter(pk__in=body["clusters"])
+        version = catalog.get_offered(
+            request.user, catalog.get_package(request.user, body["package"]), body.get("version", "")
+        )
+        where = list(found[:50])
+        if version.package.kind == PackageKind.STACK:
+            operation = stack_requests.request_preflight(
+                organization, request.user, wanted=stack_requests.stack_choice(version, body), clusters=where
+            )
+            return self.accepted(OperationOut(operation).data)
+        operation = service_requests.request_preflight(
+            organization,
+            request.user,
+            version=version,
+            plan=body.get("plan"),
+            values=body.get("values") or {},
+            name=body.get("name", ""),
+            namespace=body.get("namespace", ""),
+            clusters=where,
+        )
+        return self.accepted(OperationOut(operation).data)
+
+
+class ServiceDetail(GenerationView):
+    """One service."""
+
+    keyed_methods = ("PATCH",)
+    parser_classes = (StrictJSONParser, MergePatchParser)
+
+    @extend_schema(operation_id="services_show", responses=shapes.ServiceOut)
+    def get(self, request: ApiRequest, id: UUID) -> Response:
+        """Return the service."""
+        service = access.get_service(request.user, id)
+        usual = service_details.usual_seconds(service.operation) if service.operation else None
+        to, by = bindings.bound_to(service), bindings.bound_by(service)
+        self.generation = service.generation
+        return self.show(shapes.ServiceOut, service, usual_seconds=usual, bound_to=to, bound_by=by)
+
+    @extend_schema(operation_id="services_patch", request=shapes.PatchIn, parameters=[IF_MATCH], responses=ACCEPTED)
+    def patch(self, request: ApiRequest, id: UUID) -> Response:
+        """Return the operation that changes what the body names, and leaves everything else as it is."""
+        service = access.get_service(request.user, id, to="change")
+        body = _with_version(request, service, self.read(shapes.PatchIn)) | {"merge": True}
+        with require_unchanged(service, request.headers.get("If-Match")):
+            operation = service_requests.request_change(service, request.user, body)
+        return self.accepted(OperationOut(operation).data)
+
+
+class ServiceSizes(ApiView):
+    """The sizes to ask the user about before switching plans."""
+
+    @extend_schema(
+        operation_id="services_sizes",
+        parameters=[OpenApiParameter("plan", str, required=True), OpenApiParameter("version", str)],
+        responses=shapes.SizesOut,
+    )
+    def get(self, request: ApiRequest, id: UUID) -> Response:
+        """Return the sizes in the service's custom values that override a plan."""
+        service = access.get_service(request.user, id)
+        version = _with_version(request, service, {"version": request.query_params.get("version")})["version"]
+        found = service_choices.sizes_overriding_plan(
+            service, version or service.version, request.query_params.get("plan", "")
+        )
+        return self.show(shapes.SizesOut, {"results": [one.as_dict() for one in found]})
+
+
+class ServicePlan(ApiView):
+    """What a change would do."""
+
+    is_read_only = True
+
+    @extend_schema(operation_id="services_plan", request=shapes.PlanIn, responses={202: OperationOut})
+    def post(self, request: ApiRequest, id: UUID) -> Response:
+        """Return the plan operation; its result has the changes and refusals."""
+        service = access.get_service(request.user, id)
+        body = _with_version(request, service, self.read(shapes.PlanIn))
+        return self.accepted(OperationOut(service_requests.request_plan(service, request.user, body)).data)
+
+
+def _with_version(request: ApiRequest, service: Any, body: dict[str, Any]) -> dict[str, Any]:
+    """Return the body with `version` resolved to its row; a withdrawn version is allowed only if the service has it."""
+    if body.get("version"):
+        find = catalog.get_version if body["version"] == service.version.version else catalog.get_offered
+        body["version"] = find(request.user, service.package, body["version"])
+    return body
+
+
+class ServiceChange(GenerationView):
+    """A change of values, plan or version."""
+
+    @extend_schema(operation_id="services_change", request=shapes.ChangeIn, parameters=[IF_MATCH], responses=ACCEPTED)
+    def post(self, request: ApiRequest, id: UUID) -> Response:
+        """Return the operation that changes the service."""
+        service = access.get_service(request.user, id, to="change")
+        body = _with_version(request, service, self.read(shapes.ChangeIn))
+        with require_unchanged(service, request.headers.get("If-Match")):
+            operation = service_requests.request_change(service, request.user, body)
+        return self.accepted(OperationOut(operation).data)
+
+
+class ServiceRollback(GenerationView):
+    """Rolling back to a revision."""
+
+    @extend_schema(
+        operation_id="services_rollback", request=shapes.RollbackIn, parameters=[IF_MATCH], responses=ACCEPTED
+    )
+    def post(self, request: ApiRequest, id: UUID) -> Response:
+        """Return the rollback operation."""
+        service = access.get_service(request.user, id, to="change")
+        number = self.read(shapes.RollbackIn)["revision"]
+        with require_unchanged(service, request.headers.get("If-Match")):
+            operation = service_requests.request_rollback(service, request.user, number)
+        return self.accepted(OperationOut(operation).data)
+
+
+class ServiceScale(GenerationView):
+    """Scaling."""
+
+    @extend_schema(operation_id="services_scale", request=shapes.ScaleIn, parameters=[IF_MATCH], responses=ACCEPTED)
+    def post(self, request: ApiRequest, id: UUID) -> Response:
+        """Return the operation that scales the service."""
+        service = access.get_service(request.user, id, to="change")
+        body = self.read(shapes.ScaleIn)
+        with require_unchanged(service, request.headers.get("If-Match")):
+            operation = service_requests.request_scale(service, request.user, body.get("component"), body["replicas"])
+        return self.accepted(OperationOut(operation).data)
+
+
+class ServiceRetry(GenerationView):
+    """Applying the desired state again."""
+
+    @extend_schema(operation_id="services_retry", request=shapes.RetryIn, parameters=[IF_MATCH], responses=ACCEPTED)
+    def post(self, request: ApiRequest, id: UUID) -> Response:
+        """Return the operation that applies the service's desired state again."""
+        service = access.get_service(request.user, id, to="change")
+        body = self.read(shapes.RetryIn)
+        with require_unchanged(service, request.headers.get("If-Match")):
+            operation = service_requests.request_retry(
+                service, request.user, body.get("ways", []), body.get("hook_seconds")
+            )
+        return self.accepted(OperationOut(operation).data)
+
+
+class ServiceRestart(GenerationView):
+    """A rolling restart."""
+
+    @extend_schema(operation_id="services_restart", request=EmptyIn, parameters=[IF_MATCH], responses=ACCEPTED)
+    def post(self, request: ApiRequest, id: UUID) -> Response:
+        """Return the operation that replaces the service's pods and waits until they are ready."""
+        service = access.get_service(request.user, id, to="change")
+        self.read(EmptyIn)
+        with require_unchanged(service, request.headers.get("If-Match")):
+            operation = service_requests.request_restart(service, request.user)
+        return self.accepted(OperationOut(operation).data)
+
+
+class ServiceProcedures(ApiView):
+    """The procedures that can be run on a service."""
+
+    @extend_schema(operation_id="services_procedures", responses=shapes.ProceduresOut)
+    def get(self, request: ApiRequest, id: UUID) -> Response:
+        """Return the procedures of the service's package."""
+        service = access.get_service(request.user, id)
+        return self.show(shapes.ProceduresOut, {"results": service_details.procedures(service)})
+
+
+class ServiceProcedure(GenerationView):
+    """A procedure of the package."""
+
+    @extend_schema(operation_id="services_run", request=EmptyIn, parameters=[IF_MATCH], responses=ACCEPTED)
+    def post(self, request: ApiRequest, id: UUID, name: str) -> Response:
+        """Return the operation that runs the procedure."""
+        service = access.get_service(request.user, id, to="change")
+        self.read(EmptyIn)
+        with require_unchanged(service, request.headers.get("If-Match")):
+            operation = service_requests.request_procedure(service, request.user, name)
+        return self.accepted(OperationOut(operation).data)
+
+
+class ServiceNodes(ApiView):
+    """The pods of a service."""
+
+    @extend_schema(operation_id="services_nodes", responses=shapes.ServiceNodesOut)
+    def get(self, request: ApiRequest, id: UUID) -> Response:
+        """Return each pod with its role and replication lag, queried live."""
+        service = access.get_service(request.user, id)
+        return self.show(shapes.ServiceNodesOut, {"results": nodes.read_nodes(service)})
+
+
+class ServiceUninstall(GenerationView):
+    """Uninstalling."""
+
+    @extend_schema(operation_id="services_removal", responses=shapes.RemovalOut)
+    def get(self, request: ApiRequest, id: UUID) -> Response:
+        """Return what an uninstall would delete and what it would keep, read live from the cluster."""
+        service = access.get_service(request.user, id)
+        return self.show(shapes.RemovalOut, uninstall_preview.preview_uninstall([service]))
+
+    @extend_schema(
+        operation_id="services_uninstall", request=shapes.UninstallIn, parameters=[IF_MATCH], responses=ACCEPTED
+    )
+    def post(self, request: ApiRequest, id: UUID) -> Response:
+        """Return the operation that uninstalls the service."""
+        service = access.get_service(request.user, id, to="change")
+        body = self.read(shapes.UninstallIn)
+        with require_unchanged(service, request.headers.get("If-Match")):
+            operation = service_requests.request_uninstall(service, request.user, **body)
+        return self.accepted(OperationOut(operation).data)
+
+
+class ServiceValues(ApiView):
+    """The values of a service."""
+
+    @extend_schema(operation_id="services_values", responses=shapes.ValuesOut)
+    def get(self, request: ApiRequest, id: UUID) -> Response:
+        """Return the values; secrets are masked."""
+        service = access.get_service(request.user, id)
+        merged = effective_values.masked_merged(service)
+        self.generation = service.generation
+        return Response(
+            {
+                "values": effective_values.masked_values(service),
+                "merged_yaml": helm_yaml.to_yaml(merged),
+                "defaults": service.version.values,
+                "schema": service.version.schema,
+                "version": service.version.version,
+                "plan": service.plan,
+            }
+        )
+
+
+class ServiceConnect(ApiView):
+    """How to connect to a service."""
+
+    @extend_schema(operation_id="services_connect", responses=shapes.ConnectOut)
+    def get(self, request: ApiRequest, id: UUID) -> Response:
+        """Return endpoints and snippets; no credentials."""
+        return self.show(shapes.ConnectOut, connection.describe(access.get_service(request.user, id)))
+
+
+class ServiceReveal(ApiView):
+    """The credentials of a service."""
+
+    keep_answers = "no"
+
+    @extend_schema(operation_id="services_reveal", request=EmptyIn, responses=shapes.RevealOut)
+    def post(self, request: ApiRequest, id: UUID) -> Response:
+        """Return the credentials; the request is audited."""
+        service = access.get_service(request.user, id, to="change")
+        self.read(EmptyIn)
+        answer = Response({"credentials": connection.reveal(service, request.user)})
+        answer["Cache-Control"] = "no-store"
+        return answer
+
+
+class ServiceEvents(ApiView):
+    """What happened to a service."""
+
+    is_compressed = True
+
+    @extend_schema(operation_id="services_events", responses=shapes.ServiceEventsOut)
+    def get(self, request: ApiRequest, id: UUID) -> Response:
+        """Return the last events, newest first."""
+        service = access.get_service(request.user, id)
+        return self.show(shapes.ServiceEventsOut, {"results": service_details.events(service)})
+
+
+class ServiceHistory(ApiView):
+    """The revisions of a service."""
+
+    is_paged = True
+    ordering = ("-number",)
+
+    @extend_schema(operation_id="services_history", responses=page_of(shapes.RevisionOut))
+    def get(self, request: ApiRequest, id: UUID) -> Response:
+        """Return the revisions, newest first."""
+        service = access.get_service(request.user, id)
+        rows = Revision.objects.filter(service=service).select_related("version", "requested_by").defer("secrets_blob")
+        return self.page(rows, shapes.RevisionOut)
+
+
+class ServiceObjects(ApiView):
+    """The Kubernetes objects of a service."""
+
+    is_compressed = True
+
+    @extend_schema(operation_id="services_objects", responses=shapes.ObjectsOut)
+    def get(self, request: ApiRequest, id: UUID) -> Response:
+        """Return workloads, pods and volumes as last observed."""
+        service = access.get_service(request.user, id)
+        return Response({**service_details.objects(service), "observed_at": service.observed_at})
+
+
+class Overview(ApiView):
+    """The overview on an organization's home page."""
+
+    is_compressed = True
+
+    @extend_schema(operation_id="organizations_overview", responses=shapes.OverviewOut)
+    def get(self, request: ApiRequest, org: str) -> Response:
+        """Return the items that need attention, service and alert counts, and recent operations."""
+        organization = organizations.get_organization(request.user, org)
+        operations = operation_selectors.list_operations(organization).filter(parent=None)
+        overview = {
+            "needs_attention": attention.needs_attention(organization),
+            "counts": attention.counts(organization),
+            "open_alerts": alerts.open_counts(organization),
+            "recent": operations.order_by("-created_at")[:10],
+        }
+        return self.show(shapes.OverviewOut, overview)
+
+
+class ProviderPackages(ApiView):
+    """The packages of a provider: installs by version, health, failed operations and their causes."""
+
+    is_paged = True
+    ordering = ("name",)
+
+    @extend_schema(operation_id="providers_packages", responses=page_of(shapes.ProviderPackageOut))
+    def get(self, request: ApiRequest, slug: str) -> Response:
+        """Return a page of packages, by name."""
+        provider, pages = catalog.get_provider(request.user, slug), CursorPages()
+        found = pages.paginate_queryset(provider_packages.packages(provider), request, self)
+        rows = provider_packages.provider_packages(provider, found or [])
+        return pages.get_paginated_response(shapes.ProviderPackageOut(rows, many=True).data)

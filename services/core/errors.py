@@ -1,0 +1,401 @@
+"""Service errors: each class defines a code and title, and the functions below it build the detail messages."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping, Sequence
+from typing import Any
+
+from anywhere.kubernetes.health.sentences import join_names
+from anywhere.lib.errors import ConflictFault, UserFault
+
+_RELEASE_OF_OTHERS = "Another organization has a release of this name in this namespace."
+
+
+class ServiceNameTaken(ConflictFault):
+    """A service with this name already exists in this namespace of the cluster."""
+
+    code = "service.name_taken"
+    title = "This name is taken"
+
+
+def service_name_taken(name: str, namespace: str, cluster: str) -> ServiceNameTaken:
+    """Return the error of a name that a service of the same cluster has."""
+    return ServiceNameTaken.of_field("name", f"The service {name} already exists in {namespace} on {cluster}.")
+
+
+def service_name_taken_elsewhere(name: str, namespace: str, cluster: str, other: str) -> ServiceNameTaken:
+    """Return the error of a name taken through another registration of the same physical cluster."""
+    detail = f"The service {name} already exists in {namespace}: {other} and {cluster} are the same cluster."
+    return ServiceNameTaken.of_field("name", detail)
+
+
+def release_of_other_organization() -> ServiceNameTaken:
+    """Return the error of a name that another organization's release has; neither is named."""
+    return ServiceNameTaken.of_field("name", _RELEASE_OF_OTHERS)
+
+
+def data_of_other_organization() -> ServiceNameTaken:
+    """Return the error of a name whose former release left data that another organization keeps."""
+    detail = "Another organization keeps the data of a release of this name in this namespace."
+    return ServiceNameTaken.of_field("name", detail)
+
+
+def claims_of_other_organization() -> ServiceNameTaken:
+    """Return the error of volume claims that another organization keeps and that the release would use."""
+    detail = "Another organization keeps data in this namespace that a release of this name would use."
+    return ServiceNameTaken.of_field("name", detail)
+
+
+def stack_name_taken(name: str, namespace: str, cluster: str) -> ServiceNameTaken:
+    """Return the error of a name that a stack has."""
+    return ServiceNameTaken.of_field("name", f"The stack {name} already exists in {namespace} on {cluster}.")
+
+
+class ReleaseNotOwned(ConflictFault):
+    """The Helm release with the service's name has another owner, so the portal neither changes nor shows it."""
+
+    code = "release.not_owned"
+    title = "This release has another owner"
+
+
+def release_not_made_here(name: str, namespace: str) -> ReleaseNotOwned:
+    """Return the error for a release that was installed manually or by another portal."""
+    return ReleaseNotOwned(f"The Helm release {name} in {namespace} was not installed by this portal.")
+
+
+def release_not_yours() -> ReleaseNotOwned:
+    """Return the error of a release that another organization has; neither is named."""
+    return ReleaseNotOwned(_RELEASE_OF_OTHERS)
+
+
+def release_of_other_service(name: str, namespace: str) -> ReleaseNotOwned:
+    """Return the error of a release that another service of the same organization has."""
+    return ReleaseNotOwned(f"The Helm release {name} in {namespace} belongs to another service of this organization.")
+
+
+class SecretNameTaken(ConflictFault):
+    """The name needed for a copy of a binding is taken by a Secret that the portal did not create."""
+
+    code = "service.secret_taken"
+    title = "A Secret of this name exists already"
+
+
+def secret_name_taken(name: str, namespace: str) -> SecretNameTaken:
+    """Return the error for an unrelated Secret that has the name of a binding's copy."""
+    return SecretNameTaken(
+        f"The Secret {name} in {namespace} is not a copy of a binding. Rename it, or choose another service."
+    )
+
+
+class InvalidServiceName(UserFault):
+    """A name that Kubernetes or Helm would reject."""
+
+    code = "service.bad_name"
+    title = "This name cannot be used"
+
+
+class InvalidLabels(UserFault):
+    """Labels that cannot be used; the detail says which rule they break."""
+
+    code = "service.bad_labels"
+    title = "These labels cannot be used"
+
+
+class InvalidValues(UserFault):
+    """The values do not match the package's schema; `fields` says where."""
+
+    code = "service.bad_values"
+    title = "Some values are invalid"
+    http_status = 422
+
+
+def secret_not_text(paths: Sequence[str]) -> InvalidValues:
+    """Return the error of secrets that YAML read as numbers or the like."""
+    detail = (
+        "This is a secret and must be text. Put it in quotes: YAML reads 0123 as the number 83, "
+        'and "0123" as the text 0123.'
+    )
+    return InvalidValues(f"{paths[0]}: {detail}", fields={path: [detail] for path in paths})
+
+
+def secret_not_removable(path: str) -> InvalidValues:
+    """Return the error of a generated secret that a merge patch sets to null."""
+    detail = "This secret was generated for the service and has no default. Specify a new one instead of null."
+    return InvalidValues(f"{path}: {detail}", fields={path: [detail]})
+
+
+class UnknownPlan(UserFault):
+    """The version has no such plan."""
+
+    code = "service.unknown_plan"
+    title = "There is no such plan"
+
+
+def unknown_plan(version: str, plan: str, known: Sequence[str]) -> UnknownPlan:
+    """Return the error with the plans that the version has."""
+    return UnknownPlan(f"{version} has no plan {plan!r}. Its plans: {', '.join(known) or 'none'}.")
+
+
+class ChangeRefused(UserFault):
+    """A guard of the package rejects the change; nothing was changed."""
+
+    code = "service.change_refused"
+    title = "This cannot be changed"
+    http_status = 422
+
+
+class CannotScale(UserFault):
+    """The package does not allow this number of replicas."""
+
+    code = "service.cannot_scale"
+    title = "It cannot be scaled like this"
+    http_status = 422
+
+
+class CannotShare(UserFault):
+    """The package does not declare which of its values set the domain or its certificate."""
+
+    code = "service.cannot_share"
+    title = "It cannot be shared like this"
+    http_status = 422
+
+
+def not_shareable(package: str) -> CannotShare:
+    """Return the error of a package without a `domain`."""
+    return CannotShare.of_field(
+        "domain", f"{package} does not declare which values set its domain. Change its values instead."
+    )
+
+
+def no_certificates(package: str, field: str) -> CannotShare:
+    """Return the error of a certificate, or a Gateway, for a package that takes none."""
+    what = "cannot be shared through a Gateway" if field == "gateway" else "does not support this kind of certificate"
+    return CannotShare.of_field(f"domain.{field}", f"{package} {what}.")
+
+
+def not_scalable(package: str) -> CannotScale:
+    """Return the error of a package, or a component of it, without a rule for scaling."""
+    return CannotScale(f"{package} cannot be scaled.", fields={"replicas": ["Not scalable."]})
+
+
+def cannot_scale_in(component: str, now: int) -> CannotScale:
+    """Return the error of fewer replicas than the package allows to scale down to."""
+    return CannotScale.of_field("replicas", f"{component} cannot be scaled below the present {now}.")
+
+
+def cannot_scale_out(component: str, now: int) -> CannotScale:
+    """Return the error of more replicas than the package allows to scale up to."""
+    return CannotScale.of_field("replicas", f"{component} cannot be scaled above the present {now}.")
+
+
+def replicas_not_offered(allowed: Sequence[int]) -> CannotScale:
+    """Return the error of a number that is not among those offered."""
+    return CannotScale.of_field("replicas", f"Choose one of {', '.join(map(str, allowed))}.")
+
+
+def replicas_out_of_range(least: int, most: int | None) -> CannotScale:
+    """Return the error of a number below the minimum or above the maximum."""
+    return CannotScale.of_field(
+        "replicas", f"Choose {least} to {most}." if most is not None else f"Choose at least {least}."
+    )
+
+
+class RevisionNotFound(UserFault):
+    """The service has no such revision to roll back to."""
+
+    code = "service.no_such_revision"
+    title = "There is no such revision"
+    http_status = 404
+
+
+def revision_not_found(service: str, number: int) -> RevisionNotFound:
+    """Return the error of a revision that a service does not have."""
+    return RevisionNotFound(f"{service} has no revision {number}.")
+
+
+class ProcedureNotFound(UserFault):
+    """The package has no such procedure, or it is not available with the service's current values."""
+
+    code = "service.no_such_procedure"
+    title = "There is no such procedure"
+    http_status = 404
+
+
+def procedure_not_found(package: str, name: str, known: Sequence[str]) -> ProcedureNotFound:
+    """Return the error with the procedures available under the current values."""
+    detail = f"{package} has no procedure {name!r} with the present values. It has: {', '.join(known) or 'none'}."
+    return ProcedureNotFound(detail)
+
+
+class ConfirmationMissing(UserFault):
+    """Type the service's name to delete its data."""
+
+    code = "service.not_confirmed"
+    title = "Type the name to delete its data"
+
+
+def confirmation_missing(name: str) -> ConfirmationMissing:
+    """Return the error for deleting data without typing the name as confirmation."""
+    return ConfirmationMissing.of_field("confirm", f"Type {name} to delete its data permanently.")
+
+
+class ServiceUninstalled(ConflictFault):
+    """The service is uninstalled."""
+
+    code = "service.uninstalled"
+    title = "This service is uninstalled"
+
+
+def service_uninstalled(name: str) -> ServiceUninstalled:
+    """Return the error of a service that was uninstalled."""
+    return ServiceUninstalled(f"{name} was uninstalled.")
+
+
+def service_not_installed(name: str) -> ServiceUninstalled:
+    """Return the error of a service without a release: its install has not started, or was refused."""
+    return ServiceUninstalled(f"{name} is not installed yet.", title="This service is not installed yet")
+
+
+def stack_uninstalled(name: str) -> ServiceUninstalled:
+    """Return the error of a stack that was uninstalled."""
+    return ServiceUninstalled(f"{name} was uninstalled.", title="This stack is uninstalled")
+
+
+class ServiceChanged(UserFault):
+    """The service was changed after the client read it; `edits` lists what changed, by whom and when."""
+
+    code = "service.changed_meanwhile"
+    title = "The service was changed in the meantime"
+    http_status = 412
+
+
+def service_changed(name: str, generation: int, edits: Sequence[Mapping[str, Any]]) -> ServiceChanged:
+    """Return the error with the edits since the state that the client saw; the last three are in the detail."""
+    again = {
+        "action": "repeat",
+        "title": "Apply your change on top",
+        "detail": f'Send it again with If-Match: "{generation}".',
+    }
+    summaries = [f"{edit['by'] or 'Anywhere'}: {edit['summary']}." for edit in edits]
+    detail = " ".join(summaries[-3:]) or f"{name} has changed since you loaded it."
+    return ServiceChanged(detail, next=[again], generation=generation, edits=edits)
+
+
+def unknown_generation(name: str, generation: int) -> ServiceChanged:
+    """Return the error of an If-Match header without an ETag of the service."""
+    detail = f"If-Match has no ETag of {name}. Take the ETag of the service or of its values."
+    return ServiceChanged(detail, generation=generation, edits=[])
+
+
+class ServiceInUse(ConflictFault):
+    """Other services are bound to this one and would stop working without it."""
+
+    code = "service.others_are_bound"
+    title = "Other services are bound to this one"
+
+
+def service_in_use(name: str, users: Sequence[str]) -> ServiceInUse:
+    """Return the error with the services that are bound to this one."""
+    they, verb = join_names(users, most=len(users)), "is" if len(users) == 1 else "are"
+    return ServiceInUse(
+        f"{they} {verb} bound to {name} and will not work without it.",
+        next=[
+            {"action": "uninstall_others", "title": f"Uninstall {they} first", "detail": "Then nothing depends on it."},
+            {"action": "force", "title": "Uninstall it anyway", "detail": f"{they} will fail until bound to another."},
+        ],
+    )
+
+
+class InvalidStack(UserFault):
+    """The options given for the stack are invalid; `fields` says which."""
+
+    code = "stack.bad_choice"
+    title = "This stack cannot be installed like this"
+    http_status = 422
+
+
+def part_not_published(package: str) -> InvalidStack:
+    """Return the error of a package that the stack needs and the portal does not have."""
+    return InvalidStack(f"The stack needs {package}, which is not published on this portal. Ask the stack's provider.")
+
+
+def unknown_member(path: str, name: str, members: Sequence[str]) -> InvalidStack:
+    """Return the error of a request for a member that the stack does not have, or that is not installed."""
+    return InvalidStack.of_field(path, f"{name} is not an installed member. The members: {', '.join(members)}.")
+
+
+def member_values_not_a_map(path: str, name: str) -> InvalidStack:
+    """Return the error of a member's values that are a list or a single value."""
+    return InvalidStack.of_field(path, f"The values of {name} must be a map of names to values.")
+
+
+class ClusterNotConnected(ConflictFault):
+    """The cluster is not connected yet."""
+
+    code = "cluster.not_registered"
+    title = "The cluster is not connected"
+
+
+def cluster_not_connected(name: str, state: str) -> ClusterNotConnected:
+    """Return the error of a cluster in any state but registered."""
+    why = {
+        "registering": "is being connected. Wait until it is, then retry.",
+        "failed": "could not be connected. Its page says why.",
+    }
+    return ClusterNotConnected(f"{name} {why.get(state, 'was removed. Choose another cluster.')}")
+
+
+class BindingNotFound(ConflictFault):
+    """The package publishes no credentials, or the install has not published them yet."""
+
+    code = "service.no_binding"
+    title = "There are no credentials to show"
+
+
+def binding_not_published() -> BindingNotFound:
+    """Return the error of a package without a binding, or of an install that has not made it yet."""
+    return BindingNotFound("This package publishes no credentials, or its install has not published them yet.")
+
+
+def binding_secret_missing(name: str, namespace: str, kind: str = "Secret") -> BindingNotFound:
+    """Return the error for a deleted Secret, or other object, that held the login."""
+    return BindingNotFound(f"The {kind} {name} no longer exists in {namespace}. Apply the service again to restore it.")
+
+
+class NoReadyPod(ConflictFault):
+    """No pod of the service is currently ready to accept connections on this port."""
+
+    code = "service.no_ready_pod"
+    title = "The service is not ready"
+
+
+def no_ready_pod(service: str, port: int) -> NoReadyPod:
+    """Return the error of a port behind which no pod of the service is ready."""
+    return NoReadyPod(f"No pod of {service} is ready on port {port}. Its page says what is wrong.")
+
+
+class PortsForbidden(ConflictFault):
+    """The portal's account in the cluster lacks the permission `pods/portforward`."""
+
+    code = "cluster.may_not_forward_ports"
+    title = "The portal may not connect to pods in this cluster"
+
+
+def ports_forbidden(cluster: str) -> PortsForbidden:
+    """Return the error of an account that was created before it needed the permission, or was made without it."""
+    return PortsForbidden(
+        f"The portal's account in {cluster} may not connect to ports of pods (pods/portforward). Use Replace "
+        "credential on the cluster's page: the account then gets this permission."
+    )
+
+
+class RestartRefused(ConflictFault):
+    """The last install or change never became ready; only a retry or a rollback can complete it."""
+
+    code = "restart.unfinished_change"
+    title = "Its last install or change is not finished"
+
+
+def restart_refused(name: str) -> RestartRefused:
+    """Return the error of a restart of a service whose newest revision has failed."""
+    return RestartRefused(f"The last change to {name} has not become ready. Retry: that restarts broken pods, too.")

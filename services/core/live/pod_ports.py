@@ -1,0 +1,77 @@
+"""Resolves a port of a service to a ready pod and that pod's own port."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable
+from dataclasses import dataclass
+
+from anywhere.kubernetes import kinds
+from anywhere.kubernetes.errors import NotFound
+from anywhere.kubernetes.gateway import Object
+from anywhere.kubernetes.objects import mapping_at, mappings_at, number_at, text_at, value_at
+from anywhere.kubernetes.watch import ClusterStream
+from services.core import errors
+from services.core.live.pods import OwnPods
+from services.core.models import Service
+
+LABEL = "kubernetes.io/service-name"
+
+
+@dataclass(frozen=True)
+class PodAddress:
+    """A port of a pod: what `ClusterStream.port` takes."""
+
+    path: str
+    port: int
+
+
+class PodPorts:
+    """Finds the pods of one of the portal's services. Ownership is looked up once per pod owner."""
+
+    def __init__(self, stream: ClusterStream, service: Service) -> None:
+        self.stream = stream
+        self.service = service
+        self._members = OwnPods(service)
+
+    async def find(self, name: str, port: int, ordinal: int | None = None) -> PodAddress:
+        """Return the first ready pod behind a port of the Kubernetes Service `name`, the same one while it is ready.
+
+        With an `ordinal`, only the pod with that ordinal is considered.
+        Raise `service.no_ready_pod` when no ready pod belongs to this service.
+        """
+        namespace = self.service.namespace
+        try:
+            target = await self.stream.get(kinds.path("Service", namespace, name))
+        except NotFound:
+            raise errors.no_ready_pod(self.service.name, port) from None
+        slices = await self.stream.get(kinds.path("EndpointSlice", namespace), {"labelSelector": f"{LABEL}={name}"})
+        for pod_name, number in ready_pods(slices.get("items") or [], port_name(target, port)):
+            if ordinal is not None and not pod_name.endswith(f"-{ordinal}"):
+                continue
+            path = kinds.path("Pod", namespace, pod_name)
+            try:
+                pod = await self.stream.get(path)
+            except NotFound:
+                continue
+            await self._members.resolve_owners([pod])
+            if self._members.has(pod):
+                return PodAddress(path, number)
+        raise errors.no_ready_pod(self.service.name, port)
+
+
+def port_name(service: Object, port: int) -> str | None:
+    """Return the name of a Kubernetes Service's port: "" if it is unnamed, None if the Service lacks the port."""
+    found = (one for one in mappings_at(service, "spec", "ports") if number_at(one, "port") == port)
+    return next((text_at(one, "name") for one in found), None)
+
+
+def ready_pods(slices: Iterable[Object], name: str | None) -> list[tuple[str, int]]:
+    """Return (pod, its own port) for each ready endpoint behind the port of this name, in order of their names."""
+    found: dict[str, int] = {}
+    for one in slices:
+        number = next((number_at(p, "port") for p in mappings_at(one, "ports") if text_at(p, "name") == name), 0)
+        for endpoint in mappings_at(one, "endpoints") if number else ():
+            target = mapping_at(endpoint, "targetRef")
+            if value_at(endpoint, "conditions", "ready") is not False and text_at(target, "kind") == "Pod":
+                found[text_at(target, "name")] = number
+    return sorted(found.items())

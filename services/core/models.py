@@ -1,0 +1,237 @@
+"""Models of services (installed packages). Desired state, operation state and health are stored separately."""
+
+from __future__ import annotations
+
+from django.contrib.postgres.indexes import BrinIndex
+from django.db import models
+from django.db.models import Case, Q, Value, When
+
+from anywhere.accounts.models import Organization
+from anywhere.clusters.models import Cluster
+from anywhere.lib.encryption import Sealed, SealedField
+from anywhere.lib.models import Row
+from anywhere.operations.models import Operation
+from catalog.models import Package, ReleaseChannel, Version
+
+
+class Verdict(models.TextChoices):
+    """The observed health of a service."""
+
+    HEALTHY = "healthy"
+    PROGRESSING = "progressing"
+    DEGRADED = "degraded"
+    FAILED = "failed"
+    SUSPENDED = "suspended"
+    UNKNOWN = "unknown"
+
+
+class ServiceState(models.TextChoices):
+    """The desired state of a service; a planned service is a stack member that has not passed its checks yet."""
+
+    PLANNED = "planned"
+    PRESENT = "present"
+    UNINSTALLED = "uninstalled"
+
+
+WORST_FIRST = (
+    Verdict.FAILED, Verdict.DEGRADED, Verdict.UNKNOWN, Verdict.PROGRESSING, Verdict.SUSPENDED, Verdict.HEALTHY
+)  # fmt: skip
+
+
+class ReleaseState(models.TextChoices):
+    """Whether the cluster has a Helm release of the service, as far as operations know.
+
+    Releases carry the id of their service; older ones are identified by their description.
+    """
+
+    NONE = "none"
+    UNMARKED = "unmarked"
+    MARKED = "marked"
+
+
+def is_installed(state: str, release: str, applied_generation: int) -> bool:
+    """Return whether a service with these columns is installed; the previous portal version wrote no `release`."""
+    return state != ServiceState.UNINSTALLED and (release != ReleaseState.NONE or applied_generation > 0)
+
+
+class StackState(models.TextChoices):
+    """The desired state of a stack."""
+
+    PRESENT = "present"
+    UNINSTALLED = "uninstalled"
+
+
+class Stack(Row):
+    """Several services that were installed as one on a cluster, in one namespace; `version` is the catalogue's stack.
+
+    Each member is a separate service named `<name>-<member>`. The stack's health is derived from its members.
+    """
+
+    organization = models.ForeignKey(Organization, on_delete=models.CASCADE, related_name="stacks")
+    cluster = models.ForeignKey(Cluster, on_delete=models.PROTECT, related_name="stacks")
+    package = models.ForeignKey(Package, on_delete=models.PROTECT, related_name="stacks")
+    version = models.ForeignKey(Version, on_delete=models.PROTECT, related_name="stacks")
+    name = models.CharField(max_length=53)
+    namespace = models.CharField(max_length=63)
+    plan = models.CharField(max_length=40)
+    state = models.CharField(max_length=12, choices=StackState.choices, default=StackState.PRESENT)
+    # The generations of deleted members, which still count towards the stack's generation.
+    dropped_generations = models.PositiveIntegerField(default=0, db_default=0)
+    requested_by = models.ForeignKey("accounts.User", null=True, on_delete=models.SET_NULL, related_name="+")
+    operation = models.ForeignKey(Operation, null=True, on_delete=models.SET_NULL, related_name="+")
+
+    class Meta:
+        constraints = [
+            models.UniqueConstraint(
+                fields=["cluster", "namespace", "name"], condition=Q(state="present"), name="stack_name_once"
+            )
+        ]
+        indexes = [models.Index(fields=["organization", "state", "-created_at"])]
+
+    def __str__(self) -> str:
+        return self.name
+
+
+class Service(Row):
+    """An installed package on a cluster. The Helm release has the service's name, in its namespace."""
+
+    organization = models.ForeignKey(Organization, on_delete=models.CASCADE, related_name="services")
+    cluster = models.ForeignKey(Cluster, on_delete=models.PROTECT, related_name="services")
+    package = models.ForeignKey(Package, on_delete=models.PROTECT, related_name="services")
+    name = models.CharField(max_length=53)
+    namespace = models.CharField(max_length=63)
+    state = models.CharField(max_length=12, choices=ServiceState.choices, default=ServiceState.PRESENT)
+    requested_by = models.ForeignKey("accounts.User", null=True, on_delete=models.SET_NULL, related_name="+")
+    stack = models.ForeignKey(Stack, null=True, blank=True, on_delete=models.SET_NULL, related_name="services")
+    member = models.CharField(max_length=20, blank=True)  # its name in the stack
+    # desired: what the person asked for
+    version = models.ForeignKey(Version, on_delete=models.PROTECT, related_name="services")
+    channel = models.ForeignKey(ReleaseChannel, null=True, on_delete=models.SET_NULL, related_name="services")
+    # The version that a staged rollout offers to this service.
+    staged = models.ForeignKey(Version, null=True, blank=True, on_delete=models.SET_NULL, related_name="+")
+    plan = models.CharField(max_length=40, blank=True)
+    values = models.JSONField(default=dict)  # the user's overrides of the chart and plan, without secrets
+    secrets_blob = SealedField()  # {"auth.password": "…"}: given or generated
+    scaled = models.JSONField(null=True, blank=True, default=list)  # the paths in `values` that Scale has set
+    labels = models.JSONField(default=dict, db_default=Value({}, models.JSONField()), blank=True)
+    generation = models.PositiveIntegerField(default=1)
+    hook_seconds = models.PositiveIntegerField(null=True, blank=True)  # how long a hook may run
+    # applied: what an operation applied last
+    release = models.CharField(
+        max_length=10, choices=ReleaseState.choices, default=ReleaseState.NONE, db_default=ReleaseState.NONE
+    )
+    applied_generation = models.PositiveIntegerField(default=0)
+    release_revision = models.PositiveIntegerField(default=0)
+    operation = models.ForeignKey(Operation, null=True, on_delete=models.SET_NULL, related_name="+")
+    # health: the observed state, written only by the watcher
+    verdict = models.CharField(max_length=12, choices=Verdict.choices, default=Verdict.UNKNOWN)
+    reason = models.CharField(max_length=500, blank=True)
+    health_code = models.CharField(max_length=60, blank=True)
+    health_since = models.DateTimeField(null=True, blank=True)
+    observed_at = models.DateTimeField(null=True, blank=True)
+    severity = models.GeneratedField(  # sort key, worst first; services that are not present come last
+        expression=Case(
+            When(~Q(state="present"), then=Value(len(WORST_FIRST))),
+            *(When(verdict=verdict.value, then=Value(place)) for place, verdict in enumerate(WORST_FIRST)),
+            default=Value(WORST_FIRST.index(Verdict.UNKNOWN)),
+        ),
+        output_field=models.PositiveSmallIntegerField(),
+        db_persist=True,
+    )
+    objects_seen = models.JSONField(default=dict)  # {workloads, claims, others, addresses}
+    binding = models.JSONField(default=dict)  # {secret, keys, endpoints} without any value
+    data_kept = models.JSONField(default=list)
+
+    secrets = Sealed("secrets_blob")
+
+    class Meta:
+        constraints = [
+            models.UniqueConstraint(
+                fields=["cluster", "namespace", "name"], condition=Q(state="present"), name="service_name_once"
+            )
+        ]
+        indexes = [
+            models.Index(fields=["organization", "state", "-created_at"]),
+            models.Index(fields=["organization", "severity", "name", "id"]),
+            models.Index(fields=["organization", "name", "id"]),
+            models.Index(fields=["cluster", "state"]),
+            models.Index(fields=["package", "state"]),
+        ]
+
+    def __str__(self) -> str:
+        return self.name
+
+    @property
+    def is_installed(self) -> bool:
+        """Return whether Helm was ever asked to install it and it was not uninstalled since."""
+        return is_installed(self.state, self.release, self.applied_generation)
+
+
+class Volume(Row):
+    """A volume claim that was left in the cluster when its service was uninstalled or stopped using it."""
+
+    organization = models.ForeignKey(Organization, on_delete=models.CASCADE, related_name="volumes")
+    cluster = models.ForeignKey(Cluster, on_delete=models.CASCADE, related_name="volumes")
+    service = models.ForeignKey(Service, on_delete=models.CASCADE, related_name="volumes")
+    namespace = models.CharField(max_length=63)
+    name = models.CharField(max_length=253)
+    uid = models.CharField(max_length=64, blank=True)  # the claim's UID, to tell it from a later one of the same name
+    size = models.CharField(max_length=40, blank=True)
+    storage_class = models.CharField(max_length=253, blank=True)
+    made_at = models.DateTimeField(null=True, blank=True)  # when the claim was created; `created_at`: when it was left
+    operation = models.ForeignKey(Operation, null=True, on_delete=models.SET_NULL, related_name="+")
+
+    class Meta:
+        constraints = [models.UniqueConstraint(fields=["cluster", "namespace", "name"], name="volume_name_once")]
+        indexes = [models.Index(fields=["organization", "-created_at"])]
+
+    def __str__(self) -> str:
+        return self.name
+
+
+class Revision(Row):
+    """A snapshot of one applied state of a service; the target of a rollback."""
+
+    service = models.ForeignKey(Service, on_delete=models.CASCADE, related_name="revisions")
+    number = models.PositiveIntegerField()
+    operation = models.ForeignKey(Operation, null=True, on_delete=models.SET_NULL, related_name="+")
+    version = models.ForeignKey(Version, on_delete=models.PROTECT, related_name="+")
+    plan = models.CharField(max_length=40, blank=True)
+    values = models.JSONField(default=dict)
+    secrets_blob = SealedField()
+    scaled = models.JSONField(null=True, blank=True, default=list)
+    status = models.CharField(max_length=12, default="current")  # current | superseded | failed
+    kind = models.CharField(max_length=30)
+    summary = models.CharField(max_length=300, blank=True)
+    requested_by = models.ForeignKey("accounts.User", null=True, on_delete=models.SET_NULL, related_name="+")
+
+    secrets = Sealed("secrets_blob")
+
+    class Meta:
+        constraints = [models.UniqueConstraint(fields=["service", "number"], name="revision_number_once")]
+
+    def __str__(self) -> str:
+        return str(self.number)
+
+
+class Sighting(Row):
+    """An observation of a service: a Kubernetes event, a container restart, or a change of health."""
+
+    service = models.ForeignKey(Service, on_delete=models.CASCADE, related_name="sightings")
+    kind = models.CharField(max_length=10)  # cluster | restart | health
+    at = models.DateTimeField()
+    level = models.CharField(max_length=10, default="info")
+    reason = models.CharField(max_length=100, blank=True)
+    object = models.CharField(max_length=200, blank=True)
+    message = models.CharField(max_length=1000, blank=True)
+    count = models.PositiveIntegerField(default=1)
+    key = models.CharField(max_length=100, blank=True)  # the event's uid, so a repeated one is counted, not added
+
+    class Meta:
+        indexes = [models.Index(fields=["service", "-at"]), BrinIndex(fields=["at"], name="sighting_at")]
+        constraints = [
+            models.UniqueConstraint(fields=["service", "key"], condition=~Q(key=""), name="sighting_key_once")
+        ]
+
+    def __str__(self) -> str:
+        return self.reason

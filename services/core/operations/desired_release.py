@@ -1,0 +1,137 @@
+"""The desired release of a service, ready for Helm: chart, values, secrets. Secrets are sent only to the cluster."""
+
+from __future__ import annotations
+
+import secrets as randomness
+import string
+import uuid
+from collections.abc import Iterator, Mapping
+from contextlib import contextmanager
+from dataclasses import dataclass, field
+from pathlib import Path
+from typing import Any
+
+from django.db import transaction
+
+from anywhere.helm.gateway import ReleaseRequest
+from anywhere.operations.run import Run
+from catalog import selectors as catalog
+from catalog.models import Version
+from catalog.rules.schema import generated_secrets
+from catalog.rules.values import find, insert_secrets, overlay
+from services.core.models import Service
+from services.core.selectors import effective_values
+from services.core.selectors.service_row import service_row
+
+_ALPHABET = string.ascii_letters + string.digits
+PASSWORD_LENGTH = 24
+SEED_LENGTH = 48  # a seed needs more entropy than each secret derived from it
+
+
+@dataclass(frozen=True)
+class DesiredRelease:
+    """A desired release. `values` go to Helm (plan, user values and secrets); `merged` also has chart defaults."""
+
+    release: str
+    namespace: str
+    version: Version
+    chart: Path
+    values: dict[str, Any] = field(repr=False)
+    merged: dict[str, Any] = field(repr=False)
+    secret_values: tuple[str, ...] = field(default=(), repr=False)
+    owner: str = ""  # the id of the service
+
+    def request(self, description: str = "", timeout_seconds: int = 120) -> ReleaseRequest:
+        """Return the request for the Helm gateway."""
+        return ReleaseRequest(
+            release=self.release,
+            namespace=self.namespace,
+            chart=self.chart,
+            values=self.values,
+            secrets=self.secret_values,
+            description=description or None,
+            timeout_seconds=timeout_seconds,
+            force_conflicts=True,
+            owner=self.owner,
+        )
+
+
+def build(
+    *,
+    name: str,
+    namespace: str,
+    version: Version,
+    plan: str,
+    values: Mapping[str, Any],
+    secrets: Mapping[str, str],
+    owner: str = "",
+) -> DesiredRelease:
+    """Return the release for these choices: values layered chart < plan < user, with the secrets inserted."""
+    above = [effective_values.plan_values(version, plan), insert_secrets(values, secrets)]
+    return DesiredRelease(
+        release=name,
+        namespace=namespace,
+        version=version,
+        chart=catalog.chart_path(version),
+        values=overlay(above),
+        merged=effective_values.merged(version, plan, above[1]),
+        secret_values=tuple(str(s) for s in secrets.values() if s),
+        owner=owner,
+    )
+
+
+def of_service(service: Service) -> DesiredRelease:
+    """Return the desired release of a service."""
+    return build(
+        name=service.name,
+        namespace=service.namespace,
+        version=service.version,
+        plan=service.plan,
+        values=service.values,
+        secrets=service.secrets or {},
+        owner=str(service.pk),
+    )
+
+
+def generate_missing(
+    version: Version, plan: str, values: Mapping[str, Any], given: Mapping[str, str]
+) -> dict[str, str]:
+    """Return generated secrets: those that the schema generates and that have neither a value nor a default."""
+    merged = effective_values.merged(version, plan, values)
+    made = {}
+    for path, kind in generated_secrets(version.schema):
+        if not given.get(path) and not find(merged, path):
+            made[path] = make_secret(kind)
+    return made
+
+
+def make_secret(kind: str) -> str:
+    """Return a new random secret: a uuid, a seed, or a password for every other kind."""
+    if kind == "uuid":
+        return str(uuid.uuid4())
+    length = SEED_LENGTH if kind == "seed" else PASSWORD_LENGTH
+    return "".join(randomness.choice(_ALPHABET) for _ in range(length))
+
+
+@contextmanager
+def locked(service: Service) -> Iterator[None]:
+    """Open a transaction that locks the service's row; always before the operation's row, as requests do."""
+    with transaction.atomic():
+        if not service_row(service.pk, lock=True).exists():
+            raise Service.DoesNotExist
+        yield
+
+
+def ensure_secrets(run: Run, service: Service) -> None:
+    """Generate missing secrets once and store them encrypted with the service; the run redacts all secrets."""
+    if not generate_missing(service.version, service.plan, service.values, service.secrets or {}):
+        run.secrets |= {str(s) for s in (service.secrets or {}).values() if s}
+        return
+    with locked(service), run.fenced():
+        (row,) = service_row(service.pk)  # a user may just have set a secret
+        known = dict(row.secrets or {})
+        made = generate_missing(service.version, service.plan, service.values, known)
+        service.secrets = {**known, **made}
+        if made:
+            service_row(service.pk).update(secrets_blob=service.secrets_blob)
+    run.secrets |= {str(s) for s in (service.secrets or {}).values() if s}

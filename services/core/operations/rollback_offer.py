@@ -1,0 +1,32 @@
+"""Offers a rollback to the last working revision after an applied change fails."""
+
+from __future__ import annotations
+
+from anywhere.operations.errors import OperationFailed
+from services.core.actions import service_choices
+from services.core.models import Revision, Service
+
+
+def offer_rollback(failure: OperationFailed, service: Service) -> None:
+    """Add a rollback to the last working revision to a failure, before the other actions.
+
+    Nothing is added for a service that never worked, or when the package refuses the rollback.
+    """
+    last = service.revisions.exclude(status="failed").select_related("version").order_by("-number").first()
+    if last is None:
+        return
+    failure.kept = f"The change is applied, but {service.name} does not work with it."
+    if not _is_allowed(service, last):
+        return
+    action = {
+        "action": "rollback",
+        "title": f"Roll back to revision {last.number}",
+        "detail": "The last working revision.",
+        "revision": last.number,
+    }
+    failure.next = [action, *(other for other in failure.next if other["action"] != "rollback")]
+
+
+def _is_allowed(service: Service, revision: Revision) -> bool:
+    choice = service_choices.choice_after_change(service, {"revision": revision.number})
+    return not service_choices.guard_problems(service, choice)

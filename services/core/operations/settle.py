@@ -1,0 +1,86 @@
+"""Waits until the applied objects are ready, and fails early with the exact cause when they will not be."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Mapping, Sequence
+from datetime import UTC, datetime
+from typing import Any
+
+from anywhere.clusters.gateways import Gateways
+from anywhere.kubernetes.errors import GatewayError
+from anywhere.kubernetes.health import Cause
+from anywhere.kubernetes.release_health import cause, service_health, waits_for_work, workload_rows
+from anywhere.lib import redact
+from anywhere.operations.run import Run
+from services.core.models import Service
+from services.core.operations import failures
+from services.core.operations.broken_pods import delete_blocking_pods
+from services.core.operations.live_objects import LiveObjects, read_live_objects
+
+TIMEOUT_SECONDS = 600  # Deployment's own progressDeadlineSeconds default
+MIN_POLL_SECONDS, MAX_POLL_SECONDS, BACKOFF_FACTOR = 0.05, 1.5, 1.5
+CONFIRM_SECONDS = 3.0  # `cause` returns only what waiting does not fix; it must persist this long
+CONFIRM_SECONDS_BY_CAUSE = {
+    "workload.no_service_account": 30.0
+}  # a new namespace gets its service account a moment later, or after an outage
+LOG_LINES = 20
+
+
+def settle(
+    run: Run,
+    gateways: Gateways,
+    service: Service,
+    manifest: Sequence[Mapping[str, Any]],
+    step: str = "settle",
+    *,
+    until: Callable[[LiveObjects], bool] = lambda seen: True,
+    seconds: int = TIMEOUT_SECONDS,
+) -> LiveObjects:
+    """Return the live objects once all are ready; raise OperationFailed with the cause when they will not be.
+
+    Jobs get the same timeout as other objects; a Job that is still running then has started successfully and may take
+    hours. `until` is an additional condition that must be true besides health.
+    """
+    namespace, end = service.namespace, run.clock.now() + seconds
+    pause, blamed, blamed_since = MIN_POLL_SECONDS, "", 0.0
+    while True:
+        run.raise_if_cancelled()
+        seen = read_live_objects(gateways.kubernetes, manifest, namespace, events=pause > MIN_POLL_SECONDS)
+        run.show_workloads(workload_rows(seen.objects, seen.pods))
+        now = datetime.now(UTC)
+        health = service_health(seen.objects, seen.pods, seen.claims, seen.events, now)
+        if not seen.missing and health.verdict in {"healthy", "suspended"} and until(seen):
+            run.detail(step, "")
+            return seen
+        run.detail(step, health.reason)
+        delete_blocking_pods(run, gateways, service, seen)
+        why = cause(seen.objects, seen.pods, seen.events, seen.claims, now)
+        if why is None:
+            blamed = ""
+        elif why.code != blamed:
+            blamed, blamed_since = why.code, run.clock.now()
+        elif run.clock.now() - blamed_since >= CONFIRM_SECONDS_BY_CAUSE.get(why.code, CONFIRM_SECONDS):
+            log_tail = [redact.text(line, run.secrets, 400) for line in _log_tail(gateways, why, namespace)]
+            raise failures.unhealthy(why, log_tail, run.operation.kind)
+        if run.clock.now() > end:
+            if not seen.missing and waits_for_work(seen.objects, seen.pods, seen.claims, seen.events, now):
+                return seen
+            missing = [f"{ref.kind} {ref.name}" for ref in seen.missing[:3]]
+            raise failures.not_ready_in_time(health.reason, missing, seconds // 60, run.operation.kind)
+        run.sleep(pause)
+        pause = min(pause * BACKOFF_FACTOR, MAX_POLL_SECONDS)
+
+
+def _log_tail(gateways: Gateways, why: Cause, namespace: str) -> list[str]:
+    if why.kind != "Pod" or not why.container:
+        return []
+    for previous in (True, False):
+        try:
+            lines = gateways.kubernetes.logs(
+                namespace, why.name, why.container, tail=LOG_LINES, previous=previous
+            )  # fmt: skip
+        except GatewayError:
+            continue
+        if lines:
+            return lines
+    return []

@@ -1,0 +1,313 @@
+"""Install, change and uninstall a stack: one operation per member, in sequence, without occupying a worker to wait.
+
+The stack's operation only starts the next member's operation and is suspended until that ends. Its progress is read
+from the database, so it may be killed at any moment; each member's own operation reports what it leaves behind.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from contextlib import contextmanager, suppress
+from dataclasses import replace
+from typing import Any
+
+from django.db import IntegrityError, transaction
+from django.db.models import F
+
+from anywhere.clusters.connection import access_of
+from anywhere.clusters.rules.findings import Finding
+from anywhere.helm.errors import InvalidChart
+from anywhere.operations import actions as operations
+from anywhere.operations.errors import Cancelled, NotCancellable, OperationFailed, WaitFor
+from anywhere.operations.models import ACTIVE, Operation, State
+from anywhere.operations.registry import handler
+from anywhere.operations.run import Run
+from services.core.actions import service_requests
+from services.core.models import Service, ServiceState, Stack, StackState
+from services.core.operations import desired_release, failures, permissions, preflight, recovery
+from services.core.rules import preflight_findings
+from services.core.rules import stacks as rules
+from services.core.selectors import free_names, stack_details
+
+DEADLINE_SECONDS = 6 * 3600
+RETRY = {"action": "retry", "title": "Retry", "detail": "Continues where it stopped; what is installed stays."}
+CHANGE = {"action": "change", "detail": "Correct the values of this service, then retry the stack."}
+UNINSTALL = {
+    "action": "uninstall",
+    "title": "Uninstall",
+    "detail": "Remove all services of the stack; their volumes are kept.",
+}
+
+
+@handler("install_stack", steps=(), deadline_seconds=DEADLINE_SECONDS, verifies=True, stops_itself=True)
+def install_stack(run: Run) -> None:
+    """Check that all members fit together, then install the remaining members in order."""
+    _apply_members(run, "installed")
+
+
+@handler("change_stack", steps=(), deadline_seconds=DEADLINE_SECONDS, verifies=True, stops_itself=True)
+def change_stack(run: Run) -> None:
+    """Apply the desired state of each member, in order; those that do not change are left alone."""
+    _apply_members(run, "changed")
+
+
+def _apply_members(run: Run, verb: str) -> None:
+    stack = _load_stack(run)
+    run.confirm()
+    run.left_behind = _progress(stack, verb)
+    _stop_if_requested(run)
+    _preflight(run, stack)
+    for service in stack_details.members(stack):
+        if not run.is_done(service.member):
+            _apply_member(run, stack, service, verb)
+    run.result = {
+        "services": [{"id": str(s.pk), "name": s.name, "member": s.member} for s in stack_details.members(stack)]
+    }
+
+
+def _load_stack(run: Run) -> Stack:
+    related = ("cluster", "package", "version", "organization")
+    return Stack.objects.select_related(*related).get(pk=str(run.operation.subject_id))
+
+
+@contextmanager
+def _locked(stack: Stack) -> Iterator[None]:
+    """Open a transaction that locks the stack's row; always before service and operation rows, as requests do."""
+    with transaction.atomic():
+        Stack.objects.select_for_update(of=("self",)).only("pk").get(pk=stack.pk)
+        yield
+
+
+def _stop_if_requested(run: Run) -> None:
+    """Cancel the running operations of members and wait for their end, when a stop was requested."""
+    if run.is_stop_requested():
+        children = Operation.objects.filter(parent=run.operation, state__in=ACTIVE)
+        for child in children.filter(cancel_requested_at=None):
+            with suppress(NotCancellable):  # it has ended just now
+                operations.cancel(child)
+        stopping = children.first()
+        if stopping is not None:
+            raise WaitFor(stopping.pk, stopping=True)
+    run.raise_if_cancelled()
+
+
+def _progress(stack: Stack, verb: str) -> str:
+    done: list[str] = []
+    begun: list[str] = []
+    untouched: list[str] = []
+    for service in stack_details.members(stack):
+        if verb == "uninstalled":
+            kind = done if service.state == ServiceState.UNINSTALLED else untouched
+        else:
+            kind = done if _is_installed(service) else begun if _is_started(service) else untouched
+        kind.append(service.name)
+    return rules.progress_message(done, begun, untouched, verb)
+
+
+def _is_started(service: Service) -> bool:
+    """Return whether an operation for the member's current desired state got as far as Helm."""
+    newest = service.operation
+    return service.is_installed and newest is not None and newest.generation >= service.generation
+
+
+def _is_installed(service: Service) -> bool:
+    return service.state == ServiceState.PRESENT and service.applied_generation >= service.generation
+
+
+# the check of all members together
+
+
+def _preflight(run: Run, stack: Stack) -> None:
+    planned = [service for service in stack_details.members(stack) if service.state == ServiceState.PLANNED]
+    if not planned:
+        if not run.is_done("preflight"):
+            run.skip("preflight", "already done")
+        return
+    if "lacking" in run.checkpoint:  # the step shows the awaited permissions, so it is not restarted
+        with recovery.requeued_after_outage(run, stack.cluster), run.connect(access_of(stack.cluster)) as gateways:
+            permissions.keep_waiting(run, gateways.kubernetes)
+    with run.step("preflight"):
+        for service in planned:
+            desired_release.ensure_secrets(run, service)
+        titles = {service.pk: stack_details.member_title(stack, service) for service in planned}
+        with recovery.requeued_after_outage(run, stack.cluster), run.connect(access_of(stack.cluster)) as gateways:
+            parts = [(titles[service.pk], desired_release.of_service(service)) for service in planned]
+            for _, wanted in parts:
+                run.secrets |= set(wanted.secret_values)
+            try:
+                rendered = preflight.render_parts(stack.cluster, gateways, parts)
+            except InvalidChart as exc:
+                raise _does_not_fit(Finding("error", exc.code, exc.title, exc.detail)) from exc
+            found = preflight.findings_for_stack(stack.cluster, gateways, rendered)
+        for finding in found:
+            level = {"error": "error", "warning": "warning"}.get(finding.level, "info")
+            run.log(f"{finding.title}: {finding.detail} {finding.fix}", level=level, step="preflight")
+        errors = [finding for finding in found if finding.level == "error"]
+        if errors:
+            permissions.wait_for(run, errors)
+            raise _does_not_fit(*errors)
+        _activate_members(run, stack, planned)
+
+
+def _does_not_fit(*errors: Finding) -> OperationFailed:
+    return failures.findings_failure(errors, "Nothing was created on the cluster.", [RETRY, UNINSTALL])
+
+
+def _activate_members(run: Run, stack: Stack, planned: Sequence[Service]) -> None:
+    """Mark all planned members as present, or none of them: their names may have been taken meanwhile."""
+    cluster, namespace = planned[0].cluster, planned[0].namespace
+    try:
+        with transaction.atomic():
+            free_names.lock_namespace(cluster, namespace)
+            known = [service.pk for service in planned]
+            if taken := free_names.name_conflict(cluster, namespace, [service.name for service in planned], known):
+                raise _does_not_fit(_name_taken(taken.detail))
+            with _locked(stack), run.fenced():
+                Service.objects.filter(pk__in=known, state=ServiceState.PLANNED).update(
+                    state=ServiceState.PRESENT, reason="Waiting for earlier members"
+                )
+    except IntegrityError:
+        detail = "Another service with the name of a member was installed in the meantime."
+        raise _does_not_fit(_name_taken(detail)) from None
+
+
+def _name_taken(detail: str) -> Finding:
+    fix = "Uninstall this stack, and install it under another name."
+    return replace(preflight_findings.name_taken(detail), fix=fix)
+
+
+# one member
+
+
+def _apply_member(run: Run, stack: Stack, service: Service, verb: str) -> None:
+    if service.state == ServiceState.UNINSTALLED:
+        run.skip(service.member, "uninstalled")
+        return
+    with run.step(service.member):
+        child = _current_operation(run, service)
+        if child is None:
+            if _is_installed(service) and not _has_failed(service):
+                run.detail(service.member, "already installed" if verb == "installed" else "unchanged")
+                return
+            child = _start_member_operation(run, stack, service, verb)
+        run.set_step_operation(service.member, child.pk)
+        if child.state in ACTIVE:
+            raise WaitFor(child.pk)
+        if child.state != State.SUCCEEDED:
+            change = {**CHANGE, "title": f"Change values of {service.name}"}
+            offered = any(action["action"] == "change" for action in (child.error or {}).get("next") or [])
+            next_actions = [change, RETRY, UNINSTALL] if offered else [RETRY, UNINSTALL]
+            raise _member_failure(run, stack, service, child, verb, next_actions)
+        run.log(f"{service.name} is {verb}.", step=service.member)
+
+
+def _start_member_operation(run: Run, stack: Stack, service: Service, verb: str) -> Operation:
+    changes = (run.input.get("changes") or {}).get(service.member)
+    if not service.is_installed:
+        return _start_operation(
+            run, service, "install", f"Install {service.package.title} {service.version.version} in {stack.name}"
+        )
+    if verb == "changed" and changes:
+        return _start_operation(run, service, "change", f"Change with {stack.name}", changes=changes)
+    return _start_operation(run, service, "retry", f"Apply again in {stack.name}")
+
+
+def _current_operation(run: Run, service: Service) -> Operation | None:
+    """Return the member's latest operation if it is active or newer than the stack's operation, else None."""
+    newest = service.operation
+    if newest is None or (newest.state not in ACTIVE and newest.created_at < run.operation.created_at):
+        return None
+    return newest
+
+
+def _has_failed(service: Service) -> bool:
+    return service.operation is not None and service.operation.state != State.SUCCEEDED
+
+
+def _start_operation(
+    run: Run,
+    service: Service,
+    kind: str,
+    summary: str,
+    extra: dict[str, Any] | None = None,
+    changes: Sequence[dict[str, Any]] | None = None,
+) -> Operation:
+    with desired_release.locked(service), run.fenced():
+        if Operation.objects.filter(pk=run.operation.pk, cancel_requested_at__isnull=False).exists():
+            raise Cancelled(run.left_behind)
+        who = run.operation.requested_by
+        child = service_requests.start_operation(service, who, kind, summary, extra, run.operation, changes=changes)
+    run.log(f"{summary}: {service.name}.", step=service.member)
+    return child
+
+
+def _member_failure(
+    run: Run, stack: Stack, service: Service, child: Operation, verb: str, next_actions: Sequence[dict[str, str]]
+) -> OperationFailed:
+    """Return the failure of the stack's operation: the cause is the member's."""
+    error = child.error or {}
+    title = error.get("title") or f"Its operation ended as {child.state}"
+    return OperationFailed(
+        str(error.get("detail") or ""),
+        code=str(error.get("code") or "operation.failed"),
+        title=f"{service.name}: {title}",
+        whose=str(error.get("whose") or "yours"),
+        cause=error.get("cause"),
+        kept=_progress(stack, verb),
+        next=list(next_actions),
+    )
+
+
+# uninstall
+
+
+@handler("uninstall_stack", steps=(), deadline_seconds=DEADLINE_SECONDS, verifies=True, stops_itself=True)
+def uninstall_stack(run: Run) -> None:
+    """Uninstall the members, those bound to others first; their volumes stay unless the input says otherwise."""
+    stack = _load_stack(run)
+    run.confirm()
+    run.left_behind = _progress(stack, "uninstalled")
+    _stop_if_requested(run)
+    members = stack_details.members(stack)
+    for service in reversed(members):
+        if not run.is_done(service.member):
+            _uninstall_member(run, stack, service)
+    with _locked(stack), run.fenced():
+        Stack.objects.filter(pk=stack.pk).update(state=StackState.UNINSTALLED)
+    kept = [claim for service in stack_details.members(stack) for claim in service.data_kept]
+    run.result = {"data_kept": kept, "data_deleted": bool(run.input.get("delete_data")) and not kept}
+
+
+def _drop_planned(stack: Stack, service: Service) -> None:
+    """Delete a member that was never installed; the stack keeps its generation, which must never decrease."""
+    planned = Service.objects.select_for_update(of=("self",)).filter(pk=service.pk, state=ServiceState.PLANNED)
+    if row := planned.only("pk", "generation").first():
+        Stack.objects.filter(pk=stack.pk).update(dropped_generations=F("dropped_generations") + row.generation)
+        row.delete()
+
+
+def _uninstall_member(run: Run, stack: Stack, service: Service) -> None:
+    if service.state == ServiceState.UNINSTALLED:
+        child = Operation.objects.filter(parent=run.operation, subject_id=service.pk, state=State.SUCCEEDED).first()
+        with run.step(service.member):
+            if child is None:
+                run.detail(service.member, "already uninstalled")
+            else:
+                run.log(f"{service.name} is uninstalled.", step=service.member)
+        return
+    with run.step(service.member):
+        if service.state == ServiceState.PLANNED:
+            run.detail(service.member, "was never installed")
+            with _locked(stack), run.fenced():
+                _drop_planned(stack, service)
+            return
+        child = Operation.objects.filter(parent=run.operation, subject_id=service.pk).order_by("-created_at").first()
+        if child is None:
+            delete = bool(run.input.get("delete_data"))
+            summary = "Uninstall and delete the data" if delete else "Uninstall"
+            child = _start_operation(run, service, "uninstall", f"{summary} with {stack.name}", {"delete_data": delete})
+        run.set_step_operation(service.member, child.pk)
+        if child.state in ACTIVE:
+            raise WaitFor(child.pk)
+        again = {**RETRY, "action": "uninstall", "title": "Uninstall the rest", "detail": "Continues where it stopped."}
+        raise _member_failure(run, stack, service, child, "uninstalled", [again])

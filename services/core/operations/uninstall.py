@@ -1,0 +1,232 @@
+"""Uninstalls the service's own release; its volumes are kept unless the user confirmed their deletion by name."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from contextlib import contextmanager
+from typing import Any
+
+from django.db import transaction
+
+from anywhere.clusters.connection import access_of
+from anywhere.clusters.gateways import Gateways
+from anywhere.clusters.operations import inventory
+from anywhere.helm.storage import CLAIM
+from anywhere.kubernetes.gateway import Ref
+from anywhere.kubernetes.kinds import POD_KINDS
+from anywhere.lib.encryption import CannotDecrypt
+from anywhere.operations.registry import handler
+from anywhere.operations.run import Run
+from services.core.models import ReleaseState, Service, ServiceState, Stack, StackState, Verdict
+from services.core.operations import binding_copies, desired_release, ownership, recovery, uninstall_scope, volumes
+from services.core.operations.uninstall_scope import ReleaseObject
+
+DELETION_SECONDS = 180
+STEPS = (("remove", "Uninstall the release"), ("gone", "Wait for deletion"), ("data", "Keep or delete volumes"))
+
+
+@handler("uninstall", steps=STEPS, deadline_seconds=20 * 60, verifies=True)
+def uninstall(run: Run) -> None:
+    """Remove the release; keep and list its volumes, or delete them when the input says so.
+
+    A service that was never installed, or with `forget`, is removed from the list without contacting its cluster.
+    """
+    service = Service.objects.select_related("cluster", "version").get(pk=str(run.operation.subject_id))
+    run.secrets |= _secrets(service)
+    ownership.infer_release_state(service)
+    delete_data = bool(run.input.get("delete_data"))
+    was_uninstalled = service.state == ServiceState.UNINSTALLED  # by the request before this one
+    if run.input.get("forget") or not (service.is_installed or (was_uninstalled and delete_data)):
+        _delete_service(run, service)
+        return
+    with recovery.requeued_after_outage(run, service.cluster), run.connect(access_of(service.cluster)) as gateways:
+        newest = recovery.recover_release(run, gateways, service)
+        run.confirm()
+        with run.step("remove"):
+            if newest is None:
+                _save_earlier_scope(run, gateways, service)
+            else:
+                _save_scope(run, gateways, service)
+                uninstall_scope.retain_volumes(gateways, service.name, service.namespace, _saved_volumes(run))
+                ownership.check_owner(gateways.helm, service)
+                gateways.helm.uninstall(service.name, service.namespace)
+        with run.step("gone"):
+            _wait_until_deleted(run, gateways, _saved_workloads(run, service), "gone")
+            binding_copies.delete_unused(gateways, service, is_leaving=True)
+        with run.step("data"):
+            kept, is_lost = _keep_or_delete_volumes(run, gateways, service, delete_data)
+    is_deleted = delete_data and not kept and not run.checkpoint.get("somebody_elses")
+    _save_uninstalled(run, service, kept, release=ReleaseState.NONE, is_deleted=is_deleted)
+    inventory.read_soon(service.cluster_id)
+    run.result = {"data_kept": _volume_rows(kept), "data_deleted": is_deleted or is_lost}
+
+
+def _secrets(service: Service) -> set[str]:
+    """Return the secrets to redact; nothing else here needs them, so a lost key does not stop an uninstall."""
+    try:
+        return {str(secret) for secret in (service.secrets or {}).values() if secret}
+    except CannotDecrypt:
+        return set()
+
+
+def _delete_service(run: Run, service: Service) -> None:
+    run.confirm()
+    if service.state == ServiceState.UNINSTALLED:
+        for name, _ in STEPS:
+            run.skip(name, "already done")
+        run.result = {"data_kept": service.data_kept, "data_deleted": False}
+        return
+    for name, _ in STEPS:
+        run.skip(name, "left unchanged" if service.is_installed else "was never installed")
+    if service.is_installed:
+        run.log(f"The objects in {service.namespace} on {service.cluster.name} were not changed.", level="warning")
+    _save_uninstalled(run, service, [], release=ReleaseState(service.release))
+    run.result = {"data_kept": [], "data_deleted": False}
+
+
+def _save_uninstalled(
+    run: Run, service: Service, kept: Sequence[ReleaseObject], *, release: ReleaseState, is_deleted: bool = False
+) -> None:
+    with _locked(service), run.fenced():
+        Service.objects.filter(pk=service.pk).update(
+            state=ServiceState.UNINSTALLED, data_kept=_volume_rows(kept), verdict=Verdict.UNKNOWN, reason="Uninstalled",
+            objects_seen={}, binding={}, release=release,
+        )  # fmt: skip
+        volumes.save(service, kept)
+        volumes.remove(service, {volume.name for volume in _saved_volumes(run)} - {volume.name for volume in kept})
+        if is_deleted:
+            service.volumes.all().delete()
+            Service.objects.filter(pk=service.pk).update(secrets_blob=None)
+        _close_empty_stack(service)
+
+
+@contextmanager
+def _locked(service: Service) -> Iterator[None]:
+    """Open a transaction that locks the stack's row and then the service's, in the same order as requests."""
+    with transaction.atomic():
+        if service.stack_id:
+            Stack.objects.select_for_update(of=("self",)).only("pk").get(pk=service.stack_id)
+        with desired_release.locked(service):
+            yield
+
+
+def _volume_rows(kept: Sequence[ReleaseObject]) -> list[dict[str, Any]]:
+    return [{"name": one.name, "size": one.size, "storage_class": one.storage_class} for one in kept]
+
+
+def _close_empty_stack(service: Service) -> None:
+    others = Service.objects.filter(stack=service.stack_id).exclude(state=ServiceState.UNINSTALLED)
+    if service.stack_id and not others.exists():
+        Stack.objects.filter(pk=service.stack_id).update(state=StackState.UNINSTALLED)
+
+
+# what belongs to the release, saved before it can no longer be identified
+
+
+def _save_scope(run: Run, gateways: Gateways, service: Service) -> None:
+    if "claims" in run.checkpoint:
+        return
+    found = uninstall_scope.read(gateways, service.name, service.namespace)
+    kept = [item for item in found.data if item.kind != CLAIM]
+    kept_uids = {f"{i.kind}/{i.name}": uninstall_scope.uid_of(gateways, i, service.namespace) for i in kept}
+    ownership.check_owner(gateways.helm, service)  # what was read is the service's only if the release still is
+    run.save_checkpoint(
+        claims=[item.as_dict() for item in found.volumes],
+        workloads=[[i.api_version, i.kind, i.name] for i in found.deleted if i.kind in POD_KINDS],
+        kept=[[i.api_version, i.kind, i.name] for i in kept],
+        kept_uids=kept_uids,
+    )
+
+
+def _save_earlier_scope(run: Run, gateways: Gateways, service: Service) -> None:
+    """Record the scope of a deleted release from an earlier uninstall, or else from its last observed state.
+
+    If a release of another owner now has the name, none of its objects counts as the service's.
+    """
+    if gateways.helm.owner(service.name, service.namespace) is not None:
+        run.log(f"The release {service.name} in {service.namespace} has another owner and was not changed.")
+        run.save_checkpoint(claims=[], workloads=[], kept=[], somebody_elses=True)
+        return
+    if "claims" in run.checkpoint:
+        return
+    before = (
+        recovery.operations_on_subject(run).filter(kind="uninstall", memory__has_key="claims").order_by("-created_at")
+    )
+    memory = before.values_list("memory", flat=True).first()
+    if memory is None:
+        memory = {"claims": [item.as_dict() for item in volumes.find_remaining(gateways, service)]}
+    run.save_checkpoint(**{key: memory[key] for key in ("claims", "workloads", "kept", "kept_uids") if key in memory})
+
+
+def _saved_volumes(run: Run) -> list[ReleaseObject]:
+    return [ReleaseObject(**{"kind": CLAIM, **claim}) for claim in run.checkpoint.get("claims", [])]
+
+
+def _saved_kept_objects(run: Run) -> list[ReleaseObject]:
+    uids = run.checkpoint.get("kept_uids", {})
+    return [
+        ReleaseObject(kind, name, version, uids.get(f"{kind}/{name}", ""))
+        for version, kind, name in run.checkpoint.get("kept", [])
+    ]
+
+
+def _saved_workloads(run: Run, service: Service) -> list[Ref]:
+    return [Ref(version, kind, name, service.namespace) for version, kind, name in run.checkpoint.get("workloads", [])]
+
+
+def _wait_until_deleted(run: Run, gateways: Gateways, refs: Sequence[Ref], step: str) -> None:
+    """Wait until the objects are deleted; after a timeout, return while the cluster continues deleting."""
+    waited = 0.0
+    while waited < DELETION_SECONDS:
+        left = [f"{ref.kind} {ref.name}" for ref in refs if gateways.kubernetes.find(ref) is not None]
+        if not left:
+            return
+        run.detail(step, ", ".join(left[:3]))
+        run.sleep(0.5)
+        waited += 0.5
+    run.log("The cluster is still deleting some objects.", level="warning", step=step)
+
+
+# the service's data
+
+
+def _keep_or_delete_volumes(
+    run: Run, gateways: Gateways, service: Service, delete: bool
+) -> tuple[list[ReleaseObject], bool]:
+    """Keep or delete the volumes; return those that remain, and whether a volume that should be kept was lost."""
+    noted = _saved_volumes(run)
+    if delete:
+        return _delete_data(run, gateways, service, noted), False
+    there = [volume for volume in noted if volumes.exists(gateways, volume, service.namespace, stays=True)]
+    lost = [volume.name for volume in noted if volume not in there]
+    if lost:
+        run.log(f"Deleted by the cluster instead of being kept: {', '.join(lost)}.", level="error", step="data")
+    names = ", ".join(volume.name for volume in there)
+    run.log(f"Kept in {service.namespace}: {names}." if there else "There are no volumes to keep.", step="data")
+    return there, bool(lost)
+
+
+def _delete_data(run: Run, gateways: Gateways, service: Service, noted: Sequence[ReleaseObject]) -> list[ReleaseObject]:
+    """Delete the data; return the volumes that still exist afterwards and still belong to the service."""
+    data = (*noted, *_saved_kept_objects(run))
+    deleted = [item for item in data if _delete_unless_taken(run, gateways, service, item)]
+    claims = [item for item in deleted if item.kind == CLAIM]
+    # A claim that lingers would be found by the next install of the name.
+    _wait_until_deleted(run, gateways, [claim.ref(service.namespace) for claim in claims], "data")
+    return [claim for claim in claims if volumes.exists(gateways, claim, service.namespace)]
+
+
+def _delete_unless_taken(run: Run, gateways: Gateways, service: Service, item: ReleaseObject) -> bool:
+    """Delete an object unless it was recreated or belongs to another release; return whether it is being deleted."""
+    ref = item.ref(service.namespace)
+    live = gateways.kubernetes.find(ref)
+    if live is None or item.uid not in ("", live["metadata"]["uid"]):
+        return False
+    if ownership.other_release(live, service) or gateways.helm.owner(service.name, service.namespace) is not None:
+        run.log(f"Kept {item.kind} {item.name}: it now belongs to another release.", level="warning", step="data")
+        run.save_checkpoint(somebody_elses=True)
+        return False
+    is_deleted = ownership.delete_exactly(gateways.kubernetes, ref, live["metadata"]["uid"])
+    if is_deleted and item.kind == CLAIM:
+        run.log(f"Deleted the volume {item.name}.", step="data")
+    return is_deleted

@@ -1,0 +1,188 @@
+"""Which services are bound to each other, and which ones a service can be bound to."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Mapping
+from uuid import UUID
+
+from django.db.models import Case, Q, QuerySet, TextField, When
+from django.db.models.functions import Cast
+
+from anywhere.accounts.models import Organization
+from anywhere.clusters import selectors as clusters
+from anywhere.clusters.models import Cluster, ClusterState
+from anywhere.lib.compiled import Parameter, compiled
+from anywhere.lib.ids import uuid_of
+from catalog.rules.values import keys_of
+from services.core.models import Service, ServiceState
+from services.core.rules.binding_names import qualified, qualified_names
+from services.core.rules.connection import binding_secret
+from services.core.rules.stacks import bound_names
+from services.core.selectors import effective_values
+
+MAX_BINDABLE = 200
+DEFERRED = (
+    "objects_seen",
+    "secrets_blob",
+    "version__readme",
+    "version__icon",
+    "version__schema",
+    "version__values_yaml",
+)
+QUALIFIED_NAME_PATTERN = r'"[a-z0-9][a-z0-9.-]*\.[a-z0-9-]+"'
+
+
+def secret_of(service: Service) -> str:
+    """Return the name of the Secret with the service's address and credentials, "" when it publishes none."""
+    return binding_secret(service.version.definition, service.name) or ""
+
+
+def bound_to(service: Service) -> list[Service]:
+    """Return the services whose binding Secret this service uses, in any namespace."""
+    named = qualified_names(service.values)
+    near = bound_names(effective_values.merged_values(service), _paths(service))
+    rows = _others(service).filter(namespace__in={service.namespace, *named.values()}) if near or named else []
+    return [other for other in rows if _is_named(other, near if other.namespace == service.namespace else (), named)]
+
+
+def bound_by(service: Service) -> list[Service]:
+    """Return the services that use this service's binding Secret, in any namespace."""
+    secret = secret_of(service)
+    if not secret:
+        return []
+    near, far = Q(namespace=service.namespace), Q(text__contains=qualified(secret, service.namespace))
+    rows = _others(service).alias(text=Cast("values", TextField())).filter(near | far)
+    return [
+        other
+        for other in rows
+        if qualified(secret, service.namespace) in qualified_names(other.values)
+        or other.namespace == service.namespace
+        and secret in bound_names(effective_values.merged_values(other), _paths(other))
+    ]
+
+
+def _is_named(other: Service, near: Iterable[str], far: Iterable[str]) -> bool:
+    secret = secret_of(other)
+    return bool(secret) and (secret in near or qualified(secret, other.namespace) in far)
+
+
+def _others(service: Service) -> QuerySet[Service]:
+    rows = _present_services(service.organization, service.cluster)
+    return rows.exclude(pk=service.pk).select_related("package", "version", "stack__version")
+
+
+def _present_services(organization: Organization, cluster: Cluster) -> QuerySet[Service]:
+    return Service.objects.filter(organization=organization, cluster=cluster, state=ServiceState.PRESENT).order_by(
+        "name", "namespace"
+    )
+
+
+def _paths(service: Service) -> list[list[str]]:
+    """Return the values paths that bind a stack member to other members."""
+    members = service.stack.version.definition["members"] if service.stack else []
+    bindings = next((list(m.get("bindings") or []) for m in members if m["name"] == service.member), [])
+    return [keys_of(binding["path"]) for binding in bindings]
+
+
+# across namespaces
+
+
+def services_by_secret(cluster: Cluster, named: Mapping[str, str]) -> dict[str, Service]:
+    """Return {name: service} for namespace-qualified Secret names, as `qualified_names` returns them.
+
+    Only services of the registration's organization are returned: bindings never cross organizations.
+    """
+    if not named:
+        return {}
+    rows = _present_services(cluster.organization, cluster).filter(namespace__in=set(named.values()))
+    found = {
+        qualified(secret, row.namespace): row
+        for row in rows.select_related("package", "version", "cluster", "organization").defer(*DEFERRED)
+        if (secret := secret_of(row))
+    }
+    return {name: found[name] for name in named if name in found}
+
+
+def namespaces_with_copies(service: Service) -> set[str]:
+    """Return the namespaces of the installed services that reference this service's Secret by its qualified name."""
+    secret = secret_of(service)
+    if not secret:
+        return set()
+    name = qualified(secret, service.namespace)
+    others = [row for row in _mentioning(service.organization_id, service.cluster_id, name) if row.pk != service.pk]
+    return {other.namespace for other in others if other.is_installed and name in qualified_names(other.values)}
+
+
+@compiled
+def _mentioning(organization: Parameter, cluster: Parameter, text: Parameter) -> QuerySet[Service]:
+    rows = Service.objects.filter(organization=organization, cluster=cluster, state=ServiceState.PRESENT)
+    return rows.alias(text=Cast("values", TextField())).filter(text__contains=text)
+
+
+def qualified_names_in(cluster: Cluster, namespace: str, without: Service | None = None) -> set[str]:
+    """Return the qualified Secret names that the services of a namespace reference, across all registrations."""
+    rows = Service.objects.filter(
+        cluster__in=clusters.registrations(cluster), namespace=namespace, state=ServiceState.PRESENT
+    )
+    rows = rows.exclude(pk=without.pk) if without else rows
+    return {name for values in rows.values_list("values", flat=True) for name in qualified_names(values)}
+
+
+def services_with_copies() -> dict[Cluster, list[Service]]:
+    """Return the services that others in other namespaces are bound to, by cluster; skip unreachable clusters."""
+    users = (
+        Service.objects.filter(state=ServiceState.PRESENT, cluster__state=ClusterState.REGISTERED)
+        .exclude(cluster__reachable=False)
+        .annotate(text=Cast("values", TextField()))
+        .filter(text__regex=QUALIFIED_NAME_PATTERN)
+        .values_list("cluster", "values")
+    )
+    named: dict[UUID, dict[str, str]] = {}
+    for pk, values in users:
+        named.setdefault(pk, {}).update(qualified_names(values))
+    rows = Cluster.objects.filter(pk__in=named).select_related("organization")
+    found = {row: list(services_by_secret(row, named[row.pk]).values()) for row in rows}
+    return {row: services for row, services in found.items() if services}
+
+
+# services that can be bound to
+
+
+def bindable(organization: Organization, cluster: str, namespace: str) -> list[dict[str, str]]:
+    """Return [{service, package, title, type, secret}] of the services in a namespace that others can be bound to."""
+    rows = _bindable(organization, cluster).filter(namespace=namespace)
+    return [_bindable_row(row, secret) for row in rows[:MAX_BINDABLE] if (secret := secret_of(row))]
+
+
+def bindable_on_cluster(organization: Organization, cluster: str, namespace: str) -> list[dict[str, str]]:
+    """Like `bindable`, for the whole cluster and with `namespace`; services in the given namespace come first.
+
+    `secret` is the name under which a service in the given namespace finds it.
+    """
+    is_elsewhere = Case(When(namespace=namespace, then=0), default=1)
+    rows = _bindable(organization, cluster).filter(version__definition__binding__secret__isnull=False)
+    rows = rows.order_by(is_elsewhere, "name", "namespace")
+    return [
+        {
+            **_bindable_row(row, secret if row.namespace == namespace else qualified(secret, row.namespace)),
+            "namespace": row.namespace,
+        }
+        for row in rows[:MAX_BINDABLE]
+        if (secret := secret_of(row))
+    ]
+
+
+def _bindable(organization: Organization, cluster: str) -> QuerySet[Service]:
+    where = Q(cluster__name=cluster) | Q(cluster__id=uuid_of(cluster))
+    rows = Service.objects.filter(where, organization=organization, state=ServiceState.PRESENT)
+    return rows.select_related("package", "version").defer(*DEFERRED).order_by("name", "namespace")
+
+
+def _bindable_row(service: Service, secret: str) -> dict[str, str]:
+    return {
+        "service": service.name,
+        "package": service.package.name,
+        "title": service.package.title,
+        "type": str((service.version.definition.get("binding") or {}).get("type") or ""),
+        "secret": secret,
+    }

@@ -1,0 +1,97 @@
+"""The values of a service as its chart sees them: chart, plan and what a person set."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from datetime import datetime
+from typing import Any
+
+from anywhere.operations.models import FINAL, Operation
+from catalog.models import Version
+from catalog.rules.values import MASK, merge, put
+from services.core.models import Revision, Service, Verdict
+from services.core.rules import server
+
+APPLYING_KINDS = ("install", "change", "scale", "rollback", "retry")  # the operations that apply the desired state
+
+
+def plan_values(version: Version, plan: str) -> dict[str, Any]:
+    """Return the values of a plan of a version; empty without a plan."""
+    return next((dict(p["values"]) for p in version.plans if p["name"] == plan), {})
+
+
+def merged(version: Version, plan: str, values: Mapping[str, Any]) -> dict[str, Any]:
+    """Return chart, plan and a person's values as the chart will see them."""
+    return merge([("chart", version.values), ("plan", plan_values(version, plan)), ("person", values)]).values
+
+
+def merged_values(service: Service) -> dict[str, Any]:
+    """Return chart, plan and the person's values of a service as one, without any secret."""
+    return merged(service.version, service.plan, service.values)
+
+
+def applied_values(service: Service) -> dict[str, Any]:
+    """Return the merged values that were last passed to Helm, {} if there were none.
+
+    A later request that was refused before Helm started never reached the cluster, so it is ignored. While an operation
+    may still apply the desired state, the desired values are returned.
+    """
+    last = service.revisions.select_related("version", "operation").order_by("-number").first()
+    since = Operation.objects.filter(subject_type="service", subject_id=service.pk, kind__in=APPLYING_KINDS)
+    if last:
+        since = since.filter(created_at__gt=(last.operation or last).created_at)
+    rows = list(since.values_list("state", "memory__checked"))
+    if not rows or any(state not in FINAL or checked for state, checked in rows):
+        return merged_values(service)
+    return merged(last.version, last.plan, last.values) if last else {}
+
+
+def last_working_values(service: Service) -> dict[str, Any]:
+    """Return the merged values of the last revision whose operation completed, {} if there is none."""
+    last = service.revisions.exclude(status="failed").select_related("version").order_by("-number").first()
+    return merged(last.version, last.plan, last.values) if last else {}
+
+
+def last_running_values(service: Service) -> dict[str, Any]:
+    """Return the merged values of the last revision that became ready, {} if there is none.
+
+    A failed revision counts if it was fully ready at some point: before a later step failed, or as observed since.
+    """
+    until = None
+    for row in service.revisions.select_related("version", "operation").order_by("-number"):
+        if row.status != "failed" or _was_running(service, row, until):
+            return merged(row.version, row.plan, row.values)
+        until = row.created_at
+    return {}
+
+
+def _was_running(service: Service, row: Revision, until: datetime | None) -> bool:
+    steps = row.operation.steps if row.operation else []
+    if any(step["name"] == "settle" and step["state"] == "done" for step in steps):
+        return True
+    if until is None and service.verdict == Verdict.HEALTHY and service.health_since:
+        return service.health_since > row.created_at
+    seen = service.sightings.filter(kind="health", reason=Verdict.HEALTHY, at__gt=row.created_at)
+    return (seen if until is None else seen.filter(at__lt=until)).exists()
+
+
+def server_version(version: Version, plan: str, values: Mapping[str, Any]) -> str:
+    """Return the version of the server that these choices run: "18.6" beside the package's own "1.0.0"."""
+    layers = (values, plan_values(version, plan), version.values)
+    return server.server_version(version.definition, layers, version.app_version)
+
+
+def masked_values(service: Service) -> dict[str, Any]:
+    """Return the person's values, with a mask where a secret is kept."""
+    shown: Mapping[str, Any] = service.values
+    for path in service.secrets or {}:
+        shown = put(shown, path, {"$secret": True})
+    return dict(shown)
+
+
+def masked_merged(service: Service) -> dict[str, Any]:
+    """Return the merged values, with a mask where a secret is kept."""
+    shown: Mapping[str, Any] = merged_values(service)
+    for path in service.secrets or {}:
+        shown = put(shown, path, MASK)
+    return dict(shown)

@@ -1,0 +1,168 @@
+"""What a service's page shows, read from the portal's own rows."""
+
+from __future__ import annotations
+
+from datetime import timedelta
+from typing import Any
+
+from django.db.models import QuerySet
+
+from anywhere.operations import selectors
+from anywhere.operations.models import Operation
+from catalog.models import Version
+from catalog.models.packages import INSTALLABLE
+from catalog.rules.values import find
+from catalog.selectors import LARGE_FIELDS
+from services.core.models import Service, Sighting
+from services.core.rules import commands, conditions, connection, gateways
+from services.core.rules.corrected_binding import corrected
+from services.core.rules.costs import requested_amounts
+from services.core.rules.procedures import offered
+from services.core.selectors.attention import failure_reason
+from services.core.selectors.effective_values import merged_values
+
+STALE_AFTER = timedelta(seconds=90)  # the watcher writes on change, and refreshes the timestamp every minute
+
+
+def with_related(rows: QuerySet[Service]) -> QuerySet[Service]:
+    """Return the rows with all related data that a service's API response needs, in one query."""
+    return rows.select_related(
+        "organization", "cluster", "package__provider", "package__latest", "version", "operation",
+        "operation__organization", "operation__requested_by", "requested_by", "stack", "channel__version", "staged",
+    ).defer(
+        "objects_seen", "binding", "secrets_blob", "operation__input_blob", "version__readme", "version__icon",
+        "version__schema", "version__values_yaml", "version__published", "package__latest__published",
+        "package__latest__readme", "package__latest__icon",
+        "package__latest__schema", "package__latest__values", "package__latest__values_yaml",
+        "package__latest__definition", "package__latest__plans", "package__latest__metadata", "package__search_text",
+        "cluster__inventory", "cluster__ca_data", "version__release_notes", "package__latest__release_notes",
+        *(f"{version}__{name}" for version in ("channel__version", "staged") for name in LARGE_FIELDS),
+    )  # fmt: skip
+
+
+def with_measured(rows: QuerySet[Service]) -> QuerySet[Service]:
+    """Return the rows with cluster, version and the objects that were seen last."""
+    large = (f"version__{name}" for name in LARGE_FIELDS)
+    return rows.select_related("organization", "cluster", "version").defer(
+        "binding", "secrets_blob", "cluster__inventory", *large
+    )
+
+
+def scaling(service: Service) -> list[dict[str, Any]]:
+    """Return [{component, title, replicas, minimum, maximum, allowed, in, out, reason}] as the package allows it."""
+    if not service.version.definition.get("scaling"):
+        return []
+    merged = merged_values(service)
+    return [
+        {
+            "component": rule["component"],
+            "title": rule.get("title", rule["component"]),
+            "replicas": int(find(merged, rule["path"], 1) or 0),
+            "minimum": rule.get("minimum", 1),
+            "maximum": rule.get("maximum"),
+            "allowed": rule.get("allowed"),
+            "in": rule.get("in", "free"),
+            "out": rule.get("out", "free"),
+            "reason": rule.get("reason", ""),
+        }  # fmt: skip
+        for rule in conditions.scaling(service.version.definition, merged)
+    ]
+
+
+def objects(service: Service) -> dict[str, Any]:
+    """Return {workloads, claims, others} as seen last; a workload has a "title", empty where the package gives none."""
+    seen = service.objects_seen or {}
+    titles = {w.name: w.title for w in commands.workloads(service.version.definition, service.name)}
+    found = {part: seen.get(part) or [] for part in ("workloads", "claims", "others")}
+    return {**found, "workloads": [{**row, "title": titles.get(row["name"], "")} for row in found["workloads"]]}
+
+
+def costs(service: Service) -> list[dict[str, Any]]:
+    """Return [{unit, each, times}]: the service's resource requests, as its package calculates them."""
+    definition = service.version.definition
+    return requested_amounts(definition, merged_values(service)) if definition.get("costs") else []
+
+
+def procedures(service: Service) -> list[dict[str, Any]]:
+    """Return [{name, title, summary, danger}]: the procedures that can be run on the service."""
+    return offered(service.version.definition, merged_values(service))
+
+
+def definition_with(service: Service, part: str) -> dict[str, Any]:
+    """Return the definition of the service's version, or of the latest version if the former lacks this part."""
+    version, latest = service.version, service.package.latest
+    found: dict[str, Any] = (latest if part not in version.definition and latest else version).definition
+    return found
+
+
+def domain_paths(service: Service) -> dict[str, str]:
+    """Return the values paths of a service's domain ({host, enabled, tls, annotations}); empty if there are none."""
+    return dict(definition_with(service, "domain").get("domain") or {})
+
+
+def binding_of(service: Service) -> dict[str, Any]:
+    """Return the service's binding as last observed, with its publisher's corrections."""
+    binding, connect = service.binding or {}, service.version.definition.get("connect")
+    if not connect or not binding:
+        return dict(binding)
+    return corrected(binding, connect, service.name, service.namespace, service.package.name)
+
+
+def current_endpoints(service: Service) -> list[dict[str, Any]]:
+    """Return the endpoints with the addresses that were seen last."""
+    seen = (service.objects_seen or {}).get("addresses")
+    points = connection.current(binding_of(service).get("endpoints") or [], seen)
+    known = (service.cluster.inventory or {}).get("gateways") or []
+    return [gateways.completed(point, known) if point.get("gateway") else point for point in points]
+
+
+def events(service: Service, limit: int = 200) -> list[dict[str, Any]]:
+    """Return what happened to a service, newest first: the cluster's events, health changes, operations."""
+    seen: list[dict[str, Any]] = [
+        {
+            "at": s.at,
+            "kind": s.kind,
+            "level": s.level,
+            "reason": s.reason,
+            "object": s.object,
+            "message": s.message,
+            "count": s.count,
+        }  # fmt: skip
+        for s in Sighting.objects.filter(service=service, kind__in=("cluster", "health")).order_by("-at")[:limit]
+    ]
+    done = Operation.objects.filter(subject_type="service", subject_id=service.pk).order_by("-created_at")[:limit]
+    seen += [
+        {
+            "at": o.finished_at or o.created_at,
+            "kind": "operation",
+            "level": "error" if o.state == "failed" else "info",
+            "reason": o.kind,
+            "object": f"operation/{o.pk}",
+            "message": failure_reason(o) or o.state,
+            "count": 1,
+        }  # fmt: skip
+        for o in done
+    ]
+    return sorted(seen, key=lambda e: e["at"], reverse=True)[:limit]
+
+
+def usual_seconds(operation: Operation) -> int | None:
+    """Return how long such an operation on a service of the same package usually takes."""
+    if operation.subject_type != "service":
+        return None
+    package = Service.objects.filter(pk=str(operation.subject_id)).values("package_id")
+    alike = Service.objects.filter(package_id__in=package).values("pk")
+    return selectors.usual_seconds(operation.kind, "service", alike)
+
+
+def newest_version(service: Service) -> Version | None:
+    """Return the version that the service is offered, when it is a newer one.
+
+    Candidates are the version of a staged rollout that has reached the service, and the version of its channel or,
+    without a channel, the latest version. A staged version is offered only through its rollout.
+    """
+    followed = service.channel.version if service.channel else service.package.latest
+    found = [service.staged, followed if followed and not followed.is_staged else None]
+    offered = [version for version in found if version and version.state in INSTALLABLE]
+    newest = max(offered, key=lambda version: version.position, default=None)
+    return newest if newest and newest.position > service.version.position else None

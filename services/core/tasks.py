@@ -1,0 +1,35 @@
+"""Periodic Celery tasks for services."""
+
+from __future__ import annotations
+
+import logging
+
+from celery import shared_task
+
+from services.core.actions import stack_requests
+from services.core.operations import binding_copies, late_success, retention
+
+logger = logging.getLogger(__name__)
+
+
+@shared_task(name="services.finish_late", ignore_result=True, expires=30)
+def finish_late() -> None:
+    """Publish the addresses of services that became ready late, and continue the stacks that waited for them."""
+    for service in late_success.unfinished_services():
+        late_success.request_finish(service)
+    for stack in late_success.unfinished_stacks():
+        stack_requests.request_retry(stack, None)
+
+
+@shared_task(name="services.refresh_bindings", ignore_result=True, expires=240)
+def refresh_bindings() -> None:
+    """Bring the copies of bindings in other namespaces up to date."""
+    binding_copies.update_all()
+
+
+@shared_task(name="services.forget_old_history", ignore_result=True, expires=3000)
+def delete_old_history() -> None:
+    """Delete history that is older than the configured retention period."""
+    found = retention.delete_old_history()
+    if any(found.values()):
+        logger.info("history.forgotten", extra=found)

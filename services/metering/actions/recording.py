@@ -1,0 +1,100 @@
+"""Records the usage of services, opening a new span whenever it changes, and deletes old usage."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from datetime import datetime, timedelta
+from typing import Any, NamedTuple
+from uuid import UUID
+
+from django.conf import settings
+from django.db import transaction
+from django.db.models import Q
+
+from anywhere.clusters.models import ClusterState
+from anywhere.lib import quantities
+from anywhere.lib.locks import try_lock_until_commit
+from services.core.models import ReleaseState, Service, ServiceState
+from services.core.operations.retention import delete_in_batches
+from services.core.selectors.kept_volumes import unused_volumes
+from services.metering.models import UsageSpan
+
+LOCK = "metering.record"  # two recorders at once would both open spans
+
+
+class CurrentUsage(NamedTuple):
+    """The plan and resources that a service uses now."""
+
+    organization: UUID
+    package: UUID
+    is_installed: bool
+    plan: str
+    cpu: float
+    memory: int
+    storage: int
+
+
+def record(now: datetime) -> int:
+    """Update the open spans to match current usage; return the number of spans closed or opened."""
+    with transaction.atomic():
+        if not try_lock_until_commit(LOCK):
+            return 0
+        taken = _current_usage()
+        ended = []
+        for span in UsageSpan.objects.filter(end=None):
+            if taken.get(span.service_id) == _as_usage(span):
+                del taken[span.service_id]
+            else:
+                ended.append(span.pk)
+        UsageSpan.objects.filter(pk__in=ended).update(end=now)
+        fresh = [UsageSpan(service_id=service, start=now, **_columns(one)) for service, one in taken.items()]
+        UsageSpan.objects.bulk_create(fresh, batch_size=1000)
+        return len(ended) + len(fresh)
+
+
+def delete_old_usage(now: datetime) -> int:
+    """Delete spans that ended before the retention period and return their number; 0 days keeps everything."""
+    if not settings.KEEP_USAGE_DAYS:
+        return 0
+    return sum(delete_in_batches(UsageSpan.objects.filter(end__lt=now - timedelta(days=settings.KEEP_USAGE_DAYS))))
+
+
+def _as_usage(span: UsageSpan) -> CurrentUsage:
+    return CurrentUsage(
+        span.organization_id, span.package_id, span.is_installed, span.plan, span.cpu, span.memory, span.storage
+    )
+
+
+def _columns(one: CurrentUsage) -> dict[str, Any]:
+    found = one._asdict()
+    return {"organization_id": found.pop("organization"), "package_id": found.pop("package"), **found}
+
+
+def _current_usage() -> dict[UUID, CurrentUsage]:
+    """Return the current usage of each installed service, and of each uninstalled service with kept volumes."""
+    is_installed = ~Q(release=ReleaseState.NONE) | Q(applied_generation__gt=0)
+    rows = Service.objects.filter(is_installed, state=ServiceState.PRESENT)
+    found = {
+        key: CurrentUsage(organization, package, True, plan, *_amounts(requested or {}))
+        for key, organization, package, plan, requested in rows.values_list(
+            "pk", "organization_id", "package_id", "plan", "objects_seen__requested"
+        )
+    }
+    # Volumes on a removed cluster are not metered, because nobody can delete them through the portal.
+    there = unused_volumes().exclude(cluster__state=ClusterState.REMOVED)
+    kept = there.values_list("service_id", "organization_id", "service__package_id", "size")
+    for key, organization, package, size in kept.order_by():
+        row = found.get(key, CurrentUsage(organization, package, False, "", 0.0, 0, 0))
+        found[key] = row._replace(storage=row.storage + _bytes(size))
+    return found
+
+
+def _amounts(requested: Mapping[str, float]) -> tuple[float, int, int]:
+    return float(requested.get("cpu", 0)), int(requested.get("memory", 0)), int(requested.get("storage", 0))
+
+
+def _bytes(size: str) -> int:
+    try:
+        return int(quantities.number(size or 0))
+    except ValueError:
+        return 0

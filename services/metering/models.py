@@ -1,0 +1,61 @@
+"""Metering models: the resource usage of services over time, and the prices that publishers charge for it."""
+
+from __future__ import annotations
+
+from django.db import models
+from django.db.models import Q
+
+from anywhere.accounts.models import Organization
+from anywhere.lib.models import Row
+from catalog.models import Package
+from services.core.models import Service
+
+
+class UsageSpan(models.Model):
+    """A period in which a service's usage was constant; the open span has no end yet.
+
+    After an uninstall that kept data, a span without a plan continues for the volumes.
+    """
+
+    service = models.ForeignKey(Service, on_delete=models.CASCADE, related_name="usage_spans")
+    organization = models.ForeignKey(Organization, on_delete=models.CASCADE, related_name="usage_spans")
+    package = models.ForeignKey(Package, on_delete=models.PROTECT, related_name="usage_spans")
+    is_installed = models.BooleanField()
+    plan = models.CharField(max_length=40, blank=True)
+    cpu = models.FloatField()  # cores requested by its pods
+    memory = models.BigIntegerField()  # bytes requested by its pods
+    storage = models.BigIntegerField()  # bytes of its volumes
+    start = models.DateTimeField()
+    end = models.DateTimeField(null=True, blank=True)
+
+    class Meta:
+        constraints = [
+            models.UniqueConstraint(fields=["service"], condition=Q(end=None), name="usage_span_open_once"),
+        ]
+        indexes = [
+            models.Index(fields=["organization", "end"], name="usage_span_organization"),
+            models.Index(fields=["package", "end"], name="usage_span_package"),
+        ]
+
+    def __str__(self) -> str:
+        return f"{self.service_id} from {self.start:%Y-%m-%d %H:%M}"
+
+
+class Price(Row):
+    """A publisher's price for a plan of a package from a given time on. It never changes once it is in effect."""
+
+    package = models.ForeignKey(Package, on_delete=models.CASCADE, related_name="prices")
+    plan = models.CharField(max_length=40, blank=True)  # empty: every plan that has no price of its own
+    currency = models.CharField(max_length=3)
+    per_hour = models.DecimalField(max_digits=14, decimal_places=6)
+    per_cpu_hour = models.DecimalField(max_digits=14, decimal_places=6)  # a core for an hour
+    per_memory_hour = models.DecimalField(max_digits=14, decimal_places=6)  # a GiB for an hour
+    per_storage_month = models.DecimalField(max_digits=14, decimal_places=6)  # a GiB for 730 hours
+    since = models.DateTimeField()
+    created_by = models.ForeignKey("accounts.User", null=True, on_delete=models.SET_NULL, related_name="+")
+
+    class Meta:
+        constraints = [models.UniqueConstraint(fields=["package", "plan", "since"], name="price_once")]
+
+    def __str__(self) -> str:
+        return f"{self.per_hour} {self.currency}"

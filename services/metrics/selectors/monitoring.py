@@ -1,0 +1,73 @@
+"""Which Prometheus has a cluster's metrics, and which other organizations' services share a namespace."""
+
+from __future__ import annotations
+
+from dataclasses import asdict, dataclass
+from typing import Any
+
+from django.db.models import QuerySet
+
+from anywhere.clusters import selectors as clusters
+from anywhere.clusters.models import Cluster
+from anywhere.clusters.rules.access import METRICS_NAMESPACE
+from anywhere.lib.compiled import OneOf, Parameter, compiled
+from services.core.models import Service, ServiceState
+
+PACKAGE, PROVIDER = "monitoring", "anywhere"
+PORT = 9090
+
+
+@dataclass(frozen=True)
+class Endpoint:
+    """A Prometheus, identified by its Service in the cluster."""
+
+    namespace: str
+    service: str
+    port: int
+
+    @property
+    def proxied(self) -> str:
+        """Return the name for the service proxy, exactly as it appears in the permission to query it."""
+        return f"http:{self.service}:{self.port}"
+
+    def as_dict(self) -> dict[str, Any]:
+        """Return the endpoint as the API represents it."""
+        return asdict(self)
+
+
+OWN_PROMETHEUS = Endpoint(METRICS_NAMESPACE, "prometheus", PORT)
+
+
+def monitoring_service(cluster: Cluster) -> Service | None:
+    """Return the installed package `monitoring` of the cluster, whichever registration of the organization has it."""
+    return _installed(cluster.organization_id, clusters.registration_ids(cluster), is_whole=True).first()
+
+
+@compiled
+def _installed(organization: Parameter, registrations: Parameter, *, is_whole: bool) -> QuerySet[Service]:
+    rows = Service.objects.filter(
+        OneOf("cluster", registrations), organization=organization, state=ServiceState.PRESENT,
+        package__name=PACKAGE, package__provider__slug=PROVIDER,
+    ).order_by("created_at")  # fmt: skip
+    return rows.select_related("operation") if is_whole else rows.only("namespace", "name")
+
+
+def endpoint_of(cluster: Cluster) -> Endpoint | None:
+    """Return the Prometheus to query: the configured one, else the installed package; None when there is neither."""
+    if cluster.is_practice:
+        return OWN_PROMETHEUS
+    if cluster.prometheus:
+        return Endpoint(**cluster.prometheus)
+    found = _installed(cluster.organization_id, clusters.registration_ids(cluster), is_whole=False).first()
+    return Endpoint(found.namespace, found.name, PORT) if found else None
+
+
+def neighbours(service: Service) -> set[str]:
+    """Return the names of other organizations' services in the same namespace of the same physical cluster."""
+    return set(_names_of_others(service.organization_id, clusters.registration_ids(service.cluster), service.namespace))
+
+
+@compiled
+def _names_of_others(organization: Parameter, registrations: Parameter, namespace: Parameter) -> QuerySet[Service, str]:
+    rows = Service.objects.filter(OneOf("cluster", registrations), namespace=namespace, state=ServiceState.PRESENT)
+    return rows.exclude(organization=organization).values_list("name", flat=True)

@@ -1,0 +1,15 @@
+"""The rollouts app."""
+
+from django.apps import AppConfig
+
+
+class RolloutsConfig(AppConfig):
+    """Configuration of the rollouts app."""
+
+    name = "services.rollouts"
+    label = api_tag = "rollouts"
+    default_auto_field = "django.db.models.BigAutoField"
+
+    def ready(self) -> None:
+        """Register the alert source for rollouts."""
+        from services.rollouts import observations  # noqa: F401

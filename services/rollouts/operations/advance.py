@@ -1,0 +1,165 @@
+"""Advances rollouts periodically: tracks upgrades, stops or continues, and begins the allowed automatic upgrades.
+
+All state is read from the database and written in one transaction per rollout, under a lock that a second worker skips.
+So a lost worker leaves nothing half done, and nothing is counted twice.
+"""
+
+from __future__ import annotations
+
+from datetime import datetime, timedelta
+from uuid import UUID
+
+from django.db import transaction
+from django.db.models import Q
+from django.utils import timezone
+
+from anywhere.clusters import practice
+from anywhere.operations import changes
+from anywhere.operations.models import State
+from catalog.models import VersionState
+from services.core.models import Service, ServiceState, Verdict
+from services.rollouts import selectors
+from services.rollouts.actions import steering, upgrades
+from services.rollouts.models import UNDER_WAY, Offer, OfferState, Rollout, RolloutState, StopReason
+from services.rollouts.rules import progress, shares, windows
+from services.rollouts.rules.outcomes import STOPPED, UpgradeObservation, UpgradeOutcome, assess
+from services.rollouts.rules.progress import NextStep
+
+LARGE = tuple(f"service__{name}" for name in ("values", "secrets_blob", "objects_seen", "binding", "data_kept"))
+
+
+def unfinished() -> list[UUID]:
+    """Return the rollouts that offer their version, and those with upgrades that are still watched."""
+    rows = Rollout.objects.filter(Q(state=RolloutState.RUNNING) | Q(offers__state__in=UNDER_WAY))
+    return list(rows.order_by("pk").distinct().values_list("pk", flat=True))
+
+
+@transaction.atomic
+def advance(id: UUID, now: datetime) -> None:
+    """Bring a rollout up to date, unless another worker is doing it."""
+    rollout = selectors.rollouts().select_for_update(of=("self",), skip_locked=True).filter(pk=id).first()
+    if rollout is None:
+        return
+    started, before = timezone.now(), (rollout.stage, selectors.tally(rollout))
+    _advance(rollout, now)
+    if (rollout.stage, selectors.tally(rollout)) != before:
+        steering.announce(rollout)
+        changed = rollout.offers.filter(changed_at__gte=started)
+        changes.announce("service", list(changed.values_list("service__organization", "service")))
+
+
+def _advance(rollout: Rollout, now: datetime) -> None:
+    _follow(rollout, now)
+    if rollout.state != RolloutState.RUNNING:
+        return
+    if rollout.version.state != VersionState.LISTED:
+        steering.end(rollout, StopReason.WITHDRAWN)
+        return
+    if selectors.tally(rollout).states["failed"] >= rollout.max_failures:
+        steering.end(rollout, StopReason.FAILURES)
+        return
+    _reach_stage(rollout)
+    awaited = _begin_upgrades(rollout, now)
+    _take_step(rollout, awaited, now)
+
+
+def _follow(rollout: Rollout, now: datetime) -> None:
+    """Record the outcomes of the upgrades, including upgrades that people began themselves."""
+    waiting = Q(state__in=(OfferState.OFFERED, OfferState.REFUSED))
+    upgraded = Q(service__version=rollout.version_id)
+    newer = Q(service__version__position__gt=rollout.version.position)
+    rollout.offers.filter(waiting & (newer | ~Q(service__state=ServiceState.PRESENT))).update(state=OfferState.LEFT)
+    offered = rollout.offers.filter(waiting).exclude(upgraded)
+    offered.filter(was_healthy=False, service__verdict=Verdict.HEALTHY).update(was_healthy=True)
+    offered.filter(was_healthy=True).exclude(service__verdict=Verdict.HEALTHY).update(was_healthy=False)
+    rows = rollout.offers.filter(Q(state__in=UNDER_WAY) | waiting & upgraded)
+    for offer in rows.select_related("operation__requested_by", "service__operation", "service__cluster").defer(
+        "operation__input_blob", "service__operation__input_blob", *LARGE
+    ):
+        _follow_one(offer, rollout, now)
+
+
+def _follow_one(offer: Offer, rollout: Rollout, now: datetime) -> None:
+    before = offer.state
+    seen = _seen(offer, rollout)
+    outcome, cause = assess(seen, now, timedelta(seconds=rollout.watch_seconds))
+    if outcome == UpgradeOutcome.FAILED and practice.is_set_to_fail(offer.service.cluster):
+        outcome, cause = UpgradeOutcome.LEFT, ""
+    offer.state, offer.cause = OfferState(outcome.value), cause[:60]
+    if offer.is_automatic and (outcome == UpgradeOutcome.FAILED or seen.operation == State.FAILED):
+        upgrades.roll_back(offer, rollout)
+    if offer.state != before:
+        offer.save()
+        Service.objects.filter(pk=offer.service_id, staged=rollout.version_id).update(staged=None)
+
+
+def _seen(offer: Offer, rollout: Rollout) -> UpgradeObservation:
+    """Return the observed state of the service. If the upgrade was stopped, track the service's newer operation."""
+    service = offer.service
+    has_version = service.state == ServiceState.PRESENT and service.version_id == rollout.version_id
+    if has_version and (offer.operation is None or offer.operation.state in STOPPED):
+        offer.operation, offer.is_automatic = service.operation, False
+    operation = offer.operation
+    return UpgradeObservation(
+        has_version=has_version,
+        operation=operation.state if operation else "succeeded",
+        finished_at=operation.finished_at if operation else service.health_since,
+        error=(operation.error or {}).get("code", "") if operation else "",
+        was_healthy=offer.was_healthy,
+        verdict=service.verdict,
+        since=service.health_since,
+        cause=service.health_code,
+        is_touched=operation is not None and service.operation_id != operation.pk,
+    )
+
+
+def _reach_stage(rollout: Rollout) -> None:
+    """Offer the version to the services of the current stage that have no offer yet.
+
+    Services in the state `left` say nothing about the version, so other services replace them.
+    """
+    states = dict(rollout.offers.values_list("service_id", "state"))
+    left = {pk for pk, state in states.items() if state == OfferState.LEFT}
+    older = dict(selectors.audience(rollout.version).values_list("pk", "verdict"))
+    services = (states.keys() | older.keys()) - left
+    new = [pk for pk in shares.chosen(rollout.pk, services, rollout.percent) if pk not in states]
+    Offer.objects.bulk_create(
+        Offer(rollout=rollout, service_id=pk, was_healthy=older[pk] == Verdict.HEALTHY) for pk in new
+    )
+    Service.objects.filter(pk__in=new).update(staged=rollout.version_id)
+
+
+def _begin_upgrades(rollout: Rollout, now: datetime) -> int:
+    """Begin as many automatic upgrades as the failure limit allows, and return how many the stage still waits for.
+
+    Only healthy services are upgraded automatically. A service whose update window is closed delays only the last
+    stage.
+    """
+    rows = rollout.offers.filter(
+        state=OfferState.OFFERED,
+        service__in=selectors.audience(rollout.version),
+        service__update_choice__isnull=False,
+        service__verdict=Verdict.HEALTHY,
+    )
+    waiting = list(rows.select_related("service__update_choice").defer(*LARGE))
+    ready = [offer for offer in waiting if windows.is_open(offer.service.update_choice.window, now)]
+    free = progress.free_slots(rollout.max_failures, selectors.tally(rollout).counts())
+    begun = 0
+    for offer in ready:
+        if begun >= free:
+            break
+        upgrades.begin(offer, rollout)
+        begun += offer.state == OfferState.UPGRADING
+    awaited = waiting if rollout.is_last_stage else ready
+    return sum(offer.state == OfferState.OFFERED for offer in awaited)
+
+
+def _take_step(rollout: Rollout, awaited: int, now: datetime) -> None:
+    counts = selectors.tally(rollout).counts(awaited)
+    is_watched = not counts.offered or now - rollout.stage_since >= timedelta(seconds=rollout.watch_seconds)
+    step = progress.next_step(counts, rollout.max_failures, is_last=rollout.is_last_stage, is_watched=is_watched)
+    if step == NextStep.NEXT_STAGE:
+        rollout.stage, rollout.stage_since = rollout.stage + 1, now
+        rollout.save(update_fields=["stage", "stage_since"])
+    elif step == NextStep.FINISH:
+        steering.finish(rollout)

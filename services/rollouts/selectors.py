@@ -1,0 +1,156 @@
+"""Queries on rollouts: which services a version targets and their outcomes, without customers' private data."""
+
+from __future__ import annotations
+
+from collections import defaultdict
+from collections.abc import Mapping
+from dataclasses import dataclass, field
+from typing import Any
+from uuid import UUID
+
+from django.db.models import Count, Q, QuerySet
+
+from anywhere.accounts import access
+from anywhere.accounts.models import User
+from catalog.models import Package, Provider, Version
+from catalog.rules import versions
+from catalog.selectors import LARGE_FIELDS
+from services.core.models import Revision, Service, ServiceState
+from services.core.rules.causes import title_of
+from services.rollouts.models import ACTIVE, UNDER_WAY, Offer, OfferState, Rollout, UpdateChoice
+from services.rollouts.rules.progress import RolloutCounts
+
+LARGE = ("definition", *LARGE_FIELDS)
+
+
+def rollouts(provider: Provider | None = None) -> QuerySet[Rollout]:
+    """Return the rollouts with the related rows that the API shows, optionally of one provider only."""
+    rows = Rollout.objects.filter(package__provider=provider) if provider else Rollout.objects.all()
+    return rows.select_related("package__provider__organization", "version", "started_by").defer(
+        "package__search_text", *(f"version__{name}" for name in LARGE)
+    )
+
+
+def is_for_everybody(version: Version) -> bool:
+    """Return whether services that follow no channel are offered the version: it is stable, and none is newer."""
+    latest = Version.objects.filter(pk__in=Package.objects.filter(pk=version.package_id).values("latest"))
+    return _is_newest(version, latest.only("is_staged", "position").first())
+
+
+def _is_newest(version: Version, latest: Version | None) -> bool:
+    is_passed = latest is not None and not latest.is_staged and latest.position > version.position
+    return versions.is_stable(version.version) and not is_passed
+
+
+def audience(version: Version) -> QuerySet[Service]:
+    """Return the services that have an older version and are to be offered this one."""
+    return Service.objects.filter(_target_filter(version, is_for_everybody(version)))
+
+
+def _target_filter(version: Version, for_everybody: bool) -> Q:
+    who = Q(channel__version=version)
+    if for_everybody:
+        who |= Q(channel=None)
+    older = Q(version__position__lt=version.position)
+    return who & older & Q(package=version.package_id, state=ServiceState.PRESENT)
+
+
+@dataclass(frozen=True)
+class Tally:
+    """A rollout's outcomes: {state: number}, and causes as [{state, cause_code, title, count}] with fixed titles."""
+
+    states: dict[str, int] = field(default_factory=lambda: {state.value: 0 for state in OfferState})
+    causes: list[dict[str, Any]] = field(default_factory=list)
+
+    def counts(self, awaited: int = 0) -> RolloutCounts:
+        """Return the counts in the form that the progress rules use."""
+        under_way = sum(self.states[state] for state in UNDER_WAY)
+        offered = sum(self.states.values()) - self.states["left"]
+        return RolloutCounts(offered, awaited, under_way, self.states["works"], self.states["failed"])
+
+
+def tallies(offers: QuerySet[Offer]) -> dict[UUID, Tally]:
+    """Return the tally of each rollout that has any of these offers; the most frequent cause comes first."""
+    found: dict[UUID, Tally] = defaultdict(Tally)
+    rows = offers.order_by().values("rollout_id", "state", "cause").annotate(count=Count("pk"))
+    for row in sorted(rows, key=lambda row: (-row["count"], row["cause"])):
+        tally, state = found[row["rollout_id"]], row["state"]
+        tally.states[state] += row["count"]
+        if state in (OfferState.FAILED, OfferState.REFUSED):
+            title = title_of(row["cause"])
+            tally.causes.append({"state": state, "cause_code": row["cause"], "title": title, "count": row["count"]})
+    return found
+
+
+def tally(rollout: Rollout) -> Tally:
+    """Return the tally of one rollout."""
+    return tallies(rollout.offers.all())[rollout.pk]
+
+
+def count_eligible_services(rollout: Rollout, known: Tally | None = None) -> int:
+    """Return how many services the last stage of a rollout reaches, as far as is known now."""
+    if rollout.total is not None:
+        return rollout.total
+    offers = sum((known or tally(rollout)).states.values())
+    return offers + audience(rollout.version).exclude(offers__rollout=rollout).count()
+
+
+def eligible_counts(provider: Provider, known: Mapping[UUID, Tally]) -> dict[UUID, int]:
+    """Return for each active rollout of a provider how many services its last stage reaches; two queries for all."""
+    latest = (f"package__latest__{name}" for name in LARGE)
+    active = rollouts(provider).filter(state__in=ACTIVE).select_related("package__latest").defer(*latest)
+    meant, of_package = Q(pk__in=()), dict[UUID, UUID]()  # a package has one active rollout
+    for rollout in active:
+        of_package[rollout.package_id] = rollout.pk
+        meant |= _target_filter(rollout.version, _is_newest(rollout.version, rollout.package.latest))
+    rows = Service.objects.filter(meant).exclude(offers__rollout__in=of_package.values()).order_by()
+    awaited = dict(rows.values_list("package").annotate(Count("pk")))
+    return {
+        pk: sum(known.get(pk, Tally()).states.values()) + awaited.get(package, 0) for package, pk in of_package.items()
+    }
+
+
+def revision_before(service: Service, version_id: Any) -> Revision | None:
+    """Return the service's latest revision that has another version and did not fail."""
+    rows = service.revisions.exclude(status="failed").exclude(version=version_id)
+    return rows.select_related("version").order_by("-number").first()
+
+
+def updates(service: Service) -> dict[str, Any]:
+    """Return a service's update settings, and the outcome of the last update that a rollout offered."""
+    choice = UpdateChoice.objects.select_related("allowed_by").filter(service=service).first()
+    allowed_by = choice.allowed_by if choice else None
+    is_allowed = choice is None or may_change(allowed_by, service.organization_id)
+    return {
+        "automatic": choice is not None,
+        "window": choice.window if choice else None,
+        "allowed_by": allowed_by.email if allowed_by else None,
+        "problem": ""
+        if is_allowed
+        else "The person who allowed automatic updates may no longer change this service. Allow them again.",
+        "last": _last_offer(service),
+    }
+
+
+def may_change(user: User | None, organization: UUID) -> bool:
+    """Return whether the person may still change services of the organization."""
+    role = access.role_of(user, organization)
+    return role is not None and role >= access.NEEDS["change"]
+
+
+def _last_offer(service: Service) -> dict[str, Any] | None:
+    rows = service.offers.select_related("rollout__version").exclude(state=OfferState.LEFT)
+    offer = rows.order_by("-rollout__created_at").first()
+    if offer is None or (offer.state == OfferState.OFFERED and offer.rollout.state not in ACTIVE):
+        return None
+    has_it = offer.state == OfferState.FAILED and service.version_id == offer.rollout.version_id
+    before = revision_before(service, offer.rollout.version_id) if has_it else None
+    return {
+        "version": offer.rollout.version.version,
+        "state": offer.state,
+        "automatic": offer.is_automatic,
+        "cause": title_of(offer.cause) if offer.cause else "",
+        "operation": offer.operation_id,
+        "rollback": offer.rollback_id,
+        "revision": before.number if before else None,
+    }

@@ -1,1 +1,0 @@
-"""Rules for the logs of containers: pure functions of bytes, text and times."""

@@ -1,0 +1,182 @@
+"""Charts that depend on their cluster, installed and upgraded by the real Helm on a practice cluster."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from typing import Any
+
+import pytest
+import yaml
+
+from anywhere.clusters.rules import grants
+from anywhere.operations.models import Operation
+from catalog.models import Version
+from catalog.publishing.actions import publish_archive
+from services.core.actions import service_requests
+from services.core.models import Service
+from tests.catalog.archives import CHART, chart
+from tests.practice.session import Session
+from tests.services.core.operations.conftest import finish, work
+from tests.support import factories
+
+pytestmark = pytest.mark.django_db(transaction=True)
+CONFIG_MAP = "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: found}\ndata:\n  value: "
+CLUSTER_ID = '{{ (lookup "v1" "Namespace" "" "kube-system").metadata.uid | quote }}'
+GADGETS = """\
+apiVersion: apiextensions.k8s.io/v1
+kind: CustomResourceDefinition
+metadata: {name: gadgets.example.com}
+spec:
+  group: example.com
+  scope: Namespaced
+  names: {plural: gadgets, kind: Gadget}
+  versions:
+    - {name: v1, served: true, storage: true, schema: {openAPIV3Schema: {type: object}}}
+"""
+NEWER_GADGETS = GADGETS + "    - {name: v2, served: true, storage: false, schema: {openAPIV3Schema: {type: object}}}\n"
+DEFINITIONS = "/apis/apiextensions.k8s.io/v1/customresourcedefinitions"
+READ_DEFINITIONS = {"apiGroups": ["apiextensions.k8s.io"], "resources": ["customresourcedefinitions"], "verbs": ["get"]}
+ACCOUNT = 'lookup "v1" "ServiceAccount" "default" "portal"'
+
+
+@pytest.fixture
+def publish(service: Service) -> Callable[..., Version]:
+    """Return a function that publishes a chart without workloads."""
+    provider = factories.provider(service.organization, "team")
+
+    def do(files: dict[str, str], number: str = "1.0.0", metadata: str = "") -> Version:
+        whole: dict[str, Any] = {"templates/deployment.yaml": None, "templates/a.yaml": CONFIG_MAP + "a", **files}
+        return publish_archive(provider, chart(whole, metadata=CHART.replace("1.0.0", number) + metadata))
+
+    return do
+
+
+@pytest.fixture
+def limited(service: Service, practice: Session) -> Callable[..., None]:
+    """Return a function that gives the portal an account with what every release needs, and further rules."""
+
+    def do(*rules: dict[str, Any]) -> None:
+        accounts = "/api/v1/namespaces/default/serviceaccounts"
+        practice.make(accounts, {"metadata": {"name": "portal"}})
+        basic = ["configmaps", "secrets", "namespaces", "pods", "events", "persistentvolumeclaims"]
+        permissions = grants.MissingPermissions(
+            cluster=[{"apiGroups": [""], "resources": basic, "verbs": ["*"]}, *rules]
+        )
+        grant(practice, grants.manifest("basic", "portal", "default", permissions, ""))
+        credential = service.cluster.credentials.get()
+        credential.purpose, credential.namespace, credential.service_account = "portal", "default", "portal"
+        credential.secret = {"token": practice.make(f"{accounts}/portal/token", {"spec": {}})["status"]["token"]}
+        credential.save()
+
+    return do
+
+
+def grant(practice: Session, manifest: str) -> None:
+    for obj in yaml.safe_load_all(manifest):
+        place = f"namespaces/{namespace}/" if (namespace := obj["metadata"].get("namespace")) else ""
+        practice.make(f"/apis/rbac.authorization.k8s.io/v1/{place}{obj['kind'].lower()}s", obj)
+
+
+def awaited_manifest(operation: Operation) -> str:
+    assert work(operation) == "waiting"
+    operation.refresh_from_db()
+    return str(operation.steps[0]["manifest"])
+
+
+def plan_of(service: Service, version: Version) -> dict[str, Any]:
+    return dict(finish(service_requests.request_plan(service, service.requested_by, {"version": version})).result)
+
+
+def request_install(beside: Service, version: Version) -> tuple[Service, Operation]:
+    owner = beside.organization.memberships.get().user
+    return service_requests.request_install(
+        beside.organization, owner, cluster=beside.cluster, version=version, name="app", namespace="app"
+    )
+
+
+def request_upgrade(service: Service, version: Version) -> Operation:
+    return service_requests.request_change(service, service.requested_by, {"version": version})
+
+
+def findings(beside: Service, version: Version) -> list[dict[str, Any]]:
+    """Return the errors of preflight."""
+    question = service_requests.request_preflight(
+        beside.organization, beside.organization.memberships.get().user, version=version, plan=None, values={},
+        name="app", namespace="app", clusters=[beside.cluster],
+    )  # fmt: skip
+    return [one for one in finish(question).result["clusters"][0]["findings"] if one["level"] == "error"]
+
+
+def test_a_chart_that_needs_the_result_of_a_lookup_is_installed_and_upgraded(service, practice, publish):
+    files = {"templates/a.yaml": CONFIG_MAP + CLUSTER_ID, "crds/gadgets.yaml": GADGETS}
+    installed, operation = request_install(service, publish(files))
+    assert finish(operation).state == "succeeded", operation.error
+    cluster_id = practice.get("/api/v1/namespaces/kube-system")["metadata"]["uid"]
+    assert practice.get("/api/v1/namespaces/app/configmaps/found")["data"] == {"value": cluster_id}
+    upgrade = finish(request_upgrade(installed, publish(files, "1.1.0")))
+    assert upgrade.state == "succeeded", upgrade.error["detail"]
+
+
+def test_preflight_names_a_kubernetes_that_the_chart_does_not_allow(service, publish):
+    version = publish({}, metadata="kubeVersion: '<1.20.0-0'\n")
+    assert [one["code"] for one in findings(service, version)] == ["preflight.version"]
+
+
+@pytest.mark.parametrize("expression", [f"({ACCOUNT}).metadata.name", f'dig "metadata" "name" "" ({ACCOUNT})'])
+def test_an_install_waits_for_the_permission_that_a_lookup_needs(service, practice, publish, limited, expression):
+    limited()
+    version = publish({"templates/a.yaml": f"{CONFIG_MAP}{{{{ {expression} | quote }}}}"})
+    (finding,) = findings(service, version)
+    _, operation = request_install(service, version)
+    manifest = awaited_manifest(operation)
+    assert (finding["code"], finding["manifest"]) == ("preflight.forbidden", manifest)
+    assert list(grants.permissions_of(manifest)) == [("get", "", "serviceaccounts", "default", "portal")]
+    grant(practice, manifest)
+    assert finish(operation).state == "succeeded", operation.error
+    assert practice.get("/api/v1/namespaces/app/configmaps/found")["data"] == {"value": "portal"}
+
+
+def test_one_manifest_has_the_permissions_of_a_lookup_and_of_objects(service, publish, limited):
+    limited()
+    files = {
+        "templates/a.yaml": CONFIG_MAP + '{{ lookup "v1" "Node" "" "" | len | quote }}',
+        "templates/b.yaml": "apiVersion: v1\nkind: ServiceAccount\nmetadata: {name: app}",
+    }
+    (finding,) = findings(service, publish(files))
+    permissions = {(one.verb, one.resource) for one in grants.permissions_of(finding["manifest"])}
+    assert {("list", "nodes"), ("create", "serviceaccounts")} <= permissions
+
+
+def test_a_forbidden_lookup_does_not_refuse_the_plan_of_an_upgrade(service, publish, limited):
+    limited()
+    installed, operation = request_install(service, publish({}))
+    finish(operation)
+    newer = publish({"templates/a.yaml": f"{CONFIG_MAP}{{{{ ({ACCOUNT}).metadata.name }}}}"}, "1.1.0")
+    plan = plan_of(installed, newer)
+    assert (plan["refusals"], [one["code"] for one in plan["warnings"]]) == ([], ["preflight.forbidden"])
+    assert awaited_manifest(request_upgrade(installed, newer))
+
+
+@pytest.mark.parametrize("rules", [[], [READ_DEFINITIONS]], ids=["unreadable", "readable"])
+def test_an_upgrade_waits_for_the_right_to_change_definitions(service, practice, publish, limited, rules):
+    installed, operation = request_install(service, publish({"crds/gadgets.yaml": GADGETS}))
+    finish(operation)
+    limited(*rules)
+    same = finish(request_upgrade(installed, publish({"crds/gadgets.yaml": GADGETS}, "1.1.0")))
+    assert same.state == "succeeded", same.error["detail"]
+    newer = publish({"crds/gadgets.yaml": NEWER_GADGETS}, "1.2.0")
+    assert [one["code"] for one in plan_of(installed, newer)["warnings"]] == ["preflight.forbidden"]
+    upgrade = request_upgrade(installed, newer)
+    manifest = awaited_manifest(upgrade)
+    assert {one.name for one in grants.permissions_of(manifest)} == {"gadgets.example.com"}
+    grant(practice, manifest)
+    assert finish(upgrade).state == "succeeded", upgrade.error
+    assert len(practice.get(f"{DEFINITIONS}/gadgets.example.com")["spec"]["versions"]) == 2
+
+
+def test_definitions_that_an_administrator_has_updated_need_no_permission(service, practice, publish, limited):
+    installed, operation = request_install(service, publish({}))
+    finish(operation)
+    limited(READ_DEFINITIONS)
+    practice.make(DEFINITIONS, yaml.safe_load(GADGETS))
+    assert finish(request_upgrade(installed, publish({"crds/gadgets.yaml": GADGETS}, "1.1.0"))).state == "succeeded"
