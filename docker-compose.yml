@@ -26,6 +26,10 @@ x-portal: &portal
     ANYWHERE_TUNNEL_PROXY: http://gate:8004
     ANYWHERE_PRACTICE: ${ANYWHERE_PRACTICE:-1}
     ANYWHERE_PRACTICE_HOST: practice
+    ANYWHERE_ALLOW_PRIVATE_RECEIVERS: ${ANYWHERE_ALLOW_PRIVATE_RECEIVERS:-1}
+    HTTPS_PROXY: "${HTTPS_PROXY:-${https_proxy:-}}"
+    HTTP_PROXY: "${HTTP_PROXY:-${http_proxy:-}}"
+    NO_PROXY: "${NO_PROXY:-${no_proxy:-}}"
   volumes:
     - home:/var/lib/anywhere
   tmpfs: [/tmp, "/var/lib/anywhere/run:uid=10001,gid=10001,mode=0700"]

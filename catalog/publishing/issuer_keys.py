@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import http.client
 import json
 from typing import Any
 
@@ -10,11 +9,12 @@ from django.core.cache import cache
 
 from anywhere.lib import outgoing
 from anywhere.lib.addresses import AddressRefused
+from anywhere.lib.http_client import HttpClient, RequestError
 from catalog import errors
 
 KEPT_SECONDS = 3600
 PAUSE_SECONDS = 60  # minimum time between refetches for an unknown key ID
-READ_SECONDS = 5.0
+DEADLINE_SECONDS = 10.0
 MAX_BYTES = 256 * 1024
 DISCOVERY = "/.well-known/openid-configuration"
 
@@ -40,26 +40,19 @@ def _ask(issuer: str) -> dict[str, Any]:
         keys = _get_json(address).get("keys")
     except AddressRefused as refused:
         raise errors.issuer_not_reachable(issuer, outgoing.reason(refused)) from None
-    except (OSError, http.client.HTTPException, ValueError) as error:
+    except RequestError as error:
+        raise errors.issuer_not_reachable(issuer, f"It {error.reason}") from None
+    except ValueError as error:
         raise errors.issuer_not_reachable(issuer, f"It did not answer as expected ({type(error).__name__}).") from None
     return {str(key["kid"]): key for key in keys or [] if isinstance(key, dict) and key.get("kid")}
 
 
 def _get_json(url: str) -> dict[str, Any]:
     """Fetch the JSON object at a URL without following redirects."""
-    target = outgoing.parse(url)
-    connection = http.client.HTTPConnection(target.host, target.port)
-    try:
-        connection.sock = outgoing.connect(target)
-        connection.sock.settimeout(READ_SECONDS)
-        connection.request("GET", target.path, headers={"Accept": "application/json", "User-Agent": "Anywhere"})
-        answer = connection.getresponse()
-        body = answer.read(MAX_BYTES + 1)
-    finally:
-        connection.close()
-    if answer.status != 200 or len(body) > MAX_BYTES:
-        raise ValueError(f"status {answer.status}")
-    data = json.loads(body)
+    with HttpClient(DEADLINE_SECONDS).request("GET", url, {"Accept": "application/json"}, limit=MAX_BYTES) as response:
+        if response.status != 200:
+            raise ValueError(f"status {response.status}")
+        data = json.loads(response.read_all())
     if not isinstance(data, dict):
         raise ValueError("no object")
     return data

@@ -2,12 +2,9 @@
 
 from __future__ import annotations
 
-import ssl
-from urllib.parse import urlsplit
-
-from anywhere.lib.addresses import AddressRefused
+from anywhere.lib import http_client
 from anywhere.lib.errors import ConflictFault, NotFoundFault, UserFault
-from anywhere.lib.outgoing import UnknownHost, reason
+from anywhere.lib.outgoing import host_of
 from catalog.errors import WrongSignature
 
 
@@ -24,20 +21,22 @@ class RepositoryFault(UserFault):
     title = "The repository does not answer"
 
 
-def host_of(url: str) -> str:
-    """Return the part of a URL that is safe to show: the path and query of a signed URL are secret."""
-    return urlsplit(url).netloc.rpartition("@")[2] or url[:100]
-
-
-def repository_unreachable(url: str, error: Exception) -> RepositoryFault:
-    """Return the error for a host that does not respond or drops the connection."""
-    if isinstance(error, ssl.SSLCertVerificationError):
-        detail = f"The certificate of {host_of(url)} is not trusted: {error.verify_message}. Specify its CA if private."
-        return RepositoryFault(detail, code="repository.certificate", title="The certificate is not trusted")
-    if isinstance(error, UnknownHost):
-        return RepositoryFault(f"The name {host_of(url)} does not resolve.")
-    why = "did not answer in time" if isinstance(error, TimeoutError) else "does not answer, or closed the connection"
-    return RepositoryFault(f"{host_of(url)} {why} ({type(error).__name__}).")
+def request_failed(error: http_client.RequestError) -> RepositoryFault:
+    """Return the error for a request without a complete response."""
+    detail = str(error)
+    match error:
+        case http_client.NotAllowed(refused=refused):
+            return RepositoryFault(detail, code=refused.code, title=refused.title)
+        case http_client.NotTrusted():
+            detail += " Specify its CA if private."
+            return RepositoryFault(detail, code="repository.certificate", title="The certificate is not trusted")
+        case http_client.BadRedirect():
+            return RepositoryFault(
+                detail, code="repository.redirect", title="The repository's redirect is not followed"
+            )
+        case http_client.TooLarge():
+            return RepositoryFault(detail, code="repository.too_large", title="The repository's answer is too large")
+    return RepositoryFault(detail)
 
 
 def repository_status(url: str, status: int) -> RepositoryFault:
@@ -49,29 +48,6 @@ def repository_status(url: str, status: int) -> RepositoryFault:
         detail = f"{host_of(url)} answered 404. Check the path of the address."
         return RepositoryFault(detail, code="repository.not_found", title="There is no repository at this address")
     return RepositoryFault(f"{host_of(url)} answered {status}. The next refresh retries.", code="repository.status")
-
-
-def repository_address_refused(url: str, refused: AddressRefused) -> RepositoryFault:
-    """Return the error of an address that the portal does not connect to."""
-    return RepositoryFault(f"{host_of(url)}: {reason(refused)}", code=refused.code, title=refused.title)
-
-
-def redirect_without_tls(url: str, following: str) -> RepositoryFault:
-    """Return the error for a redirect from HTTPS to plain HTTP."""
-    detail = f"{host_of(url)} redirects to {host_of(following)} without TLS. The redirect is not followed."
-    return RepositoryFault(detail, code="repository.redirect", title="The repository's redirect is not followed")
-
-
-def too_many_redirects(url: str) -> RepositoryFault:
-    """Return the error for exceeding the redirect limit."""
-    detail = f"{host_of(url)} redirects too many times."
-    return RepositoryFault(detail, code="repository.redirect", title="The repository's redirect is not followed")
-
-
-def answer_too_large(url: str, limit: int) -> RepositoryFault:
-    """Return the error for a response above the size limit."""
-    detail = f"The answer of {host_of(url)} is larger than {limit // 1024 // 1024} MB."
-    return RepositoryFault(detail, code="repository.too_large", title="The repository's answer is too large")
 
 
 def not_an_index(url: str, why: str) -> RepositoryFault:

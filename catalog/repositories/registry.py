@@ -10,8 +10,9 @@ from dataclasses import dataclass, field
 from typing import Any
 from urllib.parse import urlencode, urljoin, urlsplit
 
+from anywhere.lib.http_client import Response
 from catalog.repositories import errors
-from catalog.repositories.client import RepositoryClient, StreamedAnswer
+from catalog.repositories.client import RepositoryClient
 
 MANIFESTS = "application/vnd.oci.image.manifest.v1+json, application/vnd.docker.distribution.manifest.v2+json"
 INDEX = "application/vnd.oci.image.index.v1+json"
@@ -156,7 +157,7 @@ class OciRegistry:
             given["Authorization"] = token
         return self.client.get(url, given, limit=limit, sign_in=False, method=method)
 
-    def _authorization(self, refused: StreamedAnswer, scope: str) -> str:
+    def _authorization(self, refused: Response, scope: str) -> str:
         """Return the Authorization header that the challenge asks for: a bearer token for the scope, or basic auth."""
         challenge = refused.headers.get("WWW-Authenticate", "")
         if challenge.lower().startswith("basic"):
@@ -187,7 +188,7 @@ def _pull(name: str) -> str:
     return f"repository:{name}:pull"
 
 
-def _checked(answer: StreamedAnswer) -> StreamedAnswer:
+def _checked(answer: Response) -> Response:
     if answer.status != 200:
         raise errors.repository_status(answer.url, answer.status)
     return answer

@@ -77,7 +77,7 @@ def _download_index(repository: Repository, file: IO[bytes]) -> dict[str, str]:
         if answer.status != 200:
             raise errors.repository_status(answer.url, answer.status)
         digest = hashlib.sha256()
-        while data := answer.read(256 * 1024):
+        for data in answer.chunks:
             digest.update(data)
             file.write(data)
         file.seek(0)

@@ -37,6 +37,19 @@ clusters:
   allowLoopback: false
   allowInsecureTls: false
 
+# Whether alert channels may send to private addresses, such as an Alertmanager in your network. Everyone who can add
+# a channel can then make the portal send requests into that network.
+alerts:
+  allowPrivateReceivers: false
+
+# The HTTP proxy for repositories, receivers of alerts and issuers of tokens: a URL (http://user:password@host:3128), or a
+# Secret that holds it. noProxy lists the names, domains and networks that are reached directly, separated by commas.
+proxy:
+  url: ""
+  existingSecret: ""
+  existingSecretKey: uri
+  noProxy: ""
+
 # Web pages of services, each on its own subdomain of this URL, such as https://apps.example.com; off when empty.
 # It needs wildcard DNS and, for https, a wildcard certificate; preferably outside the domain of publicUrl.
 pages:

@@ -34,7 +34,7 @@ def is_ready(home: Path) -> bool:
     """Return whether the practice server answers."""
     try:
         _, url, context = _endpoint(home)
-        with urllib.request.urlopen(f"{url}/healthz", timeout=2, context=context) as answer:
+        with _opener(context).open(f"{url}/healthz", timeout=2) as answer:
             return answer.status == 200
     except (PracticeError, OSError):
         return False
@@ -95,6 +95,11 @@ def _endpoint(home: Path) -> tuple[str, str, ssl.SSLContext]:
     return token, url, context
 
 
+def _opener(context: ssl.SSLContext) -> urllib.request.OpenerDirector:
+    """Return an opener that ignores HTTPS_PROXY: the practice server is one of the portal's own processes."""
+    return urllib.request.build_opener(urllib.request.ProxyHandler({}), urllib.request.HTTPSHandler(context=context))
+
+
 def _call(home: Path, method: str, path: str, body: dict[str, Any] | None = None) -> Any:
     token, url, context = _endpoint(home)
     request = urllib.request.Request(
@@ -104,7 +109,7 @@ def _call(home: Path, method: str, path: str, body: dict[str, Any] | None = None
         headers={"Authorization": f"Bearer {token}", "Content-Type": "application/json"},
     )
     try:
-        with urllib.request.urlopen(request, timeout=TIMEOUT_SECONDS, context=context) as answer:
+        with _opener(context).open(request, timeout=TIMEOUT_SECONDS) as answer:
             return json.load(answer)
     except urllib.error.HTTPError as exc:
         raise _refused(exc) from exc

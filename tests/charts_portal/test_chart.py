@@ -242,3 +242,28 @@ def test_an_invalid_value_is_refused_with_its_name(helm: Path, setting: str, wor
     answer = helm_template(helm, "--set", setting)
     assert answer.returncode != 0
     assert words in answer.stderr
+
+
+@pytest.mark.parametrize(
+    ("given", "source"),
+    [
+        ("proxy.url=http://me:hush@proxy:3128", {"name": "portal-anywhere-addresses", "key": "proxy-url"}),
+        ("proxy.existingSecret=mine", {"name": "mine", "key": "uri"}),
+    ],
+)
+def test_the_proxy_reaches_every_process_from_a_secret(helm: Path, given: str, source: Manifest) -> None:
+    secrets = "database.existingSecret=db,redis.existingSecret=valkey"
+    manifests = rendered(helm, "--set", f"{given},proxy.noProxy=.corp,{secrets}")
+    for environment in map(environment_of, pods_of(manifests)):
+        for name in ("HTTPS_PROXY", "HTTP_PROXY"):
+            assert environment[name]["valueFrom"] == {"secretKeyRef": source}
+        assert environment["NO_PROXY"]["value"] == ".corp"
+    holders = [item["metadata"]["name"] for item in manifests if "hush" in str(item)]
+    assert holders == [source["name"]] * ("hush" in given)
+
+
+@pytest.mark.parametrize("arguments", [(), ("--set", "proxy=null,alerts=null")], ids=["defaults", "reused values"])
+def test_by_default_there_is_no_proxy_and_no_private_receiver(helm: Path, arguments: tuple[str, ...]) -> None:
+    for environment in map(environment_of, pods_of(rendered(helm, *arguments))):
+        assert environment["ANYWHERE_ALLOW_PRIVATE_RECEIVERS"]["value"] == "false"
+        assert "HTTPS_PROXY" not in environment

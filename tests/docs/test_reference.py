@@ -13,7 +13,7 @@ from tests.docs.pages import ROOT
 REFERENCE = ROOT / "docs" / "reference"
 SETTINGS = (REFERENCE / "settings.md").read_text()
 ROLES = (REFERENCE / "roles.md").read_text()
-VARIABLE = re.compile(r"(?:ANYWHERE_[A-Z_]+[A-Z]|DATABASE_URL|REDIS_URL)$")
+VARIABLE = re.compile(r"(?:ANYWHERE_[A-Z_]+[A-Z]|DATABASE_URL|REDIS_URL|HTTPS_PROXY|NO_PROXY)$")
 READERS = {"text", "words", "number", "flag"}
 OF_THE_TESTS = {"ANYWHERE_TEST_DATABASE", "ANYWHERE_SUPERVISED"}  # not set by users
 

@@ -42,7 +42,7 @@ valueFrom:
   secretKeyRef:
 {{- if .given.existingSecret }}
     name: {{ .given.existingSecret }}
-    key: {{ .given.existingSecretKey }}
+    key: {{ .given.existingSecretKey | default "uri" }}
 {{- else }}
     name: {{ include "anywhere.fullname" .root }}-addresses
     key: {{ .key }}
@@ -78,8 +78,18 @@ valueFrom:
   value: {{ .Values.clusters.allowLoopback | quote }}
 - name: ANYWHERE_ALLOW_INSECURE_TLS
   value: {{ .Values.clusters.allowInsecureTls | quote }}
+- name: ANYWHERE_ALLOW_PRIVATE_RECEIVERS
+  value: {{ (.Values.alerts).allowPrivateReceivers | default false | quote }}
 - name: ANYWHERE_PRACTICE
   value: "false"
+{{- if or (.Values.proxy).url (.Values.proxy).existingSecret }}
+{{- range list "HTTPS_PROXY" "HTTP_PROXY" }}
+- name: {{ . }}
+  {{- include "anywhere.addressFrom" (dict "root" $ "given" $.Values.proxy "key" "proxy-url") | nindent 2 }}
+{{- end }}
+- name: NO_PROXY
+  value: {{ .Values.proxy.noProxy | default "" | quote }}
+{{- end }}
 {{- range $name, $value := .Values.extraEnv }}
 - name: {{ $name }}
   value: {{ $value | quote }}

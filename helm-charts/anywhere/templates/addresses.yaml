@@ -1,4 +1,4 @@
-{{- if not (and .Values.database.existingSecret .Values.redis.existingSecret) }}
+{{- if or (.Values.proxy).url (not (and .Values.database.existingSecret .Values.redis.existingSecret)) }}
 apiVersion: v1
 kind: Secret
 metadata:
@@ -16,5 +16,8 @@ stringData:
   {{- end }}
   {{- if not .Values.redis.existingSecret }}
   redis-url: {{ .Values.redis.url | quote }}
+  {{- end }}
+  {{- with (.Values.proxy).url }}
+  proxy-url: {{ . | quote }}
   {{- end }}
 {{- end }}

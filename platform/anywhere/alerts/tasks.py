@@ -31,7 +31,7 @@ def send_heartbeat() -> None:
     """Ping the external heartbeat URL, if set, while the portal is healthy; that monitor alerts when pings stop."""
     if settings.HEARTBEAT_URL and portal.is_healthy(timezone.now()):
         try:
-            requests.get(settings.HEARTBEAT_URL)
+            requests.get(settings.HEARTBEAT_URL, is_from_settings=True)
         except NotDelivered as error:
             logger.warning("heartbeat.not_sent", extra={"reason": error.detail})
 

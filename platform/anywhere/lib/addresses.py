@@ -1,7 +1,8 @@
 """Which addresses the portal may connect to: pure decisions over parsed hosts and resolved IPs.
 
 Always refused: cloud metadata services, link-local, unspecified, multicast and reserved ranges, and names that mean
-something only inside a cluster. Loopback is refused unless allowed. Private ranges are fine: most clusters live there.
+something only inside a cluster. Loopback is refused unless allowed. Private ranges are allowed unless refused: most
+clusters live there.
 Callers resolve a name once, pass the results to `AddressPolicy.choose` and connect to an address that it returns,
 so that the name cannot resolve differently between the check and the use.
 """
@@ -99,6 +100,7 @@ class AddressPolicy:
     """The policy for outgoing connections. The default refuses loopback."""
 
     allow_loopback: bool = False
+    allow_private: bool = True
 
     def check(self, server: ServerAddress) -> None:
         """Raise AddressRefused when the server may not be connected to, judged by its name and port."""
@@ -113,7 +115,7 @@ class AddressPolicy:
             return
         if name in METADATA_NAMES:
             raise _refused("metadata", f"{name} is a cloud's metadata service, not a cluster.")
-        if name in LOOPBACK_NAMES or name.endswith(".localhost"):
+        if is_loopback_name(name):
             self._check_loopback(name)
         if name in INSIDE_NAMES or name.endswith(INSIDE_SUFFIXES):
             raise _refused(
@@ -132,6 +134,8 @@ class AddressPolicy:
                 raise _refused("link_local", f"{given} is a link-local address.")
             elif one.is_unspecified or one.is_multicast or _is_reserved(one):
                 raise _refused("reserved", f"{given} is not the address of one machine.")
+            elif not (self.allow_private or one.is_global):
+                raise _refused("private", "The address is in a private network. The portal's operator can allow that.")
 
     def choose(self, host: str, resolved: Iterable[str]) -> list[str]:
         """Return the addresses to try, in order, after every one of them has been checked.
@@ -218,6 +222,11 @@ def canonical_host(host: str) -> str:
     if len(text) > 253 or not all(_LABEL.match(label) for label in labels):
         raise _malformed("The host of the server's URL is not a valid name.")
     return text
+
+
+def is_loopback_name(host: str) -> bool:
+    """Return whether a canonical host name stands for the machine that uses it."""
+    return host in LOOPBACK_NAMES or host.endswith(".localhost")
 
 
 def literal(host: str) -> IPAddress | None:

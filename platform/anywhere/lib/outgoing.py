@@ -1,24 +1,29 @@
-"""Connections to user-supplied HTTP servers: notification receivers and chart repositories.
+"""Where requests to servers that users name may go, and by which route; `http_client` sends them.
 
-The name is resolved once, every address is checked by the policy, and the connection goes to a checked one.
+The name is resolved once, every address is checked by the policy, and the connection goes to a checked one. A proxy
+is given the name instead, because its rules are about names, and often only it can resolve them.
 """
 
 from __future__ import annotations
 
+import ipaddress
+import re
 import socket
-import ssl
-from dataclasses import dataclass
+from contextlib import suppress
+from dataclasses import dataclass, field
 from urllib.parse import urlsplit
+from urllib.request import proxy_bypass_environment  # type: ignore[attr-defined]  # typeshed lacks it
 
 from django.conf import settings
 
 from anywhere.lib import addresses
 from anywhere.lib.addresses import AddressPolicy, AddressRefused
 
-CONNECT_SECONDS = 5.0
-MAX_ADDRESSES = 3
+Origin = tuple[str, int, bool]
+
 PLAIN_PORT, TLS_PORT = 80, 443
 REFUSED = {"address.loopback": "This address is the portal's own machine."}  # wording that mentions no cluster
+_AUTHORITY = re.compile(r"^(?:[^/?#]*//)?([^/?#]*)")
 
 
 @dataclass(frozen=True)
@@ -31,13 +36,33 @@ class Destination:
     path: str
 
     @property
-    def origin(self) -> tuple[str, int, bool]:
+    def origin(self) -> Origin:
         """Return the origin that credentials are bound to."""
         return self.host, self.port, self.is_tls
 
+    @property
+    def scheme(self) -> str:
+        """Return http or https."""
+        return "https" if self.is_tls else "http"
 
-class UnknownHost(OSError):
-    """The host name does not resolve."""
+    @property
+    def netloc(self) -> str:
+        """Return the Host header, which leaves out the scheme's usual port."""
+        is_usual = self.port == (TLS_PORT if self.is_tls else PLAIN_PORT)
+        return addresses.host_in_url(self.host) + ("" if is_usual else f":{self.port}")
+
+
+@dataclass(frozen=True)
+class Route:
+    """The checked addresses to try, in order; or the host to ask a proxy for."""
+
+    hosts: list[str]
+    proxy: str = field(default="", repr=False)
+
+
+def host_of(url: str) -> str:
+    """Return the part of a URL that is safe to show: the path and query of a signed URL are secret."""
+    return _AUTHORITY.findall(url)[0].rpartition("@")[2][:100]
 
 
 def reason(refused: AddressRefused) -> str:
@@ -45,9 +70,9 @@ def reason(refused: AddressRefused) -> str:
     return REFUSED.get(refused.code, refused.detail)
 
 
-def policy() -> AddressPolicy:
-    """Return the address policy: the same as for clusters."""
-    return AddressPolicy(allow_loopback=settings.ALLOW_LOOPBACK_CLUSTERS)
+def policy(*, allow_private: bool = True) -> AddressPolicy:
+    """Return the address policy: by default the same as for clusters."""
+    return AddressPolicy(allow_loopback=settings.ALLOW_LOOPBACK_CLUSTERS, allow_private=allow_private)
 
 
 def parse(url: str) -> Destination:
@@ -73,35 +98,32 @@ def parse(url: str) -> Destination:
     return Destination(addresses.canonical_host(host), port, is_tls, path)
 
 
-def connect(target: Destination, tls: ssl.SSLContext | None = None) -> socket.socket:
-    """Return a connection to the first address that answers.
+def route(target: Destination, allowed: AddressPolicy) -> Route:
+    """Return the way to a target; raise AddressRefused, or socket.gaierror for a name that nobody can resolve."""
+    allowed.check_host(target.host)
+    if not (proxy := proxy_for(target)):
+        return Route(allowed.choose(target.host, _resolve(target)))
+    with suppress(socket.gaierror):
+        allowed.choose(target.host, _resolve(target))
+    return Route([target.host], proxy)
 
-    Raise AddressRefused when the portal may not connect to it, UnknownHost or another OSError when none answers.
-    """
-    allowed = policy().choose(target.host, _resolve(target))
-    failure: OSError | None = None
-    for address in allowed[:MAX_ADDRESSES]:
-        try:
-            plain = socket.create_connection((address, target.port), timeout=CONNECT_SECONDS)
-        except OSError as error:
-            failure = error
-            continue
-        if not target.is_tls:
-            return plain
-        try:
-            return (tls or ssl.create_default_context()).wrap_socket(plain, server_hostname=target.host)
-        except BaseException:
-            plain.close()
-            raise
-    raise failure or OSError("no address")
+
+def proxy_for(target: Destination) -> str:
+    """Return the URL of the proxy for a target, or "" for loopback and for what NO_PROXY lists."""
+    proxy = settings.HTTPS_PROXY if target.is_tls else settings.HTTP_PROXY
+    address = addresses.literal(target.host)
+    if not proxy or (address.is_loopback if address else addresses.is_loopback_name(target.host)):
+        return ""
+    for entry in settings.NO_PROXY.replace(",", " ").split():
+        with suppress(ValueError):
+            if address and address in ipaddress.ip_network(entry, strict=False):
+                return ""
+        if proxy_bypass_environment(f"{target.host}:{target.port}", {"no": entry.removeprefix("*.")}):
+            return ""
+    return proxy if "://" in proxy else f"http://{proxy}"
 
 
 def _resolve(target: Destination) -> list[str]:
-    policy().check_host(target.host)
     if addresses.literal(target.host) is not None:
         return [target.host]
-    try:
-        found = socket.getaddrinfo(target.host, target.port, type=socket.SOCK_STREAM)
-    except (OSError, UnicodeError):
-        raise UnknownHost(f"The name {target.host} does not resolve.") from None
-    return [str(info[4][0]) for info in found]
+    return [str(info[4][0]) for info in socket.getaddrinfo(target.host, target.port, type=socket.SOCK_STREAM)]

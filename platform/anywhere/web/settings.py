@@ -100,6 +100,12 @@ METRICS_TOKEN = env.text("ANYWHERE_METRICS_TOKEN", "")  # for Prometheus
 HEARTBEAT_URL = env.text("ANYWHERE_HEARTBEAT_URL", "")
 TELEGRAM_URL = env.text("ANYWHERE_TELEGRAM_URL", "https://api.telegram.org").rstrip("/")
 PAGERDUTY_URL = env.text("ANYWHERE_PAGERDUTY_URL", "https://events.pagerduty.com").rstrip("/")
+ALLOW_PRIVATE_RECEIVERS = env.flag("ANYWHERE_ALLOW_PRIVATE_RECEIVERS", True)
+
+# For repositories, receivers of alerts and issuers of tokens; never for clusters or between the portal's processes.
+HTTPS_PROXY = env.text("HTTPS_PROXY", "") or env.text("https_proxy", "")
+HTTP_PROXY = env.text("HTTP_PROXY", "") or env.text("http_proxy", "")
+NO_PROXY = env.text("NO_PROXY", "") or env.text("no_proxy", "")
 
 AUTH_USER_MODEL = "accounts.User"
 AUTHENTICATION_BACKENDS = ["django.contrib.auth.backends.ModelBackend"]
@@ -221,5 +227,8 @@ LOGGING = {
     },
     "handlers": {"console": _console},
     "root": {"handlers": ["console"], "level": env.text("ANYWHERE_LOG_LEVEL", "INFO")},
-    "loggers": {"django.security.DisallowedHost": {"level": "ERROR"}},
+    "loggers": {
+        "django.security.DisallowedHost": {"level": "ERROR"},
+        "httpcore2": {"level": "INFO"},  # at DEBUG it logs headers
+    },
 }

@@ -164,8 +164,8 @@ def test_an_alertmanager_gets_begin_and_end(hook):
 
 
 @pytest.mark.parametrize(("status", "is_passing"), [(302, False), (404, False), (429, True), (503, True)])
-def test_an_http_error_is_classified_as_retryable_or_not_and_redacted(hook, status, is_passing):
-    hook.status, hook.answer = status, b"token=abcdef is wrong"
+def test_an_http_error_is_classified_as_retryable_or_not_and_its_body_is_not_shown(hook, status, is_passing):
+    hook.status, hook.answer = status, b"abcdef, a page of the intranet"
     with pytest.raises(NotDelivered, match=str(status)) as refused:
         send("slack", {"url": hook.url})
     assert refused.value.retryable is is_passing

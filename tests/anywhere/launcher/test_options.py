@@ -78,6 +78,18 @@ def test_the_environment_of_the_processes_holds_no_administrators_password(tmp_p
     assert environment["PATH"].startswith(str(home.bin))
 
 
+def test_the_proxy_reaches_the_settings_of_every_process(tmp_path: Path) -> None:
+    home = Home.of(tmp_path)
+    given = {**PROGRAMS, "HTTPS_PROXY": "http://a:3128", "http_proxy": "http://b:3128", "NO_PROXY": ".corp"}
+    environment = shared_environment(read_options({}), home, load_keys(home), "postgresql://x/a", "redis://y", given)
+    assert all(
+        program.environment == environment for program in application_programs(read_options({}), home, environment)
+    )
+    code = "from anywhere.web import settings as s; print(s.HTTPS_PROXY, s.HTTP_PROXY, s.NO_PROXY)"
+    printed = subprocess.check_output([sys.executable, "-c", code], env=environment, text=True, timeout=120)
+    assert printed.split() == ["http://a:3128", "http://b:3128", ".corp"]
+
+
 def test_no_secret_is_an_argument_of_a_process(tmp_path: Path) -> None:
     home = Home.of(tmp_path)
     keys = load_keys(home)

@@ -76,6 +76,13 @@ def test_compose_moves_the_addresses_of_the_gate_with_its_port() -> None:
     assert gate["environment"]["ANYWHERE_PAGES_URL"] == "http://apps.localhost:9002"
 
 
+def test_compose_gives_the_proxy_to_each_of_our_processes() -> None:
+    services = compose_services(HTTPS_PROXY="http://a:3128", http_proxy="http://b:3128", NO_PROXY=".corp")
+    for name in OURS:
+        given = [services[name]["environment"][key] for key in ("HTTPS_PROXY", "HTTP_PROXY", "NO_PROXY")]
+        assert given == ["http://a:3128", "http://b:3128", ".corp"]
+
+
 def test_compose_gives_our_processes_no_privileges() -> None:
     for service in OURS.values():
         assert service["read_only"] is True and service["cap_drop"] == ["ALL"]

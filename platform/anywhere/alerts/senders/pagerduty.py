@@ -39,10 +39,11 @@ def _send(delivery: Delivery) -> None:
         }
         links = [{"href": about[0].url if len(about) == 1 else message.url, "text": messages.OPEN_PAGE}]
         event = {"routing_key": key, "event_action": "trigger", "dedup_key": incident}
-        requests.post(address, event | {"payload": payload, "links": links})
+        requests.post(address, event | {"payload": payload, "links": links}, is_from_settings=True)
     is_test = any(entry.event == messages.TEST for entry in message.entries)
     for incident in (*message.ended, *([delivery.id] if is_test else [])):
-        requests.post(address, {"routing_key": key, "event_action": "resolve", "dedup_key": incident})
+        event = {"routing_key": key, "event_action": "resolve", "dedup_key": incident}
+        requests.post(address, event, is_from_settings=True)
 
 
 SENDER = Sender((Setting("key", _key, is_secret=True),), _send)

@@ -1,27 +1,22 @@
-"""HTTP requests to receivers of messages, only to addresses that the portal may connect to.
-
-The name is resolved once, every address is checked, and the connection goes to a checked one. No redirect is followed,
-and the whole request has one deadline.
-"""
+"""HTTP requests to receivers of messages. No redirect is followed, and of a response only the status is read."""
 
 from __future__ import annotations
 
-import http.client
 import json
-import socket
-import ssl
-import threading
 from collections.abc import Mapping
+from http import HTTPStatus
 from typing import Any
 
+from django.conf import settings
+
 from anywhere.alerts.errors import NotDelivered
-from anywhere.lib import outgoing, redact
+from anywhere.lib import outgoing
 from anywhere.lib.addresses import AddressRefused
+from anywhere.lib.http_client import HttpClient, NotAllowed, RequestError
 
 DEADLINE_SECONDS = 15.0
-MAX_REASON = 300
-MAX_READ = 2048
 TRY_AGAIN = frozenset({408, 425, 429})
+PHRASES = {status.value: f" {status.phrase}" for status in HTTPStatus}
 
 
 def read_url(value: Any) -> str:
@@ -29,60 +24,35 @@ def read_url(value: Any) -> str:
     if not isinstance(value, str):
         raise ValueError("Enter an address that begins with https:// or http://.")
     try:
-        outgoing.policy().check_host(outgoing.parse(value.strip()).host)
+        outgoing.policy(allow_private=settings.ALLOW_PRIVATE_RECEIVERS).check_host(outgoing.parse(value.strip()).host)
     except AddressRefused as refused:
         raise ValueError(outgoing.reason(refused)) from None
     return value.strip()
 
 
-def post(url: str, body: Any, headers: Mapping[str, str] | None = None) -> bytes:
-    """Send JSON data (or raw bytes) and return the start of the response body.
+def post(url: str, body: Any, headers: Mapping[str, str] | None = None, *, is_from_settings: bool = False) -> None:
+    """Send JSON data (or raw bytes). A URL from the portal's settings may always be a private address.
 
     Raise NotDelivered for a non-2xx response or no response. The error never contains the URL, which may be a secret.
     """
     data = body if isinstance(body, bytes) else json.dumps(body).encode()
-    return _request("POST", url, data, {"Content-Type": "application/json", **(headers or {})})
+    _request("POST", url, data, {"Content-Type": "application/json", **(headers or {})}, is_from_settings)
 
 
-def get(url: str) -> bytes:
-    """Send a GET request and return the start of the response body; raise the same errors as `post`."""
-    return _request("GET", url, None, {})
+def get(url: str, *, is_from_settings: bool = False) -> None:
+    """Send a GET request; raise the same errors as `post`."""
+    _request("GET", url, b"", {}, is_from_settings)
 
 
-def _request(method: str, url: str, data: bytes | None, headers: Mapping[str, str]) -> bytes:
+def _request(method: str, url: str, data: bytes, headers: Mapping[str, str], is_from_settings: bool) -> None:
+    client = HttpClient(DEADLINE_SECONDS, allow_private=is_from_settings or settings.ALLOW_PRIVATE_RECEIVERS)
     try:
-        target = outgoing.parse(url)
-        sock = outgoing.connect(target)
-    except AddressRefused as refused:
-        raise NotDelivered(outgoing.reason(refused)) from None
-    except outgoing.UnknownHost:
-        raise NotDelivered("The receiver's host name does not resolve.", retryable=True) from None
-    except ssl.SSLCertVerificationError:
-        raise NotDelivered("The certificate of the receiver is not trusted.", retryable=True) from None
-    except OSError as error:
-        raise _no_response(error) from None
-    connection = http.client.HTTPConnection(target.host, target.port)
-    connection.sock = sock
-    deadline = threading.Timer(DEADLINE_SECONDS, sock.shutdown, [socket.SHUT_RDWR])  # socket timeouts are per read
-    deadline.start()
-    try:
-        connection.request(method, target.path, data, {"User-Agent": "Anywhere", **headers})
-        answer = connection.getresponse()
-        received = answer.read(MAX_READ)
-    except (OSError, http.client.HTTPException) as error:
-        raise _no_response(error) from None
-    finally:
-        deadline.cancel()
-        connection.close()
-    if 200 <= answer.status < 300:
-        return received
-    excerpt = redact.text(received.decode(errors="replace"), limit=MAX_REASON).strip()
-    is_passing = answer.status >= 500 or answer.status in TRY_AGAIN
-    raise NotDelivered(f"The receiver answered {answer.status}: {excerpt or 'no reason'}", retryable=is_passing)
-
-
-def _no_response(error: Exception) -> NotDelivered:
-    reason = (
-        "did not answer in time" if isinstance(error, TimeoutError) else f"does not answer ({type(error).__name__})"
-    )
-    return NotDelivered(f"The receiver {reason}.", retryable=True)
+        with client.request(method, url, headers, data, limit=0) as response:
+            status = response.status
+    except NotAllowed as error:
+        raise NotDelivered(outgoing.reason(error.refused)) from None
+    except RequestError as error:
+        raise NotDelivered(f"The receiver {error.reason}", retryable=True) from None
+    if not 200 <= status < 300:
+        is_passing = status >= 500 or status in TRY_AGAIN
+        raise NotDelivered(f"The receiver answered {status}{PHRASES.get(status, '')}.", retryable=is_passing)

@@ -32,7 +32,7 @@ def _send(delivery: Delivery) -> None:
     text = messages.plain_text(delivery.message)
     text = text if len(text) <= LONGEST else text[: LONGEST - 1] + "…"
     body = {"chat_id": delivery.settings["chat"], "text": text, "link_preview_options": {"is_disabled": True}}
-    requests.post(f"{settings.TELEGRAM_URL}/bot{delivery.settings['token']}/sendMessage", body)
+    requests.post(f"{settings.TELEGRAM_URL}/bot{delivery.settings['token']}/sendMessage", body, is_from_settings=True)
 
 
 SENDER = Sender((Setting("token", _token, is_secret=True), Setting("chat", _chat)), _send)

@@ -22,6 +22,7 @@ from anywhere.kubernetes.gateway import Ref
 from practice import client
 from tests.practice.conftest import PracticeServer
 from tests.support import factories
+from tests.support.company_proxy import company_proxy
 
 pytestmark = pytest.mark.django_db(transaction=True)
 
@@ -51,6 +52,13 @@ def cluster(portal: PracticeServer, acme: Any, alice: Any, carry_out: Any) -> Cl
     operation = carry_out(actions.request_practice(acme, alice))
     assert operation.state == "succeeded", operation.error
     return Cluster.objects.get(pk=operation.subject_id)
+
+
+def test_a_practice_cluster_is_made_without_the_proxy_of_the_environment(request, monkeypatch, tmp_path):
+    with company_proxy("127.0.0.1", {}, tmp_path) as refusing:
+        monkeypatch.setenv("https_proxy", refusing)
+        monkeypatch.setenv("no_proxy", "")
+        assert request.getfixturevalue("cluster").state == "registered"
 
 
 def test_a_practice_cluster_is_made_and_registered(cluster):
