@@ -182,14 +182,14 @@ def _tags(repository: Repository, registry: OciRegistry, address: str, full_name
     if not tags:
         yield UnknownChart(name)
     known = dict(ListedVersion.objects.filter(repository=repository, name=name).values_list("version", "url"))
-    checked = {versions.newest(filter(versions.is_version, tags))}
+    checked = {versions.newest(filter(versions.is_exact, tags))}
     checked |= set(
         Version.objects.filter(package__provider=repository.provider_id, package__name=name).values_list(
             "version", flat=True
         )
     )
     for version, tag in tags.items():
-        if not versions.is_version(version):
+        if not versions.is_exact(version):
             continue  # latest, signatures, notes for Artifact Hub
         url, seen = f"{address}:{tag}", known.get(version, "")
         if version not in checked:

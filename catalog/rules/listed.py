@@ -11,7 +11,7 @@ from typing import Any
 from anywhere.lib.times import format_time, require_time
 from catalog.rules import derive
 from catalog.rules.definition import NAME
-from catalog.rules.versions import is_stable, is_version, key
+from catalog.rules.versions import is_version, parse
 
 MAX_NAME, MAX_VERSION, MAX_URL = 100, 100, 2000
 LIBRARY = "library"
@@ -100,9 +100,21 @@ def _time(text: str) -> str | None:
 
 
 def order(version: str) -> str:
-    """Return a key that orders versions when compared byte by byte."""
-    major, minor, patch, stable, before = key(version)
-    if major < 0:
+    """Return a key that orders versions when compared byte by byte. It is stored, so its form must not change."""
+    parsed = parse(version)
+    if parsed is None:
         return ""
-    parts = "".join(f"{kind}{number:010d}{word}\x01" for kind, number, word in before)
-    return f"{int(is_stable(version))}{major:09d}{minor:09d}{patch:09d}{stable}{parts}"[:200]
+    numbers = "".join(_sortable(number, 9) for number in (parsed.major, parsed.minor, parsed.patch))
+    if parsed.prerelease is None:
+        return f"1{numbers}1"
+    parts = (
+        f"0{_sortable(int(part), 10)}" if part.isdigit() else f"1{0:010d}{part}"
+        for part in parsed.prerelease.split(".")
+    )
+    return (f"0{numbers}0" + "\x01".join(parts) + "\x01")[:200]
+
+
+def _sortable(number: int, width: int) -> str:
+    """Pad a number to the width. A longer one gets ":", which sorts after every digit, and its length."""
+    digits = f"{number:0{width}d}"
+    return digits if len(digits) == width else f":{len(digits):02d}{digits}"

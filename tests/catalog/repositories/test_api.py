@@ -45,7 +45,7 @@ def add(api, **body):
 
 def test_adding_a_repository_reports_imported_and_refused_packages(api, charts):
     charts.publish(at("1.0.0"))
-    charts.publish(at("1.0.0", "odd"), version="3.56")
+    charts.publish(at("1.0.0", "odd"), version="3.5.6.1")
     operation = add(api, name="charts", url=f"{charts.url}/index.yaml")
     assert (operation["state"], operation["subject"]["type"]) == ("succeeded", "repository")
     assert operation["result"]["packages"] == 1
@@ -84,6 +84,20 @@ def test_the_chart_of_a_listed_version_is_fetched_on_demand(api, charts):
     runner.run(api.post(f"/api/v1/repositories/{Repository.objects.get().pk}/refresh/").json()["id"])
     shown = api.get("/api/v1/catalog/packages/web/?version=1.0.0").json()
     assert [version["version"] for version in shown["versions"]] == ["1.1.0", "1.0.0"]
+
+
+@pytest.mark.django_db(transaction=True)
+@pytest.mark.parametrize("version", ["1.0.1767225600", "3.56", "2026.01.05"])
+def test_a_version_that_helm_accepts_is_the_newest_and_opens(api, charts, version):
+    charts.publish(at(f'"{version}"'))
+    charts.publish(at("1.0.999999999"))
+    add(api, name="charts", url=charts.url)
+    refused = api.get("/api/v1/catalog/packages/web/").json()
+    assert refused["version"] == version
+    operation = api.post("/api/v1/organizations/acme/fetch/", {"package": refused["package"], "version": version})
+    assert runner.run(operation.json()["id"]) == "succeeded"
+    shown = api.get("/api/v1/catalog/packages/web/").json()
+    assert [one["version"] for one in shown["versions"]] == [version, "1.0.999999999"]
 
 
 def test_a_taken_provider_name_is_prefixed_and_a_duplicate_repository_is_refused(api, acme, charts):

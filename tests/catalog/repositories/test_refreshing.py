@@ -3,8 +3,11 @@
 from __future__ import annotations
 
 import json
+from importlib import import_module
 
 import pytest
+from django.apps import apps
+from django.db import connection
 from django.utils import timezone
 
 from catalog.models import ListedVersion, Package, Repository
@@ -33,7 +36,7 @@ def test_packages_get_the_metadata_of_their_newest_version(charts, repository):
     charts.publish(at("2.0.0-beta.1"))
     charts.publish(at("1.0.0", "old", deprecated="true"))
     charts.publish(at("1.0.0", "tools", type="library"))
-    charts.publish(at("1.0.0", "odd"), version="3.56")
+    charts.publish(at("1.0.0", "odd"), version="3.5.6.1")
     row = repository(charts.url)
     report = refresh(row)
     assert (report.packages, report.versions, report.added, report.libraries, report.refused) == (2, 4, 4, 1, 1)
@@ -190,6 +193,27 @@ def test_an_internal_error_in_one_repository_is_recorded_and_does_not_block_othe
     assert Package.objects.get().provider_id == second.provider_id
 
 
+def test_versions_that_an_earlier_release_refused_or_misplaced_are_corrected(charts, repository):
+    charts.publish(at("1.0.1767225600"))
+    charts.publish(at("1.0.0-20260105120000"))
+    row = repository(charts.url)
+    refresh(row)
+    positions = dict(ListedVersion.objects.values_list("version", "position"))
+    ListedVersion.objects.update(position="")
+    ListedVersion.objects.filter(version="1.0.1767225600").update(refusal="version")
+    migration = import_module("catalog.migrations.0019_versions_as_helm_reads_them")
+    connection.cursor().execute(migration.READ_AGAIN)
+    migration.order_long_numbers(apps, None)
+    assert (refresh(row).refused, dict(ListedVersion.objects.values_list("version", "position"))) == (0, positions)
+
+
+def test_the_short_tags_of_a_registry_are_no_versions(registry, repository):
+    for tag in ("1", "1.2", "1.2.1767225600"):
+        registry.push("web", at("1.2.1767225600"), tag=tag)
+    refresh(repository(registry.url.replace("http:", "oci:"), plain_http=True))
+    assert [row.version for row in ListedVersion.objects.all()] == ["1.2.1767225600"]
+
+
 def test_a_changed_digest_is_counted(charts, repository):
     charts.publish(at("1.0.0"))
     row = repository(charts.url)
@@ -267,7 +291,7 @@ def test_an_index_in_json_by_a_mirror(charts, repository):
 
 def test_an_entry_that_was_never_offered_is_not_counted_when_it_vanishes(charts, repository):
     charts.publish(at("1.0.0"))
-    charts.publish(at("1.0.0", "odd"), version="3.56")
+    charts.publish(at("1.0.0", "odd"), version="3.5.6.1")
     row = repository(charts.url)
     assert refresh(row).refused == 1
     del charts.entries["odd"]

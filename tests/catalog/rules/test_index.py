@@ -87,7 +87,7 @@ def test_an_entry_that_cannot_be_read_is_listed_as_such():
     ("change", "refusal"),
     [
         ({}, ""),
-        ({"version": "3.56"}, "version"),
+        ({"version": "3.5.6.1"}, "version"),
         ({"type": "library"}, "library"),
         ({"urls": []}, "url"),
         ({"version": None}, "version"),

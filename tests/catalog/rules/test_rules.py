@@ -32,7 +32,7 @@ def test_the_newest_is_the_newest_stable_one_when_there_is_one():
     assert newest([]) is None
 
 
-@pytest.mark.parametrize("text", ["1", "1.0", "01.0.0", "1.0.0-", "latest", "1.0.0/..", "1.0.0 ", "1.0.0-" + "a" * 60])
+@pytest.mark.parametrize("text", ["", "1.", "1.0.0\n", "1.0.0-", "latest", "1.0.0/..", "1.0.0 ", "1.0.0-" + "a" * 60])
 def test_invalid_versions_are_recognized(text):
     assert not is_version(text)
 
