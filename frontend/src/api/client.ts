@@ -1,10 +1,20 @@
-/** The only API client: session cookie, CSRF token, problem details, idempotency keys. */
+/** The only API client, typed by the OpenAPI description: CSRF token, problem details, idempotency keys, ETags. */
 
-import type { ProblemDetails } from './types'
+import createClient, {
+  type Client,
+  type ClientPathsWithMethod,
+  createFinalURL,
+  createQuerySerializer,
+  defaultPathSerializer,
+  type FetchResponse,
+  type RequestBodyOption,
+} from 'openapi-fetch'
+import type { paths } from './generated'
+import type { Parsed, ProblemDetails } from './types'
 
 export const unexpectedResponse = 'Unexpected response from Anywhere'
 
-const base = '/api/v1/'
+const base = '/api/v1'
 
 /** An API error response or a network failure. `fields` maps dotted paths to messages. */
 export class Problem extends Error {
@@ -30,10 +40,22 @@ export class Problem extends Error {
   }
 }
 
-type QueryValue = string | number | boolean | null | undefined | string[]
-export interface CallOptions {
-  query?: Record<string, QueryValue>
-  body?: unknown
+type Paths = { [Url in keyof paths as Url extends `${typeof base}${infer Rest}` ? Rest : never]: paths[Url] }
+export type Method = 'get' | 'post' | 'put' | 'patch' | 'delete'
+/** The paths that have this method. */
+export type Route<M extends Method> = ClientPathsWithMethod<Client<Paths>, M>
+type Endpoint<M extends Method, R extends Route<M>> = NonNullable<Paths[R][M]>
+type Params<M extends Method, R extends Route<M>> = Pick<Endpoint<M, R>['parameters'], 'path' | 'query'>
+/** The query parameters of a GET. */
+export type Query<R extends Route<'get'>> = NonNullable<Params<'get', R>['query']>
+/** The path parameters, query and body of a request. */
+export type Input<M extends Method, R extends Route<M>> = Params<M, R> & RequestBodyOption<Endpoint<M, R>>
+/** The body of a successful response. */
+export type Output<M extends Method, R extends Route<M>> = Parsed<
+  Extract<FetchResponse<Endpoint<M, R>, object, 'application/json'>, { data: unknown }>['data']
+>
+
+interface CallOptions {
   signal?: AbortSignal
   /** The same key means the same submission: reuse it until the form changes. */
   idempotencyKey?: string
@@ -42,6 +64,9 @@ export interface CallOptions {
   /** The last seen ETag, for resources without a generation; works like `seen`. */
   tag?: string
 }
+/** An edit states the version it is based on, so that it cannot overwrite a concurrent edit. */
+type EditOptions = CallOptions & ({ seen: number | null | undefined } | { tag: string | undefined })
+type Call = CallOptions & { path?: Record<string, unknown>; query?: Record<string, unknown>; body?: unknown }
 
 /** A new key for one user action. */
 export function newIdempotencyKey(): string {
@@ -49,47 +74,41 @@ export function newIdempotencyKey(): string {
   return Array.from(crypto.getRandomValues(new Uint8Array(16)), (b) => b.toString(16).padStart(2, '0')).join('')
 }
 
-/** The API URL for `path` and its query; empty values are omitted, and a list repeats its parameter. */
-export function apiUrl(path: string, query: Record<string, QueryValue> = {}): string {
-  const search = new URLSearchParams()
-  for (const [key, value] of Object.entries(query)) {
-    if (Array.isArray(value)) for (const each of value) search.append(key, each)
-    else if (value !== undefined && value !== null && value !== '') search.set(key, String(value))
-  }
-  const text = search.toString()
-  return base + path.replace(/^\//, '') + (text ? `?${text}` : '')
-}
+/** Empty values are omitted, and a list repeats its parameter. */
+const querySerializer = (query: object) =>
+  createQuerySerializer()(Object.fromEntries(Object.entries(query).filter(([, value]) => value !== '')))
+
+const urlOf = (route: string, params: Call) =>
+  createFinalURL(route, { baseUrl: base, params, querySerializer, pathSerializer: defaultPathSerializer })
+
+/** The URL of a GET, for links and event streams. */
+export const apiUrl: <R extends Route<'get'>>(route: R, params: Params<'get', R>) => string = urlOf
+
+/** The URL of a WebSocket, which OpenAPI does not describe. */
+export const socketUrl = (path: string, query: Call['query']): string =>
+  window.location.origin.replace('http', 'ws') + urlOf(path, { query })
+
+/** Filter values from the page's URL, where the API takes only a fixed set: the server refuses others. */
+export const fromPageUrl = <T extends string>(values: string[]) => values as T[]
 
 function csrfToken(): string {
   return /(?:^|;\s*)csrftoken=([^;]+)/.exec(document.cookie)?.[1] ?? ''
 }
 
-/** Converts an error response to a Problem. */
-export async function toProblem(response: Response): Promise<Problem> {
-  const type = response.headers.get('content-type') ?? ''
-  if (type.includes('json')) {
-    const body = (await response.json().catch(() => null)) as Partial<ProblemDetails> | null
-    if (body && typeof body.code === 'string') {
-      return new Problem(
-        {
-          title: body.title || body.detail || 'The request was refused',
-          detail: body.detail ?? '',
-          code: body.code,
-          status: response.status,
-          fields: body.fields,
-          operation: body.operation,
-        },
-        body as Record<string, unknown>,
-      )
-    }
+/** Converts the status and the parsed body of an error response to a Problem. */
+export function toProblem(status: number, parsed: unknown): Problem {
+  const body = parsed as Partial<ProblemDetails> | null | undefined
+  if (typeof body?.code === 'string') {
+    const title = body.title || body.detail || 'The request was refused'
+    return new Problem({ ...body, title, detail: body.detail ?? '', code: body.code, status }, body)
   }
-  const isServerFault = response.status >= 500
+  const isServerFault = status >= 500
   const reassurance = isServerFault ? ' Your services keep running.' : ''
   return new Problem({
-    status: response.status,
+    status,
     code: isServerFault ? 'portal.unavailable' : 'portal.unexpected_answer',
     title: isServerFault ? unexpectedResponse : 'The request was refused',
-    detail: `The server responded with status ${response.status}.${reassurance}`,
+    detail: `The server responded with status ${status}.${reassurance}`,
   })
 }
 
@@ -97,14 +116,14 @@ export async function toProblem(response: Response): Promise<Problem> {
 const retries = { times: 20, ms: 500 }
 
 /** Sends a request. A duplicate, e.g. from a double click, shares the response of the first. */
-async function call<T>(method: string, path: string, options: CallOptions = {}): Promise<T> {
+async function call(method: Method, route: string, options: Call): Promise<unknown> {
   const sent =
-    method === 'POST' || method === 'PATCH'
-      ? { ...options, idempotencyKey: options.idempotencyKey ?? newIdempotencyKey() }
+    method === 'post' || method === 'patch'
+      ? { ...options, body: options.body ?? {}, idempotencyKey: options.idempotencyKey ?? newIdempotencyKey() }
       : options
   for (let attempt = 1; ; attempt += 1) {
     try {
-      return await callOnce<T>(method, path, sent)
+      return await callOnce(method, route, sent)
     } catch (error) {
       if (!(error instanceof Problem) || error.code !== 'idempotency.in_flight' || attempt === retries.times)
         throw error
@@ -131,59 +150,61 @@ function keep(url: string, tag: string | null, answer: unknown): void {
 }
 
 /** The ETag of the last response to a GET. */
-export const lastTag = (path: string): string | undefined => kept.get(apiUrl(path))?.tag
+export const lastTag = (url: string): string | undefined => kept.get(url)?.tag
 
 /** Clears all cached responses, so that the next user does not get them. */
 export function clearResponseCache(): void {
   kept.clear()
 }
 
-async function callOnce<T>(method: string, path: string, options: CallOptions = {}): Promise<T> {
-  const headers: Record<string, string> = { Accept: 'application/json' }
-  if (options.body !== undefined) headers['Content-Type'] = 'application/json'
-  if (method !== 'GET') headers['X-CSRFToken'] = csrfToken()
-  if (options.idempotencyKey) headers['Idempotency-Key'] = options.idempotencyKey
-  if (typeof options.seen === 'number') headers['If-Match'] = `"${options.seen}"`
-  if (options.tag) headers['If-Match'] = options.tag
-  const url = apiUrl(path, options.query)
-  const before = method === 'GET' ? kept.get(url) : undefined
-  if (before) headers['If-None-Match'] = before.tag
-  let response: Response
-  try {
-    response = await fetch(url, {
-      method,
-      headers,
-      credentials: 'same-origin',
-      body: options.body === undefined ? undefined : JSON.stringify(options.body),
-      signal: options.signal,
-    })
-  } catch (error) {
-    if (error instanceof DOMException && error.name === 'AbortError') throw error
-    throw new Problem({
-      status: 0,
-      code: 'portal.unreachable',
-      title: 'Anywhere cannot be reached',
-      detail: 'Check your network connection. Your services keep running.',
-    })
+/** `api` checks each call against the description; below it, any route will do. */
+type AnyPaths = Record<string, Record<Method, { requestBody?: { content: { 'application/json': unknown } } }>>
+const client = createClient<AnyPaths>({
+  querySerializer,
+  fetch: (request) =>
+    fetch(request).catch((error: unknown) => {
+      if (request.signal.aborted) throw error
+      throw new Problem({
+        status: 0,
+        code: 'portal.unreachable',
+        title: 'Anywhere cannot be reached',
+        detail: 'Check your network connection. Your services keep running.',
+      })
+    }),
+})
+
+async function callOnce(method: Method, route: string, options: Call): Promise<unknown> {
+  const { body, signal, idempotencyKey, seen, tag, ...params } = options
+  const url = urlOf(route, params)
+  const before = method === 'get' ? kept.get(url) : undefined
+  const headers = {
+    Accept: 'application/json',
+    'X-CSRFToken': method === 'get' ? undefined : csrfToken(),
+    'Idempotency-Key': idempotencyKey,
+    'If-Match': tag ?? (typeof seen === 'number' ? `"${seen}"` : undefined),
+    'If-None-Match': before?.tag,
   }
-  if (before && response.status === 304) return before.answer as T
+  const baseUrl = window.location.origin + base
+  const { data, error, response } = await client.request(method, route, { baseUrl, params, headers, body, signal })
+  if (before && response.status === 304) return before.answer
   if (response.status === 401) clearResponseCache()
-  if (!response.ok) throw await toProblem(response)
-  if (response.status === 204) return undefined as T
-  const answer = (await response.json()) as T
-  if (method === 'GET') keep(url, response.headers.get('ETag'), answer)
-  return answer
+  if (!response.ok) throw toProblem(response.status, error)
+  if (method === 'get') keep(url, response.headers.get('ETag'), data)
+  return data
 }
 
-/** An edit states the version it is based on, so that it cannot overwrite a concurrent edit. */
-type EditOptions = CallOptions & ({ seen: number | null | undefined } | { tag: string | undefined })
+const caller =
+  <M extends Method, Options = CallOptions>(method: M) =>
+  <R extends Route<M>>(route: R, options: Input<M, R> & Options) =>
+    call(method, route, options as Call) as Promise<Output<M, R>>
 
+/** Each call resolves to the response body, or throws a Problem. */
 export const api = {
-  get: <T>(path: string, options?: CallOptions) => call<T>('GET', path, options),
-  post: <T>(path: string, body: unknown = {}, options?: CallOptions) => call<T>('POST', path, { ...options, body }),
-  put: <T>(path: string, body: unknown, options: EditOptions) => call<T>('PUT', path, { ...options, body }),
-  patch: <T>(path: string, body: unknown, options: EditOptions) => call<T>('PATCH', path, { ...options, body }),
-  delete: <T>(path: string, body?: unknown, options?: CallOptions) => call<T>('DELETE', path, { ...options, body }),
+  get: caller('get'),
+  post: caller('post'),
+  put: caller<'put', EditOptions>('put'),
+  patch: caller<'patch', EditOptions>('patch'),
+  delete: caller('delete'),
 }
 
 /** Converts any thrown value to a Problem. */
@@ -203,9 +224,6 @@ export function errorMessage(error: unknown): string {
   return problem.detail || problem.title
 }
 
-/** The path of a list's next page, as `api.get` takes it; null at the end. */
-export function nextPath(next: string | null): string | null {
-  if (!next) return null
-  const url = new URL(next, window.location.origin)
-  return url.pathname.replace(/^\/api\/v1\//, '') + url.search
-}
+/** The cursor of a list's next page; null at the end. */
+export const nextCursor = ({ next }: { next: string | null }): string | null =>
+  next ? new URL(next, window.location.origin).searchParams.get('cursor') : null

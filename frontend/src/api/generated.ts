@@ -3004,9 +3004,9 @@ export interface components {
         AskSupportRequest: {
             text: string;
             /** @default 24 */
-            hours: number;
+            hours?: number;
             /** @default false */
-            shows_logs: boolean;
+            shows_logs?: boolean;
         };
         /** @description An entry of the audit trail: who did what to which object, and when. */
         Audit: {
@@ -3113,7 +3113,7 @@ export interface components {
              * @description With another plan: keep the sizes in the service's custom values, or use those of the plan.
              * @default keep
              */
-            sizes: components["schemas"]["SizesEnum"];
+            sizes?: components["schemas"]["SizesEnum"];
             /** @description How long each hook of the chart may run, for this service from now on. */
             hook_seconds?: number;
         };
@@ -3225,7 +3225,7 @@ export interface components {
         ChannelRequest: {
             name: string;
             /** @default true */
-            enabled: boolean;
+            enabled?: boolean;
             settings?: {
                 [key: string]: unknown;
             };
@@ -3463,7 +3463,7 @@ export interface components {
         /** @description The reason for declining a public listing, shown to the publisher. */
         DeclineRequest: {
             /** @default  */
-            message: string;
+            message?: string;
         };
         /** @description The name of the volume as confirmation, since its data is deleted permanently. */
         DeleteVolumeRequest: {
@@ -3533,7 +3533,7 @@ export interface components {
             host: string;
             issuer?: string;
             /** @default ClusterIssuer */
-            issuer_kind: components["schemas"]["IssuerKindEnum"];
+            issuer_kind?: components["schemas"]["IssuerKindEnum"];
             tls_secret?: string;
             gateway?: string;
         };
@@ -4223,14 +4223,14 @@ export interface components {
             /** Format: date-time */
             until: string;
             /** @default  */
-            reason: string;
+            reason?: string;
             severity?: components["schemas"]["AlertSeverityEnum"][];
             /** Format: uuid */
             cluster?: string | null;
             /** Format: uuid */
             service?: string | null;
             /** @default  */
-            package: string;
+            package?: string;
         };
         /** @description Whether a name can be used. */
         NameCheck: {
@@ -4728,7 +4728,7 @@ export interface components {
              * @description With another plan: keep the sizes in the service's custom values, or use those of the plan.
              * @default keep
              */
-            sizes: components["schemas"]["SizesEnum"];
+            sizes?: components["schemas"]["SizesEnum"];
             /** @description How long each hook of the chart may run, for this service from now on. */
             hook_seconds?: number;
             /** @description Share the service under a domain; null stops sharing. Changes the values that its package declares. */
@@ -4756,7 +4756,7 @@ export interface components {
              * @description With another plan: keep the sizes in the service's custom values, or use those of the plan.
              * @default keep
              */
-            sizes: components["schemas"]["SizesEnum"];
+            sizes?: components["schemas"]["SizesEnum"];
             /** @description How long each hook of the chart may run, for this service from now on. */
             hook_seconds?: number;
             /** @description Share the service under a domain; null stops sharing. Changes the values that its package declares. */
@@ -4765,7 +4765,7 @@ export interface components {
              * @description Treat the values as a merge patch, as in PATCH of the service.
              * @default false
              */
-            merge: boolean;
+            merge?: boolean;
             revision?: number;
             replicas?: number;
             component?: string;
@@ -5015,7 +5015,7 @@ export interface components {
              * @description Check it without listing it: only the provider's organization sees it.
              * @default false
              */
-            hold: boolean;
+            hold?: boolean;
             /** @description A release channel to point at this version. */
             channel?: string;
             /** @description Markdown. Default: the chart's release notes. */
@@ -5029,7 +5029,7 @@ export interface components {
              * @description Check it without listing it: only the provider's organization sees it.
              * @default false
              */
-            hold: boolean;
+            hold?: boolean;
             /** @description A release channel to point at this version. */
             channel?: string;
             /** @description Markdown. Default: the chart's release notes. */
@@ -5129,7 +5129,7 @@ export interface components {
             /** Format: date-time */
             startsAt: string;
             /** @default  */
-            generatorURL: string;
+            generatorURL?: string;
         };
         /** @description The payload of an Alertmanager webhook, version 4. Other fields are ignored. */
         ReceivedAlertsRequest: {
@@ -5149,7 +5149,7 @@ export interface components {
              * @description Accept the list even if more than half of the packages are gone.
              * @default false
              */
-            accept_removals: boolean;
+            accept_removals?: boolean;
         };
         /** @description A version that the repository lists and the portal does not offer. */
         RefusedVersion: {
@@ -5305,38 +5305,38 @@ export interface components {
         /** @description The result of the last successful refresh. */
         RepositoryReport: {
             /** @default 0 */
-            packages: number;
+            packages?: number;
             /** @default 0 */
-            versions: number;
+            versions?: number;
             /**
              * @description Versions that were new.
              * @default 0
              */
-            added: number;
+            added?: number;
             /**
              * @description Versions whose archive has changed.
              * @default 0
              */
-            changed: number;
+            changed?: number;
             /**
              * @description Versions that the repository does not have any more.
              * @default 0
              */
-            gone: number;
+            gone?: number;
             /**
              * @description Library charts, which are not shown.
              * @default 0
              */
-            libraries: number;
+            libraries?: number;
             /** @default 0 */
-            refused: number;
+            refused?: number;
             /** @default [] */
-            refusals: components["schemas"]["RefusedVersion"][];
+            refusals?: components["schemas"]["RefusedVersion"][];
             /**
              * @description Why the previous list was kept.
              * @default
              */
-            kept: string;
+            kept?: string;
         };
         /** @description A repository to be added. */
         RepositoryRequest: {
@@ -5700,7 +5700,7 @@ export interface components {
         /** @description A new price for a plan; omitted amounts are zero. */
         SetPriceRequest: {
             /** @default  */
-            plan: string;
+            plan?: string;
             currency: string;
             /** Format: decimal */
             per_hour?: string;
@@ -5768,9 +5768,9 @@ export interface components {
             email: string;
             password: string;
             /** @default API token */
-            name: string;
+            name?: string;
             /** @default 90 */
-            expires_in_days: number | null;
+            expires_in_days?: number | null;
         };
         /** @description A size in the service's custom values that overrides a plan: `now` is the current size, `plan` the plan's. */
         Size: {
@@ -5861,7 +5861,7 @@ export interface components {
              * @description With another plan: keep the sizes in the service's custom values, or use those of the plan.
              * @default keep
              */
-            sizes: components["schemas"]["SizesEnum"];
+            sizes?: components["schemas"]["SizesEnum"];
             values?: {
                 [key: string]: {
                     [key: string]: unknown;
@@ -5895,9 +5895,9 @@ export interface components {
         /** @description Whether to delete the data of all services too; if so, `confirm` must be the stack's name. */
         StackUninstallRequest: {
             /** @default false */
-            delete_data: boolean;
+            delete_data?: boolean;
             /** @default  */
-            confirm: string;
+            confirm?: string;
         };
         /** @description A version to roll out, with its stages, watch time and failure limit. */
         StartRolloutRequest: {
@@ -5910,12 +5910,12 @@ export interface components {
              * @description How long each service is watched after its upgrade; also the minimum duration of a stage.
              * @default 30
              */
-            watch_minutes: number;
+            watch_minutes?: number;
             /**
              * @description The rollout stops at this many failures. Concurrent upgrades are limited to the failures remaining.
              * @default 3
              */
-            max_failures: number;
+            max_failures?: number;
         };
         /** @enum {string} */
         State822Enum: "waiting" | "joined" | "cancelled" | "expired";
@@ -5935,7 +5935,7 @@ export interface components {
              * @description What an administrator of the cluster applies for the step to continue.
              * @default
              */
-            manifest: string;
+            manifest?: string;
             /**
              * Format: uuid
              * @description The operation that runs the step.
@@ -5976,7 +5976,7 @@ export interface components {
             /** Format: date-time */
             at: string;
             /** @default  */
-            by: string;
+            by?: string;
             is_from_provider: boolean;
             text: string;
         };
@@ -6028,7 +6028,7 @@ export interface components {
             /** Format: date-time */
             at: string;
             /** @default  */
-            by: string;
+            by?: string;
             what: components["schemas"]["SupportViewWhatEnum"];
         };
         /** @enum {string} */
@@ -6108,9 +6108,9 @@ export interface components {
         /** @description A new token. It expires after 90 days by default; with `expires_in_days` null it lasts until it is deleted. */
         TokenRequest: {
             /** @default API token */
-            name: string;
+            name?: string;
             /** @default 90 */
-            expires_in_days: number | null;
+            expires_in_days?: number | null;
         };
         /** @description The sums over the nodes that ordinary pods may use. */
         Totals: {
@@ -6143,13 +6143,13 @@ export interface components {
              * Format: uri
              * @default https://token.actions.githubusercontent.com
              */
-            issuer: string;
+            issuer?: string;
             /** @description The number of the repository (GitHub) or project (GitLab), not its name. */
             repository_id: string;
             /** @description The file, such as .github/workflows/release.yml or .gitlab-ci.yml. */
             workflow: string;
             /** @default  */
-            environment: string;
+            environment?: string;
         };
         /** @description A correction that does not apply to this version's chart; users see the chart's own setting instead. */
         Unfit: {
@@ -6160,19 +6160,19 @@ export interface components {
         /** @description Whether to delete the data too; if so, `confirm` must be the service's name. */
         UninstallRequest: {
             /** @default false */
-            delete_data: boolean;
+            delete_data?: boolean;
             /** @default  */
-            confirm: string;
+            confirm?: string;
             /**
              * @description Even if other services are bound to it.
              * @default false
              */
-            force: boolean;
+            force?: boolean;
             /**
              * @description Only remove the entry, and leave everything in the cluster.
              * @default false
              */
-            forget: boolean;
+            forget?: boolean;
         };
         /** @description A newer version. */
         Update: {
@@ -6276,7 +6276,7 @@ export interface components {
         /** @description Whether a provider's identity is verified. */
         VerificationRequest: {
             /** @default true */
-            verified: boolean;
+            verified?: boolean;
         };
         /** @description One published version. */
         Version: {

@@ -1,10 +1,10 @@
 /** Short aliases for the generated API types, and the few types that the schema leaves open. */
 import type { components } from './generated'
 
-type Schemas = components['schemas']
+/** A described type as parsed from a response: where the description allows anything, that is any JSON. */
+export type Parsed<T> = unknown extends T ? Json : T extends object ? { [K in keyof T]: Parsed<T[K]> } : T
 
-/** Optional fields: an older portal may omit them. */
-type Loose<T, K extends keyof T> = Omit<T, K> & Partial<Pick<T, K>>
+type Schemas = Parsed<components['schemas']>
 
 export type Json = string | number | boolean | null | Json[] | { [key: string]: Json }
 export type Values = { [key: string]: Json }
@@ -22,38 +22,27 @@ export interface Page<T> {
 /** An API error response: application/problem+json. */
 export type ProblemDetails = Omit<Schemas['Problem'], 'type'> & { type?: string }
 
-export type Me = Loose<Schemas['Me'], 'organization' | 'invitations'>
-export type Session = Omit<Schemas['Session'], 'user'> & { user: Me | null }
+export type Me = Schemas['Me']
+export type Session = Schemas['Session']
 export type ApiToken = Schemas['Token']
 export type NewApiToken = Schemas['NewToken']
 export type Organization = Schemas['Organization']
-export type Member = Loose<Schemas['Member'], 'state' | 'link'>
+export type Member = Schemas['Member']
 export type Invitation = Schemas['Invitation']
 export type Listing = Schemas['Listing']
-export type Repository = Schemas['Repository']
-export type RepositoryReport = Schemas['RepositoryReport']
+export type Repository = Schemas['Repository'] & { report: RepositoryReport }
+export type RepositoryReport = Required<Schemas['RepositoryReport']>
 export type Suggestion = Schemas['Suggestion']
-export type AuditEntry = Omit<Schemas['Audit'], 'detail'> & { detail: unknown }
+export type AuditEntry = Schemas['Audit']
 
-export type Step = Loose<Schemas['Step'], 'operation' | 'manifest'>
+export type Step = Schemas['Step']
 export type OperationWorkload = Schemas['WorkloadRow']
 export type Remedy = Schemas['Way']
 export type OperationProblem = Schemas['OperationError']
 export type FieldChange = Schemas['FieldChange']
 export type Edit = Schemas['Edit']
-export type Operation<Result = unknown> = Omit<
-  Loose<Schemas['Operation'], 'parent' | 'changes' | 'applied' | 'superseded_by' | 'generation'>,
-  'result' | 'steps'
-> & { result: Result | null; steps: Step[] }
-export interface OperationEvent {
-  seq: number
-  at: string
-  step: string
-  level: string
-  event: 'step' | 'workload' | 'log' | 'state' | 'done'
-  message: string
-  data: unknown
-}
+export type Operation = Schemas['Operation']
+export type OperationEvent = Omit<Schemas['OperationEvent'], 'data'> & { data: unknown }
 
 export type Finding = Schemas['Finding']
 export type PortalStatus = Schemas['PortalStatus']
@@ -65,58 +54,26 @@ export interface Amounts {
   gpu?: number
   storage?: number
 }
-export type ClusterNode = Loose<Omit<Schemas['Node'], 'allocatable' | 'requested'>, 'unschedulable'> & {
-  allocatable: Amounts
-  requested: Amounts | null
-}
-export type StorageClass = Loose<Schemas['StorageClass'], 'provisioner' | 'binding'>
+export type ClusterNode = Schemas['Node']
+export type StorageClass = Schemas['StorageClass']
 export type IngressClass = Schemas['IngressClass']
-export type ClusterInventory = Loose<
-  Omit<Schemas['Inventory'], 'nodes' | 'totals' | 'largest_pod' | 'storage_classes'>,
-  'unseen'
-> & {
-  nodes: ClusterNode[]
-  totals: { allocatable: Amounts; requested: Amounts | null } | null
-  largest_pod: { cpu: number; memory: number; node?: string } | null
-  storage_classes: StorageClass[]
-}
-export type Cluster = Loose<
-  Omit<Schemas['Cluster'], 'reachability' | 'inventory'>,
-  'insecure_tls' | 'shared' | 'log_link'
-> & {
-  reachability: Loose<Schemas['Reachability'], 'code'>
-  inventory: ClusterInventory | null
-}
+export type ClusterInventory = Schemas['Inventory']
+export type Cluster = Schemas['Cluster']
 export type FoundRelease = Schemas['FoundRelease']
 export type Volume = Schemas['Volume']
 export type Removal = Schemas['Removal']
 export type Bindable = Schemas['Bindable']
 export type ClusterOptions = Schemas['Options']
-export type KubeconfigInspection = Omit<Schemas['Inspect'], 'contexts' | 'chosen' | 'will_create'> & {
-  contexts: Loose<Schemas['Context'], 'server'>[]
-  chosen: Loose<Schemas['Chosen'], 'context' | 'namespace' | 'expires_at'> | null
-  will_create:
-    | (Loose<Omit<Schemas['WillCreate'], 'rules'>, 'mode'> & { rules: Loose<Schemas['Rule'], 'resource_names'>[] })
-    | null
-}
+export type KubeconfigInspection = Schemas['Inspect']
 export type Join = Schemas['Join']
 export type NewJoin = Schemas['NewJoin']
 export type PracticeSettings = Schemas['PracticeSettings']
 
-export type PackageCard = Loose<Schemas['PackageCard'], 'app_version' | 'listing'>
-export type PackageList = Omit<Schemas['PackageCardPage'], 'results'> & { results: PackageCard[] }
-export type Plan = Omit<Schemas['Plan'], 'values'> & { values: Values }
-export type Package = Omit<Loose<Schemas['Package'], 'listing'>, 'plans' | 'requires'> & {
-  plans: Plan[]
-  requires: Values
-}
-export interface PackageForm {
-  schema: Record<string, unknown>
-  values: Values
-  values_yaml: string
-  plans: { name: string; values: Values }[]
-  secrets: string[]
-}
+export type PackageCard = Schemas['PackageCard']
+export type PackageList = Schemas['PackageCardPage']
+export type Plan = Schemas['Plan']
+export type Package = Schemas['Package']
+export type PackageForm = Schemas['Form']
 export type NameCheck = Schemas['Names']
 export interface PreflightResult {
   clusters: {
@@ -127,39 +84,20 @@ export interface PreflightResult {
   }[]
 }
 
-export type Stack = Omit<Schemas['Stack'], 'operation' | 'members'> & {
-  operation: Operation | null
-  members: StackMember[]
-}
-export type StackMember = Loose<Schemas['StackMember'], 'scaling'>
+export type Stack = Schemas['Stack']
+export type StackMember = Schemas['StackMember']
 export type PackageMember = Schemas['PackageMember']
-export type Health = Loose<Schemas['Health'], 'code'>
+export type Health = Schemas['Health']
 export type Scaling = Schemas['Scaling']
 export type Cost = Schemas['Cost']
 export type Procedure = Schemas['Procedure']
 export type ServiceNode = Schemas['ServiceNode']
-export type Service = Omit<
-  Loose<Schemas['Service'], 'installed' | 'stack' | 'bound_to' | 'bound_by' | 'costs'>,
-  'health' | 'operation'
-> & { health: Health; operation: Operation | null }
+export type Service = Schemas['Service']
 export type Size = Schemas['Size']
-type VerdictCounts = Partial<Record<VerdictName, number>>
 /** A service as lists show it. */
 export type ServiceSummary = Schemas['ServiceSummary']
-export interface ServiceTotals {
-  clusters: {
-    id: string
-    name: string
-    is_practice: boolean
-    state: string
-    reachable: boolean | null
-    counts: VerdictCounts
-  }[]
-  packages: { name: string; title: string; icon_url: string; counts: VerdictCounts }[]
-  namespaces: { name: string; services: number }[]
-  labels: { name: string; value: string; services: number }[]
-}
-export interface PlanResult {
+export type ServiceTotals = Schemas['ServiceTotals']
+export type PlanResult = {
   values?: FieldChange[]
   changes: {
     object: { kind: string; name: string; namespace: string }
@@ -172,10 +110,10 @@ export interface PlanResult {
   warnings?: { code: string; detail: string; way: string }[]
   summary: string
 }
-export type ServiceValues = Omit<Schemas['Values'], 'values' | 'defaults'> & { values: Values; defaults: Values }
+export type ServiceValues = Schemas['Values']
 export type Endpoint = Schemas['Endpoint']
 export type ServiceDomain = Schemas['Domain']
-export type DomainRequest = Partial<Schemas['DomainRequest']> & { host: string }
+export type DomainRequest = Schemas['DomainRequest']
 export type Issuers = Schemas['Issuers']
 export type Gateways = Schemas['Gateways']
 export type ServiceExport = Schemas['Export']
@@ -249,7 +187,7 @@ export interface Overview {
 export type ReleaseNotes = Schemas['ReleaseNotes']
 export type Upload = Schemas['Upload']
 /** A publisher's corrections to a chart, as sent to the API. */
-export type Corrections = Omit<Schemas['CorrectionsRequest'], 'defaults'> & { defaults?: Values }
+export type Corrections = Schemas['CorrectionsRequest']
 export type FieldCorrection = Schemas['FieldCorrectionRequest']
 /** A version as users see it, with its corrections. */
 export type Corrected = Omit<Schemas['Corrections'], 'corrections' | 'form'> & {
@@ -272,7 +210,7 @@ export type LogPage = Schemas['Logs']
 export type MonthUsage = Schemas['MonthUsage']
 export type ProviderMonthUsage = Schemas['ProviderMonthUsage']
 export type Price = Schemas['Price']
-export type PriceDraft = Partial<Schemas['SetPriceRequest']> & { currency: string }
+export type PriceDraft = Schemas['SetPriceRequest']
 export type Provider = Pick<Schemas['Provider'], 'slug' | 'name' | 'organization'>
 export interface ProviderPackage {
   package: { name: string; title: string; icon_url?: string }

@@ -2,7 +2,6 @@
 import { type UseQueryResult, useMutation } from '@tanstack/react-query'
 import { type ComponentProps, type ReactElement, useEffect, useEffectEvent } from 'react'
 import { api, Problem } from '../api/client'
-import type { Operation } from '../api/types'
 import { operationEnd } from '../lib/operation-end'
 import { PageHeading } from './page'
 import { ProblemPanel } from './problem-panel'
@@ -13,11 +12,11 @@ const isMissing = (error: unknown): error is Problem => error instanceof Problem
 
 /** Starts fetching the chart on mount. */
 function Fetching({ org, missing, onDone }: { org: string; missing: Problem; onDone: () => void }): ReactElement {
-  const { package: name, version } = missing.more
+  const [name, version] = [String(missing.more.package), String(missing.more.version)]
   const fetching = useMutation({
     mutationFn: async () => {
       const ended = await operationEnd(
-        await api.post<Operation>(`organizations/${org}/fetch/`, { package: name, version }),
+        await api.post('/organizations/{org}/fetch/', { path: { org }, body: { package: name, version } }),
       )
       if (ended.state !== 'succeeded')
         throw new Problem({

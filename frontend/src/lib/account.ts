@@ -11,7 +11,7 @@ type Settings = Partial<Pick<Me, 'name' | 'time_zone'>>
 export function useChangeAccount() {
   const queryClient = useQueryClient()
   return useMutation({
-    mutationFn: (form: { opened: Settings; body: Settings }) => saveForm<Me>('patch', 'account/', form),
+    mutationFn: (form: { opened: Settings; body: Settings }) => saveForm('patch', '/account/', { ...form }),
     onSuccess: () => queryClient.invalidateQueries({ queryKey: sessionQuery.queryKey }),
   })
 }

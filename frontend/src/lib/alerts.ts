@@ -1,7 +1,7 @@
 /** An organization's alerts and mutes: queries and mutations shared between features. */
 import { infiniteQueryOptions, queryOptions, useMutation, useQueryClient } from '@tanstack/react-query'
-import { api, nextPath } from '../api/client'
-import type { Alert, AlertDetail, Mute, Page } from '../api/types'
+import { api, fromPageUrl, nextCursor } from '../api/client'
+import type { Alert, Mute } from '../api/types'
 
 export interface AlertQuery {
   state?: Alert['state']
@@ -14,19 +14,26 @@ export interface AlertQuery {
 export const alertsQuery = (org: string, query: AlertQuery) =>
   infiniteQueryOptions({
     queryKey: ['org', org, 'alerts', query],
-    queryFn: ({ pageParam, signal }) =>
-      pageParam
-        ? api.get<Page<Alert>>(pageParam, { signal })
-        : api.get<Page<Alert>>(`organizations/${org}/alerts/`, { query: { ...query }, signal }),
+    queryFn: ({ pageParam: cursor, signal }) =>
+      api.get('/organizations/{org}/alerts/', {
+        path: { org },
+        query: {
+          ...query,
+          severity: fromPageUrl(query.severity ?? []),
+          service: query.service ? [query.service] : [],
+          cursor,
+        },
+        signal,
+      }),
     initialPageParam: '',
-    getNextPageParam: (last) => nextPath(last.next) ?? undefined,
+    getNextPageParam: nextCursor,
   })
 
 /** One alert with its notices. */
 export const alertQuery = (id: string) =>
   queryOptions({
     queryKey: ['alert', id],
-    queryFn: ({ signal }) => api.get<AlertDetail>(`alerts/${id}/`, { signal }),
+    queryFn: ({ signal }) => api.get('/alerts/{id}/', { path: { id }, signal }),
   })
 
 /** The mutes that have not ended. */
@@ -34,7 +41,7 @@ export const mutesQuery = (org: string) =>
   queryOptions({
     queryKey: ['org', org, 'mutes'],
     queryFn: async ({ signal }) =>
-      (await api.get<Page<Mute>>(`organizations/${org}/mutes/`, { query: { limit: 200 }, signal })).results,
+      (await api.get('/organizations/{org}/mutes/', { path: { org }, query: { limit: 200 }, signal })).results,
   })
 
 /** What a mute matches; an omitted field matches everything. */
@@ -53,14 +60,14 @@ export function useAlertActions(org: string) {
   return {
     acknowledge: useMutation({
       mutationFn: ({ id, acknowledged }: { id: string; acknowledged: boolean }) =>
-        api.post<AlertDetail>(`alerts/${id}/acknowledge/`, { acknowledged }),
+        api.post('/alerts/{id}/acknowledge/', { path: { id }, body: { acknowledged } }),
       ...done,
     }),
     mute: useMutation({
       mutationFn: (mute: MuteTarget & { until: string; reason?: string }) =>
-        api.post<Mute>(`organizations/${org}/mutes/`, mute),
+        api.post('/organizations/{org}/mutes/', { path: { org }, body: mute }),
       ...done,
     }),
-    unmute: useMutation({ mutationFn: (id: string) => api.delete<void>(`mutes/${id}/`), ...done }),
+    unmute: useMutation({ mutationFn: (id: string) => api.delete('/mutes/{id}/', { path: { id } }), ...done }),
   }
 }

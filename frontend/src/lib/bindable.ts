@@ -6,10 +6,12 @@ import type { Bindable } from '../api/types'
 export const bindableQuery = (org: string, cluster: string | null, namespace: string) =>
   queryOptions({
     queryKey: ['bindable', org, cluster, namespace],
-    queryFn: ({ signal }) => {
-      const query = new URLSearchParams({ cluster: cluster ?? '', namespace, scope: 'cluster' })
-      return api.get<Bindable[]>(`organizations/${org}/services/bindable/?${query}`, { signal })
-    },
+    queryFn: ({ signal }) =>
+      api.get('/organizations/{org}/services/bindable/', {
+        path: { org },
+        query: { cluster: cluster ?? '', namespace, scope: 'cluster' },
+        signal,
+      }),
     enabled: cluster !== null && namespace !== '',
     staleTime: 15_000,
   })

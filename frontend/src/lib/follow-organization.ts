@@ -87,7 +87,7 @@ export function useFollowOrganization(org: string): LineState {
   const queryClient = useQueryClient()
   const reader = useMemo(() => createReader(queryClient, org), [queryClient, org])
   useEffect(() => () => reader.stop(), [reader])
-  const line = useEventStream(apiUrl(`organizations/${org}/events/`), {
+  const line = useEventStream(apiUrl('/organizations/{org}/events/', { path: { org } }), {
     enabled: org !== '',
     endsWith: '',
     onEvent: ({ event, data }) => {

@@ -1,7 +1,6 @@
 /** Whether the user may correct a provider's packages: owners of its or its repository's organization may. */
 import { queryOptions, useQuery } from '@tanstack/react-query'
 import { api } from '../api/client'
-import type { Page, Repository } from '../api/types'
 import { providersQuery } from './providers'
 import { useRole } from './session'
 
@@ -9,10 +8,7 @@ const ownRepositoriesQuery = (org: string) =>
   queryOptions({
     queryKey: ['repositories', org, 'providers'],
     queryFn: async ({ signal }) => {
-      const page = await api.get<Page<Repository>>(`organizations/${org}/repositories/`, {
-        query: { limit: 200 },
-        signal,
-      })
+      const page = await api.get('/organizations/{org}/repositories/', { path: { org }, query: { limit: 200 }, signal })
       return page.results.map((each) => each.provider)
     },
     staleTime: 300_000,

@@ -1,13 +1,12 @@
 /** The people of an organization and their roles. */
 import { queryOptions, useQuery } from '@tanstack/react-query'
 import { api } from '../api/client'
-import type { Member, Page } from '../api/types'
 
 export const membersQuery = (org: string) =>
   queryOptions({
     queryKey: ['org', org, 'members'],
     queryFn: async ({ signal }) =>
-      (await api.get<Page<Member>>(`organizations/${org}/members/`, { query: { limit: 200 }, signal })).results,
+      (await api.get('/organizations/{org}/members/', { path: { org }, query: { limit: 200 }, signal })).results,
   })
 
 /** The owners' names once loaded, so that users without permission know whom to ask. */

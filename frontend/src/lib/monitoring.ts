@@ -1,14 +1,14 @@
 /** Whether a cluster has a Prometheus for the portal to query, and how to set one up. */
 import { queryOptions, useMutation, useQuery, useQueryClient } from '@tanstack/react-query'
 import { api } from '../api/client'
-import type { Cluster, Monitoring, Operation, PrometheusEndpoint } from '../api/types'
+import type { Cluster, PrometheusEndpoint } from '../api/types'
 import { saveForm } from './save-form'
 import { invalidateSubject } from './subjects'
 
 export const monitoringQuery = (cluster: string) =>
   queryOptions({
     queryKey: ['cluster', cluster, 'monitoring'],
-    queryFn: ({ signal }) => api.get<Monitoring>(`clusters/${cluster}/monitoring/`, { signal }),
+    queryFn: ({ signal }) => api.get('/clusters/{id}/monitoring/', { path: { id: cluster }, signal }),
   })
 
 /** Whether a real cluster lacks monitoring. Stays true during the install, so that the offer shows its progress. */
@@ -32,9 +32,9 @@ export function useInstallMonitoring(cluster: string) {
   const queryClient = useQueryClient()
   const refresh = useRefresh(cluster)
   return useMutation({
-    mutationFn: () => api.post<Operation>(`clusters/${cluster}/monitoring/`, {}),
-    onSuccess: (operation) => {
-      invalidateSubject(queryClient, operation)
+    mutationFn: () => api.post('/clusters/{id}/monitoring/', { path: { id: cluster } }),
+    onSuccess: (response) => {
+      if ('subject' in response) invalidateSubject(queryClient, response)
       return refresh()
     },
   })
@@ -46,9 +46,13 @@ export function useChooseEndpoint(cluster: string) {
   const refresh = useRefresh(cluster)
   return useMutation({
     mutationFn: (endpoint: PrometheusEndpoint | null) => {
-      const form = { opened: queryClient.getQueryData(monitoringQuery(cluster).queryKey) ?? {}, wanted: { endpoint } }
-      const address = `clusters/${cluster}/monitoring/`
-      return endpoint ? saveForm('post', address, { ...form, body: { endpoint } }) : saveForm('delete', address, form)
+      const form = {
+        path: { id: cluster },
+        opened: queryClient.getQueryData(monitoringQuery(cluster).queryKey) ?? {},
+        wanted: { endpoint },
+      }
+      const route = '/clusters/{id}/monitoring/'
+      return endpoint ? saveForm('post', route, { ...form, body: { endpoint } }) : saveForm('delete', route, form)
     },
     onSuccess: refresh,
   })

@@ -23,6 +23,7 @@ const step = (name: string, state: Step['state']): Step => ({
   started_at: null,
   finished_at: null,
   detail: '',
+  operation: null,
 })
 
 test.each([

@@ -1,7 +1,6 @@
 /** A package and the form of one of its versions. */
 import { queryOptions } from '@tanstack/react-query'
 import { api } from '../api/client'
-import type { Package, PackageForm } from '../api/types'
 
 /** The provider of the built-in packages. */
 export const PORTAL = 'anywhere'
@@ -12,28 +11,31 @@ export function referenceOf(item: { name: string; provider?: string | { slug: st
   return provider && provider !== PORTAL ? `${provider}/${item.name}` : item.name
 }
 
-/** The API path of a package, by the reference above. */
-export function packageAddress(reference: string): string {
+/** The API route of a package and its parameters, by the reference above. */
+export function packageAddress(reference: string) {
   const at = reference.lastIndexOf('/')
-  const name = encodeURIComponent(reference.slice(at + 1))
-  return at < 0
-    ? `catalog/packages/${name}/`
-    : `providers/${encodeURIComponent(reference.slice(0, at))}/packages/${name}/`
+  return {
+    route: at < 0 ? '/catalog/packages/{name}/' : '/providers/{provider}/packages/{name}/',
+    path: { provider: reference.slice(0, Math.max(at, 0)), name: reference.slice(at + 1) },
+  } as const
 }
 
 export const packageQuery = (reference: string, version?: string) =>
   queryOptions({
     queryKey: ['packages', 'one', reference, version ?? ''],
-    queryFn: ({ signal }) => api.get<Package>(packageAddress(reference), { query: { version }, signal }),
+    queryFn: ({ signal }) => {
+      const { route, path } = packageAddress(reference)
+      return api.get(route, { path, query: { version }, signal })
+    },
     staleTime: 60_000,
   })
 
 export const packageFormQuery = (reference: string, version: string) =>
   queryOptions({
     queryKey: ['packages', 'form', reference, version],
-    queryFn: ({ signal }) =>
-      api.get<PackageForm>(`${packageAddress(reference)}versions/${encodeURIComponent(version)}/form/`, {
-        signal,
-      }),
+    queryFn: ({ signal }) => {
+      const { route, path } = packageAddress(reference)
+      return api.get(`${route}versions/{version}/form/`, { path: { ...path, version }, signal })
+    },
     staleTime: Infinity,
   })

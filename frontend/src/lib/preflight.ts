@@ -1,5 +1,5 @@
 /** Runs preflight on every cluster and waits for the result. */
-import { keepPreviousData, queryOptions } from '@tanstack/react-query'
+import { keepPreviousData, queryOptions, skipToken } from '@tanstack/react-query'
 import { api, newIdempotencyKey, Problem } from '../api/client'
 import type { Finding, Operation, PreflightResult, Values } from '../api/types'
 import { isActive } from './operations'
@@ -35,14 +35,14 @@ const pause = (ms: number, signal: AbortSignal) =>
     )
   })
 
-/** The result of a check once its operation has ended; a failure is thrown as a Problem. */
-export async function waitForResult<T>(requested: Operation<T>, signal: AbortSignal): Promise<T> {
+/** The result of a check, whose kind determines `T`, once its operation has ended; a failure is thrown as a Problem. */
+export async function waitForResult<T>(requested: Operation, signal: AbortSignal): Promise<T> {
   let operation = requested
   for (let waited = 150; isActive(operation); waited = Math.min(waited * 1.5, 1500)) {
     await pause(waited, signal)
-    operation = await api.get<Operation<T>>(`operations/${operation.id}/`, { signal })
+    operation = await api.get('/operations/{id}/', { path: { id: operation.id }, signal })
   }
-  if (operation.state === 'succeeded' && operation.result !== null) return operation.result
+  if (operation.state === 'succeeded' && operation.result !== null) return operation.result as T
   const error = operation.error
   throw new Problem({
     status: 0,
@@ -56,14 +56,19 @@ export async function waitForResult<T>(requested: Operation<T>, signal: AbortSig
 export const preflightQuery = (org: string, request: PreflightRequest | null) =>
   queryOptions({
     queryKey: ['org', org, 'preflight', request],
-    queryFn: async ({ signal }) =>
-      waitForResult(
-        await api.post<Operation<PreflightResult>>(`organizations/${org}/preflight/`, request, {
-          signal,
-          idempotencyKey: newIdempotencyKey(),
-        }),
-        signal,
-      ),
+    queryFn:
+      request === null
+        ? skipToken
+        : async ({ signal }) =>
+            waitForResult<PreflightResult>(
+              await api.post('/organizations/{org}/preflight/', {
+                path: { org },
+                body: request,
+                signal,
+                idempotencyKey: newIdempotencyKey(),
+              }),
+              signal,
+            ),
     enabled: request !== null && request.name !== '',
     placeholderData: keepPreviousData,
     staleTime: 30_000,

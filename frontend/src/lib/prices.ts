@@ -1,7 +1,7 @@
 /** What the plans of a package cost. */
 import { queryOptions } from '@tanstack/react-query'
 import { api } from '../api/client'
-import type { Page, Price } from '../api/types'
+import type { Price } from '../api/types'
 
 const monthHours = 730
 const gib = 2 ** 30
@@ -10,8 +10,13 @@ export const pricesQuery = (provider: string, name: string) =>
   queryOptions({
     queryKey: ['prices', provider, name],
     queryFn: async ({ signal }) =>
-      (await api.get<Page<Price>>(`providers/${provider}/packages/${name}/prices/`, { query: { limit: 200 }, signal }))
-        .results,
+      (
+        await api.get('/providers/{provider}/packages/{name}/prices/', {
+          path: { provider, name },
+          query: { limit: 200 },
+          signal,
+        })
+      ).results,
     staleTime: 60_000,
   })
 

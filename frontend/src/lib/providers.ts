@@ -1,14 +1,11 @@
 /** The providers the user maintains, and their packages. */
 import { queryOptions } from '@tanstack/react-query'
-import { api, nextPath } from '../api/client'
-import type { Page, Provider, ProviderPackage } from '../api/types'
+import { api, nextCursor, type Output } from '../api/client'
+import type { ProviderPackage } from '../api/types'
 
 export const providersQuery = queryOptions({
   queryKey: ['providers'],
-  queryFn: async ({ signal }): Promise<Provider[]> => {
-    const answer = await api.get<Page<Provider> | Provider[]>('providers/', { signal })
-    return Array.isArray(answer) ? answer : answer.results
-  },
+  queryFn: async ({ signal }) => (await api.get('/providers/', { signal })).results,
   staleTime: 300_000,
 })
 
@@ -18,11 +15,14 @@ export const providerPackagesQuery = (provider: string) =>
     queryKey: ['provider', provider, 'packages'],
     queryFn: async ({ signal }) => {
       const found: ProviderPackage[] = []
-      let path: string | null = `providers/${provider}/packages/?limit=200`
-      while (path !== null) {
-        const page: Page<ProviderPackage> = await api.get<Page<ProviderPackage>>(path, { signal })
-        found.push(...page.results)
-        path = nextPath(page.next)
+      for (let cursor: string | null = ''; cursor !== null; ) {
+        const page: Output<'get', '/providers/{slug}/packages/'> = await api.get('/providers/{slug}/packages/', {
+          path: { slug: provider },
+          query: { limit: 200, cursor },
+          signal,
+        })
+        found.push(...(page.results as unknown as ProviderPackage[]))
+        cursor = nextCursor(page)
       }
       return found
     },

@@ -7,7 +7,7 @@ import type { Removal } from '../api/types'
 export const removalQuery = (noun: 'services' | 'stacks', id: string) =>
   queryOptions({
     queryKey: ['removal', noun, id],
-    queryFn: ({ signal }) => api.get<Removal>(`${noun}/${id}/uninstall/`, { signal }),
+    queryFn: ({ signal }) => api.get(`/${noun}/{id}/uninstall/`, { path: { id }, signal }),
     staleTime: 0,
     gcTime: 0,
   })

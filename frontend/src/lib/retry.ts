@@ -37,11 +37,14 @@ function afterOwnEdits(error: unknown, email: string): number | null {
 export function useRetry({ subject: { type, id }, generation }: Pick<Operation, 'subject' | 'generation'>) {
   const queryClient = useQueryClient()
   const { email } = useMe()
-  const address = `${type === 'stack' ? 'stacks' : 'services'}/${id ?? ''}/retry/`
+  const path = { id: id ?? '' }
   return useMutation({
     mutationFn: ({ way, newer, hookTimeout = '' }: RetryChoice) => {
-      const body = type === 'stack' ? {} : { ...(way && { ways: [way] }), ...hookTimeoutBody(hookTimeout) }
-      const send = (seen: number | null) => api.post<Operation>(address, body, { seen })
+      const body = { ...(way && { ways: [way] }), ...hookTimeoutBody(hookTimeout) }
+      const send = (seen: number | null) =>
+        type === 'stack'
+          ? api.post('/stacks/{id}/retry/', { path, seen })
+          : api.post('/services/{id}/retry/', { path, body, seen })
       return send(newer ?? (generation || null)).catch((error: unknown) => {
         const newest = type === 'stack' ? afterOwnEdits(error, email) : null
         if (newest === null) throw error

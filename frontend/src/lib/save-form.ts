@@ -1,5 +1,15 @@
 /** Saves a form without overwriting concurrent changes. */
-import { api, asProblem, lastTag, Problem } from '../api/client'
+import {
+  api,
+  apiUrl,
+  asProblem,
+  type Input,
+  lastTag,
+  type Method,
+  type Output,
+  Problem,
+  type Route,
+} from '../api/client'
 import type { Json } from '../api/types'
 import { sameJson } from './form/values'
 
@@ -17,10 +27,9 @@ const ATTEMPTS = 3
 
 const at = (fields: object, name: string) => (fields as Record<string, Json | undefined>)[name] ?? null
 
-export interface Form<T> {
+interface Form<T> {
   /** The fields as the user saw them. */
   opened: object
-  body?: object
   /** The desired fields, if the body has a different shape. */
   wanted?: object
   /** Extracts the fields from the resource, if it has a different shape. */
@@ -28,7 +37,7 @@ export interface Form<T> {
 }
 
 /** The same form, but also rejected if the resource's hidden secrets have been replaced. */
-export const withSecrets = <T>(form: Form<T> & { opened: { secrets_version: string } }): Form<T> => ({
+export const withSecrets = <F extends { opened: { secrets_version: string }; body: object }>(form: F) => ({
   ...form,
   wanted: { ...form.body, secrets_version: form.opened.secrets_version },
 })
@@ -38,13 +47,17 @@ export const withSecrets = <T>(form: Form<T> & { opened: { secrets_version: stri
  * are compared, since a resource also has fields that change on their own, such as the last delivery. `If-Match` covers
  * the time since the comparison.
  */
-export async function saveForm<T extends object>(
-  method: 'put' | 'patch' | 'post' | 'delete',
-  path: string,
-  { opened, body, wanted = body ?? {}, fieldsOf = (document) => document }: Form<T>,
-): Promise<T> {
+export async function saveForm<M extends Exclude<Method, 'get'>, R extends Route<M> & Route<'get'>>(
+  method: M,
+  route: R,
+  form: Input<M, R> & Form<Output<'get', R>>,
+): Promise<Output<M, R>> {
+  const { path, body, opened, wanted = body ?? {}, fieldsOf } = form
+  // The compiler checks the callers; it cannot resolve the description for a route that is still generic.
+  const resource = { path } as never
   for (let attempt = 1; ; attempt += 1) {
-    const now = fieldsOf(await api.get<T>(path))
+    const document = await api.get(route, resource)
+    const now = fieldsOf ? fieldsOf(document) : (document as object)
     const isForeign = (name: string) => [opened, wanted].every((own) => !sameJson(at(own, name), at(now, name)))
     const changed = Object.keys(wanted).filter(isForeign)
     if (changed.length > 0) {
@@ -52,7 +65,8 @@ export async function saveForm<T extends object>(
       throw new Problem({ status: 412, code: CHANGED_MEANWHILE, title: editTexts.title, detail })
     }
     try {
-      return await api[method]<T>(path, body, { tag: lastTag(path) })
+      const send = api[method] as (route: R, options: object) => Promise<Output<M, R>>
+      return await send(route, { path, body, tag: lastTag(apiUrl(route, resource)) })
     } catch (error) {
       if (asProblem(error).code !== CHANGED_MEANWHILE || attempt === ATTEMPTS) throw error
     }

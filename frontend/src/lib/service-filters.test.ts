@@ -19,7 +19,8 @@ test('each filter value is sent to the API', () => {
   expect(serviceQueryOf({ verdict: 'failed,degraded', cluster: 'prod eu', q: 'a b' })).toEqual({
     verdict: ['failed', 'degraded'],
     cluster: ['prod eu'],
-    q: 'a b',
+    q: ['a b'],
+    state: [],
   })
 })
 

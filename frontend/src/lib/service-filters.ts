@@ -1,4 +1,5 @@
 /** The service list's filters and sorting in the URL; multiple values are comma-separated. */
+import { fromPageUrl, type Query } from '../api/client'
 
 const several = ['verdict', 'cluster', 'package', 'namespace', 'stack', 'label'] as const
 export type MultiValueFilter = (typeof several)[number]
@@ -43,12 +44,14 @@ export function serviceQueryOf({
   q,
   state,
   sort,
+  verdict,
   ...chosen
-}: ServiceFilters): Record<string, string | string[] | undefined> {
+}: ServiceFilters): Query<'/organizations/{org}/services/summaries/'> {
   return {
     ...Object.fromEntries(Object.entries(chosen).map(([key, joined]) => [key, valuesOf(joined)])),
-    q,
-    state,
+    verdict: fromPageUrl(valuesOf(verdict)),
+    q: q ? [q] : [],
+    state: state ? [state] : [],
     sort,
   }
 }

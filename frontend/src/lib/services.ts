@@ -1,7 +1,7 @@
 /** An organization's service list, sorted and filtered on the server, with counts by kind. */
 import { infiniteQueryOptions, queryOptions } from '@tanstack/react-query'
-import { api, nextPath } from '../api/client'
-import type { Operation, Page, Service, ServiceSummary, ServiceTotals } from '../api/types'
+import { api, nextCursor } from '../api/client'
+import type { Operation, Service } from '../api/types'
 import { isActive } from './operations'
 import { type ServiceFilters, serviceQueryOf } from './service-filters'
 import { sharedTexts } from './texts'
@@ -20,19 +20,18 @@ export function absenceText(service: Parameters<typeof isNotInstalled>[0]): stri
 export const servicesQuery = (org: string, filters: ServiceFilters = {}) =>
   infiniteQueryOptions({
     queryKey: ['org', org, 'services', filters],
-    queryFn: ({ pageParam, signal }) =>
-      pageParam
-        ? api.get<Page<ServiceSummary>>(pageParam, { signal })
-        : api.get<Page<ServiceSummary>>(`organizations/${org}/services/summaries/`, {
-            query: serviceQueryOf(filters),
-            signal,
-          }),
+    queryFn: ({ pageParam: cursor, signal }) =>
+      api.get('/organizations/{org}/services/summaries/', {
+        path: { org },
+        query: { ...serviceQueryOf(filters), cursor },
+        signal,
+      }),
     initialPageParam: '',
-    getNextPageParam: (last) => nextPath(last.next) ?? undefined,
+    getNextPageParam: nextCursor,
   })
 
 export const totalsQuery = (org: string) =>
   queryOptions({
     queryKey: ['org', org, 'services', 'totals'],
-    queryFn: ({ signal }) => api.get<ServiceTotals>(`organizations/${org}/services/totals/`, { signal }),
+    queryFn: ({ signal }) => api.get('/organizations/{org}/services/totals/', { path: { org }, signal }),
   })

@@ -7,7 +7,7 @@ import { providersQuery } from './providers'
 
 export const sessionQuery = queryOptions({
   queryKey: ['session'],
-  queryFn: ({ signal }) => api.get<Session>('auth/session/', { signal }),
+  queryFn: ({ signal }) => api.get('/auth/session/', { signal }),
   staleTime: 60_000,
 })
 

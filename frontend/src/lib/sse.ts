@@ -1,53 +1,9 @@
 /** Server-sent events over fetch, so that a dropped connection resumes with Last-Event-ID. */
+import { createParser, type EventSourceMessage } from 'eventsource-parser'
 import { useEffect, useReducer, useRef, useState } from 'react'
 import { type Problem, toProblem } from '../api/client'
 
-export interface ServerEvent {
-  id: string | null
-  event: string
-  data: string
-}
-
-/**
- * Splits a stream into events: feed text chunks, get the events they complete. An ID may come without an event: `onId`
- * is called for each.
- */
-export function createEventParser(onId: (id: string) => void = () => undefined): (chunk: string) => ServerEvent[] {
-  /** The incomplete line. It is not rescanned, which would copy it for each chunk of a long event. */
-  let begun = ''
-  let halfEnd = ''
-  let current: ServerEvent = { id: null, event: 'message', data: '' }
-  let hasData = false
-  return (chunk) => {
-    const text = halfEnd + chunk
-    // A "\r" at the very end may be half of "\r\n": wait for the rest.
-    halfEnd = text.endsWith('\r') ? '\r' : ''
-    const whole = text.slice(0, text.length - halfEnd.length)
-    const lines = whole.split(whole.includes('\r') ? /\r\n?|\n/ : '\n') // a regular expression is many times slower
-    lines[0] = begun + lines[0]
-    begun = lines.pop() ?? ''
-    const done: ServerEvent[] = []
-    for (const line of lines) {
-      if (line === '') {
-        if (hasData) done.push(current)
-        if (current.id !== null) onId(current.id)
-        current = { id: current.id, event: 'message', data: '' }
-        hasData = false
-        continue
-      }
-      if (line.startsWith(':')) continue
-      const colon = line.indexOf(':')
-      const field = colon < 0 ? line : line.slice(0, colon)
-      const value = colon < 0 ? '' : line.slice(colon + (line[colon + 1] === ' ' ? 2 : 1))
-      if (field === 'data') {
-        current.data = hasData ? `${current.data}\n${value}` : value
-        hasData = true
-      } else if (field === 'event') current.event = value
-      else if (field === 'id') current.id = value
-    }
-    return done
-  }
-}
+export type ServerEvent = EventSourceMessage
 
 export type LineState = 'connecting' | 'live' | 'lost' | 'ended'
 
@@ -148,25 +104,29 @@ export function useEventStream(url: string, options: EventStreamOptions): LineSt
           const headers: Record<string, string> = { Accept: 'text/event-stream' }
           if (reached.id) headers['Last-Event-ID'] = reached.id
           const response = await fetch(url, { headers, credentials: 'same-origin', signal: abort.signal })
-          if (!response.ok && latest.current.onRefusal?.(await toProblem(response))) {
+          const refusal = response.ok ? null : toProblem(response.status, await response.json().catch(() => null))
+          if (refusal && latest.current.onRefusal?.(refusal)) {
             setState('ended')
             return
           }
           if (!response.ok || !response.body) throw new Error(`status ${response.status}`)
           markLive()
           attempt = 0
-          const parse = createEventParser((id) => {
-            reached.id = id
+          const parser = createParser({
+            onId: (id) => {
+              reached.id = id
+            },
+            onEvent: (event) => {
+              if (abort.signal.aborted) return
+              latest.current.onEvent(event)
+              if (event.event !== endsWith) return
+              setState('ended')
+              abort.abort()
+            },
           })
           for await (const text of readInTurns(response.body, abort.signal)) {
-            for (const event of parse(text)) {
-              latest.current.onEvent(event)
-              if (event.event === endsWith) {
-                setState('ended')
-                abort.abort()
-                return
-              }
-            }
+            parser.feed(text)
+            if (abort.signal.aborted) return
           }
         } catch {
           if (abort.signal.aborted) return

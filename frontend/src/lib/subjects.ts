@@ -1,20 +1,20 @@
 /** Service and cluster queries shared between features. The organization's events keep them up to date. */
 import { type QueryClient, queryOptions } from '@tanstack/react-query'
 import { api } from '../api/client'
-import type { Cluster, Operation, Page, Service, Stack } from '../api/types'
+import type { Operation } from '../api/types'
 
 /** One service. */
 export const serviceQuery = (id: string) =>
   queryOptions({
     queryKey: ['service', id],
-    queryFn: ({ signal }) => api.get<Service>(`services/${id}/`, { signal }),
+    queryFn: ({ signal }) => api.get('/services/{id}/', { path: { id }, signal }),
   })
 
 /** One stack with its services. */
 export const stackQuery = (id: string) =>
   queryOptions({
     queryKey: ['stack', id],
-    queryFn: ({ signal }) => api.get<Stack>(`stacks/${id}/`, { signal }),
+    queryFn: ({ signal }) => api.get('/stacks/{id}/', { path: { id }, signal }),
   })
 
 /** Every cluster of an organization: there are few, and pickers need all. */
@@ -22,14 +22,14 @@ export const clustersQuery = (org: string) =>
   queryOptions({
     queryKey: ['org', org, 'clusters'],
     queryFn: ({ signal }) =>
-      api.get<Page<Cluster>>(`organizations/${org}/clusters/`, { query: { limit: 200 }, signal }),
+      api.get('/organizations/{org}/clusters/', { path: { org }, query: { limit: 200 }, signal }),
   })
 
 /** One cluster. */
 export const clusterQuery = (id: string) =>
   queryOptions({
     queryKey: ['cluster', id],
-    queryFn: ({ signal }) => api.get<Cluster>(`clusters/${id}/`, { signal }),
+    queryFn: ({ signal }) => api.get('/clusters/{id}/', { path: { id }, signal }),
   })
 
 /** Invalidates the affected queries after an operation starts or ends. */

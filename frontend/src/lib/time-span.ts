@@ -31,7 +31,7 @@ export function readTimeSpan(search: Record<string, unknown>): TimeSpan {
 }
 
 /** The API query parameters. */
-export function spanQuery({ range = '1h', from, to }: TimeSpan): Record<string, string> {
+export function spanQuery({ range = '1h', from, to }: TimeSpan): TimeSpan {
   if (!from) return { range }
   return to ? { from, to } : { from }
 }

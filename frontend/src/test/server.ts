@@ -12,6 +12,8 @@ export const session: Session = {
     name: 'Mira Koch',
     time_zone: 'Europe/Berlin',
     is_staff: false,
+    organization: null,
+    invitations: 0,
     organizations: [{ slug: 'tern', name: 'Tern Logistics', role: 'owner' }],
   },
   csrf_token: 'csrf',

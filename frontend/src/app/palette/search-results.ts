@@ -3,7 +3,6 @@
 import { useDebouncedValue } from '@mantine/hooks'
 import { useQuery } from '@tanstack/react-query'
 import { api } from '../../api/client'
-import type { Cluster, PackageList, Page, ServiceSummary, Stack } from '../../api/types'
 import { membersQuery } from '../../lib/members'
 import { useMayChange } from '../../lib/session'
 import { type Command, matchRank } from './command'
@@ -31,23 +30,23 @@ export function useSearchResults(org: string, text: string): Command[] {
     queryKey: ['palette', org, 'services', q],
     enabled,
     queryFn: ({ signal }) =>
-      api.get<Page<ServiceSummary>>(`organizations/${org}/services/summaries/`, { query: { q, limit: 6 }, signal }),
+      api.get('/organizations/{org}/services/summaries/', { path: { org }, query: { q: [q], limit: 6 }, signal }),
   })
   const stacks = useQuery({
     queryKey: ['palette', org, 'stacks', q],
     enabled,
-    queryFn: ({ signal }) => api.get<Page<Stack>>(`organizations/${org}/stacks/`, { query: { q, limit: 4 }, signal }),
+    queryFn: ({ signal }) => api.get('/organizations/{org}/stacks/', { path: { org }, query: { q, limit: 4 }, signal }),
   })
   const clusters = useQuery({
     queryKey: ['palette', org, 'clusters', q],
     enabled,
     queryFn: ({ signal }) =>
-      api.get<Page<Cluster>>(`organizations/${org}/clusters/`, { query: { q, limit: 4 }, signal }),
+      api.get('/organizations/{org}/clusters/', { path: { org }, query: { q, limit: 4 }, signal }),
   })
   const packages = useQuery({
     queryKey: ['palette', 'packages', q],
     enabled,
-    queryFn: ({ signal }) => api.get<PackageList>('catalog/packages/', { query: { q, limit: 5 }, signal }),
+    queryFn: ({ signal }) => api.get('/catalog/packages/', { query: { q, limit: 5 }, signal }),
   })
   const people = useQuery({ ...membersQuery(org), enabled, staleTime: 60_000 })
   if (!enabled) return []

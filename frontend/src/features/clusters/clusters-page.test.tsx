@@ -14,8 +14,11 @@ const cluster: Cluster = {
   server_host: 'k8s.example',
   access: { mode: 'cluster', namespace: null, limits: [], outdated: false },
   state: 'registered',
-  reachability: { reachable: true, since: '2026-11-01T00:00:00Z', checked_at: null, reason: '' },
+  reachability: { reachable: true, since: '2026-11-01T00:00:00Z', checked_at: null, code: '', reason: '' },
   credential: { kind: 'token', expires_at: null, renewed_at: null },
+  insecure_tls: false,
+  log_link: '',
+  shared: null,
   services_count: 2,
   operation: null,
   created_at: '2026-11-01T00:00:00Z',
@@ -29,39 +32,59 @@ const cluster: Cluster = {
         zone: 'a',
         ready: true,
         roles: [],
-        allocatable: { cpu: 8, memory: 32 * GiB },
-        requested: { cpu: 7, memory: 8 * GiB },
+        unschedulable: false,
+        allocatable: { cpu: 8, memory: 32 * GiB, pods: 58, gpu: 0 },
+        requested: { cpu: 7, memory: 8 * GiB, pods: 58, gpu: 0 },
       },
     ],
-    totals: { allocatable: { cpu: 8, memory: 32 * GiB }, requested: { cpu: 7, memory: 8 * GiB } },
-    largest_pod: { cpu: 1, memory: 24 * GiB },
+    totals: {
+      allocatable: { cpu: 8, memory: 32 * GiB, pods: 58, gpu: 0 },
+      requested: { cpu: 7, memory: 8 * GiB, pods: 58, gpu: 0 },
+    },
+    largest_pod: { cpu: 1, memory: 24 * GiB, node: 'n1' },
     storage_classes: [],
     ingress_classes: [],
     load_balancer: { supported: null, evidence: '' },
     metrics_api: false,
     snapshots: false,
     namespaces: [],
+    unseen: [],
   },
 }
 const silent: Cluster = {
   ...cluster,
   id: 'c2',
   name: 'plant-ham',
-  reachability: { reachable: false, since: '2026-11-21T14:02:00Z', checked_at: null, reason: 'Connection refused.' },
+  reachability: {
+    reachable: false,
+    since: '2026-11-21T14:02:00Z',
+    checked_at: null,
+    code: '',
+    reason: 'Connection refused.',
+  },
 }
 const read: KubeconfigInspection = {
   contexts: [
-    { name: 'admin@asia', cluster: 'asia', user: 'admin', namespace: '' },
-    { name: 'ci', cluster: 'staging', user: 'bot', namespace: '' },
+    { name: 'admin@asia', cluster: 'asia', user: 'admin', namespace: '', server: '' },
+    { name: 'ci', cluster: 'staging', user: 'bot', namespace: '', server: '' },
   ],
   current_context: 'admin@asia',
-  chosen: { server: 'https://k8s.asia.example', host: 'k8s.asia.example', ca_fingerprint: null, credential: 'token' },
+  chosen: {
+    context: 'admin@asia',
+    namespace: null,
+    expires_at: null,
+    server: 'https://k8s.asia.example',
+    host: 'k8s.asia.example',
+    ca_fingerprint: null,
+    credential: 'token',
+  },
   dropped: [],
   findings: [],
   will_create: {
+    mode: 'cluster',
     namespace: 'anywhere-system',
     service_account: 'anywhere-manager',
-    rules: [{ api_groups: [''], resources: ['nodes'], verbs: ['list'], why: 'See room' }],
+    rules: [{ api_groups: [''], resources: ['nodes'], verbs: ['list'], resource_names: [], why: 'See room' }],
     manifest: 'kind: Namespace',
   },
 }
@@ -398,7 +421,7 @@ describe('one cluster', () => {
     await user.type(within(dialog).getByRole('textbox'), 'prod-eu')
     answer('get', 'operations/o1/', problem('x', 'On the way', ''), 404)
     await user.click(button)
-    await waitFor(() => expect(calls[0]?.body).toEqual({ forget: true }))
+    await waitFor(() => expect(calls[0]?.url.search).toBe('?forget=true'))
   })
   test('a practice cluster is labelled and can be told to fail', async () => {
     answer('get', 'clusters/c1/practice/', { fail: null, ready_seconds: 5 })

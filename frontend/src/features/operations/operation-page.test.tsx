@@ -4,7 +4,7 @@ import type { Operation, OperationEvent } from '../../api/types'
 import { operationVerbs, sharedTexts } from '../../lib/texts'
 import { violations } from '../../test/axe'
 import { renderAt } from '../../test/render'
-import { answer, listOf, problem, server, session } from '../../test/server'
+import { answer, type Call, listOf, problem, server, session } from '../../test/server'
 import { operationTexts } from './rules/texts'
 
 const operation: Operation = {
@@ -20,6 +20,11 @@ const operation: Operation = {
   deadline_at: null,
   summary: '',
   attempt: 1,
+  generation: 0,
+  changes: null,
+  parent: null,
+  superseded_by: null,
+  applied: false,
   workloads: [],
   error: null,
   result: null,
@@ -33,6 +38,7 @@ const operation: Operation = {
       started_at: '2026-11-21T14:00:01Z',
       finished_at: '2026-11-21T14:00:03Z',
       detail: 'It fits',
+      operation: null,
     },
     {
       name: 'settle',
@@ -41,6 +47,7 @@ const operation: Operation = {
       started_at: '2026-11-21T14:00:03Z',
       finished_at: null,
       detail: '',
+      operation: null,
     },
   ],
 }
@@ -252,13 +259,16 @@ test('permissions that are missing come as a manifest to copy, before the retry'
   expect(await violations()).toEqual([])
 })
 
-test('the log of a finished operation is requested without parameters, which the API would refuse', async () => {
+test('the log of a finished operation is read to its end, page by page', async () => {
   answer('get', 'operations/o1/', failed)
   answer('get', 'services/s1/', service)
-  const asked = answer('get', 'operations/o1/events/', listOf([]))
+  const asked = answer('get', 'operations/o1/events/', ({ url }: Call) => ({
+    results: url.searchParams.has('after')
+      ? []
+      : Array.from({ length: 500 }, (_, index) => ({ seq: index + 1, message: '' })),
+  }))
   renderAt('/o/tern/operations/o1')
-  await waitFor(() => expect(asked).toHaveLength(1))
-  expect(asked[0]?.url.search).toBe('')
+  await waitFor(() => expect(asked.map(({ url }) => url.search)).toEqual(['?limit=500', '?after=500&limit=500']))
 })
 
 test('a recovery action that needs consent is sent with the retry', async () => {

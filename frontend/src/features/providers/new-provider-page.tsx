@@ -3,7 +3,6 @@ import { useMutation, useQueryClient } from '@tanstack/react-query'
 import { useNavigate } from '@tanstack/react-router'
 import { type FormEvent, type ReactElement, useState } from 'react'
 import { api, asProblem } from '../../api/client'
-import type { Provider } from '../../api/types'
 import { Button } from '../../components/button'
 import { Field } from '../../components/field'
 import { PageHead } from '../../components/page'
@@ -30,7 +29,7 @@ export function NewProviderPage(): ReactElement {
   const [name, setName] = useState(known)
   const [slug, setSlug] = useState<string | null>(null)
   const create = useMutation({
-    mutationFn: () => api.post<Provider>('providers/', { organization: org, name, slug: slug ?? slugOf(name) }),
+    mutationFn: () => api.post('/providers/', { body: { organization: org, name, slug: slug ?? slugOf(name) } }),
     onSuccess: async (made) => {
       await queryClient.invalidateQueries({ queryKey: providersQuery.queryKey })
       void navigate({ to: '/p/$provider/packages', params: { provider: made.slug } })

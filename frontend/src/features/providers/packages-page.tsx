@@ -14,7 +14,6 @@ import { Tile } from '../../components/tile'
 import { TimeAgo } from '../../components/time'
 import { Verdict, verdictLabels } from '../../components/verdict'
 import { count } from '../../lib/format'
-import { packageAddress } from '../../lib/packages'
 import { providerPackagesQuery, providersQuery } from '../../lib/providers'
 import { useListing } from './api/listing'
 import { adoptionQuery } from './api/provider-packages'
@@ -129,7 +128,10 @@ function PackageSection({
         <Tile
           name={entry.package.name}
           title={entry.package.title}
-          iconUrl={entry.package.icon_url ?? apiUrl(`${packageAddress(`${provider}/${entry.package.name}`)}icon/`)}
+          iconUrl={
+            entry.package.icon_url ??
+            apiUrl('/providers/{provider}/packages/{name}/icon/', { path: { provider, name: entry.package.name } })
+          }
         />
         <h2 id={`p-${entry.package.name}`}>
           <Link to="/p/$provider/packages/$package" params={{ provider, package: entry.package.name }}>

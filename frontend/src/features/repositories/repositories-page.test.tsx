@@ -4,7 +4,7 @@ import type { Repository, RepositoryReport } from '../../api/types'
 import { violations } from '../../test/axe'
 import { renderAt } from '../../test/render'
 import { answer, listOf, problem, session } from '../../test/server'
-import { draftOf, emptyForm, formOf, nameOf, reportLines } from './rules/repository'
+import { draftOf, emptyForm, formOf, nameOf, newDraftOf, reportLines } from './rules/repository'
 import { repositoryTexts } from './rules/texts'
 
 const report: RepositoryReport = {
@@ -152,5 +152,5 @@ test('a stored password stays when the form is saved without one', () => {
     plain_http: false,
   })
   const oci = { ...emptyForm, url: 'oci://r.example.org/a', charts: 'web\ndb', everybody: true }
-  expect(draftOf(oci, null, true)).toEqual({ name: 'a', url: oci.url, charts: ['web', 'db'], everybody: true })
+  expect(newDraftOf(oci, true)).toEqual({ name: 'a', url: oci.url, charts: ['web', 'db'], everybody: true })
 })

@@ -63,7 +63,7 @@ function Status({ shown }: { shown: ShownService }): ReactElement {
 function Request({ provider, request }: { provider: string; request: SupportRequest }): ReactElement {
   const status = useQuery(shownServiceQuery(provider, request.id))
   const logs = useQuery(shownLogsQuery(provider, request.id))
-  const send = useMessage(`providers/${provider}/support/${request.id}/`, providerSupportQuery(provider).queryKey)
+  const send = useMessage({ id: request.id, provider }, providerSupportQuery(provider).queryKey)
   const refused = status.error ?? logs.error
   return (
     <section className="card" aria-label={`${request.package_title} of ${request.organization_name}`}>

@@ -3,6 +3,7 @@ import '../../styles/ops.css'
 import { useQuery } from '@tanstack/react-query'
 import { useNavigate, useParams, useSearch } from '@tanstack/react-router'
 import type { ReactElement } from 'react'
+import { apiUrl } from '../../api/client'
 import type { ProviderMonthUsage } from '../../api/types'
 import { PageHead } from '../../components/page'
 import { Empty, QueryView, SkeletonCard } from '../../components/states'
@@ -35,7 +36,9 @@ export function ProviderUsagePage(): ReactElement {
             <MonthChoice
               months={query.data.months}
               month={query.data.month}
-              exported={`providers/${provider}/usage/export/`}
+              exportUrl={(month) =>
+                apiUrl('/providers/{slug}/usage/export/', { path: { slug: provider }, query: { month } })
+              }
               onMonth={(chosen) =>
                 void navigate({ to: '/p/$provider/usage', params: { provider }, search: { month: chosen } })
               }

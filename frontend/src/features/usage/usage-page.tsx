@@ -3,6 +3,7 @@ import '../../styles/ops.css'
 import { useQuery } from '@tanstack/react-query'
 import { Link, useNavigate, useSearch } from '@tanstack/react-router'
 import type { ReactElement } from 'react'
+import { apiUrl } from '../../api/client'
 import type { MonthUsage } from '../../api/types'
 import { PageHead } from '../../components/page'
 import { Empty, QueryView, SkeletonCard } from '../../components/states'
@@ -51,7 +52,7 @@ export function UsagePage(): ReactElement {
             <MonthChoice
               months={query.data.months}
               month={query.data.month}
-              exported={`organizations/${org}/usage/export/`}
+              exportUrl={(month) => apiUrl('/organizations/{org}/usage/export/', { path: { org }, query: { month } })}
               onMonth={(chosen) => void navigate({ to: '/o/$org/usage', params: { org }, search: { month: chosen } })}
             />
           )

@@ -7,7 +7,7 @@ export function useChangePassword() {
   const queryClient = useQueryClient()
   return useMutation({
     mutationFn: (passwords: { current_password: string; new_password: string }) =>
-      api.post<unknown>('account/password/', passwords),
+      api.post('/account/password/', { body: passwords }),
     onSuccess: () => queryClient.invalidateQueries({ queryKey: sessionQuery.queryKey }),
   })
 }

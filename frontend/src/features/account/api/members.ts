@@ -18,16 +18,20 @@ export function useMembers(org: string) {
   return {
     add: useMutation({
       mutationFn: (member: { email: string; role: Role; name?: string; password?: string }) =>
-        api.post<Member>(`organizations/${org}/members/`, member),
+        api.post('/organizations/{org}/members/', { path: { org }, body: member }),
       ...done,
     }),
     setRole: useMutation({
       mutationFn: ({ opened, role }: { opened: Member; role: Role }) =>
-        saveForm<Member>('patch', `organizations/${org}/members/${opened.id}/`, { opened, body: { role } }),
+        saveForm('patch', '/organizations/{org}/members/{id}/', {
+          path: { org, id: opened.id },
+          opened,
+          body: { role },
+        }),
       ...done,
     }),
     remove: useMutation({
-      mutationFn: (id: string) => api.delete<void>(`organizations/${org}/members/${id}/`),
+      mutationFn: (id: string) => api.delete('/organizations/{org}/members/{id}/', { path: { org, id } }),
       ...done,
     }),
   }

@@ -8,16 +8,16 @@ import { sessionQuery } from '../../../lib/session'
 export const organizationQuery = (org: string) =>
   queryOptions({
     queryKey: ['organization', org],
-    queryFn: ({ signal }) => api.get<Organization>(`organizations/${org}/`, { signal }),
+    queryFn: ({ signal }) => api.get('/organizations/{org}/', { path: { org }, signal }),
   })
 
 export const changeOrganization = (opened: Organization, body: Partial<Pick<Organization, 'name' | 'consoles'>>) =>
-  saveForm<Organization>('patch', `organizations/${opened.slug}/`, { opened, body })
+  saveForm('patch', '/organizations/{org}/', { path: { org: opened.slug }, opened, body })
 
 export function useCreateOrganization() {
   const queryClient = useQueryClient()
   return useMutation({
-    mutationFn: (name: string) => api.post<Organization>('organizations/', { name }),
+    mutationFn: (name: string) => api.post('/organizations/', { body: { name } }),
     onSuccess: () => queryClient.invalidateQueries({ queryKey: sessionQuery.queryKey }),
   })
 }

@@ -23,7 +23,7 @@ const entry = (id: string, at: string, more: Partial<AuditEntry> = {}): AuditEnt
   actor: { email: 'mira@tern.example' },
   action: 'service.change',
   subject: { type: 'service', id, name: id },
-  detail: null,
+  detail: {},
   ...more,
 })
 

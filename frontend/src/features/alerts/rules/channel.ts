@@ -59,7 +59,7 @@ export function formErrors(form: ChannelForm, secretsSet: string[]): Record<stri
 }
 
 /** The request body: an untouched secret is omitted, so the stored one is kept. */
-export function draftOf(form: ChannelForm): Omit<ChannelDraft, 'kind'> {
+export function draftOf(form: ChannelForm): ChannelDraft {
   const settings: Channel['settings'] = {}
   for (const { name, type, secret } of kinds[form.kind].fields) {
     const value = (form.settings[name] ?? '').trim()

@@ -3,5 +3,5 @@ import { useMutation } from '@tanstack/react-query'
 import { api, clearResponseCache } from '../../../api/client'
 
 export function useSignOut() {
-  return useMutation({ mutationFn: () => api.delete<void>('auth/session/'), onSettled: clearResponseCache })
+  return useMutation({ mutationFn: () => api.delete('/auth/session/', {}), onSettled: clearResponseCache })
 }

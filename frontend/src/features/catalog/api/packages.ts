@@ -1,6 +1,6 @@
 /** Paginated packages that match a search and its filters, with facet counts. */
 import { infiniteQueryOptions, keepPreviousData } from '@tanstack/react-query'
-import { api, nextPath } from '../../../api/client'
+import { api, fromPageUrl, nextCursor, type Query } from '../../../api/client'
 import type { PackageList } from '../../../api/types'
 import type { CatalogueSearch } from '../rules/search'
 
@@ -8,15 +8,22 @@ import type { CatalogueSearch } from '../rules/search'
 export const packagesQuery = ({ q, name, category, badge, sort }: CatalogueSearch) =>
   infiniteQueryOptions({
     queryKey: ['packages', 'list', { q, name, category, badge, sort }],
-    queryFn: ({ pageParam, signal }) =>
-      pageParam
-        ? api.get<PackageList>(pageParam, { signal })
-        : api.get<PackageList>('catalog/packages/', {
-            query: { q, name, category, badge, sort, grouped: name ? undefined : true, limit: 60 },
-            signal,
-          }),
+    queryFn: ({ pageParam: cursor, signal }) =>
+      api.get('/catalog/packages/', {
+        query: {
+          q,
+          name,
+          category: category as Query<'/catalog/packages/'>['category'],
+          badge: fromPageUrl(badge ?? []),
+          sort,
+          grouped: name ? undefined : true,
+          limit: 60,
+          cursor,
+        },
+        signal,
+      }),
     initialPageParam: '',
-    getNextPageParam: (last) => nextPath(last.next) ?? undefined,
+    getNextPageParam: nextCursor,
     // The counts come from the last fetched page.
     select: ({ pages }): PackageList =>
       pages.reduce((before, page) => ({ ...page, results: [...before.results, ...page.results] })),

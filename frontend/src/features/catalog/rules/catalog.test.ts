@@ -13,6 +13,8 @@ const card = (name: string, category: string): PackageCard => ({
   category,
   icon_url: '',
   version: '1',
+  app_version: '',
+  listing: 'public',
   license: '',
   installs: 0,
   plans: [],

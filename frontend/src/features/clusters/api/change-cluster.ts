@@ -9,7 +9,7 @@ export function useChangeCluster(opened: Cluster, field: ClusterText) {
   const queryClient = useQueryClient()
   return useMutation({
     mutationFn: (text: string) =>
-      saveForm<Cluster>('patch', `clusters/${opened.id}/`, { opened, body: { [field]: text } }),
+      saveForm('patch', '/clusters/{id}/', { path: { id: opened.id }, opened, body: { [field]: text } }),
     onSuccess: (changed) => {
       queryClient.setQueryData(['cluster', opened.id], changed)
       return queryClient.invalidateQueries({ queryKey: ['org'] })

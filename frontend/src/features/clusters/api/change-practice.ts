@@ -7,7 +7,7 @@ export function useChangePractice(cluster: string) {
   const queryClient = useQueryClient()
   return useMutation({
     mutationFn: (form: { opened: PracticeSettings; body: Partial<PracticeSettings> }) =>
-      saveForm<PracticeSettings>('patch', `clusters/${cluster}/practice/`, form),
+      saveForm('patch', '/clusters/{id}/practice/', { path: { id: cluster }, ...form }),
     onSuccess: (settings) => queryClient.setQueryData(['cluster', cluster, 'practice'], settings),
   })
 }

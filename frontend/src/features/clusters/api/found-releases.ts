@@ -1,13 +1,12 @@
 /** The Helm releases of a cluster that no portal manages, and adopting one. */
 import { queryOptions, useMutation, useQueryClient } from '@tanstack/react-query'
 import { api } from '../../../api/client'
-import type { FoundRelease, Operation } from '../../../api/types'
 import { invalidateSubject } from '../../../lib/subjects'
 
 export const foundReleasesQuery = (cluster: string) =>
   queryOptions({
     queryKey: ['cluster', cluster, 'releases'],
-    queryFn: ({ signal }) => api.get<{ results: FoundRelease[] }>(`clusters/${cluster}/releases/`, { signal }),
+    queryFn: ({ signal }) => api.get('/clusters/{id}/releases/', { path: { id: cluster }, signal }),
     staleTime: 0,
   })
 
@@ -15,7 +14,7 @@ export function useAdoptRelease(cluster: string) {
   const queryClient = useQueryClient()
   return useMutation({
     mutationFn: (release: { name: string; namespace: string }) =>
-      api.post<Operation>(`clusters/${cluster}/releases/adopt/`, release),
+      api.post('/clusters/{id}/releases/adopt/', { path: { id: cluster }, body: release }),
     onSuccess: (operation) => invalidateSubject(queryClient, operation),
   })
 }

@@ -43,7 +43,7 @@ export function useInspection(
         ...(insecure ? { allow_insecure_tls: true } : {}),
       }
       api
-        .post<KubeconfigInspection>(`organizations/${org}/clusters/inspect/`, body, { signal: abort.signal })
+        .post('/organizations/{org}/clusters/inspect/', { path: { org }, body, signal: abort.signal })
         .then((answer) => setState({ kind: 'read', answer }))
         .catch((error: unknown) => {
           if (!abort.signal.aborted) setState({ kind: 'refused', problem: asProblem(error) })

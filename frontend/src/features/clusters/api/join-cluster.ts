@@ -1,7 +1,7 @@
 /** Connecting a cluster by command: create the join, get its status, cancel it. */
 import { queryOptions, useMutation } from '@tanstack/react-query'
 import { api } from '../../../api/client'
-import type { Join, NewJoin } from '../../../api/types'
+import type { Join } from '../../../api/types'
 
 export interface JoinRequest {
   name?: string
@@ -15,7 +15,7 @@ export interface JoinRequest {
 export function useCreateJoin(org: string) {
   return useMutation({
     mutationFn: ({ body, key }: { body: JoinRequest; key: string }) =>
-      api.post<NewJoin>(`organizations/${org}/clusters/join/`, body, { idempotencyKey: key }),
+      api.post('/organizations/{org}/clusters/join/', { path: { org }, body, idempotencyKey: key }),
     gcTime: 0, // the command is shown once
   })
 }
@@ -23,10 +23,13 @@ export function useCreateJoin(org: string) {
 export const joinQuery = (org: string, join: Join) =>
   queryOptions({
     queryKey: ['join', join.id],
-    queryFn: ({ signal }) => api.get<Join>(`organizations/${org}/clusters/join/${join.id}/`, { signal }),
+    queryFn: ({ signal }) =>
+      api.get('/organizations/{org}/clusters/join/{id}/', { path: { org, id: join.id }, signal }),
     initialData: join,
   })
 
 export function useCancelJoin(org: string) {
-  return useMutation({ mutationFn: (id: string) => api.delete(`organizations/${org}/clusters/join/${id}/`) })
+  return useMutation({
+    mutationFn: (id: string) => api.delete('/organizations/{org}/clusters/join/{id}/', { path: { org, id } }),
+  })
 }

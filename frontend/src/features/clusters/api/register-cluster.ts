@@ -1,7 +1,6 @@
 /** Connects a cluster; the kubeconfig is sent with this request and kept nowhere else. */
 import { useMutation, useQueryClient } from '@tanstack/react-query'
 import { api } from '../../../api/client'
-import type { Operation } from '../../../api/types'
 import { invalidateSubject } from '../../../lib/subjects'
 
 export interface NewCluster {
@@ -16,7 +15,7 @@ export function useRegisterCluster(org: string) {
   const queryClient = useQueryClient()
   return useMutation({
     mutationFn: ({ body, key }: { body: NewCluster; key: string }) =>
-      api.post<Operation>(`organizations/${org}/clusters/`, body, { idempotencyKey: key }),
+      api.post('/organizations/{org}/clusters/', { path: { org }, body, idempotencyKey: key }),
     onSuccess: (operation) => invalidateSubject(queryClient, operation),
     gcTime: 0,
   })

@@ -1,7 +1,6 @@
 /** Removes a cluster; `forget` also drops the records of its services. */
 import { useMutation, useQueryClient } from '@tanstack/react-query'
 import { api } from '../../../api/client'
-import type { Operation } from '../../../api/types'
 import { removalOf } from '../../../lib/removals'
 import { invalidateSubject } from '../../../lib/subjects'
 
@@ -10,7 +9,7 @@ export function useRemoveCluster(cluster: string) {
   return useMutation({
     ...removalOf(['cluster', cluster]),
     mutationFn: (forget: boolean) =>
-      api.delete<Operation>(`clusters/${cluster}/`, forget ? { forget: true } : undefined),
+      api.delete('/clusters/{id}/', { path: { id: cluster }, query: { forget: forget || undefined } }),
     // The cluster is being removed: do not refetch its queries, which the page still uses.
     onSuccess: async (operation) => {
       await queryClient.cancelQueries({ queryKey: ['cluster', cluster] })

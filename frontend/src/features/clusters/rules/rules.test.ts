@@ -18,36 +18,39 @@ const inventory: ClusterInventory = {
       zone: 'a',
       ready: true,
       roles: [],
-      allocatable: { cpu: 8, memory: 32 * GiB, pods: 58 },
-      requested: { cpu: 6.72, memory: 16 * GiB, pods: 20 },
+      unschedulable: false,
+      allocatable: { cpu: 8, memory: 32 * GiB, pods: 58, gpu: 0 },
+      requested: { cpu: 6.72, memory: 16 * GiB, pods: 20, gpu: 0 },
     },
     {
       name: 'n2',
       zone: 'b',
       ready: true,
       roles: [],
-      allocatable: { cpu: 8, memory: 32 * GiB, pods: 58 },
-      requested: { cpu: 0, memory: 0, pods: 0 },
+      unschedulable: false,
+      allocatable: { cpu: 8, memory: 32 * GiB, pods: 58, gpu: 0 },
+      requested: { cpu: 0, memory: 0, pods: 0, gpu: 0 },
     },
   ],
   totals: {
     allocatable: { cpu: 48, memory: 192 * GiB, pods: 348, gpu: 0 },
     requested: { cpu: 31, memory: 118 * GiB, pods: 122, gpu: 0 },
   },
-  largest_pod: { cpu: 5.5, memory: 22 * GiB },
+  largest_pod: { cpu: 5.5, memory: 22 * GiB, node: 'n1' },
   storage_classes: [
-    { name: 'gp3', is_default: true, expandable: true },
-    { name: 'io2', is_default: false, expandable: false },
+    { name: 'gp3', is_default: true, expandable: true, provisioner: '', binding: '' },
+    { name: 'io2', is_default: false, expandable: false, provisioner: '', binding: '' },
   ],
   ingress_classes: [],
   load_balancer: { supported: null, evidence: '' },
   metrics_api: true,
   snapshots: false,
+  unseen: [],
   namespaces: [],
 }
 const cluster = (over: Partial<Cluster['reachability']>, state: Cluster['state'] = 'registered') => ({
   state,
-  reachability: { reachable: true, since: '2026-11-20T10:00:00', checked_at: null, reason: '', ...over },
+  reachability: { reachable: true, since: '2026-11-20T10:00:00', code: '', checked_at: null, reason: '', ...over },
 })
 
 describe('capacity', () => {
@@ -82,7 +85,7 @@ describe('capacity', () => {
   })
   test('the largest pod is described in words', () => {
     expect(largestPod(inventory.largest_pod)).toBe(clusterTexts.largestPod('5.5 cores', '22 GiB'))
-    expect(largestPod({ cpu: 0, memory: GiB })).toBe(clusterTexts.noPodFits)
+    expect(largestPod({ cpu: 0, memory: GiB, node: 'n1' })).toBe(clusterTexts.noPodFits)
   })
   test('a node has its own percentages', () => {
     const node = inventory.nodes[0]
@@ -158,18 +161,21 @@ test('capabilities explain the consequence of each missing one', () => {
 describe('kubeconfig', () => {
   const read: KubeconfigInspection = {
     contexts: [
-      { name: 'admin@prod-eu', cluster: 'prod-eu', user: 'admin', namespace: '' },
-      { name: 'ci', cluster: 'Staging.EU', user: 'bot', namespace: 'ci' },
+      { name: 'admin@prod-eu', cluster: 'prod-eu', user: 'admin', namespace: '', server: '' },
+      { name: 'ci', cluster: 'Staging.EU', user: 'bot', namespace: 'ci', server: '' },
     ],
     current_context: 'admin@prod-eu',
     chosen: {
+      context: 'admin@prod-eu',
+      namespace: null,
+      expires_at: null,
       server: 'https://k8s.eu.example:6443',
       host: 'k8s.eu.example',
       ca_fingerprint: null,
       credential: 'client-certificate',
     },
     dropped: ['preferences'],
-    will_create: null,
+    will_create: { mode: 'cluster', namespace: '', service_account: '', rules: [], manifest: '' },
     findings: [],
   }
   test('the current context is chosen until another is', () => {

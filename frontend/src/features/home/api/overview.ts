@@ -6,5 +6,6 @@ import type { Overview } from '../../../api/types'
 export const overviewQuery = (org: string) =>
   queryOptions({
     queryKey: ['org', org, 'overview'],
-    queryFn: ({ signal }) => api.get<Overview>(`organizations/${org}/overview/`, { signal }),
+    queryFn: ({ signal }) =>
+      api.get('/organizations/{org}/overview/', { path: { org }, signal }) as unknown as Promise<Overview>,
   })

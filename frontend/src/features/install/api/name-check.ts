@@ -1,7 +1,6 @@
 /** Checks name and namespace availability as the user types. */
 import { keepPreviousData, queryOptions } from '@tanstack/react-query'
 import { api } from '../../../api/client'
-import type { NameCheck } from '../../../api/types'
 
 export interface NameCheckRequest {
   package: string
@@ -13,7 +12,8 @@ export interface NameCheckRequest {
 export const nameCheckQuery = (org: string, question: NameCheckRequest) =>
   queryOptions({
     queryKey: ['org', org, 'names', question],
-    queryFn: ({ signal }) => api.post<NameCheck>(`organizations/${org}/services/names/`, question, { signal }),
+    queryFn: ({ signal }) =>
+      api.post('/organizations/{org}/services/names/', { path: { org }, body: question, signal }),
     placeholderData: keepPreviousData,
     staleTime: 10_000,
   })

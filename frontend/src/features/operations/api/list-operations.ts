@@ -1,8 +1,8 @@
 /** The operations of an organization, newest first, paginated. */
 import { infiniteQueryOptions } from '@tanstack/react-query'
-import { api, nextPath } from '../../../api/client'
-import type { Operation, Page } from '../../../api/types'
+import { api, nextCursor, type Query } from '../../../api/client'
 
+/** As in the page's URL: the server refuses an unknown state or kind. */
 export interface OperationFilters {
   state?: string
   kind?: string
@@ -13,10 +13,12 @@ export interface OperationFilters {
 export const operationsQuery = (org: string, filters: OperationFilters) =>
   infiniteQueryOptions({
     queryKey: ['org', org, 'operations', filters],
-    queryFn: ({ pageParam, signal }) =>
-      pageParam === null
-        ? api.get<Page<Operation>>(`organizations/${org}/operations/`, { query: { ...filters }, signal })
-        : api.get<Page<Operation>>(pageParam, { signal }),
-    initialPageParam: null as string | null,
-    getNextPageParam: (last) => nextPath(last.next),
+    queryFn: ({ pageParam: cursor, signal }) =>
+      api.get('/organizations/{org}/operations/', {
+        path: { org },
+        query: { ...(filters as Query<'/organizations/{org}/operations/'>), cursor },
+        signal,
+      }),
+    initialPageParam: '',
+    getNextPageParam: nextCursor,
   })

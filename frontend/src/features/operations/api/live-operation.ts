@@ -1,23 +1,25 @@
 /** A live operation with its log: events are applied as they arrive; the final state is refetched. */
 import { type UseQueryResult, useQuery, useQueryClient } from '@tanstack/react-query'
 import { useCallback, useState } from 'react'
-import { api, apiUrl, nextPath } from '../../../api/client'
-import type { Operation, OperationEvent, Page } from '../../../api/types'
+import { api, apiUrl } from '../../../api/client'
+import type { Operation, OperationEvent } from '../../../api/types'
 import { operationQuery } from '../../../lib/operation-query'
 import { isFinal } from '../../../lib/operations'
 import { type LineState, type ServerEvent, useEventStream } from '../../../lib/sse'
 import { invalidateSubject } from '../../../lib/subjects'
 import { appendEvent, applyEvent, readEvent } from '../rules/live'
 
+const pageSize = 500
+const mostEvents = 2000
+
 async function allEvents(id: string, signal: AbortSignal): Promise<OperationEvent[]> {
   const events: OperationEvent[] = []
-  let path: string | null = `operations/${id}/events/`
-  while (path !== null && events.length < 2000) {
-    const page: Page<OperationEvent> = await api.get<Page<OperationEvent>>(path, { signal })
-    events.push(...page.results)
-    path = nextPath(page.next)
+  for (;;) {
+    const query = { after: events.at(-1)?.seq, limit: pageSize }
+    const { results } = await api.get('/operations/{id}/events/', { path: { id }, query, signal })
+    events.push(...results)
+    if (results.length < pageSize || events.length >= mostEvents) return events
   }
-  return events.sort((a, b) => a.seq - b.seq)
 }
 
 export interface LiveOperation {
@@ -54,7 +56,7 @@ export function useLiveOperation(id: string): LiveOperation {
   )
 
   const streams = over === false
-  const line = useEventStream(apiUrl(`operations/${id}/events/`), {
+  const line = useEventStream(apiUrl('/operations/{id}/events/', { path: { id } }), {
     enabled: streams,
     endsWith: 'done',
     onEvent,

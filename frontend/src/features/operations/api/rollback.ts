@@ -8,7 +8,11 @@ export function useRollback({ subject: { id }, generation }: Pick<Operation, 'su
   const queryClient = useQueryClient()
   return useMutation({
     mutationFn: ({ revision, newer }: { revision: number; newer?: number }) =>
-      api.post<Operation>(`services/${id ?? ''}/rollback/`, { revision }, { seen: newer ?? (generation || null) }),
+      api.post('/services/{id}/rollback/', {
+        path: { id: id ?? '' },
+        body: { revision },
+        seen: newer ?? (generation || null),
+      }),
     onSuccess: (operation) => invalidateSubject(queryClient, operation),
   })
 }

@@ -1,5 +1,5 @@
-import type { OperationEvent } from '../../../api/types'
-import { appendEvent, applyEvent, logLines, logText, type OperationRecord, readEvent, stepLabel } from './live'
+import type { Operation, OperationEvent } from '../../../api/types'
+import { appendEvent, applyEvent, logLines, logText, readEvent, stepLabel } from './live'
 
 const event = (over: Partial<OperationEvent>): OperationEvent => ({
   seq: 1,
@@ -11,7 +11,7 @@ const event = (over: Partial<OperationEvent>): OperationEvent => ({
   data: null,
   ...over,
 })
-const operation: OperationRecord = {
+const operation: Operation = {
   id: 'o1',
   kind: 'install',
   state: 'queued',
@@ -24,13 +24,26 @@ const operation: OperationRecord = {
   deadline_at: null,
   summary: '',
   attempt: 1,
+  generation: 0,
+  changes: null,
+  parent: null,
+  superseded_by: null,
+  applied: false,
   workloads: [],
   error: null,
   result: null,
   usual_seconds: null,
   can_cancel: true,
   steps: [
-    { name: 'apply', title: 'Create the objects', state: 'pending', started_at: null, finished_at: null, detail: '' },
+    {
+      name: 'apply',
+      title: 'Create the objects',
+      state: 'pending',
+      started_at: null,
+      finished_at: null,
+      detail: '',
+      operation: null,
+    },
   ],
 }
 
@@ -49,7 +62,7 @@ describe('reading a message of the stream', () => {
     ['another event', { id: '1', event: 'ping', data: '{}' }],
     ['broken JSON', { id: '1', event: 'log', data: '{' }],
     ['a list', { id: '1', event: 'log', data: '[]' }],
-    ['no number', { id: null, event: 'log', data: '{"message":"x"}' }],
+    ['no number', { event: 'log', data: '{"message":"x"}' }],
   ])('%s is ignored', (_, message) => {
     expect(readEvent(message)?.seq || null).toBeNull()
   })

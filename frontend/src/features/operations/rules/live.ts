@@ -2,7 +2,6 @@
 import type { Operation, OperationEvent, OperationWorkload, Step } from '../../../api/types'
 import type { ServerEvent } from '../../../lib/sse'
 
-export type OperationRecord = Operation<unknown>
 const kinds = ['step', 'workload', 'log', 'state', 'done'] as const
 
 function isRecord(value: unknown): value is Record<string, unknown> {
@@ -50,7 +49,7 @@ function inserted(steps: Step[], step: Step, before: string): Step[] {
   return place < 0 ? [...steps, step] : [...steps.slice(0, place), step, ...steps.slice(place)]
 }
 
-function withStep(operation: OperationRecord, event: OperationEvent, data: Record<string, unknown>): OperationRecord {
+function withStep(operation: Operation, event: OperationEvent, data: Record<string, unknown>): Operation {
   const name = text(data.name) || event.step
   const state = stepStates.find((known) => known === data.state)
   if (!state || !name) return operation
@@ -72,7 +71,7 @@ function withStep(operation: OperationRecord, event: OperationEvent, data: Recor
   return { ...operation, steps }
 }
 
-function withWorkload(operation: OperationRecord, data: Record<string, unknown>): OperationRecord {
+function withWorkload(operation: Operation, data: Record<string, unknown>): Operation {
   const name = text(data.name)
   if (!name || typeof data.ready !== 'number' || typeof data.desired !== 'number') return operation
   const workload: OperationWorkload = {
@@ -91,12 +90,12 @@ function withWorkload(operation: OperationRecord, data: Record<string, unknown>)
 }
 
 /** The operation after `event`. Final states come from a refetch instead, since they include the error and result. */
-export function applyEvent(operation: OperationRecord, event: OperationEvent): OperationRecord {
+export function applyEvent(operation: Operation, event: OperationEvent): Operation {
   const data = isRecord(event.data) ? event.data : {}
   if (event.event === 'step') return withStep(operation, event, data)
   if (event.event === 'workload') {
     if (!Array.isArray(data.workloads)) return withWorkload(operation, data)
-    return data.workloads.filter(isRecord).reduce<OperationRecord>(withWorkload, { ...operation, workloads: [] })
+    return data.workloads.filter(isRecord).reduce<Operation>(withWorkload, { ...operation, workloads: [] })
   }
   if (event.event === 'state') {
     const state = (['queued', 'running', 'verifying', 'cancelling'] as const).find((known) => known === data.state)

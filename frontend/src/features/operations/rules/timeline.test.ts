@@ -9,6 +9,7 @@ const step = (over: Partial<Step>): Step => ({
   started_at: null,
   finished_at: null,
   detail: '',
+  operation: null,
   ...over,
 })
 const now = Date.parse('2026-11-21T14:02:00Z')
@@ -25,6 +26,11 @@ const operation = (over: Partial<Operation>): Operation => ({
   deadline_at: null,
   summary: '',
   attempt: 1,
+  generation: 0,
+  changes: null,
+  parent: null,
+  superseded_by: null,
+  applied: false,
   steps: [],
   workloads: [],
   error: null,

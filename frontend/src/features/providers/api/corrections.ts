@@ -11,23 +11,21 @@ export interface CorrectionTarget {
   version: string
 }
 
-const addressOf = (place: CorrectionTarget) =>
-  `providers/${encodeURIComponent(place.provider)}/packages/${encodeURIComponent(place.package)}/` +
-  `versions/${encodeURIComponent(place.version)}/`
-
+const route = '/providers/{provider}/packages/{name}/versions/{version}/corrections/'
+const pathOf = ({ provider, package: name, version }: CorrectionTarget) => ({ provider, name, version })
 const keyOf = (place: CorrectionTarget) => ['provider', place.provider, 'corrections', place.package, place.version]
 
 export const correctedQuery = (place: CorrectionTarget) =>
   queryOptions({
     queryKey: keyOf(place),
-    queryFn: ({ signal }) => api.get<Corrected>(`${addressOf(place)}corrections/`, { signal }),
+    queryFn: ({ signal }) => api.get(route, { path: pathOf(place), signal }),
   })
 
 /** A preview with these corrections; the previous data stays until the next response arrives. */
 export const previewQuery = (place: CorrectionTarget, corrections: Corrections) =>
   queryOptions({
     queryKey: [...keyOf(place), 'preview', corrections],
-    queryFn: ({ signal }) => api.post<Corrected>(`${addressOf(place)}corrections/`, corrections, { signal }),
+    queryFn: ({ signal }) => api.post(route, { path: pathOf(place), body: corrections, signal }),
     placeholderData: keepPreviousData,
     gcTime: 60_000,
   })
@@ -40,7 +38,7 @@ export function useCorrect(place: CorrectionTarget) {
   }
   const save = useMutation({
     mutationFn: (form: { opened: Corrected; body: Corrections }) =>
-      saveForm<Corrected>('put', `${addressOf(place)}corrections/`, { ...form, wanted: { corrections: form.body } }),
+      saveForm('put', route, { path: pathOf(place), ...form, wanted: { corrections: form.body } }),
     onSuccess: async (corrected) => {
       queryClient.setQueryData(keyOf(place), corrected)
       await refresh()

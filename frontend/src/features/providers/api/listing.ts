@@ -1,13 +1,10 @@
 /** Public listing of a package: an owner requests it, and a portal administrator approves or declines. */
 import { queryOptions, useMutation, useQueryClient } from '@tanstack/react-query'
 import { api } from '../../../api/client'
-import type { Listing, Page } from '../../../api/types'
-import { packageAddress } from '../../../lib/packages'
 
 export const requestsQuery = queryOptions({
   queryKey: ['listing', 'requests'],
-  queryFn: async ({ signal }) =>
-    (await api.get<Page<Listing>>('catalog/requests/', { query: { limit: 200 }, signal })).results,
+  queryFn: async ({ signal }) => (await api.get('/catalog/requests/', { query: { limit: 200 }, signal })).results,
 })
 
 interface Answer {
@@ -21,7 +18,12 @@ export function useListing() {
   const queryClient = useQueryClient()
   return useMutation({
     mutationFn: ({ provider, name, verb, message }: Answer) =>
-      api.post<Listing>(`${packageAddress(`${provider}/${name}`)}${verb}/`, message ? { message } : {}),
+      verb === 'decline'
+        ? api.post('/providers/{provider}/packages/{name}/decline/', {
+            path: { provider, name },
+            body: { message: message || undefined },
+          })
+        : api.post(`/providers/{provider}/packages/{name}/${verb}/`, { path: { provider, name } }),
     onSuccess: async () => {
       await queryClient.invalidateQueries({ queryKey: requestsQuery.queryKey })
       await queryClient.invalidateQueries({ queryKey: ['provider'] })

@@ -1,7 +1,7 @@
 /** A publisher's settings for a published package: states, channels, release notes and visibility. */
 import { queryOptions, useMutation, useQueryClient } from '@tanstack/react-query'
 import { api } from '../../../api/client'
-import type { Listing, PackageShare, PackageVersion, Page, ReleaseChannel } from '../../../api/types'
+import type { PackageVersion } from '../../../api/types'
 import { packageAddress } from '../../../lib/packages'
 import { saveForm } from '../../../lib/save-form'
 
@@ -13,38 +13,37 @@ export interface VersionDescription {
   release_notes?: string
 }
 
-const versionAddress = (reference: string, version: string) =>
-  `${packageAddress(reference)}versions/${encodeURIComponent(version)}/`
-
 export const sharesQuery = (reference: string) =>
   queryOptions({
     queryKey: ['packages', 'shares', reference],
-    queryFn: async ({ signal }) =>
-      (
-        await api.get<Page<PackageShare>>(`${packageAddress(reference)}organizations/`, {
-          query: { limit: 200 },
-          signal,
-        })
-      ).results,
+    queryFn: async ({ signal }) => {
+      const { route, path } = packageAddress(reference)
+      return (await api.get(`${route}organizations/`, { path, query: { limit: 200 }, signal })).results
+    },
   })
 
 export const notesQuery = (reference: string, version: string) =>
   queryOptions({
     queryKey: ['packages', 'notes', reference, version],
-    queryFn: async ({ signal }) =>
-      (await api.get<VersionDescription>(versionAddress(reference, version), { signal })).release_notes ?? '',
+    queryFn: async ({ signal }) => {
+      const { route, path } = packageAddress(reference)
+      return (await api.get(`${route}versions/{version}/`, { path: { ...path, version }, signal })).release_notes
+    },
   })
 
 /** Lists a version that is on hold. */
-export const listVersion = (reference: string, version: string) =>
-  saveForm('patch', versionAddress(reference, version), {
+export function listVersion(reference: string, version: string) {
+  const { route, path } = packageAddress(reference)
+  return saveForm('patch', `${route}versions/{version}/`, {
+    path: { ...path, version },
     opened: { state: 'checked' },
     body: { state: 'listed' },
   })
+}
 
 export function usePackageStates(reference: string) {
   const queryClient = useQueryClient()
-  const address = packageAddress(reference)
+  const { route, path } = packageAddress(reference)
   const onSuccess = async () => {
     await queryClient.invalidateQueries({ queryKey: ['packages'] })
     await queryClient.invalidateQueries({ queryKey: ['provider'] })
@@ -52,12 +51,13 @@ export function usePackageStates(reference: string) {
   return {
     describe: useMutation({
       mutationFn: ({ version, ...form }: { version: string; opened: VersionDescription; body: VersionDescription }) =>
-        saveForm<PackageVersion>('patch', versionAddress(reference, version), form),
+        saveForm('patch', `${route}versions/{version}/`, { path: { ...path, version }, ...form }),
       onSuccess,
     }),
     move: useMutation({
       mutationFn: ({ name, version, before }: { name: string; version: string; before?: string }) =>
-        saveForm<Page<ReleaseChannel>>('post', `${address}channels/`, {
+        saveForm('post', `${route}channels/`, {
+          path,
           opened: { [name]: before },
           wanted: { [name]: version },
           body: { name, version },
@@ -66,17 +66,18 @@ export function usePackageStates(reference: string) {
       onSuccess,
     }),
     removeChannel: useMutation({
-      mutationFn: (name: string) => api.delete(`${address}channels/${name}/`),
+      mutationFn: (name: string) => api.delete(`${route}channels/{channel}/`, { path: { ...path, channel: name } }),
       onSuccess,
     }),
     share: useMutation({
-      mutationFn: (organization: string) => api.post(`${address}organizations/`, { organization }),
+      mutationFn: (organization: string) => api.post(`${route}organizations/`, { path, body: { organization } }),
       onSuccess,
     }),
     endShare: useMutation({
-      mutationFn: (organization: string) => api.delete(`${address}organizations/${organization}/`),
+      mutationFn: (organization: string) =>
+        api.delete(`${route}organizations/{org}/`, { path: { ...path, org: organization } }),
       onSuccess,
     }),
-    request: useMutation({ mutationFn: () => api.post<Listing>(`${address}share/`), onSuccess }),
+    request: useMutation({ mutationFn: () => api.post(`${route}share/`, { path }), onSuccess }),
   }
 }

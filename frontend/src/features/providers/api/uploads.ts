@@ -2,7 +2,7 @@
 import { queryOptions, useMutation, useQuery, useQueryClient } from '@tanstack/react-query'
 import { useEffect, useState } from 'react'
 import { api } from '../../../api/client'
-import type { Operation, Upload } from '../../../api/types'
+import type { Upload } from '../../../api/types'
 import { providerPackagesQuery } from '../../../lib/providers'
 import { listVersion } from './package-states'
 
@@ -11,7 +11,7 @@ const active = ['queued', 'running', 'verifying', 'cancelling']
 export const uploadQuery = (provider: string, id: string) =>
   queryOptions({
     queryKey: ['provider', provider, 'uploads', id],
-    queryFn: ({ signal }) => api.get<Upload>(`providers/${provider}/uploads/${id}/`, { signal }),
+    queryFn: ({ signal }) => api.get('/providers/{slug}/uploads/{id}/', { path: { slug: provider, id }, signal }),
   })
 
 /** The bytes of a file as base64. */
@@ -29,7 +29,10 @@ export function useUpload(provider: string) {
   const [id, setId] = useState('')
   const send = useMutation({
     mutationFn: async (file: File) =>
-      api.post<Operation>(`providers/${provider}/versions/`, { archive: await base64Of(file), hold: true }),
+      api.post('/providers/{slug}/versions/', {
+        path: { slug: provider },
+        body: { archive: await base64Of(file), hold: true },
+      }),
     onMutate: () => setId(''),
     onSuccess: (operation) => setId(operation.id),
   })

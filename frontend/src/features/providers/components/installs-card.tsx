@@ -2,7 +2,6 @@
 import { queryOptions, useQuery } from '@tanstack/react-query'
 import { type ReactElement, useState } from 'react'
 import { api, apiUrl } from '../../../api/client'
-import type { Page, ProviderInstall } from '../../../api/types'
 import { Empty, QueryView, Skeleton } from '../../../components/states'
 import { TimeAgo } from '../../../components/time'
 import { Verdict, verdictLabels } from '../../../components/verdict'
@@ -11,8 +10,9 @@ const installsQuery = (provider: string, affected: boolean) =>
   queryOptions({
     queryKey: ['provider', provider, 'installs', affected],
     queryFn: ({ signal }) =>
-      api.get<Page<ProviderInstall>>(`providers/${provider}/installs/`, {
-        query: { limit: 100, affected: affected ? 'true' : '' },
+      api.get('/providers/{slug}/installs/', {
+        path: { slug: provider },
+        query: { limit: 100, affected: affected || undefined },
         signal,
       }),
   })
@@ -29,7 +29,11 @@ export function InstallsCard({ provider }: { provider: string }): ReactElement {
             <input type="checkbox" checked={affected} onChange={(event) => setAffected(event.target.checked)} />
             Only withdrawn versions
           </label>
-          <a className="btn sm" href={apiUrl(`providers/${provider}/installs/export/`)} download>
+          <a
+            className="btn sm"
+            href={apiUrl('/providers/{slug}/installs/export/', { path: { slug: provider } })}
+            download
+          >
             Export as CSV
           </a>
         </span>

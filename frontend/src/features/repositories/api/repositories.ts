@@ -1,7 +1,7 @@
 /** The chart repositories available to an organization. */
 import { queryOptions, useMutation, useQueryClient } from '@tanstack/react-query'
 import { api } from '../../../api/client'
-import type { Operation, Page, Repository, RepositoryReport, Suggestion } from '../../../api/types'
+import type { Repository, RepositoryReport } from '../../../api/types'
 import { operationEnd } from '../../../lib/operation-end'
 import { saveForm, withSecrets } from '../../../lib/save-form'
 
@@ -9,19 +9,18 @@ export const repositoriesQuery = (org: string) =>
   queryOptions({
     queryKey: ['org', org, 'repositories'],
     queryFn: async ({ signal }) =>
-      (await api.get<Page<Repository>>(`organizations/${org}/repositories/`, { query: { limit: 200 }, signal }))
-        .results,
+      (await api.get('/organizations/{org}/repositories/', { path: { org }, query: { limit: 200 }, signal }))
+        .results as Repository[],
   })
 
 export const suggestionsQuery = queryOptions({
   queryKey: ['repository-suggestions'],
-  queryFn: ({ signal }) => api.get<Suggestion[]>('repositories/suggestions/', { signal }),
+  queryFn: ({ signal }) => api.get('/repositories/suggestions/', { signal }),
   staleTime: Infinity,
 })
 
 /** The request body to add or change a repository; an omitted password is kept. */
 export interface RepositoryDraft {
-  name?: string
   url: string
   user?: string
   password?: string
@@ -42,23 +41,29 @@ export function useRepositories(org: string) {
   }
   return {
     add: useMutation({
-      mutationFn: (draft: RepositoryDraft) =>
-        api.post<Operation<RepositoryReport>>(`organizations/${org}/repositories/`, draft),
+      mutationFn: (draft: RepositoryDraft & { name: string }) =>
+        api.post('/organizations/{org}/repositories/', { path: { org }, body: draft }),
       onSuccess: changed,
     }),
     change: useMutation({
       mutationFn: (form: { opened: Repository; body: RepositoryDraft }) =>
-        saveForm('patch', `repositories/${form.opened.id}/`, withSecrets(form)),
+        saveForm('patch', '/repositories/{id}/', { path: { id: form.opened.id }, ...withSecrets(form) }),
       onSuccess: changed,
     }),
-    /** Resolves when the operation ends, so that its result can be shown. */
+    /** Resolves when the operation ends, to its report; null if it failed. */
     refresh: useMutation({
-      mutationFn: async ({ id, accept = false }: { id: string; accept?: boolean }) =>
-        operationEnd(
-          await api.post<Operation<RepositoryReport>>(`repositories/${id}/refresh/`, { accept_removals: accept }),
-        ),
+      mutationFn: async ({ id, accept = false }: { id: string; accept?: boolean }) => {
+        const started = await api.post('/repositories/{id}/refresh/', {
+          path: { id },
+          body: { accept_removals: accept },
+        })
+        return (await operationEnd(started)).result as RepositoryReport | null
+      },
       onSettled: changed,
     }),
-    remove: useMutation({ mutationFn: (id: string) => api.delete<void>(`repositories/${id}/`), onSuccess: changed }),
+    remove: useMutation({
+      mutationFn: (id: string) => api.delete('/repositories/{id}/', { path: { id } }),
+      onSuccess: changed,
+    }),
   }
 }

@@ -8,7 +8,7 @@ import { Icon } from '../../../components/icon'
 import { ProblemPanel } from '../../../components/problem-panel'
 import { useMe } from '../../../lib/session'
 import { useRepositories } from '../api/repositories'
-import { draftOf, emptyForm, formOf, nameOf, type RepositoryForm } from '../rules/repository'
+import { draftOf, emptyForm, formOf, nameOf, newDraftOf, type RepositoryForm } from '../rules/repository'
 
 function Area({
   label,
@@ -178,9 +178,8 @@ export function RepositoryDialog({
   }, [failed])
   const submit = (event: FormEvent) => {
     event.preventDefault()
-    const draft = draftOf(form, row, mayShare)
-    if (opened) change.mutate({ opened, body: draft }, { onSuccess: onClose })
-    else add.mutate(draft, { onSuccess: onClose })
+    if (opened) change.mutate({ opened, body: draftOf(form, row, mayShare) }, { onSuccess: onClose })
+    else add.mutate(newDraftOf(form, mayShare), { onSuccess: onClose })
   }
   return (
     <Dialog title={row ? `Edit ${row.name}` : 'Add a repository'} opened onClose={onClose} size="36rem">

@@ -70,11 +70,10 @@ function Row({
   const mayChange = useMayChange()
   const isOwner = useRole() === 'owner'
   const isOwn = row.organization === org
-  const ended = refresh.data
   const message = refresh.error
     ? asProblem(refresh.error).detail
-    : ended?.result
-      ? reportLines(ended.result).join(', ')
+    : refresh.data
+      ? reportLines(refresh.data).join(', ')
       : ''
   return (
     <tr>

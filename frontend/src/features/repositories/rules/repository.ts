@@ -58,6 +58,12 @@ export function nameOf(url: string): string {
     .slice(0, 40)
 }
 
+/** The request body for a new repository; its name defaults to one from the URL. */
+export const newDraftOf = (form: RepositoryForm, mayShare: boolean) => ({
+  name: form.name.trim() || nameOf(form.url),
+  ...draftOf(form, null, mayShare),
+})
+
 /** The request body; `row` is the repository being edited, whose secrets are kept if left empty. */
 export function draftOf(form: RepositoryForm, row: Repository | null, mayShare: boolean): RepositoryDraft {
   const texts = {
@@ -81,7 +87,6 @@ export function draftOf(form: RepositoryForm, row: Repository | null, mayShare: 
   const share = mayShare && (row ? form.everybody !== row.everybody : form.everybody)
   return {
     url: form.url.trim(),
-    ...(row ? {} : { name: form.name.trim() || nameOf(form.url) }),
     ...given,
     ...set,
     ...(share ? { everybody: form.everybody } : {}),

@@ -2,12 +2,12 @@
 import { useQueryClient } from '@tanstack/react-query'
 import { useState } from 'react'
 import { api, asProblem, type Problem } from '../../../api/client'
-import type { Operation, ServiceSummary } from '../../../api/types'
+import type { ServiceSummary } from '../../../api/types'
 import { invalidateSubject } from '../../../lib/subjects'
 import type { BulkVerb } from '../rules/bulk'
 
 export type Outcome = { operation: string } | { problem: Problem }
-const bodies: Record<BulkVerb, unknown> = { retry: {}, uninstall: { delete_data: false } }
+const bodies = { retry: {}, uninstall: { delete_data: false } }
 /** The maximum number of concurrent requests. */
 const atOnce = 4
 
@@ -21,7 +21,11 @@ export function useBulkAction(verb: BulkVerb): {
   const [busy, setBusy] = useState(false)
   const ask = async ({ id, desired }: ServiceSummary): Promise<Outcome> => {
     try {
-      const operation = await api.post<Operation>(`services/${id}/${verb}/`, bodies[verb], { seen: desired.generation })
+      const operation = await api.post(`/services/{id}/${verb}/`, {
+        path: { id },
+        body: bodies[verb],
+        seen: desired.generation,
+      })
       invalidateSubject(queryClient, operation)
       return { operation: operation.id }
     } catch (error) {

@@ -1,7 +1,6 @@
 /** Changes values, plan or version: only what the body specifies, unless it replaces all values. */
 import { useMutation, useQueryClient } from '@tanstack/react-query'
 import { api } from '../../../api/client'
-import type { Operation } from '../../../api/types'
 import { invalidateSubject } from '../../../lib/subjects'
 import type { ChangeRequest } from '../rules/change'
 
@@ -10,8 +9,8 @@ export function useChangeService(service: string) {
   return useMutation({
     mutationFn: ({ request: { merge, ...body }, seen }: { request: ChangeRequest; seen: number }) =>
       merge
-        ? api.patch<Operation>(`services/${service}/`, body, { seen })
-        : api.post<Operation>(`services/${service}/change/`, body, { seen }),
+        ? api.patch('/services/{id}/', { path: { id: service }, body, seen })
+        : api.post('/services/{id}/change/', { path: { id: service }, body, seen }),
     onSuccess: (operation) => invalidateSubject(queryClient, operation),
   })
 }

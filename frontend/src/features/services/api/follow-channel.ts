@@ -1,7 +1,6 @@
 /** The channels of a package, and the one that a service follows. */
 import { queryOptions, useMutation, useQueryClient } from '@tanstack/react-query'
 import { api, errorMessage } from '../../../api/client'
-import type { Page, ReleaseChannel } from '../../../api/types'
 import { toast } from '../../../components/toasts'
 import { packageAddress } from '../../../lib/packages'
 import { saveForm } from '../../../lib/save-form'
@@ -10,7 +9,10 @@ import { serviceQuery } from '../../../lib/subjects'
 export const channelsQuery = (reference: string) =>
   queryOptions({
     queryKey: ['packages', 'channels', reference],
-    queryFn: ({ signal }) => api.get<Page<ReleaseChannel>>(`${packageAddress(reference)}channels/`, { signal }),
+    queryFn: ({ signal }) => {
+      const { route, path } = packageAddress(reference)
+      return api.get(`${route}channels/`, { path, signal })
+    },
   })
 
 /** "" means no channel. Changes are sent in order. */
@@ -19,7 +21,7 @@ export function useFollowChannel(id: string) {
   return useMutation({
     scope: { id: `channel of ${id}` },
     mutationFn: ({ channel, before }: { channel: string; before: string }) =>
-      saveForm('post', `services/${id}/channel/`, { opened: { channel: before }, body: { channel } }),
+      saveForm('post', '/services/{id}/channel/', { path: { id }, opened: { channel: before }, body: { channel } }),
     // Handled here, since Undo in a toast may be clicked after leaving the page.
     onError: (error) => toast(`The channel was not changed. ${errorMessage(error)}`),
     onSettled: () => queryClient.invalidateQueries({ queryKey: serviceQuery(id).queryKey }),

@@ -1,10 +1,9 @@
 /** The alert rules of a service's package, and which are firing. */
 import { queryOptions } from '@tanstack/react-query'
 import { api } from '../../../api/client'
-import type { AlertRules } from '../../../api/types'
 
 export const alertRulesQuery = (service: string) =>
   queryOptions({
     queryKey: ['service', service, 'alert-rules'],
-    queryFn: ({ signal }) => api.get<AlertRules>(`services/${service}/alert-rules/`, { signal }),
+    queryFn: ({ signal }) => api.get('/services/{id}/alert-rules/', { path: { id: service }, signal }),
   })

@@ -6,5 +6,6 @@ import type { Connection } from '../../../api/types'
 export const connectionQuery = (service: string) =>
   queryOptions({
     queryKey: ['service', service, 'connection'],
-    queryFn: ({ signal }) => api.get<Connection>(`services/${service}/connect/`, { signal }),
+    queryFn: ({ signal }) =>
+      api.get('/services/{id}/connect/', { path: { id: service }, signal }) as unknown as Promise<Connection>,
   })

@@ -6,5 +6,5 @@ import type { ServiceExport } from '../../../api/types'
 export const exportQuery = (service: string, to: ServiceExport['to']) =>
   queryOptions({
     queryKey: ['service', service, 'export', to],
-    queryFn: ({ signal }) => api.get<ServiceExport>(`services/${service}/export/`, { query: { to }, signal }),
+    queryFn: ({ signal }) => api.get('/services/{id}/export/', { path: { id: service }, query: { to }, signal }),
   })

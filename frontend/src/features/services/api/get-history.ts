@@ -1,13 +1,11 @@
 /** The revisions of a service, newest first. */
 import { queryOptions } from '@tanstack/react-query'
 import { api } from '../../../api/client'
-import type { Page, Revision } from '../../../api/types'
+import type { Revision } from '../../../api/types'
 
 export const historyQuery = (service: string) =>
   queryOptions({
     queryKey: ['service', service, 'history'],
     queryFn: async ({ signal }) =>
-      listOf(await api.get<Page<Revision> | Revision[]>(`services/${service}/history/`, { signal })),
+      (await api.get('/services/{id}/history/', { path: { id: service }, signal })).results as Revision[],
   })
-
-const listOf = <T>(answer: Page<T> | T[]): T[] => (Array.isArray(answer) ? answer : answer.results)

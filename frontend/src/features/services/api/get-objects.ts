@@ -6,5 +6,6 @@ import type { ServiceObjects } from '../../../api/types'
 export const objectsQuery = (service: string) =>
   queryOptions({
     queryKey: ['service', service, 'objects'],
-    queryFn: ({ signal }) => api.get<ServiceObjects>(`services/${service}/objects/`, { signal }),
+    queryFn: ({ signal }) =>
+      api.get('/services/{id}/objects/', { path: { id: service }, signal }) as unknown as Promise<ServiceObjects>,
   })

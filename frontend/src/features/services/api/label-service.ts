@@ -1,7 +1,6 @@
 /** Sets a service's labels; only changed ones are sent. */
 import { useMutation, useQueryClient } from '@tanstack/react-query'
 import type { Service } from '../../../api/types'
-import { difference } from '../../../lib/form/values'
 import { saveForm } from '../../../lib/save-form'
 import { serviceQuery } from '../../../lib/subjects'
 
@@ -9,9 +8,15 @@ export function useLabelService(id: string) {
   const queryClient = useQueryClient()
   return useMutation({
     mutationFn: ({ opened, labels }: { opened: Service['labels']; labels: Service['labels'] }) => {
-      const wanted = difference(opened, labels)
-      const form = { opened, wanted, body: { labels: wanted }, fieldsOf: (now: Service) => now.labels }
-      return saveForm('patch', `services/${id}/labels/`, form)
+      const changed = Object.keys({ ...opened, ...labels }).filter((name) => opened[name] !== labels[name])
+      const wanted = Object.fromEntries(changed.map((name) => [name, labels[name] ?? null]))
+      return saveForm('patch', '/services/{id}/labels/', {
+        path: { id },
+        opened,
+        wanted,
+        body: { labels: wanted },
+        fieldsOf: (now) => now.labels,
+      })
     },
     onSuccess: () => queryClient.invalidateQueries({ queryKey: serviceQuery(id).queryKey }),
   })

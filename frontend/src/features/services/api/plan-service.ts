@@ -1,7 +1,7 @@
 /** Requests a dry run of a change and waits for the result. */
 import { queryOptions } from '@tanstack/react-query'
 import { api } from '../../../api/client'
-import type { DomainRequest, Operation, PlanResult, Values } from '../../../api/types'
+import type { DomainRequest, PlanResult, Values } from '../../../api/types'
 import { waitForResult } from '../../../lib/preflight'
 
 export interface PlanRequest {
@@ -25,8 +25,8 @@ export const planQuery = (service: string, request: PlanRequest | null, seen: nu
   queryOptions({
     queryKey: ['plan', service, request, seen],
     queryFn: async ({ signal }) =>
-      waitForResult(
-        await api.post<Operation<PlanResult>>(`services/${service}/plan/`, request ?? {}, { signal }),
+      waitForResult<PlanResult>(
+        await api.post('/services/{id}/plan/', { path: { id: service }, body: request ?? {}, signal }),
         signal,
       ),
     enabled: request !== null,

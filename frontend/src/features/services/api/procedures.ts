@@ -1,13 +1,12 @@
 /** A service's procedures: listing and running them. */
 import { queryOptions, useMutation, useQueryClient } from '@tanstack/react-query'
 import { api } from '../../../api/client'
-import type { Operation, Procedure } from '../../../api/types'
 import { invalidateSubject } from '../../../lib/subjects'
 
 export const proceduresQuery = (service: string) =>
   queryOptions({
     queryKey: ['service', service, 'procedures'],
-    queryFn: ({ signal }) => api.get<{ results: Procedure[] }>(`services/${service}/procedures/`, { signal }),
+    queryFn: ({ signal }) => api.get('/services/{id}/procedures/', { path: { id: service }, signal }),
     staleTime: 60_000,
   })
 
@@ -15,7 +14,7 @@ export function useRunProcedure(service: string) {
   const queryClient = useQueryClient()
   return useMutation({
     mutationFn: ({ name, seen }: { name: string; seen: number }) =>
-      api.post<Operation>(`services/${service}/procedures/${name}/`, {}, { seen }),
+      api.post('/services/{id}/procedures/{name}/', { path: { id: service, name }, seen }),
     onSuccess: (operation) => invalidateSubject(queryClient, operation),
   })
 }

@@ -2,6 +2,6 @@
 import { api } from '../../../api/client'
 
 export async function revealCredentials(service: string): Promise<Record<string, string>> {
-  const answer = await api.post<{ credentials: Record<string, string> }>(`services/${service}/connect/reveal/`)
+  const answer = await api.post('/services/{id}/connect/reveal/', { path: { id: service } })
   return answer.credentials
 }

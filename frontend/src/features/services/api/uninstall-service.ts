@@ -1,7 +1,6 @@
 /** Uninstalls; the data is kept unless its deletion is confirmed by typing the name. */
 import { useMutation, useQueryClient } from '@tanstack/react-query'
 import { api } from '../../../api/client'
-import type { Operation } from '../../../api/types'
 import { invalidateSubject } from '../../../lib/subjects'
 
 export function useUninstallService(service: string) {
@@ -16,7 +15,7 @@ export function useUninstallService(service: string) {
       force?: boolean
       forget?: boolean
       seen: number
-    }) => api.post<Operation>(`services/${service}/uninstall/`, body, { seen }),
+    }) => api.post('/services/{id}/uninstall/', { path: { id: service }, body, seen }),
     onSuccess: (operation) => invalidateSubject(queryClient, operation),
   })
 }

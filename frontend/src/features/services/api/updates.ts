@@ -7,14 +7,14 @@ import { saveForm } from '../../../lib/save-form'
 export const updatesQuery = (service: string) =>
   queryOptions({
     queryKey: ['service', service, 'updates'],
-    queryFn: ({ signal }) => api.get<Updates>(`services/${service}/updates/`, { signal }),
+    queryFn: ({ signal }) => api.get('/services/{id}/updates/', { path: { id: service }, signal }),
   })
 
 export function useChooseUpdates(service: string) {
   const queryClient = useQueryClient()
   return useMutation({
     mutationFn: (form: { opened: Updates; body: { automatic: boolean; window: UpdateWindow | null } }) =>
-      saveForm<Updates>('post', `services/${service}/updates/`, form),
+      saveForm('post', '/services/{id}/updates/', { path: { id: service }, ...form }),
     onSuccess: (updates) => queryClient.setQueryData(updatesQuery(service).queryKey, updates),
   })
 }

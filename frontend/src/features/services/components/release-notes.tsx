@@ -2,15 +2,14 @@
 import { queryOptions, useQuery } from '@tanstack/react-query'
 import type { ReactElement } from 'react'
 import { api } from '../../../api/client'
-import type { ReleaseNotes as Notes } from '../../../api/types'
 import { packageAddress } from '../../../lib/packages'
 
 const notesQuery = (name: string, after: string, until: string) =>
   queryOptions({
     queryKey: ['packages', 'notes', name, after, until],
     queryFn: async ({ signal }) => {
-      const path = `${packageAddress(name)}release-notes/`
-      return (await api.get<{ results: Notes[] }>(path, { query: { after, until }, signal })).results
+      const { route, path } = packageAddress(name)
+      return (await api.get(`${route}release-notes/`, { path, query: { after, until }, signal })).results
     },
     staleTime: 60_000,
   })

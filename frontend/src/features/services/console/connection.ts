@@ -1,5 +1,5 @@
 /** One open console: a WebSocket that carries terminal data as binary frames and control events as JSON. */
-import { apiUrl } from '../../../api/client'
+import { socketUrl } from '../../../api/client'
 import type { ProblemDetails } from '../../../api/types'
 import type { ConsoleTarget } from './rules/target'
 import type { ConsoleEnd } from './rules/texts'
@@ -40,9 +40,7 @@ export class ConsoleConnection {
     size: TerminalSize,
     private readonly listener: Listener,
   ) {
-    const address = new URL(apiUrl(`services/${service}/console/`, { ...place, ...size }), window.location.href)
-    address.protocol = address.protocol.replace('http', 'ws')
-    this.socket = new WebSocket(address)
+    this.socket = new WebSocket(socketUrl(`/services/${service}/console/`, { ...place, ...size }))
     this.socket.binaryType = 'arraybuffer'
     this.socket.onmessage = ({ data }) => this.take(data)
     this.socket.onclose = () => this.end({ why: 'cut' })

@@ -142,7 +142,10 @@ function LogsView({ service, onRetry }: { service: Service; onRetry: () => void 
   const older = () => begin({ lines: maxInitialLines, show: buffer.rows.find((row) => row.time)?.time })
   const hasOlder =
     !start.at && !view.since && !buffer.hasDropped && start.lines === initialLines && buffer.rows.length >= initialLines
-  const download = apiUrl(`services/${service.id}/logs/`, { ...query, limit: undefined, download: true })
+  const download = apiUrl('/services/{id}/logs/', {
+    path: { id: service.id },
+    query: { ...query, limit: undefined, download: true },
+  })
   return (
     <section className="card logs" aria-label="Logs" data-large={isLarge || undefined}>
       <div className="row pad log-tools">

@@ -1,6 +1,6 @@
 /** Streams a service's logs, resuming after each disconnect without gaps or duplicates. */
 import { useCallback, useEffect, useMemo, useReducer, useRef, useState } from 'react'
-import { apiUrl, type Problem } from '../../../api/client'
+import { apiUrl, type Problem, type Query } from '../../../api/client'
 import type { LogContainer, ProblemDetails } from '../../../api/types'
 import { type LineState, type ServerEvent, useEventStream } from '../../../lib/sse'
 import { LogBuffer } from './rules/buffer'
@@ -61,10 +61,10 @@ function useStreamState(buffer: LogBuffer): [StreamState, (change: Partial<Strea
 /** While `isFollowing`, the oldest lines are dropped; otherwise the stream pauses when the buffer is full. */
 export function useLogStream(
   service: string,
-  query: Parameters<typeof apiUrl>[1],
+  query: Query<'/services/{id}/logs/'>,
   { isFollowing, search }: { isFollowing: boolean; search: string },
 ): LogStream {
-  const url = apiUrl(`services/${service}/logs/`, query)
+  const url = apiUrl('/services/{id}/logs/', { path: { id: service }, query })
   const redraw = useRedraw()
   const [containers, setContainers] = useState<LogContainer[] | null>(null)
   const buffer = useMemo(() => new LogBuffer(url), [url])

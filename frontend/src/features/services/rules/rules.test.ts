@@ -57,6 +57,7 @@ describe('observed health', () => {
         {
           health: {
             verdict: 'healthy',
+            code: '',
             reason: 'All serve.',
             since: null,
             observed_at: '2026-11-21T14:02:00',
@@ -79,6 +80,7 @@ describe('observed health', () => {
         {
           health: {
             verdict: 'degraded',
+            code: '',
             reason: 'Disk 91 % full.',
             since: '2026-11-21T13:48:00',
             observed_at: null,
@@ -99,7 +101,7 @@ describe('observed health', () => {
     expect(
       healthView(
         {
-          health: { verdict: 'unknown', reason: '', since: null, observed_at: null, stale: false },
+          health: { verdict: 'unknown', code: '', reason: '', since: null, observed_at: null, stale: false },
           cluster,
           state: 'uninstalled',
         },

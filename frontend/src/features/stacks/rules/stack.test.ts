@@ -20,6 +20,7 @@ const member = (
   verdict,
   reason: '',
   bound_to: bound,
+  scaling: [],
   operation: null,
 })
 

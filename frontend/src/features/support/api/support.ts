@@ -1,20 +1,19 @@
 /** Support requests, for both the requester and the provider. */
 import { queryOptions, useMutation, useQueryClient } from '@tanstack/react-query'
 import { api } from '../../../api/client'
-import type { LogPage, Page, ShownService, SupportRequest } from '../../../api/types'
 
 export const serviceSupportQuery = (service: string) =>
   queryOptions({
     queryKey: ['service', service, 'support'],
     queryFn: async ({ signal }) =>
-      (await api.get<Page<SupportRequest>>(`services/${service}/support/`, { signal })).results,
+      (await api.get('/services/{id}/support/', { path: { id: service }, signal })).results,
   })
 
 export const providerSupportQuery = (provider: string) =>
   queryOptions({
     queryKey: ['provider', provider, 'support'],
     queryFn: async ({ signal }) =>
-      (await api.get<Page<SupportRequest>>(`providers/${provider}/support/`, { signal })).results,
+      (await api.get('/providers/{slug}/support/', { path: { slug: provider }, signal })).results,
   })
 
 /** Each call is audited, so it is made only on demand, never automatically. */
@@ -23,14 +22,14 @@ const onDemand = { enabled: false, staleTime: Infinity, retry: false } as const
 export const shownServiceQuery = (provider: string, id: string) =>
   queryOptions({
     queryKey: ['provider', provider, 'support', id],
-    queryFn: ({ signal }) => api.get<ShownService>(`providers/${provider}/support/${id}/`, { signal }),
+    queryFn: ({ signal }) => api.get('/providers/{slug}/support/{id}/', { path: { slug: provider, id }, signal }),
     ...onDemand,
   })
 
 export const shownLogsQuery = (provider: string, id: string) =>
   queryOptions({
     queryKey: ['provider', provider, 'support', id, 'logs'],
-    queryFn: ({ signal }) => api.get<LogPage>(`providers/${provider}/support/${id}/logs/`, { signal }),
+    queryFn: ({ signal }) => api.get('/providers/{slug}/support/{id}/logs/', { path: { slug: provider, id }, signal }),
     ...onDemand,
   })
 
@@ -45,18 +44,21 @@ export function useSupport(service: string) {
   const onSuccess = () => queryClient.invalidateQueries({ queryKey: serviceSupportQuery(service).queryKey })
   return {
     ask: useMutation({
-      mutationFn: (draft: SupportDraft) => api.post<SupportRequest>(`services/${service}/support/`, draft),
+      mutationFn: (draft: SupportDraft) => api.post('/services/{id}/support/', { path: { id: service }, body: draft }),
       onSuccess,
     }),
-    end: useMutation({ mutationFn: (id: string) => api.delete<SupportRequest>(`support/${id}/`), onSuccess }),
+    end: useMutation({ mutationFn: (id: string) => api.delete('/support/{id}/', { path: { id } }), onSuccess }),
   }
 }
 
-/** Sends a message to the other party; `address` is the request's URL. */
-export function useMessage(address: string, queryKey: readonly string[]) {
+/** Sends a message to the other party of request `id`; with `provider`, as that provider. */
+export function useMessage({ id, provider }: { id: string; provider?: string }, queryKey: readonly string[]) {
   const queryClient = useQueryClient()
   return useMutation({
-    mutationFn: (text: string) => api.post(`${address}messages/`, { text }),
+    mutationFn: (text: string) =>
+      provider
+        ? api.post('/providers/{slug}/support/{id}/messages/', { path: { slug: provider, id }, body: { text } })
+        : api.post('/support/{id}/messages/', { path: { id }, body: { text } }),
     onSuccess: () => queryClient.invalidateQueries({ queryKey: [...queryKey] }),
   })
 }

@@ -39,7 +39,7 @@ export function SupportCard({
   const { data, isPending } = useQuery(query)
   const newest = data?.[0]
   const { end } = useSupport(service.id)
-  const send = useMessage(`support/${newest?.id ?? ''}/`, query.queryKey)
+  const send = useMessage({ id: newest?.id ?? '' }, query.queryKey)
   if (isPending || (!newest && !mayChange)) return null
   return (
     <section className="card" aria-labelledby="support">

@@ -1,17 +1,16 @@
 /** The month picker and the download of its table. */
 import type { ReactElement } from 'react'
-import { apiUrl } from '../../../api/client'
 import { monthName } from '../rules/usage'
 
 export function MonthChoice({
   months,
   month,
-  exported,
+  exportUrl,
   onMonth,
 }: {
   months: string[]
   month: string
-  exported: string
+  exportUrl: (month: string) => string
   onMonth: (month: string) => void
 }): ReactElement {
   const known = months.includes(month) ? months : [month, ...months]
@@ -27,7 +26,7 @@ export function MonthChoice({
           ))}
         </select>
       </label>
-      <a className="btn" href={apiUrl(`${exported}?month=${month}`)} download>
+      <a className="btn" href={exportUrl(month)} download>
         Export as CSV
       </a>
     </>

@@ -1,21 +1,21 @@
 /** The volumes that were kept, and deleting one. */
 import { infiniteQueryOptions, useMutation, useQueryClient } from '@tanstack/react-query'
-import { api, nextPath } from '../../../api/client'
-import type { Operation, Page, Volume } from '../../../api/types'
+import { api, nextCursor } from '../../../api/client'
 import { invalidateSubject } from '../../../lib/subjects'
 
 export const volumesQuery = (org: string) =>
   infiniteQueryOptions({
     queryKey: ['org', org, 'volumes'],
-    queryFn: ({ pageParam, signal }) => api.get<Page<Volume>>(pageParam || `organizations/${org}/volumes/`, { signal }),
+    queryFn: ({ pageParam: cursor, signal }) =>
+      api.get('/organizations/{org}/volumes/', { path: { org }, query: { cursor }, signal }),
     initialPageParam: '',
-    getNextPageParam: (last) => nextPath(last.next) ?? undefined,
+    getNextPageParam: nextCursor,
   })
 
 export function useDeleteVolume(volume: string) {
   const queryClient = useQueryClient()
   return useMutation({
-    mutationFn: (confirm: string) => api.post<Operation>(`volumes/${volume}/delete/`, { confirm }),
+    mutationFn: (confirm: string) => api.post('/volumes/{id}/delete/', { path: { id: volume }, body: { confirm } }),
     onSuccess: (operation) => invalidateSubject(queryClient, operation),
   })
 }

@@ -1,5 +1,6 @@
 /** The log page's URL state and its API query. */
 
+import { fromPageUrl, type Query } from '../../../../api/client'
 import type { LogContainer } from '../../../../api/types'
 import { valuesOf } from '../../../../lib/service-filters'
 
@@ -59,15 +60,12 @@ export interface Start {
 export const startAt = (at: string | undefined): Start => ({ at, lines: initialLines, show: at })
 
 /** The API query parameters. */
-export function logQuery(
-  view: LogView,
-  start: Start,
-): Record<string, string | string[] | boolean | number | undefined> {
+export function logQuery(view: LogView, start: Start): Query<'/services/{id}/logs/'> {
   const begin = start.at ? new Date(Date.parse(start.at) - before).toISOString().replace(/\.\d+/, '') : undefined
   return {
     pod: valuesOf(view.pod),
     container: valuesOf(view.container),
-    level: valuesOf(view.level),
+    level: fromPageUrl(valuesOf(view.level)),
     previous: view.previous,
     q: view.only ? view.q : undefined,
     since: begin ?? view.since,
