@@ -9253,7 +9253,7 @@ components:
           type: string
           minLength: 1
           maxLength: 53
-          pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?$
+          pattern: ^[a-z0-9]([-.a-z0-9]*[a-z0-9])?$
         namespace:
           type: string
           minLength: 1
@@ -11482,6 +11482,9 @@ components:
           type: string
         reason:
           type: string
+        note:
+          type: string
+          description: Who else manages it, or why it cannot be adopted.
       required:
       - app_version
       - changed_at
@@ -11489,6 +11492,7 @@ components:
       - health
       - name
       - namespace
+      - note
       - reason
       - revision
       - status

@@ -10,13 +10,14 @@ from typing import Any
 from django.db.models import Q, QuerySet
 
 from anywhere.accounts.models import Organization, User
+from anywhere.helm.render import has_subcharts
 from anywhere.lib.errors import AppError
 from catalog import access, errors, references
 from catalog.charts import bundled, cache
 from catalog.models import ListedVersion, Package, PackageKind, Provider, Version
 from catalog.models.packages import INSTALLABLE
 from catalog.publishing import actions
-from catalog.repositories import fetching, verification
+from catalog.repositories import fetching
 from catalog.rules import archive, documents
 from catalog.rules.packing import pack
 
@@ -64,7 +65,7 @@ def _known(
     rows = Version.objects.filter(is_number, package__in=packages, state__in=INSTALLABLE).select_related("package")
     values = documents.load_values(files["values.yaml"], "values.yaml")
     for row in chain(rows.order_by("-position")[:MAX_COMPARED], _fetch_listed(packages, name, is_number)):
-        if not _is_verified(row):
+        if not _is_verified(row) or (subcharts and not has_subcharts(cache.fetch(row.digest))):
             continue
         has_values = bool(subcharts) or row.values == values  # Helm merges subchart values into the stored values
         if has_values and _templates(archive.scan(cache.fetch(row.digest).read_bytes()).files) == _templates(files):
@@ -75,7 +76,7 @@ def _known(
 def _is_verified(version: Version) -> bool:
     """Return whether the version was verified with its repository's key, or needs no verification."""
     try:
-        verification.check_verified(version)
+        access.check_verified(version)
     except AppError:
         return False
     return True

@@ -17,6 +17,8 @@ from anywhere.helm.found_releases import FoundRelease, chart_of, list_releases, 
 from anywhere.kubernetes.errors import GatewayError
 from anywhere.kubernetes.release_health import service_health
 from anywhere.lib.log_context import ContextPool
+from services.adoption import errors, rules
+from services.adoption.operations import refusal_of
 from services.core.models import Service, ServiceState
 from services.core.operations import ownership
 from services.core.operations.live_objects import read_live_objects
@@ -28,7 +30,7 @@ TOTAL_SECONDS = 20.0
 
 
 def found_releases(cluster: Cluster) -> list[dict[str, Any]]:
-    """Return [{name, namespace, revision, status, changed_at, chart, version, app_version, health, reason}].
+    """Return [{name, namespace, revision, status, changed_at, chart, version, app_version, health, reason, note}].
 
     Releases that a portal manages are left out: they carry its label or, if older, have the name of a service. Releases
     that the organization removed from its services but left running are listed again.
@@ -60,21 +62,24 @@ def found_releases(cluster: Cluster) -> list[dict[str, Any]]:
 
 
 def _unread(reason: str = "") -> dict[str, str]:
-    return {"chart": "", "version": "", "app_version": "", "health": "unknown", "reason": reason}
+    return {"chart": "", "version": "", "app_version": "", "health": "unknown", "reason": reason, "note": ""}
 
 
 def _details(gateways: Gateways, release: FoundRelease) -> dict[str, str]:
     try:
         record = read_record(gateways.kubernetes, release)
         chart = chart_of(record)
-        seen = read_live_objects(gateways.kubernetes, storage.manifest_of(record), release.namespace, events=False)
+        stored, namespace = storage.manifest_of(record), str(record.get("namespace") or release.namespace)
+        seen = read_live_objects(gateways.kubernetes, stored, namespace, events=False)
     except GatewayError as error:
         return _unread(error.detail)
     missing = [{"kind": ref.kind, "name": ref.name} for ref in seen.missing]
     health = service_health(seen.objects, seen.pods, seen.claims, (), datetime.now(UTC), missing=missing)
+    refusal, tool = refusal_of(release, record), rules.other_manager([*stored, *seen.objects])
+    notes = [*([refusal.detail] if refusal else []), *([errors.managed_by(tool)] if tool else [])]
     return {
         "chart": chart.name, "version": chart.version, "app_version": chart.app_version,
-        "health": health.verdict, "reason": health.reason,
+        "health": health.verdict, "reason": health.reason, "note": " ".join(notes),
     }  # fmt: skip
 
 

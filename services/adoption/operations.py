@@ -2,7 +2,8 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
+from itertools import islice
 from typing import Any
 
 from django.db import transaction
@@ -12,7 +13,9 @@ from anywhere.clusters.connection import access_of
 from anywhere.clusters.gateways import Gateways
 from anywhere.clusters.models import Cluster
 from anywhere.helm import storage
+from anywhere.helm.errors import InvalidChart
 from anywhere.helm.found_releases import (
+    CONFIG_MAP,
     FoundRelease,
     StoredChart,
     chart_of,
@@ -25,16 +28,19 @@ from anywhere.helm.gateway import DEPLOYED
 from anywhere.kubernetes.gateway import Object
 from anywhere.operations.registry import handler
 from anywhere.operations.run import Run
+from catalog.rules.values import put
 from services.adoption import charts, errors, rules
 from services.core.actions import service_choices
 from services.core.actions.service_choices import Choice
+from services.core.errors import InvalidValues
 from services.core.models import ReleaseState, Service
-from services.core.operations import binding, desired_release, ownership, plan, recovery
+from services.core.operations import binding, desired_release, ownership, plan, recovery, rendering
 from services.core.operations.apply_desired_state import save_revision
+from services.core.operations.live_objects import read_live_objects
 from services.core.selectors import effective_values, free_names
 
 STEPS = (("read", "Read the release"), ("chart", "Find the chart"), ("own", "Adopt the release"))
-NAMED = 5  # maximum number of objects named in a log message
+MAX_TRIALS = 20  # renderings to find out how large integers were given
 
 
 @handler("adopt", steps=STEPS, deadline_seconds=5 * 60)
@@ -46,16 +52,23 @@ def adopt(run: Run) -> None:
         with run.step("read"):
             release = _find(gateways, cluster, run.input["name"], run.input["namespace"], run.input["service"])
             record = read_record(gateways.kubernetes, release)
+            if refusal := refusal_of(release, record):
+                raise refusal
+            stored = storage.manifest_of(record)
         with run.step("chart"):
             choice = _choice(run, cluster, chart_of(record), values_of(record))
+            choice = _reproducing(cluster, gateways, release, choice, stored)
         with run.step("own"):
             service = _save(run, cluster, choice, release, record, gateways)
             _log_differences(run, service, gateways)
+            seen = read_live_objects(gateways.kubernetes, stored, release.namespace, events=False)
+            if tool := rules.other_manager([*stored, *seen.objects]):
+                run.log(errors.managed_by(tool), level="warning", step="own")
     run.result = {"service": str(service.pk), "version": choice.version.version}
 
 
 def _find(gateways: Gateways, cluster: Cluster, name: str, namespace: str, service: str) -> FoundRelease:
-    """Return the release; raise ReleaseNotOwned when a portal manages it, ReleaseNotAdoptable for a broken one."""
+    """Return the release; raise ReleaseNotOwned when a portal manages it, ReleaseNotDeployed for a broken one."""
     rows = list_releases(gateways.kubernetes, namespace)
     found = next((one for one in rows if one.name == name), None)
     if found is None:
@@ -65,6 +78,15 @@ def _find(gateways: Gateways, cluster: Cluster, name: str, namespace: str, servi
     if found.status != DEPLOYED:
         raise errors.release_not_deployed(name, found.status)
     return found
+
+
+def refusal_of(release: FoundRelease, record: Object) -> errors.ReleaseNotAdoptable | None:
+    """Return why the portal cannot manage a release that is named or stored in this way."""
+    if release.stored_in == CONFIG_MAP:
+        return errors.stored_in_config_maps()
+    if (namespace := record.get("namespace")) and namespace != release.namespace:
+        return errors.stored_elsewhere(str(namespace))
+    return errors.name_with_dots() if "." in release.name else None
 
 
 def _choice(run: Run, cluster: Cluster, chart: StoredChart, values: Mapping[str, Any]) -> Choice:
@@ -84,6 +106,40 @@ def _choice(run: Run, cluster: Cluster, chart: StoredChart, values: Mapping[str,
         version, chosen, rules.with_defaults_over_plan(values, layer, version.values)
     )
     run.secrets |= {str(secret) for secret in choice.secrets.values() if secret}
+    return choice
+
+
+def _reproducing(
+    cluster: Cluster, gateways: Gateways, release: FoundRelease, choice: Choice, stored: Sequence[Object]
+) -> Choice:
+    """Return the choice that renders most like the stored objects; raise ReleaseNotAdoptable if it loses any.
+
+    Helm's record does not say whether a number came from `--set`, as an integer, or from a file, as a float. The portal
+    passes a file, in which only text keeps the digits of a large integer.
+    """
+
+    def render(one: Choice) -> list[Object]:
+        wanted = desired_release.build(
+            name=release.name, namespace=release.namespace, version=one.version, plan=one.plan, values=one.values,
+            secrets=one.secrets,
+        )  # fmt: skip
+        found = rendering.render_with_permissions(cluster, gateways, wanted, upgrade=True, is_new=False)
+        if found.denied and not found.objects:
+            found = rendering.render(cluster, gateways, wanted, upgrade=True)  # raises with the missing permission
+        return found.objects
+
+    rendered = render(choice)
+    for path, number in list(islice(rules.large_integers(choice.values), MAX_TRIALS)):
+        try:
+            values = put(choice.values, path, str(number))
+            trial = service_choices.validated_choice(choice.version, choice.plan, values, choice.secrets)
+            objects = render(trial)
+        except (InvalidValues, InvalidChart):
+            continue
+        if rules.is_closer(stored, objects, rendered, release.namespace):
+            choice, rendered = trial, objects
+    if lost := rules.lost_objects(stored, rendered, release.namespace):
+        raise errors.objects_would_be_deleted(lost)
     return choice
 
 
@@ -117,7 +173,6 @@ def _save(
 def _log_differences(run: Run, service: Service, gateways: Gateways) -> None:
     """Log the drift that the next change will revert: objects edited by hand since Helm applied them."""
     found = plan.compare(service, desired_release.of_service(service), gateways)
-    names = [f"{change.kind} {change.name}" for change in found.changes]
-    if names:
-        more = f" and {len(names) - NAMED} more" if len(names) > NAMED else ""
-        run.log(f"The next change will also change {', '.join(names[:NAMED])}{more}.", level="warning", step="own")
+    for action in dict.fromkeys(change.action for change in found.changes):
+        names = [f"{change.kind} {change.name}" for change in found.changes if change.action == action]
+        run.log(f"The next change will also {action} {errors.listed(names)}.", level="warning", step="own")

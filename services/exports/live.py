@@ -59,7 +59,8 @@ def _find_secrets(
 ) -> tuple[list[LeftOut], list[Ignored] | None]:
     """Return which Secret holds each secret value, and the fields that differ without secrets; names and paths only.
 
-    Helm renders once, without secrets. If the cluster does not answer, it also renders the objects with secrets.
+    Helm renders without secrets. It also renders with them if the cluster does not answer, or if more than Secrets
+    differ: a field that differs for another reason must not be ignored.
     """
     request = wanted.request()
     if not secrets and not may_differ_each_time(request.chart):
@@ -68,8 +69,12 @@ def _find_secrets(
     with open_cluster(NO_CLUSTER) as gateways:
         whole = applied or _render(gateways, service, wanted) or []
         bare = _render(gateways, service, _release(service, revision, {}))  # random values differ too
+        ignored = None if bare is None else description.differences(whole, bare)
+        if applied and bare and ignored and any(one.kind != "Secret" for one in ignored):
+            derived = description.differences(_render(gateways, service, wanted) or whole, bare)
+            ignored = [one for one in ignored if one.kind == "Secret"] + [o for o in derived if o.kind != "Secret"]
     left_out = [LeftOut(path, *description.secret_with(whole, secret)) for path, secret in secrets.items()]
-    return left_out, None if bare is None else description.differences(whole, bare)
+    return left_out, ignored
 
 
 def _applied(service: Service) -> list[Object]:

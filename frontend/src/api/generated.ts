@@ -3699,6 +3699,8 @@ export interface components {
             app_version: string;
             health: string;
             reason: string;
+            /** @description Who else manages it, or why it cannot be adopted. */
+            note: string;
         };
         /** @description The Helm releases found on a cluster. */
         FoundReleases: {

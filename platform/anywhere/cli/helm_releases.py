@@ -25,10 +25,10 @@ def list_releases(cluster: Cluster) -> None:
         return
     rows = [
         (one["name"], one["namespace"], f"{one['chart']} {one['version']}".strip(), one["status"], one["health"],
-         output.age(one["changed_at"]))
+         output.age(one["changed_at"]), one.get("note", ""))
         for one in found
     ]  # fmt: skip
-    columns = ("NAME", "NAMESPACE", "CHART", "STATUS", "HEALTH", "CHANGED")
+    columns = ("NAME", "NAMESPACE", "CHART", "STATUS", "HEALTH", "CHANGED", "NOTE")
     output.table(columns, rows, "Helm has installed nothing else on this cluster.")
 
 

@@ -4,18 +4,22 @@ from __future__ import annotations
 
 import base64
 import binascii
+import re
 from collections.abc import Mapping
+from contextlib import suppress
 from dataclasses import dataclass, field
 from typing import Any
 
 from anywhere.helm import storage
 from anywhere.helm.gateway import OWNER_LABEL, UNINSTALLED
 from anywhere.kubernetes import kinds
-from anywhere.kubernetes.errors import BadResponse
+from anywhere.kubernetes.errors import BadResponse, Forbidden
 from anywhere.kubernetes.gateway import KubernetesGateway, Object, Ref
 from anywhere.lib import helm_yaml
 
 MAX_RECORDS = 5_000  # limit for listing; a cluster keeps ten records per release
+SECRET, CONFIG_MAP = "Secret", "ConfigMap"  # where Helm keeps its records; HELM_DRIVER chooses
+_SUBCHART = re.compile(r"(?m)^# Source: [^/\s]+/charts/([^/\s]+)/")
 
 
 @dataclass(frozen=True)
@@ -28,6 +32,7 @@ class FoundRelease:
     status: str
     owner: str
     changed_at: str
+    stored_in: str = SECRET
 
 
 @dataclass(frozen=True)
@@ -48,25 +53,32 @@ class StoredChart:
 
 def list_releases(kubernetes: KubernetesGateway, namespace: str | None = None) -> list[FoundRelease]:
     """Return the releases of a cluster or namespace by name; only the labels of Helm's records are read."""
+    found = _stored_in(kubernetes, SECRET, namespace)
+    with suppress(Forbidden):
+        found = _stored_in(kubernetes, CONFIG_MAP, namespace) | found
+    return [found[place] for place in sorted(found) if found[place].status != UNINSTALLED]
+
+
+def _stored_in(kubernetes: KubernetesGateway, kind: str, namespace: str | None) -> dict[tuple[str, str], FoundRelease]:
     known: dict[tuple[str, str], dict[int, Mapping[str, str]]] = {}
-    for meta in _records(kubernetes, namespace):
+    for meta in _records(kubernetes, kind, namespace):
         labels = meta.get("labels") or {}
         if str(labels.get("version", "")).isdigit():
             place = str(meta.get("namespace", "")), str(labels.get("name", ""))
             known.setdefault(place, {})[int(labels["version"])] = labels
-    found = [_release(*place, revisions) for place, revisions in sorted(known.items())]
-    return [one for one in found if one.status != UNINSTALLED]
+    return {place: _release(*place, revisions, kind) for place, revisions in known.items()}
 
 
-def _release(namespace: str, name: str, revisions: Mapping[int, Mapping[str, str]]) -> FoundRelease:
+def _release(namespace: str, name: str, revisions: Mapping[int, Mapping[str, str]], kind: str) -> FoundRelease:
     newest = max(revisions)
     labels = revisions[newest]
     changed_at = str(labels.get("modifiedAt") or labels.get("createdAt") or "")
-    return FoundRelease(name, namespace, newest, str(labels.get("status", "")), storage.owner_of(revisions), changed_at)
+    status = str(labels.get("status", ""))
+    return FoundRelease(name, namespace, newest, status, storage.owner_of(revisions), changed_at, kind)
 
 
-def _records(kubernetes: KubernetesGateway, namespace: str | None) -> list[Mapping[str, Any]]:
-    path = kinds.path("Secret", namespace)
+def _records(kubernetes: KubernetesGateway, kind: str, namespace: str | None) -> list[Mapping[str, Any]]:
+    path = kinds.path(kind, namespace)
     rows: list[Mapping[str, Any]] = []
     query = {"labelSelector": "owner=helm", "limit": "500"}
     while True:
@@ -81,7 +93,11 @@ def _records(kubernetes: KubernetesGateway, namespace: str | None) -> list[Mappi
 def read_record(kubernetes: KubernetesGateway, release: FoundRelease) -> Object:
     """Return Helm's record of a release's newest revision: chart, values and manifest."""
     name = storage.secret_name(release.name, release.revision)
-    return storage.decode(kubernetes.get(Ref.named("Secret", name, release.namespace)))
+    stored = kubernetes.get(Ref.named(release.stored_in, name, release.namespace))
+    if release.stored_in == CONFIG_MAP:  # the same text, without the encoding that a Secret adds
+        text = str((stored.get("data") or {}).get("release", ""))
+        stored = {"data": {"release": base64.b64encode(text.encode())}}
+    return storage.decode(stored)
 
 
 def chart_of(record: Mapping[str, Any]) -> StoredChart:
@@ -103,8 +119,14 @@ def chart_of(record: Mapping[str, Any]) -> StoredChart:
         {key: value for key, value in meta.items() if key != "dependencies"}
     ).encode()
     files["values.yaml"] = helm_yaml.to_yaml(chart.get("values") or {}).encode()
-    subcharts = tuple(str(one.get("name")) for one in meta.get("dependencies") or [])
-    return StoredChart(name, version, str(meta.get("appVersion") or ""), subcharts, files)
+    return StoredChart(name, version, str(meta.get("appVersion") or ""), _subcharts(record, meta), files)
+
+
+def _subcharts(record: Mapping[str, Any], meta: Mapping[str, Any]) -> tuple[str, ...]:
+    """Return the names of the subcharts; one that is not among the dependencies shows only in what it rendered."""
+    hooks = (f"# Source: {hook.get('path')}" for hook in record.get("hooks") or [])
+    rendered = _SUBCHART.findall("\n".join([str(record.get("manifest") or ""), *hooks]))
+    return tuple(dict.fromkeys([*(str(one.get("name")) for one in meta.get("dependencies") or []), *rendered]))
 
 
 def values_of(record: Mapping[str, Any]) -> dict[str, Any]:

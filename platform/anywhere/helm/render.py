@@ -66,6 +66,13 @@ def has_definitions(chart: Path) -> bool:
         return any("/crds/" in name or name.endswith(".tgz") for name in archive.getnames())
 
 
+@lru_cache(1024)
+def has_subcharts(chart: Path) -> bool:
+    """Return whether a chart has anything in `charts/`."""
+    with tarfile.open(chart) as archive:
+        return any(name.split("/")[1:2] == ["charts"] for name in archive.getnames())
+
+
 def _read(archive: tarfile.TarFile, entry: tarfile.TarInfo) -> bytes:
     file = archive.extractfile(entry)
     return file.read() if file else b""

@@ -31,6 +31,7 @@ class FoundReleaseOut(Out):
     app_version = serializers.CharField(allow_blank=True)
     health = serializers.CharField()
     reason = serializers.CharField(allow_blank=True)
+    note = serializers.CharField(allow_blank=True, help_text="Who else manages it, or why it cannot be adopted.")
 
 
 class FoundReleasesOut(Out):
@@ -42,7 +43,7 @@ class FoundReleasesOut(Out):
 class AdoptIn(In):
     """The release to adopt."""
 
-    name = serializers.RegexField(LABEL, max_length=53)
+    name = serializers.RegexField(r"^[a-z0-9]([-.a-z0-9]*[a-z0-9])?$", max_length=53)
     namespace = serializers.RegexField(LABEL, max_length=63)
 
 

@@ -15,8 +15,10 @@ from anywhere.clusters.operations import inventory
 from anywhere.clusters.rules.findings import Finding
 from anywhere.helm.errors import InvalidChart
 from anywhere.helm.gateway import Release
+from anywhere.helm.render import has_subcharts
 from anywhere.kubernetes.errors import Conflict, Stopped
 from anywhere.kubernetes.gateway import Object, Ref
+from anywhere.kubernetes.objects import kind_of, name_of
 from anywhere.lib.compiled import Parameter, compiled
 from anywhere.operations.errors import Cancelled, OperationFailed
 from anywhere.operations.registry import handler
@@ -40,6 +42,7 @@ from services.core.operations.desired_release import DesiredRelease
 from services.core.operations.live_objects import read_live_objects
 from services.core.operations.namespaces import new_namespace
 from services.core.operations.settle import settle
+from services.core.rules import preflight_findings
 
 STEPS = (
     ("preflight", "Run preflight checks"),
@@ -164,6 +167,7 @@ def _preflight(
     with run.step("preflight", defer_end=True):
         request, upgrade = helm_request(run, service, wanted), newest is not None
         if upgrade:
+            _check_adopted_chart(run, service, wanted, gateways)
             gateways.helm.warm_up(request)
         try:
             checked = preflight.check(
@@ -181,6 +185,16 @@ def _preflight(
             raise failures.preflight_failed(errors, run.operation.kind)
         guided_scaling.plan_rounds(run, service, wanted, gateways, newest, checked.objects)
     return checked.objects
+
+
+def _check_adopted_chart(run: Run, service: Service, wanted: DesiredRelease, gateways: Gateways) -> None:
+    """Refuse the first change of a release that an earlier portal adopted without its subcharts."""
+    adopted = service.revisions.filter(kind="adopt", status="current", version=service.version)
+    if service.applied_generation != 1 or has_subcharts(wanted.chart) or not adopted.exists():
+        return
+    if lost := gateways.helm.explanation(service.name, service.namespace, service.release_revision).of_subcharts:
+        names = [f"{kind_of(obj)} {name_of(obj)}" for obj in lost]
+        raise failures.preflight_failed([preflight_findings.subcharts_missing(names)], run.operation.kind)
 
 
 def ensure_namespace(run: Run, gateways: Gateways, cluster: Cluster, namespace: str) -> None:

@@ -403,3 +403,12 @@ def release_too_large(reason: str) -> Finding:
         "error", "preflight.release_too_large", "The release is too large for Helm", reason,
         "Put large texts into a ConfigMap of their own and name it in the values, or choose a smaller chart.",
     )  # fmt: skip
+
+
+def subcharts_missing(objects: Sequence[str]) -> Finding:
+    """Return the finding of a release that was adopted with a chart that lacks its subcharts."""
+    return Finding(
+        "error", "preflight.subcharts_missing", "The chart lacks the subcharts of the release",
+        f"The change would delete {', '.join(objects)}.",
+        "Publish the whole chart under a new version number, and change the service to that version.",
+    )  # fmt: skip

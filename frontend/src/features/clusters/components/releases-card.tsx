@@ -54,6 +54,7 @@ function Rows({ releases, cluster, org }: { releases: FoundRelease[]; cluster: C
             <tr key={`${release.namespace}/${release.name}`}>
               <td className="break">
                 <b>{release.name}</b> <small className="dim">{release.namespace}</small>
+                {release.note && <p className="small dim">{release.note}</p>}
               </td>
               <td data-l="Chart" className="break">
                 {release.chart ? `${release.chart} ${release.version}` : 'unknown'}
