@@ -207,7 +207,7 @@ class LogReader:
             new.succeed(log for log in self._logs.values() if log.source[:2] == one.place)
             self._logs[run.id] = new
         log = self._logs[run.id]
-        log.begin(run.ended)
+        log.begin(run.ended, is_restarted=one.previous is not None and one.previous.id == run.id)
         query = {"container": one.name, "timestamps": "true", **self._from(log)}
         query |= {"previous": "true"} if run.is_previous else {"follow": "true"} if follow else {}
         answer = self.stream.text(f"{self.pods.path}/{one.pod}/log", query, quiet_seconds=QUIET_SECONDS)
@@ -295,10 +295,11 @@ class LogReader:
 
     async def _follow(self, place: tuple[str, str], held: HeldLines, woken: asyncio.Event) -> None:
         """Read the log of a container, across restarts, until its pod is gone."""
-        clock, wait, finished = asyncio.get_running_loop().time, 1.0, ""
+        clock, wait = asyncio.get_running_loop().time, 1.0
+        finished: ContainerRun | None = None  # read again as the previous one: the next run may have answered for it
         while (one := self.pods.containers.get(place)) is not None:
             pause: float | None = None
-            for run in [run for run in self._runs(one) if run.id != finished]:
+            for run in [run for run in self._runs(one) if run != finished]:
                 try:
                     async with aclosing(self._read(one, run, follow=not run.is_previous)) as parts:
                         async for lines in parts:
@@ -310,7 +311,7 @@ class LogReader:
                     if one.state == "running":
                         pause = STATUS_SECONDS
                     else:
-                        finished = run.id
+                        finished = run
                 except Stalled:
                     pause = 0
                 except TimedOut:

@@ -83,12 +83,14 @@ class Log:
         """
         self._earlier_runs = list(earlier_runs)
 
-    def begin(self, ended: str = "") -> None:
+    def begin(self, ended: str = "", *, is_restarted: bool = False) -> None:
         """Start a new response, which may repeat lines that were already read.
 
         `ended` is the second in which the run ended. If the node has restarted the container in the meantime, it
-        responds with the next run's log, whose lines are skipped.
+        responds with the next run's log, whose lines are skipped. Where the run `is_restarted`, a response that lacks
+        the last line read and begins in that second or later is the next run's too.
         """
+        self._next_from = ended if is_restarted else ""
         self._until = second_prefix(require_time(ended) + _END_SLACK) if ended else ""
         self._cleaner.expect_repeats()
         self._cutter = LineCutter(_TIME + LONGEST + self._cleaner.longest_form)
@@ -109,6 +111,9 @@ class Log:
                 continue
             if self._earlier_runs and time:
                 self._resume_from_earlier_run(time)
+            if self._sought and self._next_from and not self._met and time > max(self._sought.latest, self._next_from):
+                self._until = time
+                break
             if self._sought and self._is_known(time, self._sought):
                 continue
             shown = _shorten(cleaned, left_out) if left_out or len(cleaned) > LONGEST else cleaned
@@ -135,6 +140,7 @@ class Log:
             return False
         if time == sought.last:
             self._met += 1
+            self._until = ""  # this is the run's own log, however late its last lines were stored
         elif time > sought.latest:
             self._sought, self.has_gap, self._first_new = None, True, time
             return False

@@ -214,6 +214,13 @@ def test_lines_of_a_new_run_sent_for_the_previous_one_are_not_duplicated(ended):
     assert not second.has_gap
 
 
+def test_a_last_line_that_was_stored_long_after_the_end_is_read():
+    log = Log(SOURCE)
+    log.feed(f"{at(1)} starting\n".encode())
+    log.begin("2026-01-31T12:00:02", is_restarted=True)
+    assert [one.text for one in log.feed(f"{at(1)} starting\n{at(5)} failed\n".encode())] == ["failed"]
+
+
 def test_a_run_that_was_sent_in_place_of_a_silent_one_is_not_repeated():
     first, second = Log(SOURCE), Log(SOURCE._replace(run="ba9876543210"))
     found = first.feed(f"{at(3)} one\n".encode())
