@@ -2,18 +2,22 @@
 
 from __future__ import annotations
 
+import os
 import shutil
 from collections.abc import Iterator
 from contextlib import contextmanager
 from dataclasses import dataclass, field
+from pathlib import Path
 from typing import Any
 
-from playwright.sync_api import Browser, BrowserContext, Page, sync_playwright
+from playwright.sync_api import Browser, BrowserContext, Page, expect, sync_playwright
 
 from anywhere.launcher.paths import ROOT
 from tests.support.portal import EMAIL, PASSWORD
 
 PATIENCE = 60_000  # milliseconds; a busy machine takes its time
+expect.set_options(timeout=PATIENCE)  # in place of five seconds
+FIXED_NETWORK = Path(__file__).with_name("fixed_network.py")
 NAMES = ("chromium-headless-shell", "chromium", "chromium-browser", "google-chrome", "google-chrome-stable")
 FLAGS = (
     "--no-sandbox", "--disable-gpu", "--disable-quic", "--no-first-run", "--disable-background-networking",
@@ -47,7 +51,8 @@ def chromium(*flags: str) -> Iterator[Browser]:
     program = next(filter(None, map(shutil.which, NAMES)), None)
     assert program, "These tests need Chromium: run `make test`, which installs it or says how."
     with sync_playwright() as playwright:
-        browser = playwright.chromium.launch(executable_path=program, args=[*FLAGS, *flags])
+        environment = {**os.environ, "ANYWHERE_TEST_BROWSER": program}
+        browser = playwright.chromium.launch(executable_path=FIXED_NETWORK, args=[*FLAGS, *flags], env=environment)
         yield browser
         browser.close()
 
