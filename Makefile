@@ -10,7 +10,7 @@ SETTINGS := DATABASE_URL=$${DATABASE_URL:-postgresql://anywhere@127.0.0.1/anywhe
 	ANYWHERE_SECRET_KEY=$${ANYWHERE_SECRET_KEY:-only-to-read-the-code}
 
 .DEFAULT_GOAL := help
-.PHONY: help run test long-test unit cluster-test faults-test charts-test package-test portal-test tools lint types bench schema lock image
+.PHONY: help run test long-test slice-test unit cluster-test faults-test charts-test package-test portal-test tools lint types bench schema lock image
 
 help: ## List the targets
 	@grep -hE '^[a-z-]+:.*## ' $(MAKEFILE_LIST) | awk -F ':.*## ' '{printf "  make %-14s %s\n", $$1, $$2}'
@@ -23,38 +23,43 @@ tools: ## Put everything for the tests in place, Chromium and the browser app ap
 
 test: ## Run the tests of Python, charts and browser app, and the main paths through a whole portal; no cluster
 	@$(PYTHON) scripts/bootstrap test
-	@$(PY) scripts/checks.py test
+	@$(PY) -m scripts.checks test
 
 long-test: ## Run the other tests without a cluster: every command and page with a whole portal, killed processes, upgrades
 	@$(PYTHON) scripts/bootstrap test
-	@$(PY) scripts/checks.py long
+	@$(PY) -m scripts.checks long
+
+slice-test: ## Run the slice of the long tests that SLICE names, or today's; `python3 -m scripts.slices` lists them
+	@$(PYTHON) scripts/bootstrap test
+	@$(PY) -m scripts.checks slice "$$($(PY) -m scripts.slices $(or $(SLICE),today) | sed -n 1p)"
 
 unit: tools ## Run the Python tests of `make test` alone
 	$(PY) -m pytest --ignore=tests/cluster --ignore=tests/browser --ignore=tests/bench --ignore=tests/package -m "not long"
 
 cluster-test: tools ## Run tests/cluster against the cluster that KUBECONFIG names
-	@$(PY) scripts/checks.py cluster
+	@$(PY) -m scripts.checks cluster
 
 faults-test: tools ## Kill processes 30 times, cut nodes and the API server off by $ANYWHERE_CLUSTER_TOOL; half an hour
-	@$(PY) scripts/checks.py faults
+	@$(PY) -m scripts.checks faults
 
 charts-test: tools ## Go through every chart and stack with its real client, or those in CHARTS: upgrades under load, lost pods and nodes, scaling; hours
-	@$(PY) scripts/checks.py charts $(CHARTS)
+	@$(PY) -m scripts.checks charts $(CHARTS)
 
 package-test: tools ## Install the Python package into empty environments and use it there; minutes
-	@$(PY) scripts/checks.py package
+	@$(PY) -m scripts.checks package
 
 portal-test: tools ## Install the portal's own chart on the cluster that KUBECONFIG names and use it there
-	@$(PY) scripts/checks.py portal
+	@$(PY) -m scripts.checks portal
 
-lint: tools ## Check the style of the code and which part may import which
+lint: tools ## Check the style and format of the code and which part may import which
 	$(PY) -m ruff check .
+	$(PY) -m ruff format --check .
 	$(SETTINGS) $(VENV)/bin/lint-imports
 	@$(PYTHON) scripts/bootstrap node
 	cd frontend && npm run --silent lint
 
 types: tools ## Check the types
-	$(SETTINGS) $(PY) -m mypy platform/anywhere platform/practice catalog services
+	$(SETTINGS) $(PY) -m mypy platform/anywhere platform/practice catalog services scripts setup.py
 
 bench: tools ## Measure Anywhere beside its peers
 	$(PY) -m tests.bench

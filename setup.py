@@ -21,6 +21,8 @@ sys.path[:0] = [str(ROOT / "scripts" / "bootstrap"), str(ROOT / "platform")]
 class BuildWithFiles(build_py):
     """Builds the browser app where it is not up to date, by the same step as `make run`, and copies the files."""
 
+    packages: list[str]
+
     def finalize_options(self) -> None:
         """Choose the packages."""
         from anywhere.lib import env

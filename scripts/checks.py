@@ -1,12 +1,12 @@
 """Runs groups of checks, all of them even when one fails, and sums up at the end with the output of failed ones.
 
-checks.py GROUP [CHECK…]   the checks of a group, or those of them that are named
+python -m scripts.checks GROUP [CHECK…]   the checks of a group, or those of them that are named
+python -m scripts.checks slice NAME       a slice of the long tests; slices.py lists them
 """
 
 from __future__ import annotations
 
 import os
-import re
 import signal
 import subprocess
 import sys
@@ -15,31 +15,23 @@ import time
 from collections.abc import Sequence
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import suppress
-from dataclasses import dataclass, replace
+from dataclasses import dataclass
 from pathlib import Path
+
+from scripts.slices import CONTRACTS, MINUTES, SLICES, Slice
 
 ROOT = Path(__file__).resolve().parents[1]
 WORKERS = os.environ.get("ANYWHERE_TEST_WORKERS", "3")  # processes for the Python tests, which mostly wait
 PYTEST = (sys.executable, "-m", "pytest", "-q")
 PORTALS = os.environ.get("ANYWHERE_TEST_PORTALS", "1")  # processes, each with a portal, for the tests on a cluster
 QUICK = "not slow and not portal"
-SEPARATE_SUITES = (
-    "cluster",
-    "browser",
-    "bench",
-    "package",
-)  # folders of tests that `make test` does not run with the others
-CONTRACTS = (  # a subset of the long tests
-    "tests/anywhere/launcher/test_upgrade.py", "tests/api/test_description.py", "tests/anywhere/cli/test_commands.py",
-)  # fmt: skip
+SEPARATE_SUITES = ("cluster", "browser", "bench", "package")  # folders that `make test` does not run with the others
 TIMES = "--durations=15"
 STACKS = "tests/cluster/path/test_bundled_stacks.py"
 LIFE = "tests/cluster/path/test_life.py"
 THROUGH_PORTAL = {"stacks": STACKS, "life": LIFE}  # suites that install by the portal, not by Helm alone
 OUTAGES = "tests/cluster/path/test_outages.py"
 CHARTS = "tests/cluster/charts"
-# The charts that stacks and bindings depend on; building the others' images takes longer than all tests of these.
-BASIC_CHARTS = ("postgresql", "valkey", "kafka", "object-store")
 FAULTS = ("tests/cluster/path", "tests/cluster/test_stacks.py", "tests/cluster/test_watcher.py")
 # Time limit of each chart's suite in minutes, with three nodes on two cores.
 LIMITS = {
@@ -48,11 +40,8 @@ LIMITS = {
     "any-uid": 60, "monitoring": 35, "stacks": 60, "life": 30,
 }  # fmt: skip
 CLEANUP = 180  # seconds that a timed-out check gets to exit on its own
-TESTS_FAILED, NOTHING_COLLECTED = 1, 5  # codes of pytest; with any other one not all tests were run
-FAILED = re.compile(r"^(?:FAILED|ERROR) ([^\s:]+\.py)\S*")  # a line of pytest's short summary
+NOTHING_COLLECTED = 5  # pytest's exit code
 TAIL_LINES = 120  # lines of a failed check repeated at the end
-AGAIN = ("test", "long", "contracts", "cluster")  # groups that share the machine with others
-FEW = 3  # most files that are rerun: more failing files are no accident
 INTERRUPTED = 130  # the shell's exit code for Ctrl-C
 
 
@@ -62,8 +51,6 @@ class Check:
 
     Checks in one `lane` run in sequence, and a group's lanes run in parallel, since they mostly wait. Checks
     without a lane follow, with the machine to themselves.
-    When tests of a few files failed in a group of AGAIN, those files are run once more with the machine to themselves,
-    and the summary reports both runs.
     """
 
     title: str
@@ -108,6 +95,12 @@ def browser_tests(marks: str) -> Check:
     return Check("Browser tests", [*PYTEST, "tests/browser", "-m", marks], "tests/browser", lane="browser")
 
 
+def slice_tests(one: Slice) -> Check:
+    """Return the check of a slice of the long tests; tests/conftest.py gives each of them its marker."""
+    where = ["tests/cluster"] if one.needs_cluster else ["tests", "--ignore=tests/cluster", *spread("2")]
+    return Check(one.name, [*PYTEST, *where, "-m", f"slice(name='{one.name}')", TIMES], "tests", minutes=MINUTES)
+
+
 CHECKS = {
     "test": [
         python_tests("not long"),
@@ -132,24 +125,8 @@ CHECKS = {
             "tests/cluster",
             lane="portal",
         ),
-        Check(
-            "Basic charts on a cluster",
-            [
-                *PYTEST,
-                *(f"{CHARTS}/{start_of(chart)}_runs.py" for chart in BASIC_CHARTS),
-                f"{CHARTS}/test_one_namespace.py",
-                "-m",
-                QUICK,
-                TIMES,
-            ],
-            CHARTS,
-            lane="charts",
-        ),
-        *(
-            [Check("Outages of a cluster", [*PYTEST, OUTAGES, "-m", QUICK], OUTAGES)]
-            if os.environ.get("ANYWHERE_CLUSTER_TOOL")
-            else []
-        ),
+        Check("Basic charts on a cluster", [*PYTEST, CHARTS, "-m", QUICK, TIMES], CHARTS, lane="charts"),
+        Check("Outages of a cluster", [*PYTEST, OUTAGES, "-m", QUICK], OUTAGES),
     ],
     "faults": [
         Check("Faults, at length", [*PYTEST, *FAULTS, f"--ignore={STACKS}", f"--ignore={LIFE}", "-m", "slow"], STACKS),
@@ -157,19 +134,19 @@ CHECKS = {
     "charts": [suite(chart, minutes) for chart, minutes in LIMITS.items()],
     "package": [Check("The installed package", [*PYTEST, "tests/package", TIMES], "tests/package")],
     "portal": [Check("The portal on Kubernetes", [*PYTEST, "tests/cluster", "-m", "portal"], "tests/cluster")],
+    "slice": [slice_tests(one) for one in SLICES.values()],
 }
 
 
 @dataclass(frozen=True)
 class Outcome:
-    """How a check ended: its code, closing line, seconds, the last output of a failed one, and files to run again."""
+    """How a check ended: its code, closing line, seconds, and the last output of a failed one."""
 
     check: Check
     code: int
     last: str
     seconds: float
     output: Sequence[str] = ()
-    failed: Sequence[str] = ()
 
     def __str__(self) -> str:
         return f"{'✓' if self.code == 0 else '✗'} {self.check.title} ({self.seconds:.0f} s): {self.last}"
@@ -178,14 +155,17 @@ class Outcome:
 def main(arguments: Sequence[str]) -> int:
     """Run the named group, or the checks of it that are named; 0 when every one passed."""
     if not arguments or arguments[0] not in CHECKS:
-        print(f"usage: checks.py {'|'.join(CHECKS)} [CHECK…]", file=sys.stderr)
+        print(f"usage: python -m scripts.checks {'|'.join(CHECKS)} [CHECK…]", file=sys.stderr)
         return 2
     checks = [check for check in CHECKS[arguments[0]] if not arguments[1:] or check.title in arguments[1:]]
     if unknown := set(arguments[1:]) - {check.title for check in checks}:
         known = ", ".join(check.title for check in CHECKS[arguments[0]])
         print(f"There is no {' and no '.join(sorted(unknown))} in {arguments[0]}: {known}.", file=sys.stderr)
         return 2
-    if arguments[0] in ("cluster", "charts", "faults", "portal") and not os.environ.get("KUBECONFIG"):
+    if not os.environ.get("ANYWHERE_CLUSTER_TOOL"):  # nothing can switch the API server off
+        checks = [check for check in checks if check.needs != OUTAGES]
+    needs_cluster = any(part.startswith("tests/cluster") for check in checks for part in check.command)
+    if needs_cluster and not os.environ.get("KUBECONFIG"):
         print("KUBECONFIG is not set: name the kubeconfig of a cluster to test on.", file=sys.stderr)
         return 2
     for number in (signal.SIGINT, signal.SIGTERM, signal.SIGHUP):
@@ -195,8 +175,6 @@ def main(arguments: Sequence[str]) -> int:
         done = list(pool.map(lambda lane: [run(check, f"{check.title} │ ") for check in lane], lanes.values()))
     outcomes = [outcome for lane in done for outcome in lane]
     outcomes += [run(check) for check in checks if not check.lane]
-    if arguments[0] in AGAIN and not interrupted.is_set():
-        outcomes = [alone(outcome) if 0 < len(outcome.failed) <= FEW else outcome for outcome in outcomes]
     for outcome in outcomes:
         if outcome.code != 0:
             print(f"\n── Output of {outcome.check.title}:", *outcome.output, sep="\n")
@@ -216,16 +194,6 @@ def interrupt(*_: object) -> None:
     for process in tuple(running):
         with suppress(ProcessLookupError):
             os.killpg(process.pid, signal.SIGINT)
-
-
-def alone(before: Outcome) -> Outcome:
-    """Rerun the failed test files with nothing else running; the closing line reports both runs."""
-    print(f"\n── Output of {before.check.title}:", *before.output, sep="\n")
-    marks = before.check.command[len(PYTEST) :]
-    marks = marks[marks.index("-m") :] if "-m" in marks else ()
-    again = run(replace(before.check, title=f"{before.check.title}, again", command=[*PYTEST, *before.failed, *marks]))
-    last = f"{before.last}; {', '.join(before.failed)} again: {again.last}"
-    return replace(again, check=before.check, last=last, seconds=before.seconds + again.seconds)
 
 
 def run(check: Check, prefix: str = "") -> Outcome:
@@ -271,12 +239,7 @@ def run(check: Check, prefix: str = "") -> Outcome:
     if seconds >= limit:
         return Outcome(check, code or 1, f"not done within {check.minutes:.0f} min", seconds, output[-TAIL_LINES:])
     last = "no test was found" if code == NOTHING_COLLECTED else next((text for text in reversed(output) if text), "")
-    if code == 0:
-        return Outcome(check, code, last.strip(), seconds)
-    files = dict.fromkeys(match[1] for text in output if (match := FAILED.match(text)))
-    return Outcome(
-        check, code, last.strip(), seconds, output[-TAIL_LINES:], list(files) if code == TESTS_FAILED else ()
-    )
+    return Outcome(check, code, last.strip(), seconds, output[-TAIL_LINES:])
 
 
 if __name__ == "__main__":

@@ -76,11 +76,11 @@ class Registry:
     def tags(self, repository: str) -> list[str]:
         """Return all tags of a repository. Raise RegistryUnreachable on failure."""
         found: list[str] = []
-        path: str | None = f"/v2/{repository}/tags/list?n=1000"
+        path = f"/v2/{repository}/tags/list?n=1000"
         for _ in range(PAGES):
             answer = self._get(path, repository)
             found += answer.json().get("tags") or []
-            path = answer.links.get("next", {}).get("url")
+            path = answer.links.get("next", {}).get("url", "")
             if not path:
                 break
         return found

@@ -14,6 +14,8 @@ from django.db.models.signals import post_migrate
 from hypothesis import HealthCheck, settings
 from whitenoise.base import WhiteNoise
 
+from scripts.slices import slice_of
+
 # the machine may be busy with other tests, so the duration of an example is meaningless
 settings.register_profile("tests", deadline=None, suppress_health_check=[HealthCheck.too_slow])
 settings.load_profile("tests")
@@ -23,6 +25,8 @@ os.environ.setdefault("GOGC", "800")
 os.environ.setdefault("GOMAXPROCS", "1")
 read_static_files = WhiteNoise.update_files_dictionary
 static_files: dict[tuple[str, str], dict[str, Any]] = {}
+# Seconds for a test with its fixtures, by marker; pyproject.toml has the limit of the others.
+LIMITS = {"smoke": 900, "long": 1200, "cluster": 1200, "portal": 2400, "slow": 3600}
 KEPT = {"auth_permission", "django_content_type"}  # created once by the migrations, the same for every test
 
 
@@ -39,10 +43,18 @@ WhiteNoise.update_files_dictionary = _read_static_files_once
 
 @pytest.hookimpl(tryfirst=True)  # before -m selects tests by marker
 def pytest_collection_modifyitems(items: list[pytest.Item]) -> None:
-    """Mark tests that need a portal as long; run alert tests last, as a portal sends none in its first two minutes."""
+    """Mark tests that need a portal as long, and give long tests their slice and every test its time limit.
+
+    Alert tests run last, as a portal sends none in its first two minutes.
+    """
     for item in items:
         if "portal" in getattr(item, "fixturenames", ()) and not item.get_closest_marker("smoke"):
             item.add_marker(pytest.mark.long)
+        marks = {mark.name for mark in item.iter_markers()}
+        if found := slice_of(item.nodeid, marks):
+            item.add_marker(pytest.mark.slice(name=found.name))
+        if limits := [seconds for mark, seconds in LIMITS.items() if mark in marks]:
+            item.add_marker(pytest.mark.timeout(max(limits)))
     items.sort(key=lambda item: item.path.name == "test_alerts.py")
 
 

@@ -11,6 +11,7 @@ NEEDED = (3, 11)
 
 
 def newer_python():
+    # type: () -> str | None
     """Return the path of a Python that is new enough, or None."""
     for minor in range(14, NEEDED[1] - 1, -1):
         found = shutil.which("python3." + str(minor))
@@ -20,6 +21,7 @@ def newer_python():
 
 
 def main():
+    # type: () -> int
     """Run the steps of the given command; return 0 when the machine is ready."""
     if sys.version_info < NEEDED:
         other = newer_python()

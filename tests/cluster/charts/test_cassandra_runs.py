@@ -11,7 +11,7 @@ from cassandra.cluster import NoHostAvailable
 from tests.cluster.charts.cassandra_client import CHEAP, connected
 from tests.cluster.charts.release import Release
 
-pytestmark = pytest.mark.cluster
+pytestmark = [pytest.mark.cluster, pytest.mark.slow]
 # Reserved words of CQL, and characters that are special in a shell, a configuration file or a template.
 USER, KEYSPACE, PASSWORD = "select", "order", "%$1;--/*{{x}}#[a]~"
 NAMED = {**CHEAP, "keyspace": KEYSPACE, "auth": {"username": USER}}
@@ -91,7 +91,6 @@ def test_settings_fixed_at_data_creation_cannot_change(rows: Release, change: di
     assert words in rows.refused({**NAMED, **change})
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("version", "words"),
     [
@@ -120,7 +119,6 @@ def test_a_reinstall_keeps_the_data_and_accepts_a_new_password(rows: Release) ->
         assert len(list(session.execute("SELECT * FROM word"))) == 2
 
 
-@pytest.mark.slow
 def test_metrics_exist_for_every_alert(rows: Release) -> None:
     password = rows.binding()["password"]
     rows.bring_up(

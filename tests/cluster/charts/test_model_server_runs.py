@@ -12,7 +12,7 @@ from tests.cluster.charts.model_client import IMAGE, MODEL, REQUEST, RULES, Clie
 from tests.cluster.charts.release import Release, eventually
 from tests.cluster.charts.s3_client import store
 
-pytestmark = pytest.mark.cluster
+pytestmark = [pytest.mark.cluster, pytest.mark.slow]
 BUCKET = {"users": [{"name": "app", "buckets": ["models"]}], "buckets": [{"name": "models"}]}
 ONE = {"version": "1", "weight": 75, "uri": "s3://models/plane/1/model.joblib"}
 TWO = {"version": "2", "weight": 25, "claim": "trained", "path": "2/model.joblib"}
@@ -159,7 +159,6 @@ def test_removing_a_version_that_gets_requests_is_refused(models: Release, asked
     assert asked.share(10).keys() == {"2"}
 
 
-@pytest.mark.slow
 def test_a_reinstalled_server_responds_as_before(models: Release) -> None:
     models.uninstall()
     keep(Healthy("model server, two versions: installed again", models.bring_up(models.external)))

@@ -61,8 +61,10 @@ def trained(release: Callable[[str, str], Release]) -> None:
 
 @pytest.mark.parametrize(("chart", "plan"), PLANS)
 def test_a_plan_starts_and_responds(
-    chart: str, plan: str, release: Callable[[str, str], Release], trained: None
+    chart: str, plan: str, release: Callable[[str, str], Release], request: pytest.FixtureRequest
 ) -> None:
+    if chart == "model-server":
+        request.getfixturevalue("trained")
     made = release(f"{plan}-{chart}", chart)
     started = time.monotonic()
     made.bring_up(LESS[chart], plan=plan, seconds=3 * SLOW if chart == "cassandra" else SLOW)

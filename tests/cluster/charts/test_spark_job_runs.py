@@ -11,7 +11,7 @@ from tests.cluster.charts.release import SLOW, Release, eventually
 from tests.cluster.charts.s3_client import store
 from tests.cluster.charts.spark_client import CONNECTORS
 
-pytestmark = pytest.mark.cluster
+pytestmark = [pytest.mark.cluster, pytest.mark.slow]
 SMALL = {"driver": {"resources": {"cpu": "300m"}}, "executors": {"resources": {"cpu": "300m"}}}
 BOUND = {
     **CONNECTORS,
@@ -81,7 +81,6 @@ def test_a_program_in_the_values_runs_on_an_executor(release: Callable[[str, str
     eventually(lambda: not job.pods("executor"), "the executors are gone", 120)
 
 
-@pytest.mark.slow
 def test_metrics_exist_for_every_alert_and_panel_while_a_job_runs(
     release: Callable[[str, str], Release],
 ) -> None:

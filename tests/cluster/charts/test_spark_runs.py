@@ -13,7 +13,7 @@ from tests.cluster.charts.ledger import Healthy, keep
 from tests.cluster.charts.release import SLOW, Release, eventually
 from tests.cluster.charts.spark_client import TINY, command_lines, connected, kill, long_query, master, wait_for_workers
 
-pytestmark = pytest.mark.cluster
+pytestmark = [pytest.mark.cluster, pytest.mark.slow]
 
 
 @pytest.fixture(scope="module")
@@ -116,7 +116,6 @@ def test_mixing_versions_is_refused(sums: Release) -> None:
     assert "set serverVersion to 4.0.5" in answer.stderr
 
 
-@pytest.mark.slow
 def test_a_reinstall_keeps_the_token(sums: Release) -> None:
     token = sums.binding()["token"]
     sums.uninstall()

@@ -8,7 +8,7 @@ import redis
 from tests.cluster.charts.release import Release
 from tests.cluster.charts.valkey_client import SIX, THREE, by_cluster, by_proxy, direct, login, primary, shards
 
-pytestmark = pytest.mark.cluster
+pytestmark = [pytest.mark.cluster, pytest.mark.slow]
 ODD = b'a "key" with\n \\ and \xff\x00'
 SOON = 600  # seconds until a key expires
 
@@ -91,7 +91,6 @@ def test_a_restore_without_enough_memory_is_refused(single: Release) -> None:
     assert raw(single).get("large:0") == bytes(100_000)
 
 
-@pytest.mark.slow
 def test_a_restore_reaches_all_replicas(release: Callable[[str, str], Release]) -> None:
     three = release("three", "valkey")
     three.bring_up(THREE, plan="standard")
@@ -107,7 +106,6 @@ def test_a_restore_reaches_all_replicas(release: Callable[[str, str], Release]) 
     assert primary(three) in (0, 1, 2)
 
 
-@pytest.mark.slow
 def test_a_cluster_restore_sends_each_key_to_the_current_owner_of_its_slot(
     release: Callable[[str, str], Release],
 ) -> None:
