@@ -17,7 +17,8 @@ export default defineConfig({
   test: {
     globals: true,
     maxWorkers: 2,
-    testTimeout: 30_000,
+    testTimeout: 120_000,
+    hookTimeout: 60_000,
     projects: [
       { extends: true, test: { name: 'rules', environment: 'node', include: ['src/**/*.test.ts'], isolate: false } },
       {

@@ -12,7 +12,6 @@ import sys
 import tarfile
 import tempfile
 import threading
-import time
 import urllib.parse
 from collections.abc import Callable, Iterator
 from pathlib import Path
@@ -21,6 +20,7 @@ from xml.sax.saxutils import escape
 import pytest
 
 from tests.charts.chart import ROOT
+from tests.support.waiting import wait_for
 
 pytestmark = pytest.mark.long
 
@@ -268,10 +268,7 @@ def test_a_stopped_backup_aborts_its_multipart_upload(
     process = subprocess.Popen(
         command("store"), env={**os.environ, "HOME": str(home)}, stderr=subprocess.PIPE, text=True
     )
-    deadline = time.monotonic() + 30
-    while not server.parts.get("u1"):
-        assert time.monotonic() < deadline and process.poll() is None
-        time.sleep(0.01)
+    wait_for(lambda: server.parts.get("u1"), "the upload has begun", longest_pause=0.01)
     process.send_signal(signal.SIGTERM)
     assert "stopped" in process.communicate(timeout=30)[1]
     assert process.returncode != 0 and server.files == {} and server.parts == {}

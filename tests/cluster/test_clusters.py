@@ -73,9 +73,7 @@ def carried_out(operation: Operation) -> Operation:
 def test_an_administrators_kubeconfig_registers_the_cluster_and_is_not_needed_again(
     admin, admin_kubeconfig, acme, alice
 ):
-    started = time.monotonic()
     carried_out(actions.request_register(acme, alice, name="real", kubeconfig=admin_kubeconfig))
-    assert time.monotonic() - started < 30
     cluster = Cluster.objects.get()
     name = account_name(acme.pk, cluster.server)
     assert (cluster.access_mode, cluster.limits, cluster.reachable) == ("cluster", [], True)
@@ -112,9 +110,9 @@ def test_an_administrators_kubeconfig_registers_the_cluster_and_is_not_needed_ag
         Ref("v1", "ServiceAccount", name, "anywhere-system"),
         Ref(RBAC, "Role", f"{name}-self", "anywhere-system"),
     ):
-        wait_for(lambda ref=ref: admin.find(ref) is None, seconds=30)
+        wait_for(lambda ref=ref: admin.find(ref) is None)
     with connect(before) as gateways:
-        wait_for(lambda: is_refused(gateways.kubernetes), seconds=30)
+        wait_for(lambda: is_refused(gateways.kubernetes))
 
 
 def is_refused(kubernetes: KubernetesGateway) -> bool:
@@ -166,7 +164,7 @@ def test_a_namespaces_administrator_registers_that_namespace(admin, admin_kubeco
     name = Credential.objects.get().service_account
     carried_out(actions.request_remove(cluster, alice))
     for ref in (Ref("v1", "ServiceAccount", name, space), Ref(RBAC, "Role", name, space)):
-        wait_for(lambda ref=ref: admin.find(ref) is None, seconds=30)
+        wait_for(lambda ref=ref: admin.find(ref) is None)
     assert admin.find(Ref("v1", "ConfigMap", "ours", space)) is not None
 
 

@@ -3,9 +3,9 @@
 from __future__ import annotations
 
 import os
-import time
 import uuid
 from collections.abc import Callable, Iterator
+from contextlib import suppress
 from pathlib import Path
 from typing import Any
 
@@ -29,6 +29,7 @@ from services.core.models import Service, Stack
 from tests.charts.chart import ROOT
 from tests.support import factories
 from tests.support import stacks as shop
+from tests.support.waiting import wait_for
 
 pytestmark = [pytest.mark.cluster, pytest.mark.django_db(transaction=True)]
 
@@ -42,18 +43,16 @@ class Killed(BaseException):
 
 def work_all(operation: Operation, seconds: float = 600) -> Operation:
     """Return the operation once it has ended; one worker runs all due operations and is replaced when killed."""
-    ends = time.monotonic() + seconds
-    while time.monotonic() < ends:
-        operation.refresh_from_db()
-        if operation.state in FINAL:
-            return operation
+
+    def has_ended() -> bool:
         for each in Operation.objects.exclude(state__in=FINAL).order_by("created_at"):
-            try:
+            with suppress(Killed):
                 runner.run(str(each.pk))
-            except Killed:
-                continue
-        time.sleep(0.3)
-    raise AssertionError(f"still {operation.state}: {operation.steps}")
+        operation.refresh_from_db()
+        return operation.state in FINAL
+
+    wait_for(has_ended, lambda: f"still {operation.state}: {operation.steps}", seconds)
+    return operation
 
 
 @pytest.fixture

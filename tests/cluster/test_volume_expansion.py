@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import os
-import time
 from collections.abc import Iterator
 from pathlib import Path
 from types import SimpleNamespace
@@ -83,7 +82,11 @@ def test_pods_keep_running_while_their_stateful_set_is_recreated(
     assert pods() == before
 
     assert gateways.helm.install_or_upgrade(request("2Gi")).status == "deployed"
-    time.sleep(5)  # long enough for a rollout to have begun
+    generation = gateways.kubernetes.get(ref)["metadata"]["generation"]
+    status = wait_for(
+        lambda: (now := gateways.kubernetes.get(ref)["status"])["observedGeneration"] >= generation and now
+    )
+    assert status["updateRevision"] == status["currentRevision"] == old["status"]["currentRevision"], "no rollout"
     assert pods() == before
     assert gateways.kubernetes.get(ref)["metadata"]["uid"] == new["metadata"]["uid"]
     for number in range(2):

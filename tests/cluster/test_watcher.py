@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import os
-import time
 from collections.abc import Callable, Iterator
 from datetime import UTC, datetime
 from pathlib import Path
@@ -26,6 +25,7 @@ from tests.services.watcher.conftest import Running
 from tests.support import factories
 from tests.support.charts import STATEFUL_SET, write_chart
 from tests.support.gateway_contract import some_namespace
+from tests.support.health import wait_for_health
 from tests.support.waiting import wait_for
 
 pytestmark = [pytest.mark.cluster, pytest.mark.django_db(transaction=True)]
@@ -89,23 +89,16 @@ Check = Callable[[str, str], None]
 def check(service: Service, gateways: Gateways) -> Check:
     """Return a check that the rules find a cause, and that the watcher reports it soon afterwards."""
 
+    def find_cause() -> Any:
+        manifest = gateways.helm.manifest("web", service.namespace)
+        seen = read_live_objects(gateways.kubernetes, manifest, service.namespace)
+        return cause(seen.objects, seen.pods, seen.events, seen.claims, datetime.now(UTC))
+
     def check_cause(code: str, words: str) -> None:
-        ends = time.monotonic() + SECONDS_TO_KNOW
-        known: float | None = None
-        found = None
-        while found is None:
-            assert time.monotonic() < ends, "the rules find no cause"
-            manifest = gateways.helm.manifest("web", service.namespace)
-            seen = read_live_objects(gateways.kubernetes, manifest, service.namespace)
-            found = cause(seen.objects, seen.pods, seen.events, seen.claims, datetime.now(UTC))
-            time.sleep(0.3)
-        known = time.monotonic()
+        found = wait_for(find_cause, "the rules find a cause", SECONDS_TO_KNOW)
         assert found.code == code, found
         assert words in found.title, found
-        while not (service.verdict == "failed" and service.health_code == code):
-            service.refresh_from_db()
-            assert time.monotonic() < known + 15, f"{service.verdict} {service.health_code}: {service.reason}"
-            time.sleep(0.2)
+        wait_for_health(service, "failed", code, seconds=15)
         assert words in service.reason
 
     return check_cause
@@ -215,9 +208,5 @@ spec:
       containers: [{name: main, image: {{ .Values.image }}, command: [sleep, "3600"]}]
 """
     _install(service, gateways, write_chart(tmp_path / "charts", "web", {"d.yaml": deployment}))
-    ends = time.monotonic() + SECONDS_TO_KNOW
-    while service.verdict != "healthy":
-        service.refresh_from_db()
-        assert time.monotonic() < ends, f"{service.verdict} {service.health_code}: {service.reason}"
-        time.sleep(0.2)
+    wait_for_health(service, "healthy", seconds=SECONDS_TO_KNOW)
     assert len(service.objects_seen["workloads"][0]["pods"]) == 2

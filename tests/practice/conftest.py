@@ -7,13 +7,13 @@ import signal
 import socket
 import subprocess
 import sys
-import time
 from collections.abc import Iterator
 from pathlib import Path
 
 import pytest
 
 from practice import client
+from tests.support.waiting import PATIENCE, wait_for
 
 from .session import Helm, Session
 
@@ -46,17 +46,14 @@ class PracticeServer:
         environment = {"PYTHONPATH": str(ROOT / "platform"), "PATH": os.environ["PATH"]}
         with (self.home / "practice.log").open("ab") as log:
             self._process = subprocess.Popen(command, env=environment, stdout=log, stderr=log)
-        deadline = time.monotonic() + 20
-        while not client.is_ready(self.home):
-            assert self._process.poll() is None, (self.home / "practice.log").read_text()
-            assert time.monotonic() < deadline, "the practice server does not answer"
-            time.sleep(0.05)
+        wait_for(lambda: client.is_ready(self.home) or self._process.poll() is not None, "the practice server answers")
+        assert self._process.poll() is None, (self.home / "practice.log").read_text()
 
     def end(self, how: int = signal.SIGTERM) -> None:
         """Send the server a signal and wait for it to exit."""
         assert self._process is not None
         self._process.send_signal(how)
-        self._process.wait(10)
+        self._process.wait(PATIENCE)
 
     def cluster(self, folder: Path, **settings: object) -> Session:
         """Create a practice cluster and return a session for it."""

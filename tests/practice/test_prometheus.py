@@ -8,7 +8,7 @@ from urllib.parse import urlencode
 
 import yaml
 
-from tests.support.waiting import wait_for
+from tests.support.waiting import PATIENCE, wait_for
 
 from .session import Session, workload
 
@@ -57,7 +57,7 @@ def test_a_slow_regex_does_not_block_the_cluster(practice: Session) -> None:
     started(practice, "a" * 40)
     began = time.monotonic()
     assert ask(practice, CPU % "(a+)+x") == []
-    assert time.monotonic() - began < 5
+    assert time.monotonic() - began < PATIENCE, "backtracking would take hours"
 
 
 def test_an_invalid_query_is_refused_as_prometheus_does(practice: Session) -> None:

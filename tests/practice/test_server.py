@@ -17,7 +17,7 @@ import kubernetes
 import pytest
 
 from practice import client
-from tests.support.waiting import wait_for
+from tests.support.waiting import PATIENCE, wait_for
 
 from .conftest import PracticeServer
 from .session import Session, workload
@@ -128,7 +128,7 @@ def test_configured_latency_and_watch_disconnects_take_effect(practice: Session)
     assert time.monotonic() - began >= 0.3
     with practice.open("GET", f"{MAPS}?watch=true") as answer:
         answer.read()
-    assert time.monotonic() - began < 10
+    assert time.monotonic() - began < PATIENCE
 
 
 def test_requests_are_counted_for_each_client(practice: Session) -> None:

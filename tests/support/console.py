@@ -11,6 +11,7 @@ from urllib.parse import urlencode
 import websocket
 
 from tests.support.portal import Portal
+from tests.support.waiting import PATIENCE
 
 
 class ConsolePerson:
@@ -22,7 +23,7 @@ class ConsolePerson:
             address.replace("http", "ws", 1),
             header=[f"Authorization: Bearer {token}"],
             suppress_origin=True,
-            timeout=30,
+            timeout=PATIENCE,
         )
         self.printed, self.told = "", []
 
@@ -34,7 +35,7 @@ class ConsolePerson:
         """Send a JSON control message."""
         self.socket.send(json.dumps(facts))
 
-    def read(self, pattern: str, seconds: float = 30) -> str:
+    def read(self, pattern: str, seconds: float = PATIENCE) -> str:
         """Wait until the output matches the pattern and return the match."""
         end = time.monotonic() + seconds
         while not (found := re.search(pattern, self.printed)):

@@ -17,6 +17,7 @@ from anywhere.helm.gateway import Release, ReleaseRequest
 from anywhere.kubernetes.errors import CommandTimedOut, Conflict, Forbidden, Invalid, NotFound, Stopped
 from anywhere.kubernetes.gateway import Object, Ref
 from tests.support.charts import write_chart
+from tests.support.waiting import PATIENCE, wait_for
 
 KEPT_PASSWORD = """\
 {{- $live := lookup "v1" "Secret" .Release.Namespace .Release.Name }}
@@ -70,17 +71,10 @@ def running_pod(
         "apiVersion": "v1", "kind": "Pod", "metadata": {"name": "one", "namespace": namespace}, "spec": spec,
         "status": {"phase": "Running"},  # a real cluster sets the status itself
     }  # fmt: skip
-    end = time.monotonic() + seconds
-    while True:
-        try:
-            gateways.kubernetes.create(pod)
-            break
-        except Forbidden:  # a new namespace gets its service account a moment later
-            assert time.monotonic() < end
-            time.sleep(0.3)
-    while gateways.kubernetes.get(Ref.of(pod)).get("status", {}).get("phase") != "Running":
-        assert time.monotonic() < end, "the pod does not run"
-        time.sleep(0.3)
+    wait_for(lambda: gateways.kubernetes.create(pod), "the new namespace has its account", seconds, despite=Forbidden)
+    wait_for(
+        lambda: gateways.kubernetes.get(Ref.of(pod)).get("status", {}).get("phase") == "Running", "it runs", seconds
+    )
     return "one"
 
 
@@ -185,8 +179,8 @@ class KubernetesContract:
         pod = running_pod(gateways, namespace)
         began = time.monotonic()
         with pytest.raises(CommandTimedOut) as caught:
-            gateways.kubernetes.run(namespace, pod, ["sh", "-c", "echo begun; sleep 60"], seconds=8)
-        assert time.monotonic() - began < 20
+            gateways.kubernetes.run(namespace, pod, ["sh", "-c", "echo begun; sleep 600"], seconds=8)
+        assert time.monotonic() - began < PATIENCE
         assert (caught.value.output, caught.value.retryable) == ("begun\n", False)
 
     def test_a_missing_service_is_not_found(self, gateways: Gateways, namespace: str) -> None:

@@ -11,6 +11,7 @@ from asgiref.sync import sync_to_async
 from django.test import AsyncClient
 
 from services.core.models import Service
+from tests.support.waiting import PATIENCE
 
 
 class Reader:
@@ -36,7 +37,7 @@ class Reader:
         await asyncio.sleep(0.2)
         self.parts = None
 
-    async def read(self, until: Callable[[], bool] = lambda: False, seconds: float = 20) -> None:
+    async def read(self, until: Callable[[], bool] = lambda: False, seconds: float = PATIENCE) -> None:
         """Read until the condition is true or the stream ends."""
         if self.parts is None:
             self.answer = await self.ask()

@@ -13,6 +13,7 @@ from anywhere.kubernetes.access import ClusterAccess
 from anywhere.kubernetes.errors import Forbidden, GatewayError, NotFound
 from anywhere.kubernetes.watch import ClusterStream
 from tests.support.gateway_contract import running_pod
+from tests.support.waiting import wait_for
 
 PORT, CLOSED = 8080, 81
 SERVER = ("sh", "-c", f"echo hello >/tmp/index.html; exec httpd -f -p {PORT} -h /tmp")
@@ -26,7 +27,7 @@ class PortContract:
         self, access: ClusterAccess, gateways: Gateways, namespace: str
     ) -> None:
         pod = f"/api/v1/namespaces/{namespace}/pods/{running_pod(gateways, namespace, command=SERVER, port=PORT)}"
-        answer = asyncio.run(patient_get(access, pod))
+        answer = patient_get(access, pod)
         assert answer.startswith(b"HTTP/1.") and b" 200 OK\r\n" in answer and b"\r\n\r\n" in answer
         with pytest.raises(GatewayError) as caught:
             asyncio.run(get(access, pod, CLOSED))
@@ -61,17 +62,12 @@ class PortContract:
                 asyncio.run(get(visitor, pod, PORT))
         both = [{"apiGroups": [""], "resources": ["pods/portforward"], "verbs": ["get", "create"]}]
         gateways.kubernetes.apply({**role, "rules": both}, force=True)
-        assert asyncio.run(patient_get(visitor, pod)).startswith(b"HTTP/1.")
+        assert patient_get(visitor, pod).startswith(b"HTTP/1.")
 
 
-async def patient_get(access: ClusterAccess, pod: str) -> bytes:
-    """Retry until the server listens, and return its response."""
-    for _ in range(60):
-        try:
-            return await get(access, pod, PORT)
-        except GatewayError:
-            await asyncio.sleep(0.5)
-    return await get(access, pod, PORT)
+def patient_get(access: ClusterAccess, pod: str) -> bytes:
+    """Wait until the server listens, and return its response."""
+    return wait_for(lambda: asyncio.run(get(access, pod, PORT)), "the server answers", despite=GatewayError)
 
 
 async def get(access: ClusterAccess, pod: str, port: int) -> bytes:

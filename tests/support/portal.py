@@ -22,8 +22,10 @@ import httpx2 as httpx
 from anywhere.launcher.kernel import die_with_parent
 from anywhere.launcher.paths import ROOT
 from anywhere.launcher.ports import is_free
+from tests.support.waiting import PATIENCE, wait_for
 
 EMAIL, PASSWORD = "owner@example.com", "correct-horse-battery"
+READY = "Anywhere is ready at"
 OF_THE_TEST_RUN = ("DATABASE_URL", "REDIS_URL", "ANYWHERE_SECRET_KEY", "ANYWHERE_FIELD_KEYS", "ANYWHERE_TEST_HOME")
 
 
@@ -50,7 +52,7 @@ class Portal:
         """Return what the launcher has printed so far."""
         return (self.home / "output").read_text() if (self.home / "output").exists() else ""
 
-    def start(self, seconds: float = 120) -> Portal:
+    def start(self, seconds: float = 300) -> Portal:
         """Start the portal and wait until it is ready."""
         self.home.mkdir(parents=True, exist_ok=True)
         inherited = os.environ if self.shell is None else self.shell
@@ -70,14 +72,15 @@ class Portal:
                 stdout=output, stderr=subprocess.STDOUT, text=True,
                 preexec_fn=die_with_parent(signal.SIGTERM),  # noqa: PLW1509 (no other thread works by then)
             )  # fmt: skip
-        while "Anywhere is ready at" not in self.output:
-            if self.process.poll() is not None or time.monotonic() - begun > seconds:
-                raise AssertionError(f"the portal is not ready:\n{self.output}")
-            time.sleep(0.05)
+        process = self.process
+        wait_for(
+            lambda: READY in self.output or process.poll() is not None, lambda: self.output, seconds, longest_pause=0.05
+        )
+        assert READY in self.output, f"the portal is not ready:\n{self.output}"
         self.started_in = time.monotonic() - begun
         return self
 
-    def stop(self, number: int = signal.SIGINT, seconds: float = 15) -> float:
+    def stop(self, number: int = signal.SIGINT, seconds: float = PATIENCE) -> float:
         """Stop the portal as Ctrl-C does; return the seconds it took."""
         if self.process is None or self.process.poll() is not None:
             return 0.0
@@ -110,20 +113,23 @@ class Portal:
     def is_ready(self) -> bool:
         """Return whether the portal's /readyz succeeds."""
         try:
-            return httpx.get(f"{self.address}/readyz").is_success
+            return httpx.get(f"{self.address}/readyz", timeout=PATIENCE).is_success
         except httpx.TransportError:
             return False
 
     def token(self) -> str:
         """Return an API token of the administrator."""
-        answer = httpx.post(f"{self.address}/api/v1/auth/tokens/", json={"email": EMAIL, "password": PASSWORD})
+        login = {"email": EMAIL, "password": PASSWORD}
+        answer = httpx.post(f"{self.address}/api/v1/auth/tokens/", json=login, timeout=PATIENCE)
         assert answer.status_code == 201, answer.text
         token: str = answer.json()["token"]
         return token
 
     def client(self) -> httpx.Client:
         """Return an HTTP client that is signed in as the administrator."""
-        return httpx.Client(base_url=self.address, headers={"Authorization": f"Bearer {self.token()}"}, timeout=30)
+        return httpx.Client(
+            base_url=self.address, headers={"Authorization": f"Bearer {self.token()}"}, timeout=PATIENCE
+        )
 
 
 @contextmanager
@@ -138,9 +144,9 @@ def running_portal(*, is_first_start: bool = False, **environment: str) -> Itera
         subprocess.run(["cp", "-a", _home_after_a_start(), home], check=True)
     portal = Portal(home, free_ports(), environment)
     try:
-        yield portal.start(300)  # on a busy machine
+        yield portal.start()
     finally:
-        portal.stop(seconds=30)
+        portal.stop()
         shutil.rmtree(portal.home, ignore_errors=True)
 
 
@@ -151,8 +157,8 @@ def _home_after_a_start() -> Path:
         fcntl.flock(lock, fcntl.LOCK_EX)
         if not home.exists():
             begun = Portal(home.with_suffix(".begun"), free_ports())
-            begun.start(300)
-            begun.stop(seconds=30)
+            begun.start()
+            begun.stop()
             state = begun.home / "state.json"  # without the ports: two copies may run at the same time
             state.write_text(json.dumps({"prepared": json.loads(state.read_text())["prepared"]}))
             begun.home.rename(home)

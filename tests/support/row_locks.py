@@ -18,6 +18,6 @@ def blocks_another() -> bool:
         return cursor.fetchone()[0]
 
 
-def wait_until_blocking(seconds: float = 10) -> None:
+def wait_until_blocking() -> None:
     """Wait until another connection is blocked by a lock that this thread's connection holds."""
-    wait_for(blocks_another, "another connection waits for the lock", seconds)
+    wait_for(blocks_another, "another connection waits for the lock")

@@ -5,12 +5,12 @@ from __future__ import annotations
 import os
 import subprocess
 import sys
-import time
 from contextlib import suppress
 from pathlib import Path
 
 from anywhere.launcher.paths import ROOT
 from tests.support.portal import OF_THE_TEST_RUN
+from tests.support.waiting import wait_for
 
 RUN = "import os, tests.support.embedded, time; print(os.environ['ANYWHERE_TEST_HOME'], flush=True); time.sleep(600)"
 
@@ -33,7 +33,4 @@ def test_a_killed_run_leaves_neither_servers_nor_files() -> None:
     assert (home / "postgres").exists() and processes_of(home)
     run.kill()
     run.wait(30)
-    deadline = time.monotonic() + 60
-    while left := [*home.parent.glob(home.name), *processes_of(home)]:
-        assert time.monotonic() < deadline, left
-        time.sleep(0.1)
+    wait_for(lambda: not home.exists() and not processes_of(home), lambda: f"{home} with {processes_of(home)}", 120)

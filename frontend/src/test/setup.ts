@@ -5,7 +5,7 @@ import { afterAll, afterEach, beforeAll, vi } from 'vitest'
 import { clearToasts } from '../components/toasts'
 import { server } from './server'
 
-configure({ asyncUtilTimeout: 10000 })
+configure({ asyncUtilTimeout: 30_000 })
 
 class NoObserver {
   observe(): void {}

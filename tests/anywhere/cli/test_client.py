@@ -24,6 +24,7 @@ from anywhere.cli.config import Config
 from anywhere.cli.errors import FAILED, NOT_FOUND, REFUSED, TIMED_OUT, CliError
 from anywhere.launcher.paths import ROOT
 from anywhere.launcher.ports import free_port
+from tests.support.waiting import PATIENCE, wait_for
 
 Answer = tuple[int, Any]
 OPERATION = {
@@ -57,7 +58,7 @@ class Server:
                 self.wfile.write(data)
                 self.wfile.flush()
                 if is_stream and "open" in body:
-                    time.sleep(20)
+                    time.sleep(2 * PATIENCE)
 
             def do_POST(self) -> None:
                 body = self.rfile.read(int(self.headers.get("Content-Length") or 0))
@@ -122,13 +123,13 @@ def test_a_link_to_another_server_is_followed_on_the_own_one_and_the_token_stays
 def test_a_broken_stream_resumes_after_its_last_event(serve):
     streams = iter([event(1) + event(2), "", event(3) + END])
     server = serve(lambda path: (200, next(streams)) if path.endswith("/events/") else (200, OPERATION))
-    assert [one["seq"] for one in client(server).events("o1", time.monotonic() + 20)] == [1, 2, 3]
+    assert [one["seq"] for one in client(server).events("o1", time.monotonic() + PATIENCE)] == [1, 2, 3]
 
 
 def test_a_portal_that_restarts_is_waited_for(serve):
     port = free_port()
     first = Server(port, lambda path: (200, event(1)) if path.endswith("/events/") else (502, {}))
-    told = client(first).events("o1", time.monotonic() + 30)
+    told = client(first).events("o1", time.monotonic() + PATIENCE)
     assert next(told)["seq"] == 1
     first.stop()
     later = threading.Timer(3, serve, [lambda path: (200, event(2) + END if "events" in path else OPERATION), port])
@@ -158,13 +159,9 @@ def start(server: Server, *arguments: str, stdin: Any = None) -> subprocess.Pope
 def test_ctrl_c_says_that_the_operation_goes_on_and_how_to_follow_it(serve):
     server = serve(lambda path: (200, ": open\n\n" if path.endswith("/events/") else OPERATION))
     command = start(server, "operations", "watch", "o1")
-    end = time.monotonic() + 30
-    while not any(path.endswith("/events/") for path, _ in server.seen):
-        assert time.monotonic() < end
-        time.sleep(0.1)
-    time.sleep(0.5)
+    wait_for(lambda: any(path.endswith("/events/") for path, _ in server.seen), "it follows the events")
     command.send_signal(signal.SIGINT)
-    _, stderr = command.communicate(timeout=20)
+    _, stderr = command.communicate(timeout=PATIENCE)
     assert command.returncode == 130
     assert "anywhere operations watch o1" in stderr
 
@@ -287,7 +284,7 @@ def test_logs_end_quietly_when_the_reader_of_the_pipe_has_enough(serve):
     command = start(server, "logs", "shop")
     assert command.stdout.readline().startswith("web-0/main xx")
     command.stdout.close()
-    assert (command.stderr.read(), command.wait(20)) == ("", 0)
+    assert (command.stderr.read(), command.wait(PATIENCE)) == ("", 0)
 
 
 def test_logs_end_quietly_on_ctrl_c(serve):
@@ -295,7 +292,7 @@ def test_logs_end_quietly_on_ctrl_c(serve):
     command = start(server, "logs", "shop", "--follow")
     assert command.stdout.readline() == "web-0/main one\n"
     command.send_signal(signal.SIGINT)
-    assert command.communicate(timeout=20) == ("", "")
+    assert command.communicate(timeout=PATIENCE) == ("", "")
     assert command.returncode == 130
 
 

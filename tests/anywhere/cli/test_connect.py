@@ -13,6 +13,7 @@ import pytest
 
 from anywhere.cli.connect import split_arguments
 from tests.support.command_line import CommandLine
+from tests.support.waiting import PATIENCE
 
 SHOWS = "import os; print(os.environ['PGHOST'], os.environ['PGHOSTADDR'], len(os.environ['ANYWHERE_SERVICE_PASSWORD']))"
 
@@ -46,7 +47,8 @@ def test_a_port_of_this_machine_leads_to_the_service_until_it_is_stopped(aw: Com
     assert "practice cluster" in urllib.request.urlopen(f"http://127.0.0.1:{port}", timeout=30).read().decode()
     running.send_signal(signal.SIGINT)
     output, errors = running.stdout.read(), running.stderr.read()
-    assert running.wait(20) == 0 and re.findall(r"\d+", errors.splitlines()[-1]) == ["1"], "it counts the connections"
+    assert running.wait(PATIENCE) == 0
+    assert re.findall(r"\d+", errors.splitlines()[-1]) == ["1"], "it counts the connections"
     assert f"psql -h 127.0.0.1 -p {port} -U app" in output
     with pytest.raises(ConnectionRefusedError):
         socket.create_connection(("127.0.0.1", port), 5)

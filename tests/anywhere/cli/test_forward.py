@@ -12,6 +12,7 @@ from aiohttp import web
 from aiohttp.test_utils import TestServer
 
 from anywhere.cli import forward
+from tests.support.waiting import PATIENCE
 
 TARGET = {"endpoint": "postgresql", "node": None, "host": "orders", "port": 0, "is_fixed": False}
 
@@ -43,10 +44,10 @@ async def test_a_forwarded_connection_closes_when_the_portal_stops_responding(
     clock = asyncio.get_running_loop().time
     try:
         reader, writer = await asyncio.open_connection("127.0.0.1", listeners[0].port)
-        writer.write(b"hello")
-        assert await asyncio.wait_for(reader.readexactly(5), 5) == b"hello"
         begun = clock()
-        assert await asyncio.wait_for(reader.read(), 8) == b""
+        writer.write(b"hello")
+        assert await asyncio.wait_for(reader.readexactly(5), PATIENCE) == b"hello"
+        assert await asyncio.wait_for(reader.read(), 25) == b""
         assert clock() - begun > 1.2  # the heartbeats kept the connection open
         writer.close()
     finally:

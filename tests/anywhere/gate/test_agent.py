@@ -17,6 +17,7 @@ from aiohttp import web
 from anywhere.gate import agent, manifest
 from anywhere.gate.tunnel import PIECE
 from tests.support.odd_server import make_certificates
+from tests.support.waiting import PATIENCE, wait_for_async
 
 
 class OutwardProxy:
@@ -114,9 +115,8 @@ async def test_stopping_lets_open_streams_end(world, tmp_path):
         sys.executable, "-I", "-S", "-c", program, cwd=tmp_path / "code", env={**os.environ, **settings}
     )
     try:
-        async with asyncio.timeout(20):
-            while not gate.agents.tunnels:
-                await asyncio.sleep(0.02)
+        async with asyncio.timeout(PATIENCE):
+            await wait_for_async(lambda: gate.agents.tunnels)
             stream = await gate.agents.open("one")
             await asyncio.sleep(0.2)
             process.send_signal(signal.SIGTERM)

@@ -21,8 +21,9 @@ from anywhere.kubernetes.errors import AgentDisconnected, TlsFailed, Unreachable
 from anywhere.kubernetes.watch import ClusterStream
 from anywhere.launcher.ports import free_port
 from anywhere.web import tunnels
-from tests.anywhere.gate.conftest import LARGE, OTHERS, Gate, World, until
+from tests.anywhere.gate.conftest import LARGE, OTHERS, Gate, World
 from tests.support.odd_server import OddServer
+from tests.support.waiting import PATIENCE, wait_for_async
 
 
 @pytest.fixture(autouse=True)
@@ -49,7 +50,7 @@ async def version(world: World, gate: Gate) -> str:
 async def test_both_clients_reach_a_cluster_whose_address_is_in_another_network(world):
     gate = await world.gate()
     connected = world.agent(gate)
-    await until(connected.exists)
+    await wait_for_async(connected.exists)
     assert await version(world, gate) == "v1.36.3"
     assert gate.changes == [("one", CODE_DIGEST)]
 
@@ -63,7 +64,7 @@ async def test_a_wrong_token_is_refused_and_the_agent_logs_why(world, token, rea
     caplog.set_level(logging.WARNING)
     gate = await world.gate()
     connected = world.agent(gate, token)
-    await until(lambda: [one for one in caplog.records if one.name == "agent"])
+    await wait_for_async(lambda: [one for one in caplog.records if one.name == "agent"])
     assert not connected.exists() and not gate.agents.tunnels
     assert [one for one in caplog.records if one.name == "agent" and reason in one.getMessage()]
 
@@ -73,7 +74,7 @@ async def test_an_agent_whose_api_server_has_a_wrong_certificate_is_refused(worl
     (tmp_path / "false").mkdir()
     false = OddServer(tmp_path / "false", world.api.speak)
     connected = world.agent(gate, KUBERNETES_SERVICE_PORT=str(false.port))
-    await until(lambda: "certificate" in caplog.text)
+    await wait_for_async(lambda: "certificate" in caplog.text)
     assert not connected.exists() and not gate.agents.tunnels
     false.close()
 
@@ -92,7 +93,7 @@ async def test_an_agent_that_waits_for_its_turn_is_not_ready(world, monkeypatch)
     await asyncio.sleep(0.5)
     assert not connected.exists() and not gate.agents.tunnels
     gate.agents._checks.release()
-    await until(connected.exists)
+    await wait_for_async(connected.exists)
 
 
 async def test_a_silent_or_oversized_handshake_is_disconnected(world, monkeypatch):
@@ -100,10 +101,10 @@ async def test_a_silent_or_oversized_handshake_is_disconnected(world, monkeypatc
     gate = await world.gate()
     async with aiohttp.ClientSession() as session:
         silent = await session.ws_connect(gate.web.make_url("/agent/one"))
-        assert (await silent.receive(timeout=5)).type is aiohttp.WSMsgType.CLOSE
+        assert (await silent.receive(timeout=PATIENCE)).type is aiohttp.WSMsgType.CLOSE
         loud = await session.ws_connect(gate.web.make_url("/agent/one"))
         await loud.send_bytes(bytes(tunnel.LARGEST_MESSAGE + 2))
-        assert (await loud.receive(timeout=5)).type in (aiohttp.WSMsgType.CLOSE, aiohttp.WSMsgType.CLOSED)
+        assert (await loud.receive(timeout=PATIENCE)).type in (aiohttp.WSMsgType.CLOSE, aiohttp.WSMsgType.CLOSED)
 
 
 async def test_pending_handshakes_over_the_limit_get_503(world):
@@ -116,7 +117,7 @@ async def test_pending_handshakes_over_the_limit_get_503(world):
         for socket in waiting:
             await socket.close()
         connected = world.agent(gate)
-        await until(connected.exists)
+        await wait_for_async(connected.exists)
 
 
 async def test_a_missing_agent_is_named_and_may_be_tried_again(world):
@@ -126,16 +127,16 @@ async def test_a_missing_agent_is_named_and_may_be_tried_again(world):
     assert away.value.retryable
     assert not re.search(r"\d\d:\d\d", away.value.detail), "it was never seen"
     connected = world.agent(gate)
-    await until(connected.exists)
+    await wait_for_async(connected.exists)
     world.running.pop().cancel()
-    await until(lambda: not gate.agents.tunnels)
+    await wait_for_async(lambda: not gate.agents.tunnels)
     with pytest.raises(AgentDisconnected, match=r"\d\d \w+ \d{4} \d\d:\d\d UTC"):
         await asyncio.to_thread(lambda: KubernetesClient(world.via(gate)).version())
 
 
 async def test_an_api_server_that_the_agent_cannot_reach_may_be_tried_again(world):
     gate = await world.gate()
-    await until(world.agent(gate).exists)
+    await wait_for_async(world.agent(gate).exists)
     world.settings["KUBERNETES_SERVICE_PORT"] = str(free_port())
     with pytest.raises(Unreachable) as seen:
         await asyncio.to_thread(lambda: KubernetesClient(world.via(gate)).version())
@@ -159,7 +160,7 @@ async def test_a_gate_that_is_down_is_named(world):
 async def test_connecting_through_the_gate_requires_the_proxy_credentials(world):
     gate = await world.gate()
     connected = world.agent(gate)
-    await until(connected.exists)
+    await wait_for_async(connected.exists)
     access = world.via(gate)
     for wrong in (access.via.replace("one:", "one:x"), access.via.replace("one:", "two:")):
         async with ClusterStream(type(access)(access.server, access.ca_data, via=wrong)) as stream:
@@ -170,30 +171,30 @@ async def test_connecting_through_the_gate_requires_the_proxy_credentials(world)
 
 async def test_the_newest_agent_gets_new_streams_and_the_older_one_finishes_its_own(world):
     gate = await world.gate()
-    await until(world.agent(gate).exists)
+    await wait_for_async(world.agent(gate).exists)
     older = gate.agents.tunnels["one"][0]
     async with ClusterStream(world.via(gate)) as stream:
         await stream.get("/version")  # its connection stays open
-        await until(world.agent(gate).exists)
+        await wait_for_async(world.agent(gate).exists)
         assert (await stream.get("/version"))["gitVersion"]
         assert len(older.streams) == 1
         assert await version(world, gate) == "v1.36.3"
         newer = gate.agents.tunnels["one"][-1]
         assert newer is not older and len(older.streams) == 1
     world.running[1].cancel()
-    await until(lambda: gate.agents.tunnels["one"] == [older])
+    await wait_for_async(lambda: gate.agents.tunnels["one"] == [older])
     assert await version(world, gate) == "v1.36.3"
 
 
 async def test_one_token_holds_only_a_few_connections(world, monkeypatch):
     monkeypatch.setattr(agents, "MOST_EACH", 2)
     gate = await world.gate()
-    await until(world.agent(gate).exists)
+    await wait_for_async(world.agent(gate).exists)
     (oldest,) = gate.agents.tunnels["one"]
-    await until(world.agent(gate).exists)
+    await wait_for_async(world.agent(gate).exists)
     assert oldest in gate.agents.tunnels["one"]
-    await until(world.agent(gate).exists)
-    await until(lambda: oldest not in gate.agents.tunnels["one"])
+    await wait_for_async(world.agent(gate).exists)
+    await wait_for_async(lambda: oldest not in gate.agents.tunnels["one"])
     world.running[0].cancel()  # otherwise the agent would reconnect
     assert await version(world, gate) == "v1.36.3"
 
@@ -202,20 +203,20 @@ async def test_an_agent_reconnects_to_a_restarted_gate(world):
     first = await world.gate()
     port = first.web.port
     connected = world.agent(first)
-    await until(connected.exists)
+    await wait_for_async(connected.exists)
     await first.stop()
-    await until(lambda: not connected.exists())
+    await wait_for_async(lambda: not connected.exists())
     second = await world.gate()
     await second.web.close()
     second.web = type(second.web)(second.web.app, port=port)
     await second.web.start_server()
-    await until(connected.exists)
+    await wait_for_async(connected.exists)
     assert await version(world, second) == "v1.36.3"
 
 
 async def test_another_gate_passes_the_connection_on_to_the_one_that_holds_the_agent(world):
     holder, other = await world.gate(), await world.gate()
-    await until(world.agent(holder).exists)
+    await wait_for_async(world.agent(holder).exists)
     assert await version(world, other) == "v1.36.3"
     async with ClusterStream(world.via(other)) as stream:
         assert len((await stream.get("/large"))["items"]) == LARGE
@@ -260,7 +261,7 @@ async def test_records_lost_by_redis_are_written_again(world):
 
 async def test_a_wrong_certificate_is_noticed_by_the_portal_itself(world, tmp_path):
     gate = await world.gate()
-    await until(world.agent(gate).exists)
+    await wait_for_async(world.agent(gate).exists)
     (tmp_path / "other").mkdir()
     other = OddServer(tmp_path / "other", world.api.speak)
     access = world.via(gate)
@@ -273,9 +274,9 @@ async def test_a_wrong_certificate_is_noticed_by_the_portal_itself(world, tmp_pa
 async def test_a_malformed_token_is_refused_and_frees_its_waiting_slot(world, caplog):
     gate = await world.gate()
     world.agent(gate, "two\nlines")
-    await until(lambda: "not connected" in caplog.text, 5)
+    await wait_for_async(lambda: "not connected" in caplog.text)
     world.running.pop().cancel()
-    await until(lambda: not gate.agents._waiting)
+    await wait_for_async(lambda: not gate.agents._waiting)
 
 
 async def test_writes_that_failed_during_a_redis_outage_are_retried(world, monkeypatch):
@@ -316,28 +317,28 @@ async def test_an_agent_stays_only_while_its_token_is_good(world, monkeypatch, c
     monkeypatch.setattr(agent, "PROVE_SECONDS", 0.2)
     monkeypatch.setattr(agents, "PROVED_SECONDS", 1.0)
     gate = await world.gate()
-    await until(world.agent(gate).exists)
+    await wait_for_async(world.agent(gate).exists)
     [held] = gate.agents.tunnels["one"]
     await asyncio.sleep(2)
     assert gate.agents.tunnels["one"] == [held]  # the agent keeps re-authenticating
     (world.folder / "agent-0-token").write_text("ended")
-    await until(lambda: not gate.agents.tunnels)
+    await wait_for_async(lambda: not gate.agents.tunnels)
     assert agents.TOKEN_UNKNOWN in caplog.text
 
 
 async def test_an_agent_of_an_earlier_portal_dials_in_again(world, monkeypatch):
     monkeypatch.setattr(agents, "PROVED_SECONDS", 0.5)  # an old agent authenticates only once
     gate = await world.gate()
-    await until(world.agent(gate).exists)
+    await wait_for_async(world.agent(gate).exists)
     [held] = gate.agents.tunnels["one"]
-    await until(lambda: held not in gate.agents.tunnels.get("one", [held]))
+    await wait_for_async(lambda: held not in gate.agents.tunnels.get("one", [held]))
     assert await version(world, gate) == "v1.36.3"
 
 
 async def test_an_agent_stays_connected_during_a_short_api_server_outage(world, monkeypatch):
     monkeypatch.setattr(agent, "PROVE_SECONDS", 0.2)
     gate = await world.gate()
-    await until(world.agent(gate).exists)
+    await wait_for_async(world.agent(gate).exists)
     [held] = gate.agents.tunnels["one"]
     port, world.settings["KUBERNETES_SERVICE_PORT"] = world.settings["KUBERNETES_SERVICE_PORT"], str(free_port())
     await asyncio.sleep(1)
@@ -347,7 +348,7 @@ async def test_an_agent_stays_connected_during_a_short_api_server_outage(world, 
 
 async def test_reverification_stops_when_the_agent_disconnects(world):
     gate = await world.gate()
-    await until(world.agent(gate).exists)
+    await wait_for_async(world.agent(gate).exists)
     [held] = gate.agents.tunnels["one"]
     held.close("it has left")
     await asyncio.wait_for(gate.agents._keep_verifying(None, held), 5)

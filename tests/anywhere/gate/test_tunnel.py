@@ -9,6 +9,7 @@ import pytest
 
 from anywhere.gate import tunnel
 from anywhere.gate.tunnel import PIECE, WINDOW, Stream, StreamBroken, Tunnel
+from tests.support.waiting import PATIENCE
 
 
 class Pair:
@@ -64,7 +65,7 @@ async def test_a_stream_that_nobody_reads_holds_one_window_and_delays_no_other()
         await near.write(data)
         await near.end()
 
-    async with asyncio.timeout(10):
+    async with asyncio.timeout(PATIENCE):
         _, got = await asyncio.gather(write(), read_all(far))
     assert got == data and not writing.done()
     assert pair.far.streams[stalled.number]._held == WINDOW

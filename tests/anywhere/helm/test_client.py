@@ -25,7 +25,7 @@ from anywhere.kubernetes.access import ClusterAccess
 from anywhere.kubernetes.errors import Stopped
 from tests.practice.session import Session
 from tests.support.charts import write_chart
-from tests.support.waiting import wait_for
+from tests.support.waiting import PATIENCE, wait_for
 
 SPY = """#!/usr/bin/env python3
 import json, os, sys
@@ -124,15 +124,15 @@ spec:
 """
     chart = write_chart(places / "charts", "hooked", {"hook.yaml": hook})
     session.make("/api/v1/namespaces", {"metadata": {"name": "shop"}})
-    started = time.monotonic()
 
     def cancelled() -> bool:
-        return time.monotonic() - started > 2.0
+        return bool(session.get("/apis/batch/v1/namespaces/shop/jobs")["items"])
 
+    started = time.monotonic()
     with connect(access, cancelled=cancelled) as gateways, pytest.raises(Stopped) as caught:
         gateways.helm.install_or_upgrade(ReleaseRequest("web", "shop", chart))
     assert caught.value.outcome_unknown
-    assert time.monotonic() - started < 15
+    assert time.monotonic() - started < PATIENCE, "it does not wait for the hook's time limit"
     with connect(access) as gateways:
         found = gateways.helm.status("web", "shop")
         assert found is not None and found.status in ("failed", "pending-install")
@@ -185,7 +185,7 @@ def test_a_chart_that_eats_memory_or_time_is_ended(access: ClusterAccess, places
     with connect(access) as gateways, pytest.raises(InvalidChart) as caught:
         gateways.helm.template(ReleaseRequest("web", "shop", chart))
     assert caught.value.code == "chart.too_heavy"
-    assert time.monotonic() - started < 31
+    assert time.monotonic() - started < PATIENCE
 
 
 def test_directories_of_dead_processes_are_removed_and_those_of_living_ones_are_not(tmp_path: Path) -> None:
@@ -275,7 +275,7 @@ def test_a_warmed_up_helm_whose_input_ends_installs_nothing(
         gateways.helm.warm_up(ReleaseRequest("web", "shop", chart))
         (waiting,) = gateways.helm._waiting.values()  # type: ignore[attr-defined]
         waiting.stdin.close()  # as when its worker dies
-        assert waiting.wait(20) != 0
+        assert waiting.wait(PATIENCE) != 0
         assert gateways.helm.status("web", "shop") is None
 
 
@@ -343,7 +343,7 @@ def test_a_prestarted_install_of_a_dead_worker_changes_nothing(
         assert gateways.helm.begin_install(ReleaseRequest("web", "shop", chart))
         ((argv, held),) = gateways.helm._paused.items()  # type: ignore[attr-defined]
         os.close(held.word)  # as the OS does when the worker exits
-        assert held.pipes.process.wait(20) != 0
+        assert held.pipes.process.wait(PATIENCE) != 0
         gateways.helm._paused[argv] = replace(held, word=os.open(os.devnull, os.O_WRONLY))  # type: ignore[attr-defined]
         assert gateways.helm.status("web", "shop") is None
 

@@ -14,7 +14,7 @@ import pytest
 from anywhere.helm import process
 from anywhere.helm.process import ProcessLimits
 from anywhere.kubernetes.errors import Stopped, TimedOut, TooLarge
-from tests.support.waiting import wait_for
+from tests.support.waiting import PATIENCE, wait_for
 
 ENV = {"PATH": "/usr/bin:/bin"}
 
@@ -74,8 +74,8 @@ def test_a_stop_ends_the_program_and_its_children(tmp_path: Path, deaf: bool) ->
 def test_a_program_that_does_not_end_is_ended(tmp_path: Path) -> None:
     started = time.monotonic()
     with pytest.raises(TimedOut) as caught:
-        _python(tmp_path, "import time; time.sleep(60)", seconds=0.5)
-    assert time.monotonic() - started < 5
+        _python(tmp_path, "import time; time.sleep(600)", seconds=0.5)
+    assert time.monotonic() - started < PATIENCE
     assert caught.value.outcome_unknown
 
 

@@ -8,6 +8,7 @@ import resource
 import socket
 import ssl
 import tempfile
+import threading
 import time
 from collections.abc import Callable, Iterator
 from concurrent.futures import ThreadPoolExecutor
@@ -38,7 +39,7 @@ from anywhere.kubernetes.gateway import Ref
 from anywhere.lib import helm_yaml
 from anywhere.lib.addresses import AddressPolicy
 from tests.support.odd_server import Conversation, OddServer, Speak, make_certificates
-from tests.support.waiting import wait_for
+from tests.support.waiting import PATIENCE, wait_for
 
 LOOPBACK = AddressPolicy(allow_loopback=True)
 Serve = Callable[..., OddServer]
@@ -206,13 +207,13 @@ def test_a_redirect_is_an_error_and_is_not_followed(serve: Serve, status: str) -
 def test_a_slow_response_times_out_at_the_deadline(serve: Serve) -> None:
     def speak(conversation: Conversation) -> None:
         conversation.hear()
-        server.drip(conversation, b"HTTP/1.1 200 OK\r\nContent-Length: 100\r\n\r\n" + b" " * 100, 0.05)
+        server.drip(conversation, b"HTTP/1.1 200 OK\r\nContent-Length: 9000\r\n\r\n" + b" " * 9000, 0.05)
 
     server = serve(speak)
     started = time.monotonic()
     with pytest.raises(TimedOut):
         _api(server).request("GET", "/version", timeout=1.0)
-    assert time.monotonic() - started < 2.0
+    assert time.monotonic() - started < PATIENCE, "the response takes several minutes"
 
 
 def test_an_unresponsive_server_times_out_and_a_write_has_an_unknown_outcome(serve: Serve) -> None:
@@ -232,13 +233,14 @@ def test_an_unresponsive_server_times_out_and_a_write_has_an_unknown_outcome(ser
 def test_a_call_ends_when_cancelled(serve: Serve) -> None:
     def speak(conversation: Conversation) -> None:
         conversation.hear()
-        server.ended.wait(20)
+        heard.set()
+        server.ended.wait()
 
-    server = serve(speak)
-    ends = time.monotonic() + 0.3
+    heard, server = threading.Event(), serve(speak)
+    started = time.monotonic()
     with pytest.raises(Stopped):
-        _api(server, cancelled=lambda: time.monotonic() > ends).get(POD)
-    assert time.monotonic() < ends + 1.0
+        _api(server, cancelled=heard.is_set).request("GET", "/version", timeout=2 * PATIENCE)
+    assert time.monotonic() - started < PATIENCE
 
 
 def test_a_write_cut_off_before_its_answer_is_of_unknown_outcome_and_not_sent_again(serve: Serve) -> None:
@@ -395,7 +397,7 @@ def test_retry_after_is_honoured_and_bounded(serve: Serve) -> None:
                 conversation.answer("200 OK", b'{"kind": "Pod"}')
 
     assert _api(serve(speak)).get(POD) == {"kind": "Pod"}
-    assert 0.9 < times[1] - times[0] < 3
+    assert 0.9 < times[1] - times[0] < PATIENCE
 
 
 def test_persistent_429_responses_are_reported_as_throttled(serve: Serve) -> None:

@@ -17,6 +17,7 @@ import pytest
 from anywhere.kubernetes import exec as commands
 from anywhere.kubernetes.errors import BadResponse, Forbidden, GatewayError, NotFound, Stopped, TooLarge, Unreachable
 from tests.support.odd_server import Conversation, OddServer, Speak
+from tests.support.waiting import PATIENCE
 
 from .test_client import _always, _api
 
@@ -62,7 +63,7 @@ def upgrade(talk: Conversation, *frames: bytes, protocol: str = "v5.channel.k8s.
     talk.sock.sendall("\r\n".join(head).encode() + b"\r\n\r\n" + b"".join(frames))
 
 
-def run(server: OddServer, seconds: float = 5.0, **more: object) -> commands.ExecResult:
+def run(server: OddServer, seconds: float = PATIENCE, **more: object) -> commands.ExecResult:
     """Run a command against the server."""
     heard = more.pop("on_line", None)
     return _api(server, **more).run("shop", "db-0", ["move", "it"], seconds=seconds, on_line=heard)  # type: ignore[arg-type]
@@ -129,14 +130,14 @@ def test_a_cancelled_operation_stops_waiting_at_once(serve):
     def hang(talk: Conversation) -> None:
         upgrade(talk)
         stop.set()
-        ended.wait(20)
+        ended.wait(2 * PATIENCE)
 
     server = serve(hang)
     began = time.monotonic()
     with pytest.raises(Stopped):
-        run(server, 30, cancelled=stop.is_set)
+        run(server, 2 * PATIENCE, cancelled=stop.is_set)
     ended.set()
-    assert time.monotonic() - began < 5
+    assert time.monotonic() - began < PATIENCE
 
 
 def test_a_silent_command_is_kept_alive_by_pings(serve, monkeypatch):

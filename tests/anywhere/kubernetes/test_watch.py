@@ -25,6 +25,7 @@ from anywhere.kubernetes.errors import (
 from anywhere.kubernetes.watch import ClusterStream
 from anywhere.lib.addresses import AddressPolicy
 from tests.support.odd_server import Conversation, OddServer, Speak, make_certificates
+from tests.support.waiting import PATIENCE
 
 LOOPBACK = AddressPolicy(allow_loopback=True)
 HEAD = b"HTTP/1.1 200 OK\r\nContent-Type: application/json\r\nTransfer-Encoding: chunked\r\n\r\n"
@@ -64,7 +65,8 @@ def _sends(*parts: bytes, stay: bool = False) -> Speak:
             conversation.sock.sendall(part)
             time.sleep(0.02)
         if stay:
-            time.sleep(5)
+            conversation.sock.settimeout(2 * PATIENCE)
+            conversation.sock.recv(1)  # until the client leaves
 
     return speak
 
@@ -85,7 +87,7 @@ async def test_an_idle_watch_times_out(serve: Serve) -> None:
     started = time.monotonic()
     with pytest.raises(TimedOut):
         await _watch(serve(_sends(HEAD, _chunk(_event("ADDED", a=1)), stay=True)), quiet_seconds=0.3)
-    assert time.monotonic() - started < 3
+    assert time.monotonic() - started < PATIENCE
 
 
 @pytest.mark.parametrize(
@@ -129,14 +131,14 @@ async def test_a_redirect_is_not_followed(serve: Serve) -> None:
 async def test_a_slow_response_times_out_at_the_deadline(serve: Serve) -> None:
     def speak(conversation: Conversation) -> None:
         conversation.hear()
-        server.drip(conversation, b"HTTP/1.1 200 OK\r\nContent-Length: 90\r\n\r\n" + b" " * 90, 0.03)
+        server.drip(conversation, b"HTTP/1.1 200 OK\r\nContent-Length: 9000\r\n\r\n" + b" " * 9000, 0.03)
 
     server = serve(speak)
     started = time.monotonic()
     async with ClusterStream(_access(server)) as stream:
         with pytest.raises(TimedOut):
             await stream.get("/api", seconds=0.5)
-    assert time.monotonic() - started < 2
+    assert time.monotonic() - started < PATIENCE, "the response takes several minutes"
 
 
 async def test_a_dropped_connection_and_an_untrusted_certificate_raise_different_errors(

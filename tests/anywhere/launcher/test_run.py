@@ -21,7 +21,7 @@ import pytest
 from anywhere.launcher.paths import ROOT
 from anywhere.launcher.run import PREPARATION
 from tests.support.portal import EMAIL, OF_THE_TEST_RUN, Portal, free_ports
-from tests.support.waiting import wait_for
+from tests.support.waiting import PATIENCE, wait_for
 
 pytestmark = pytest.mark.long
 
@@ -40,7 +40,7 @@ def portal() -> Iterator[Portal]:
 
 def status(portal: Portal, path: str = "/readyz") -> int:
     try:
-        return httpx.get(portal.address + path, timeout=5).status_code
+        return httpx.get(portal.address + path, timeout=PATIENCE).status_code
     except httpx.HTTPError:
         return 0
 
@@ -142,7 +142,7 @@ def test_the_end_of_the_supervisor_ends_everything_and_the_next_start_is_clean(p
     assert portal.process is not None
     portal.process.kill()
     portal.process.wait()
-    wait_for(lambda: not portal.processes(), seconds=15)
+    wait_for(lambda: not portal.processes())
     portal.start()
     assert portal.client().get("/api/v1/account/").status_code == 200
 

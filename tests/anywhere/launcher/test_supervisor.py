@@ -15,14 +15,14 @@ import pytest
 from anywhere.launcher import kernel
 from anywhere.launcher.program import Program
 from anywhere.launcher.supervisor import Supervisor, describe_exit
-from tests.support.waiting import wait_for
+from tests.support.waiting import PATIENCE, wait_for
 
 ENVIRONMENT = {"PATH": os.environ["PATH"]}
-SLEEPER = [sys.executable, "-c", "import time; time.sleep(60)"]
+SLEEPER = [sys.executable, "-c", "import time; time.sleep(600)"]
 STUBBORN = [
     sys.executable,
     "-c",
-    "import signal, time; signal.signal(15, signal.SIG_IGN); print('up', flush=True); time.sleep(60)",
+    "import signal, time; signal.signal(15, signal.SIG_IGN); print('up', flush=True); time.sleep(600)",
 ]
 
 
@@ -97,7 +97,7 @@ def test_databases_stop_after_everything_that_uses_them(supervisor: Supervisor, 
     order = tmp_path / "order"
     on_stop = (
         "import signal,sys,time\ndef end(*_):\n open(sys.argv[1],'a').write(sys.argv[2]); sys.exit()\n"
-        "signal.signal(15,end); print('up',flush=True); time.sleep(60)"
+        "signal.signal(15,end); print('up',flush=True); time.sleep(600)"
     )
     base = [sys.executable, "-c", on_stop, str(order)]
     database = supervisor.start(program("valkey", [*base, "database "], is_database=True))
@@ -109,7 +109,7 @@ def test_databases_stop_after_everything_that_uses_them(supervisor: Supervisor, 
 
 def test_the_output_of_a_process_goes_to_its_private_log(supervisor: Supervisor) -> None:
     child = supervisor.start(
-        program("beat", [sys.executable, "-c", "print('hello', flush=True); import time; time.sleep(60)"])
+        program("beat", [sys.executable, "-c", "print('hello', flush=True); import time; time.sleep(600)"])
     )
     wait_for(lambda: "hello" in child.log.read_text())
     assert child.log.stat().st_mode & 0o077 == 0
@@ -121,8 +121,8 @@ from pathlib import Path
 from anywhere.launcher.program import Program
 from anywhere.launcher.supervisor import Supervisor
 
-grandchild = "import subprocess,sys,time; p=subprocess.Popen([sys.executable,'-c','import time; time.sleep(60)'],"
-grandchild += "start_new_session=True); print('pids', __import__('os').getpid(), p.pid, flush=True); time.sleep(60)"
+grandchild = "import subprocess,sys,time; p=subprocess.Popen([sys.executable,'-c','import time; time.sleep(600)'],"
+grandchild += "start_new_session=True); print('pids', __import__('os').getpid(), p.pid, flush=True); time.sleep(600)"
 supervisor = Supervisor(Path(sys.argv[1]), lambda text: None)
 supervisor.listen()
 supervisor.start(Program("parent", [sys.executable, "-c", grandchild], {"PATH": "/usr/bin"}))
@@ -155,7 +155,7 @@ def test_a_grandchild_in_its_own_session_ends_when_its_parent_is_killed(
 ) -> None:
     parent, grandchild = pids_of_family(tmp_path)
     os.kill(parent, signal.SIGKILL)
-    wait_for(lambda: not is_running(grandchild), seconds=8)
+    wait_for(lambda: not is_running(grandchild))
     again, _ = pids_of_family(tmp_path, line=1)
     assert again != parent
 
@@ -163,8 +163,8 @@ def test_a_grandchild_in_its_own_session_ends_when_its_parent_is_killed(
 def test_a_stop_leaves_no_process_behind(own_process: subprocess.Popen[bytes], tmp_path: Path) -> None:
     family = pids_of_family(tmp_path)
     own_process.send_signal(signal.SIGTERM)
-    assert own_process.wait(10) == 0
-    wait_for(lambda: not any(is_running(pid) for pid in family), seconds=5)
+    assert own_process.wait(PATIENCE) == 0
+    wait_for(lambda: not any(is_running(pid) for pid in family))
 
 
 def test_children_end_when_the_supervisor_itself_is_killed(
@@ -174,7 +174,7 @@ def test_children_end_when_the_supervisor_itself_is_killed(
     own_process.kill()
     own_process.wait()
     try:
-        wait_for(lambda: not is_running(parent), seconds=8)
+        wait_for(lambda: not is_running(parent))
     finally:
         kernel.kill(grandchild)
 

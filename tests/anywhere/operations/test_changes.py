@@ -26,6 +26,7 @@ from services.watcher import writer
 from services.watcher.health_updates import HealthUpdate
 from services.watcher.writer import write_health
 from tests.support import factories
+from tests.support.waiting import PATIENCE, wait_for_async
 
 pytestmark = pytest.mark.django_db(transaction=True)
 NOON = datetime(2026, 1, 2, 12, tzinfo=UTC)
@@ -118,15 +119,15 @@ def test_a_transaction_that_ends_late_is_not_missed(acme, in_thread):
         with transaction.atomic():
             Service.objects.filter(pk=service.pk).update(verdict="failed")
             wrote.set()
-            assert may_end.wait(20)
+            assert may_end.wait(PATIENCE)
 
     thread = in_thread(slow)
-    assert wrote.wait(20)
+    assert wrote.wait(PATIENCE)
     Service.objects.filter(pk=other.pk).update(verdict="failed")
     after = changes.now()
     assert told(acme, after) == {("service", other.pk)}
     may_end.set()
-    thread.join(20)
+    thread.join(PATIENCE)
     assert ("service", service.pk) in told(acme, after)
 
 
@@ -156,7 +157,7 @@ class Reader:
     async def next(self) -> dict[str, Any]:
         """Return the data of the next event, skipping messages that have only an id."""
         while True:
-            part = (await asyncio.wait_for(anext(self.parts), 20)).decode()
+            part = (await asyncio.wait_for(anext(self.parts), PATIENCE)).decode()
             self.size += len(part)
             lines = dict(line.split(": ", 1) for line in part.strip().splitlines())
             self.last_id = lines.get("id", self.last_id)
@@ -216,8 +217,7 @@ async def test_a_failure_that_the_watcher_writes_does_not_wait_for_the_next_poll
     service, now = await sync_to_async(factories.service)(acme), timezone.now()
     reader = await listen(token)
     assert (await reader.next())["everything"] is True
-    while not pubsub.client().pubsub_numsub(changes.URGENT_CHANNEL)[0][1]:
-        await asyncio.sleep(0.01)
+    await wait_for_async(lambda: pubsub.client().pubsub_numsub(changes.URGENT_CHANNEL)[0][1])
     await sync_to_async(write_health)([HealthUpdate(service.pk, "failed", "container.exited", "", now, now, True)])
     assert (await reader.next())["services"] == [str(service.pk)]
     await reader.parts.aclose()
@@ -229,17 +229,16 @@ async def test_the_urgent_channel_is_subscribed_again_after_its_connection_was_l
     reader = await listen(token)
     assert (await reader.next())["everything"] is True
 
-    async def subscribed() -> None:
-        while stream.hub()._reader is None or not pubsub.client().pubsub_numsub(changes.URGENT_CHANNEL)[0][1]:
-            await asyncio.sleep(0.01)
+    def is_subscribed() -> bool:
+        return stream.hub()._reader is not None and pubsub.client().pubsub_numsub(changes.URGENT_CHANNEL)[0][1] > 0
 
-    await asyncio.wait_for(subscribed(), 30)
+    await wait_for_async(is_subscribed)
     lost, stream.hub()._pubsub = stream.hub()._pubsub, None
     stream.hub()._reader.cancel()
     await lost.unsubscribe()
     await lost.aclose()
     await asyncio.sleep(0.05)
-    await asyncio.wait_for(subscribed(), 30)
+    await wait_for_async(is_subscribed)
     await reader.parts.aclose()
 
 
@@ -254,7 +253,7 @@ async def test_an_idle_stream_sends_small_keepalives_and_ends_when_the_member_is
     await sync_to_async(Membership.objects.all().delete)()
     with pytest.raises(StopAsyncIteration):
         for _ in range(50):
-            await asyncio.wait_for(anext(reader.parts), 20)
+            await asyncio.wait_for(anext(reader.parts), PATIENCE)
 
 
 def test_changes_can_be_polled_as_json(acme, token):

@@ -30,7 +30,7 @@ from anywhere.operations.models import Operation, OperationEvent, State
 from anywhere.operations.run import Run
 from tests.support import factories
 from tests.support.clock import set_database_clock
-from tests.support.waiting import wait_for
+from tests.support.waiting import PATIENCE, wait_for
 
 pytestmark = pytest.mark.django_db(transaction=True)
 
@@ -103,7 +103,7 @@ def test_five_deliveries_of_one_operation_run_it_once(kind, in_thread):
     operation = asked(kind(lambda run: (ran.append(1), time.sleep(0.3))))
     outcomes = []
     threads = [in_thread(lambda: outcomes.append(runner.run(str(operation.pk)))) for _ in range(5)]
-    [thread.join(20) for thread in threads]
+    [thread.join(PATIENCE) for thread in threads]
     assert sorted(outcomes) == ["not_owner"] * 4 + ["succeeded"]
     assert ran == [1]
 
@@ -169,9 +169,9 @@ def test_the_deferred_end_of_a_step_is_written_with_whatever_follows(kind, failu
 
 
 def test_the_heartbeat_keeps_a_long_operation(kind, settings, in_thread):
-    settings.OPERATION_LEASE_SECONDS, settings.OPERATION_HEARTBEAT_SECONDS = 2, 0.3
+    settings.OPERATION_LEASE_SECONDS, settings.OPERATION_HEARTBEAT_SECONDS = 6, 0.3
     go_on = threading.Event()
-    operation = asked(kind(lambda run: go_on.wait(10)))
+    operation = asked(kind(lambda run: go_on.wait(PATIENCE)))
     thread = in_thread(runner.run, str(operation.pk))
     row = Operation.objects.filter(pk=operation.pk)
     wait_for(row.filter(state=State.RUNNING).exists)
@@ -179,20 +179,20 @@ def test_the_heartbeat_keeps_a_long_operation(kind, settings, in_thread):
     wait_for(row.alias(now=Now()).filter(now__gt=first_expiry).exists)
     assert lease.acquire(str(operation.pk), "another", 60) is None
     go_on.set()
-    thread.join(10)
+    thread.join(PATIENCE)
     assert Operation.objects.get(pk=operation.pk).state == "succeeded"
 
 
 def test_a_running_operation_is_cancelled_at_once(kind, in_thread):
     def waits(run):
         with run.step("first"):
-            run.sleep(60)
+            run.sleep(2 * PATIENCE)
 
     operation = asked(kind(waits), a_service())
     thread = in_thread(runner.run, str(operation.pk))
     wait_for(lambda: Operation.objects.get(pk=operation.pk).state == "running")
     assert actions.cancel(operation).state == State.CANCELLING
-    thread.join(5)
+    thread.join(PATIENCE)
     operation.refresh_from_db()
     assert (operation.state, operation.error["code"]) == ("cancelled", "operation.cancelled")
     assert [s["state"] for s in operation.steps] == ["cancelled", "skipped"]
@@ -220,14 +220,14 @@ def test_a_newer_request_supersedes_a_running_operation_and_runs_after_it(kind, 
 
     def waits(run):
         with run.step("first"):
-            run.sleep(60)
+            run.sleep(2 * PATIENCE)
 
     first = asked(kind(waits), subject)
     thread = in_thread(runner.run, str(first.pk))
     wait_for(lambda: Operation.objects.get(pk=first.pk).state == "running")
     second = asked(kind(both_steps), subject)
     assert runner.run(str(second.pk)) == "not_owner", "two must not run on one subject"
-    thread.join(5)
+    thread.join(PATIENCE)
     first.refresh_from_db()
     assert first.state == "superseded"
     assert runner.run(str(second.pk)) == "succeeded"
@@ -433,14 +433,14 @@ def test_a_worker_with_another_clock_than_the_databases_works_as_any(kind, monke
 def test_a_live_worker_keeps_its_operation_when_the_clock_is_set(kind, settings, in_thread, celery_sent):
     settings.OPERATION_HEARTBEAT_SECONDS = 0.2
     go_on = threading.Event()
-    operation = asked(kind(lambda run: go_on.wait(10)))
+    operation = asked(kind(lambda run: go_on.wait(PATIENCE)))
     thread = in_thread(runner.run, str(operation.pk))
     wait_for(lambda: Operation.objects.get(pk=operation.pk).state == "running")
     celery_sent.clear()
     set_database_clock(1)
     assert (sweeper.sweep(), celery_sent) == (0, [])
     go_on.set()
-    thread.join(10)
+    thread.join(PATIENCE)
     operation.refresh_from_db()
     assert (operation.state, operation.attempt) == ("succeeded", 1)
 
@@ -452,7 +452,7 @@ def test_a_dead_workers_operation_is_taken_up_soon_although_the_clock_was_set(ki
     assert lease.acquire(str(operation.pk), "a worker that dies", 60) is not None
     set_database_clock(hours)
     lose_messages()
-    wait_for(lambda: sweeper.sweep() == 1, seconds=12)
+    wait_for(lambda: sweeper.sweep() == 1)
     assert runner.run(str(operation.pk)) == "succeeded"
 
 
@@ -469,7 +469,7 @@ def test_a_renewal_that_is_under_way_does_not_undo_a_longer_deadline(kind, setti
         return update(rows, **fields)
 
     def work(run):
-        assert renewing.wait(10)
+        assert renewing.wait(PATIENCE)
         run.extend_deadline(86_400, "hooks")
         saved.set()
 
@@ -623,15 +623,15 @@ def test_an_operation_of_somebody_whose_role_is_lowered_stops_while_it_runs(kind
     def work(run):
         with run.step("first"):
             begun.set()
-            run.sleep(20)
+            run.sleep(2 * PATIENCE)
 
     person = factories.user()
     organization = factories.organization(owner=person)
     operation = actions.request(kind=kind(work), organization=organization, requested_by=person)
     thread = in_thread(runner.run, str(operation.pk))
-    assert begun.wait(10)
+    assert begun.wait(PATIENCE)
     organization.memberships.filter(user=person).update(role=Role.VIEWER)
-    thread.join(10)
+    thread.join(PATIENCE)
     operation.refresh_from_db()
     assert (operation.state, operation.error["code"]) == ("cancelled", "operation.right_lost")
 

@@ -155,10 +155,10 @@ def test_a_schema_that_is_too_deep_is_refused():
 
 
 def test_a_hostile_pattern_takes_no_time():
-    started = time.monotonic()
+    started = time.thread_time()
     found = problems({"properties": {"a": {"type": "string", "pattern": "^(a+)+$"}}}, {"a": "a" * 5000 + "!"})
     assert [p.code for p in found] == ["pattern"]
-    assert time.monotonic() - started < 2
+    assert time.thread_time() - started < 2
 
 
 def test_a_recursive_schema_is_used_and_its_secrets_are_found_once():

@@ -11,6 +11,8 @@ from contextlib import contextmanager
 from dataclasses import asdict, dataclass, field
 from pathlib import Path
 
+from tests.support.waiting import wait_for
+
 REPORTS: list[Report | Healthy] = []
 
 
@@ -88,10 +90,8 @@ class Ledger:
 
     def wait_for(self, more: int, seconds: float = 180) -> None:
         """Wait until this many more writes are acknowledged."""
-        goal, deadline = len(self.acknowledged) + more, time.monotonic() + seconds
-        while len(self.acknowledged) < goal:
-            assert time.monotonic() < deadline, f"no write is acknowledged any more: {self._last_error}"
-            time.sleep(0.05)
+        goal = len(self.acknowledged) + more
+        wait_for(lambda: len(self.acknowledged) >= goal, lambda: f"more writes, after {self._last_error}", seconds)
 
     def report(self, what: str, read: Iterable[int], seconds_to_healthy: float | None = None) -> Report:
         """Compare with the numbers read back and return the report, which is also printed when the tests end."""

@@ -96,7 +96,8 @@ class Client:
 
     With `again` it retries as a client with idempotent requests may: a connection that is not established within a
     second is retried before anything is sent (`reconnected`), and a request whose connection breaks, or that gets no
-    response within `patience` seconds, is retried up to three times (`repeated`). Any response is final.
+    response within `patience` seconds, is retried up to three times (`repeated`). Any response is final; a 504
+    for a request from before `cut_at` is kept in `in_transit`, not in `failures`.
     """
 
     base: str
@@ -105,6 +106,8 @@ class Client:
     answered: Counter = field(default_factory=Counter)
     failures: list[str] = field(default_factory=list)
     repeated: list[str] = field(default_factory=list)
+    in_transit: list[str] = field(default_factory=list)
+    cut_at: float = 0.0  # when a machine had lost its power
     reconnected: int = 0
     longest: float = 0.0
     _over: threading.Event = field(default_factory=threading.Event)
@@ -202,9 +205,14 @@ class Client:
     def _on(self, between: float) -> None:
         last = time.monotonic()
         while not self._over.is_set():
+            begun = time.monotonic()
             try:
                 found = self.share(1)
             except (AssertionError, httpx.HTTPError, KeyError, ValueError) as error:
+                if begun < self.cut_at and str(error).startswith("504"):
+                    self.in_transit.append(str(error))
+                    last = time.monotonic()
+                    continue
                 with self._lock:
                     self.failures.append(f"{type(error).__name__}: {error}")
                 time.sleep(0.2)

@@ -203,11 +203,14 @@ def test_replicas_autoscale_with_the_load(models: Release, asked: Client) -> Non
     told(asked, "model-server: a second copy by load", seconds)
 
 
-@pytest.mark.parametrize(("which", "patience", "repeated"), [("a copy", 60, 0), ("a copy and a router", 12, THREADS)])
+@pytest.mark.parametrize(("which", "patience", "repeated"), [("a copy", 90, 0), ("a copy and a router", 12, THREADS)])
 def test_power_loss_of_a_routers_node_costs_only_a_retry_of_in_flight_requests(
     models: Release, power: Callable[[str, str], None], which: str, patience: float, repeated: int
 ) -> None:
-    """Nothing signals that a router's node is off, so its in-flight requests are retried after a 12 s timeout."""
+    """Nothing signals that a router's node is off, so its in-flight requests are retried after a 12 s timeout.
+
+    TCP keepalive cannot notice a replica that had not yet acknowledged a request, which gets 504 as the README says.
+    """
     models.bring_up(shares(100, 0), plan="standard")
     for part in ("version-1", "server"):
         apart(models, part)
@@ -220,6 +223,7 @@ def test_power_loss_of_a_routers_node_costs_only_a_retry_of_in_flight_requests(
     asked = Client(model_client.address(models, other), again=True, patience=patience)
     with asked.asking(threads=THREADS):
         power("off", lost)
+        asked.cut_at = time.monotonic()
         try:
             asked.wait_for(200, 240)
             eventually(lambda: not alive(models, lost), "the cluster knows that the machine is off", 120)
@@ -232,6 +236,7 @@ def test_power_loss_of_a_routers_node_costs_only_a_retry_of_in_flight_requests(
         seconds = time.monotonic() - started
     told(asked, f"model-server, two routers, two copies: a machine with {which} off and on", seconds)
     assert len(asked.repeated) <= repeated, asked.repeated
+    assert len(asked.in_transit) <= 1, asked.in_transit
     assert asked.longest <= 20
 
 

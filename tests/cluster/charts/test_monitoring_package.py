@@ -22,9 +22,10 @@ from services.metrics.live.prometheus import Source
 from services.metrics.rules.panels import Query
 from services.metrics.selectors.monitoring import endpoint_of
 from tests.charts.chart import ROOT
-from tests.cluster.charts.release import SLOW, Release, eventually
+from tests.cluster.charts.release import SLOW, Release
 from tests.cluster.charts.valkey_client import by_proxy
 from tests.support import factories
+from tests.support.waiting import wait_for
 
 pytestmark = [pytest.mark.cluster, pytest.mark.slow, pytest.mark.django_db]
 OUTSIDE = {"service": {"type": "NodePort"}, "networkPolicy": {"clients": "anywhere"}, "metrics": {"enabled": True}}
@@ -85,12 +86,11 @@ def test_panels_of_a_service_in_use_have_values(cache: Release, settings, tmp_pa
         assert answer.status_code == 200, answer.content
         found = answer.json()
         panels.update({panel["id"]: panel for panel in found["panels"]}, now=found["now"])
-        time.sleep(5)
         return (
             found["state"] == "ready" and {panel["id"] for panel in found["panels"] if not has_values(panel)} <= EMPTY
         )
 
-    eventually(shown, "the panels have values", 300)
+    wait_for(shown, "the panels have values", 300, longest_pause=5)
     now = panels.pop("now")
     assert not [panel["problem"] for panel in panels.values() if panel["problem"]]
     assert {"cpu", "memory", "restarts", "disk", "commands"} <= panels.keys()

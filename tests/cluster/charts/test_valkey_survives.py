@@ -27,6 +27,7 @@ from tests.cluster.charts.valkey_client import (
 
 pytestmark = [pytest.mark.cluster, pytest.mark.slow]
 GOAL_PAUSE = 15
+SECOND_ELECTION = 9.4  # the most seconds after which sentinels whose votes were split elect again; see sentinel.sh
 FIVE = {**THREE, "replicas": 5}
 
 
@@ -58,9 +59,17 @@ def written(release: Release, what: str, nodes: int = 3) -> Iterator[dict]:
         facts.setdefault("seconds", time.monotonic() - started)
     primary(release, nodes)
     reports = [_report(release, f"valkey, {what}, by {way}", ledger, facts) for way, ledger in ledgers.items()]
+    goal = GOAL_PAUSE + SECOND_ELECTION * votes_were_split(release, time.monotonic() - started)
     for report in reports:
         assert report.lost == 0
-        assert report.longest_pause <= facts.get("goal", GOAL_PAUSE)
+        assert report.longest_pause <= goal
+
+
+def votes_were_split(release: Release, seconds: float) -> bool:
+    """Return whether two sentinels lost an election in the last seconds, as when both stand at the same moment."""
+    logs = (release.kubectl, "-n", release.namespace, "logs", "--container=sentinel", f"--since={seconds:.0f}s")
+    printed = [release.run(*logs, pod.metadata.name).stdout for pod in release.pods()]
+    return sum("-failover-abort-not-elected" in text for text in printed) > 1
 
 
 def _report(release: Release, what: str, ledger: Ledger, facts: dict) -> Report:

@@ -11,6 +11,7 @@ import subprocess
 import time
 import uuid
 from dataclasses import dataclass, field
+from functools import partial
 from pathlib import Path
 from typing import Any
 
@@ -18,6 +19,7 @@ import httpx2 as httpx
 
 from tests.charts.chart import find_helm
 from tests.support.portal import Portal
+from tests.support.waiting import wait_for
 
 # The processes that can be killed, and their command lines. Helm is found by its private directory instead.
 PROCESSES = {
@@ -49,14 +51,14 @@ def helms(portal: Portal) -> list[int]:
 
 def kill(portal: Portal, victim: str, *, wait: float = 20, later: float = 0.0) -> str:
     """SIGKILL a process and return which, or "" if none ran; for helm, kill the next one after a delay."""
-    end = time.monotonic() + wait
-    while True:
-        found = helms(portal) if victim == "helm" else portal.find(PROCESSES[victim])
-        if found:
-            break
-        if time.monotonic() > end:
-            return ""  # none ran
-        time.sleep(0.01)
+    try:
+        found = wait_for(
+            lambda: helms(portal) if victim == "helm" else portal.find(PROCESSES[victim]),
+            seconds=wait,
+            longest_pause=0.01,
+        )
+    except AssertionError:
+        return ""  # none ran
     if victim == "helm":
         time.sleep(later)
     chosen = random.choice(found)
@@ -73,7 +75,6 @@ class Api:
 
     portal: Portal
     client: httpx.Client = field(init=False)
-    retries: int = 0
 
     def __post_init__(self) -> None:
         self.client = self.portal.client()
@@ -81,19 +82,14 @@ class Api:
     def call(self, method: str, path: str, body: Any = None, seconds: float = 60) -> Any:
         """Return the response's JSON; a POST is retried with the same idempotency key until it is answered."""
         headers = {"Idempotency-Key": str(uuid.uuid4())} if method == "POST" else {}
-        end = time.monotonic() + seconds
-        while True:
-            try:
-                answer = self.client.request(method, f"/api/v1/{path}", json=body, headers=headers)
-                away = answer.status_code in (502, 503) or "in_flight" in answer.text
-                if not away:
-                    assert answer.status_code < 400, f"{method} {path}: {answer.status_code} {answer.text}"
-                    return answer.json()
-            except httpx.TransportError:
-                pass
-            assert time.monotonic() < end, f"{method} {path} was not answered in {seconds} s"
-            self.retries += 1
-            time.sleep(0.3)
+
+        def answered() -> httpx.Response | None:
+            answer = self.client.request(method, f"/api/v1/{path}", json=body, headers=headers)
+            return None if answer.status_code in (502, 503) or "in_flight" in answer.text else answer
+
+        answer = wait_for(answered, f"an answer to {method} {path}", seconds, despite=httpx.TransportError)
+        assert answer.status_code < 400, f"{method} {path}: {answer.status_code} {answer.text}"
+        return answer.json()
 
     def install(self, package: str, name: str, cluster: str = "real", **more: Any) -> dict[str, Any]:
         """Return the operation of an install into a namespace of the same name."""
@@ -108,11 +104,8 @@ class Api:
 
     def ended(self, operation_id: str, seconds: float) -> dict[str, Any]:
         """Return an operation once it has ended."""
-        end = time.monotonic() + seconds
-        while (found := self.operation(operation_id))["state"] not in FINAL:
-            assert time.monotonic() < end, f"not ended in {seconds} s: {found['state']} {found['steps']}"
-            time.sleep(0.5)
-        return found
+        read = partial(self.operation, operation_id)
+        return wait_for(lambda: (found := read())["state"] in FINAL and found, lambda: read()["steps"], seconds)
 
     def service(self, name: str) -> dict[str, Any]:
         """Return the only service with this name; two would mean a double install."""
@@ -145,10 +138,7 @@ def assert_nothing_left(portal: Portal, api: Api, kubeconfig: str, names: list[s
     """Assert that nothing is held, no helm, credential or other release is left, and every process is back."""
     active = api.call("GET", "organizations/home/operations/?state=active")["results"]
     assert active == [], active
-    settle = time.monotonic() + 45
-    while problems := _left(portal):
-        assert time.monotonic() < settle, problems
-        time.sleep(0.5)
+    wait_for(lambda: not _left(portal), lambda: _left(portal))
     assert api.client.get("/readyz").status_code == 200
     done = subprocess.run(
         [find_helm(), "list", "-A", "-o", "json"], capture_output=True, text=True, check=True, timeout=60,

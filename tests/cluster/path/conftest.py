@@ -20,6 +20,7 @@ from tests.charts.chart import find_helm
 from tests.cluster.path.chaos import Api
 from tests.support.command_line import CommandLine
 from tests.support.portal import Portal, running_portal
+from tests.support.waiting import PATIENCE
 
 VIEWER = {"email": "viewer@example.com", "password": "wrong-horse-battery"}
 # These cut the power of nodes.
@@ -154,6 +155,6 @@ def forward(kubeconfig: str) -> Callable[..., Any]:
             yield local
         finally:
             process.terminate()
-            process.wait(10)
+            process.wait(PATIENCE)
 
     return open_

@@ -58,7 +58,7 @@ def test_a_release_made_by_hand_becomes_a_service(
     assert done["state"] == "succeeded" and "not-in-any-log" not in str(done)
     service = aw.json("services", "show", name)
     assert (service["id"], service["version"]) == (done["result"]["service"], "1.2.0")
-    aw.wait_for(lambda: aw.health(name)["verdict"] == "healthy", 30)
+    aw.wait_for(lambda: aw.health(name)["verdict"] == "healthy")
     assert name not in [one["name"] for one in aw.json("releases", "list", "--cluster", "real")]
     assert kubectl("-n", name, "get", "pod", f"{name}-0", "-o", "jsonpath={.metadata.uid}") == pod
     aw.run("releases", "adopt", name, "--cluster", "real", "--namespace", name, "--wait", code=1)

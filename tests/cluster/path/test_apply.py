@@ -108,9 +108,8 @@ def test_an_existing_object_is_adopted_on_request(
 ) -> None:
     kubectl("create", "namespace", name)
     kubectl("-n", name, "create", "configmap", "settings", "--from-literal=size=9")
-    begun = time.monotonic()
     refused = aw.json("install", chart(SETTINGS), name, "--cluster", "real", "--wait", code=1)
-    assert time.monotonic() - begun < 30, "it is not tried again and again"
+    assert refused["attempt"] == 1, "it is not tried again and again"
     assert "ConfigMap settings" in refused["error"]["title"]
     assert actions(refused)[0] == "adopt"
     size = ("-n", name, "get", "configmap", "settings", "-o", "jsonpath={.data.size}")
@@ -197,4 +196,4 @@ def test_an_autoscaler_starts_from_the_current_replica_count_and_keeps_its_own(
     aw.json("services", "change", name, "--set", "note=b", "--wait")
     assert (replicas(), was_scaled_down()) == (4, False), "a change leaves the number alone"
     aw.json("services", "change", name, "--set", "autoscaled=false", "--set", "size=2", "--wait")
-    wait_for(lambda: replicas() == 2, "without an autoscaler the release says the number", 20)
+    wait_for(lambda: replicas() == 2, "without an autoscaler the release says the number")

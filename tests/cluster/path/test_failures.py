@@ -39,7 +39,7 @@ def test_a_missing_image_fails_the_install(aw: CommandLine, kubectl: Callable[..
     )  # fmt: skip
     assert seconds_after(operation, known) <= 15
     aw.json("services", "change", name, "--set", "image.tag=null", "--wait")
-    aw.wait_for(lambda: aw.health(name)["verdict"] == "healthy", 30)
+    aw.wait_for(lambda: aw.health(name)["verdict"] == "healthy")
 
 
 def test_more_memory_than_any_node_has_fails_preflight(aw: CommandLine, name: str) -> None:

@@ -113,7 +113,7 @@ def test_everything_killed_at_once_leaves_nothing_behind(
     api, name = Api(portal), f"k-{secrets.token_hex(3)}"
     names.append(name)
     operation = api.install("valkey", name, plan="small")
-    wait_for(lambda: helms(portal), "helm runs", 20)
+    wait_for(lambda: helms(portal), "helm runs", longest_pause=0.05)
     for victim in VICTIMS:
         kill(portal, victim, wait=0)
     assert api.ended(operation["id"], CONVERGES_IN)["state"] == "succeeded"

@@ -46,7 +46,7 @@ def test_lifecycle_of_a_chart_with_hooks_a_crd_and_a_subchart(
     assert kubectl("-n", name, "get", "configmap", f"{name}-prepared", "-o", "jsonpath={.data.revision}") == "1"
     assert "extras" not in " ".join(kinds(kubectl, name)), "its condition is false"
     assert f"cronjob.batch/{name}-nightly" in kinds(kubectl, name)
-    aw.wait_for(lambda: aw.health(name)["verdict"] == "healthy", 30)
+    aw.wait_for(lambda: aw.health(name)["verdict"] == "healthy")
 
     broken = aw.json("services", "change", name, "--set", "image.tag=no-such-tag", "--wait", code=1)
     assert "no-such-tag" in broken["error"]["title"] + broken["error"]["detail"]
@@ -73,10 +73,10 @@ def test_lifecycle_of_a_chart_with_volumes_jobs_and_hooks(
     assert installed["state"] == "succeeded"
     seen = {(w["kind"], w["ready"], w["desired"]) for w in installed["workloads"]}
     assert ("StatefulSet", 2, 2) in seen
-    aw.wait_for(lambda: aw.health(name)["verdict"] == "healthy", 30)
+    aw.wait_for(lambda: aw.health(name)["verdict"] == "healthy")
     inside = ("-n", name, "exec", f"{name}-queue-1", "--")
     kubectl(*inside, "rm", "/data/there")
-    aw.wait_for(lambda: f"{name}-queue-1" in aw.health(name)["reason"], 30, "a pod that is not ready is seen")
+    aw.wait_for(lambda: f"{name}-queue-1" in aw.health(name)["reason"], what="a pod that is not ready is seen")
     assert aw.health(name)["verdict"] in ("progressing", "degraded")
     kubectl(*inside, "touch", "/data/there")
     aw.wait_for(lambda: aw.health(name)["verdict"] == "healthy", 60, "and so is that it is ready again")
@@ -116,7 +116,7 @@ def test_the_host_of_an_ingress_is_shown_and_followed(
     ingress = kubectl("-n", name, "get", "ingress", "-o", "name").strip()
     patch = [{"op": "replace", "path": "/spec/rules/0/host", "value": f"moved-{name}.test"}]
     kubectl("-n", name, "patch", ingress, "--type=json", "-p", json.dumps(patch))
-    wait_for(lambda: hosts() == [f"moved-{name}.test"], "the new host is shown", 15)
+    wait_for(lambda: hosts() == [f"moved-{name}.test"], "the new host is shown")
     address = f"http://{gateway(kubectl, name)}/"
 
     def is_served() -> bool:  # the ingress controller applies the change asynchronously

@@ -20,6 +20,7 @@ from confluent_kafka.admin import AdminClient, NewTopic
 
 from tests.support.command_line import CommandLine
 from tests.support.portal import Portal
+from tests.support.waiting import PATIENCE
 
 pytestmark = pytest.mark.cluster
 SIZE = 30_000_000
@@ -40,7 +41,7 @@ def forwarded(
         output += line
     yield running, json.loads(output)["ports"]
     running.send_signal(signal.SIGINT)
-    assert running.wait(20) == 0, running.stderr.read()
+    assert running.wait(PATIENCE) == 0, running.stderr.read()
 
 
 def test_a_database_is_forwarded_to_a_local_port(
@@ -88,7 +89,7 @@ def test_a_database_is_forwarded_to_a_local_port(
     typing.stdin.flush()
     aw.wait_for(lambda: sessions() == 1, what="the client works")
     os.killpg(typing.pid, signal.SIGKILL)
-    typing.wait(10)
+    typing.wait(PATIENCE)
     aw.wait_for(lambda: sessions() == 0, 20, "nothing is left after kill -9")
 
     refused = {**aw.env, "ANYWHERE_SERVER": portal.address, "ANYWHERE_TOKEN": viewer}

@@ -120,7 +120,7 @@ def test_an_install_that_becomes_healthy_late_gets_its_address_and_clears_the_al
     wait_for(lambda: last(aw, name)["kind"] == "finish", "its late start is noticed", 90)
     [point] = aw.json("services", "connect", name)["endpoints"]
     assert (point["host"].split(".")[0], point["port"]) == (name, 8080)
-    wait_for(lambda: last(aw, name)["state"] == "succeeded" and not alarms(api, name), "the alarm is cleared", 10)
+    wait_for(lambda: last(aw, name)["state"] == "succeeded" and not alarms(api, name), "the alarm is cleared")
 
 
 def test_a_backup_failure_is_cleared_by_a_successful_backup(
@@ -128,7 +128,7 @@ def test_a_backup_failure_is_cleared_by_a_successful_backup(
 ) -> None:
     kept = package(partial(chart, {"backup.yaml": BACKUP, "main.yaml": RUNS}, "a: 1\n"))
     aw.json("install", kept, name, "--cluster", "real", "--wait")
-    aw.wait_for(lambda: aw.health(name)["verdict"] == "healthy", 30)
+    aw.wait_for(lambda: aw.health(name)["verdict"] == "healthy")
     run = partial(kubectl, "-n", name, "create", "job", f"--from=cronjob/{name}-backup")
     run("first")
     aw.wait_for(lambda: aw.health(name)["verdict"] == "degraded", 60, "the failed backup is seen")
@@ -172,11 +172,11 @@ def test_a_volume_that_does_not_expand_is_not_reported_as_success(
     claim = f"data-{name}-0"
     asked = ("-n", name, "get", "pvc", claim, "-o", "jsonpath={.spec.resources.requests.storage}")
     wait_for(lambda: kubectl(*asked) in ("2Gi", "2147483648"), "the claim asks for more", 60)
-    aw.wait_for(lambda: aw.health(name)["code"] == "storage.resizing", 30, "it is on its way")
+    aw.wait_for(lambda: aw.health(name)["code"] == "storage.resizing", what="it is on its way")
     why = {"type": "ControllerResizeError", "status": "True", "message": "the pool is full", "reason": "Full"}
     status = json.dumps({"status": {"conditions": [why]}})  # what a driver's resizer writes
     kubectl("-n", name, "patch", "pvc", claim, "--subresource=status", "--type=merge", "-p", status)
     ended = wait_for(lambda: (it := last(aw, name))["state"] not in ("queued", "running") and it, "it ends", 60)
     assert (ended["id"], ended["state"], ended["error"]["code"]) == (operation["id"], "failed", "storage.cannot_grow")
     assert "the pool is full" in ended["error"]["detail"]
-    aw.wait_for(lambda: aw.health(name)["verdict"] == "degraded", 30, "the service says so, too")
+    aw.wait_for(lambda: aw.health(name)["verdict"] == "degraded", what="the service says so, too")

@@ -90,7 +90,7 @@ def test_kafka_is_installed_during_a_portal_restart_then_watched_scaled_and_used
     aw.wait_for(lambda: aw.health(name)["verdict"] == "healthy", 60)
 
     kubectl("-n", name, "delete", "pod", f"{name}-0", "--wait=false")
-    aw.wait_for(lambda: aw.health(name)["verdict"] != "healthy", 30, "it is seen that a pod is lost")
+    aw.wait_for(lambda: aw.health(name)["verdict"] != "healthy", what="it is seen that a pod is lost")
     aw.wait_for(lambda: aw.health(name)["verdict"] == "healthy", 180)
 
     aw.json("services", "scale", name, "3", "--wait", seconds=600)

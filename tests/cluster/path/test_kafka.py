@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import json
 import random
-import time
 from collections.abc import Callable, Iterator
 from typing import Any
 
@@ -71,10 +70,13 @@ class Client:
         consumer = Consumer({**self.login, "group.id": "reader", "enable.auto.commit": False})
         consumer.assign([TopicPartition(TOPIC, number, 0) for number in range(3)])
         found: set[str] = set()
-        end = time.monotonic() + 90
+
+        def has_enough() -> bool:
+            found.update(m.value().decode() for m in consumer.consume(500, 1) if m.error() is None)
+            return len(found) >= least
+
         try:
-            while len(found) < least and time.monotonic() < end:
-                found |= {m.value().decode() for m in consumer.consume(500, 1) if m.error() is None}
+            wait_for(has_enough, lambda: f"{least} records, not {len(found)}", 90)
         finally:
             consumer.close()
         return found

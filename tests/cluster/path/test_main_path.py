@@ -36,7 +36,7 @@ def test_postgresql_from_install_to_reinstall(aw: CommandLine, kubectl: Kubectl,
     operation = aw.json("install", "postgresql", name, "--cluster", "real", "--plan", "small", "--wait")
     assert operation["state"] == "succeeded"
     assert [s["state"] for s in operation["steps"]] == ["done"] * 5
-    aw.wait_for(lambda: aw.health(name)["verdict"] == "healthy", 30, "the watcher sees it healthy")
+    aw.wait_for(lambda: aw.health(name)["verdict"] == "healthy", what="the watcher sees it healthy")
 
     answer = aw.json("services", "connect", name)
     endpoint, credentials = answer["endpoints"][0], answer["credentials"]

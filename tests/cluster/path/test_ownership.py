@@ -81,7 +81,7 @@ def test_a_release_made_by_hand_is_neither_shown_nor_deleted(
     foreign.install_by_hand(foreign.files(tmp_path / "hand", "by-hand"), name, kubeconfig)
     refused = aw.json("install", package(foreign.files), name, "--cluster", "real", "--wait", code=1)
     assert refused["error"]["code"] == "preflight.name_taken"
-    aw.wait_for(lambda: aw.health(name)["code"] == "release.install_failed", 30, "nothing of the other one is seen")
+    aw.wait_for(lambda: aw.health(name)["code"] == "release.install_failed", what="nothing of the other one is seen")
     assert aw.json("services", "show", name)["installed"] is False
     aw.run("services", "uninstall", name, "--delete-data", "--confirm", name, "--wait")
     assert claims(kubectl, name) == [f"data-{name}-set-0", f"{name}-files"]

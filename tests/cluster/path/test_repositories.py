@@ -53,7 +53,7 @@ def test_a_service_from_a_repository_is_upgraded_and_outlives_the_repository(
     assert "1 package" in aw.run("repositories", "add", source, *address)
 
     aw.json("install", chart, name, "--cluster", "real", "--wait")
-    aw.wait_for(lambda: aw.health(name)["verdict"] == "healthy", 30, "the watcher has seen it")
+    aw.wait_for(lambda: aw.health(name)["verdict"] == "healthy", what="the watcher has seen it")
 
     publish(pack(tmp_path, chart, "1.1.0"))
     assert "1 new" in aw.run("repositories", "refresh", source)
@@ -64,5 +64,5 @@ def test_a_service_from_a_repository_is_upgraded_and_outlives_the_repository(
     aw.run("repositories", "remove", source)
     assert source not in aw.run("repositories", "list")
     aw.json("services", "change", name, "--set", "replicaCount=2", "--wait")
-    aw.wait_for(lambda: aw.health(name)["verdict"] == "healthy", 30, "the watcher has seen it")
+    aw.wait_for(lambda: aw.health(name)["verdict"] == "healthy", what="the watcher has seen it")
     assert aw.json("services", "show", name)["desired"]["version"] == "1.1.0"

@@ -9,7 +9,6 @@ import json
 import secrets
 import shutil
 import subprocess
-import time
 from collections.abc import Iterator
 from pathlib import Path
 from typing import Any
@@ -125,7 +124,7 @@ def space(compose: dict[str, dict[str, Any]]) -> Iterator[Space]:
 def test_the_parts_find_each_other_and_install_a_service(space: Space) -> None:
     with httpx.Client(base_url=f"http://{space.address('events')}:8000", headers={"Host": "127.0.0.1:8000"}) as http:
         http.timeout = 60
-        wait_for(lambda: _status(http, "/readyz") == 200, seconds=240)
+        wait_for(lambda: http.get("/readyz").status_code == 200, seconds=240, despite=httpx.TransportError)
         login = {"email": "admin@anywhere.local", "password": PASSWORD}
         http.headers["Authorization"] = f"Bearer {http.post('/api/v1/auth/tokens/', json=login).json()['token']}"
         organization = http.get("/api/v1/account/").json()["organizations"][0]["slug"]
@@ -137,11 +136,3 @@ def test_the_parts_find_each_other_and_install_a_service(space: Space) -> None:
     assert httpx.get(f"{gate}/livez").json() == {"status": "ok"}
     unknown = httpx.get(f"{gate}/agent/00000000-0000-0000-0000-000000000000")
     assert (unknown.status_code, "has an agent" in unknown.text) == (404, True), "it reads the database"
-
-
-def _status(http: httpx.Client, path: str) -> int:
-    try:
-        return http.get(path).status_code
-    except httpx.TransportError:
-        time.sleep(0.5)
-        return 0

@@ -24,6 +24,7 @@ from services.consoles.models import OpenConsole
 from services.consoles.rules import SHELL_CONSOLE
 from services.core.models import Service
 from tests.support import factories
+from tests.support.waiting import PATIENCE
 
 pytestmark = [pytest.mark.django_db(transaction=True), pytest.mark.usefixtures("_database")]
 
@@ -44,7 +45,7 @@ class Browser:
 
     async def read(self, until: str) -> None:
         """Read until a text is printed, or an event of this name came."""
-        async with asyncio.timeout(20):
+        async with asyncio.timeout(PATIENCE):
             while until not in self.printed and until not in [one["event"] for one in self.told]:
                 answer = await self.answers.get()
                 assert answer["type"] != "websocket.close", f"closed: {self.told}"
@@ -73,7 +74,7 @@ async def opened(service: Service, headers: dict[str, str], query: str = "") -> 
     serving = asyncio.create_task(serve(scope, browser.sent.get, browser.answers.put))
     yield browser
     browser.sent.put_nowait({"type": "websocket.disconnect", "code": 1001})
-    async with asyncio.timeout(20):
+    async with asyncio.timeout(PATIENCE):
         await serving
 
 

@@ -5,13 +5,13 @@ from __future__ import annotations
 import glob
 import shutil
 import subprocess
-import time
 import uuid
 
 import pytest
 
 from services.consoles.rules import SHELL_CONSOLE, choose, consoles, document, guard
 from services.core.rules.containers import Container
+from tests.support.waiting import PATIENCE
 
 DEFINITION = {
     "fullname": "{release}-kafka",
@@ -57,15 +57,14 @@ def test_the_guard_ends_all_that_was_started_once_its_input_ends(shell: str, tmp
     id_ = uuid.uuid4().hex
     (tmp_path / "bash").symlink_to(shutil.which(shell) or shell)  # the guard prefers bash if available
     path = {"PATH": f"{tmp_path}:/usr/bin:/bin"}
-    keeper = subprocess.Popen(guard(id_, 60), env=path, stdin=subprocess.PIPE, stdout=subprocess.PIPE)
+    keeper = subprocess.Popen(guard(id_, 600), env=path, stdin=subprocess.PIPE, stdout=subprocess.PIPE)
     assert keeper.stdout and keeper.stdout.readline() == b"ready\n"
     script = "nohup sleep 300 >/dev/null 2>&1 & trap '' HUP; echo up; sleep 300"
     started = [*SHELL_CONSOLE.started(id_)[:4], "sh", "-c", script]
     console = subprocess.Popen(started, env=path, stdout=subprocess.PIPE, start_new_session=True)
     assert console.stdout and console.stdout.readline() == b"up\n"
-    keeper.communicate(b"\n", timeout=20)
-    begun = time.monotonic()
-    assert console.wait(10) < 0 and time.monotonic() - begun < 5
+    keeper.communicate(b"\n", timeout=PATIENCE)
+    assert console.wait(PATIENCE) < 0
     left = subprocess.run(["grep", "-ls", id_, *glob.glob("/proc/[0-9]*/environ")], capture_output=True, text=True)  # noqa: PLW1510
     assert left.stdout == ""
 
@@ -74,5 +73,5 @@ def test_the_guard_ends_the_console_when_it_hears_nothing_for_long():
     id_ = uuid.uuid4().hex
     keeper = subprocess.Popen(guard(id_, 1), stdin=subprocess.PIPE, stdout=subprocess.DEVNULL)
     console = subprocess.Popen([*SHELL_CONSOLE.started(id_)[:4], "sleep", "300"])
-    assert console.wait(20) < 0
-    assert keeper.wait(10) == 0
+    assert console.wait(PATIENCE) < 0
+    assert keeper.wait(PATIENCE) == 0

@@ -22,7 +22,7 @@ from services.forwarding.actions import end_unused
 from services.forwarding.api import sockets
 from services.forwarding.models import PortForward
 from tests.practice.session import Session
-from tests.support.waiting import wait_for
+from tests.support.waiting import PATIENCE, wait_for, wait_for_async
 
 pytestmark = [pytest.mark.django_db(transaction=True), pytest.mark.usefixtures("_database")]
 SESSION = "5b0c7a52-6a3e-4d5e-9b0f-0a4f5d9f7f11"
@@ -41,7 +41,7 @@ class Program:
     async def end(self) -> tuple[bytes, dict[str, Any]]:
         """Return all received bytes and the reason for closing."""
         received, told = b"", {}
-        async with asyncio.timeout(20):
+        async with asyncio.timeout(PATIENCE):
             while (answer := await self.answers.get())["type"] != "websocket.close":
                 received += answer.get("bytes") or b""
                 told = json.loads(answer["text"]) if answer.get("text") else told
@@ -60,7 +60,7 @@ async def opened(service: Service, token: str, query: str = "") -> AsyncIterator
     serving = asyncio.create_task(serve(scope, program.sent.get, program.answers.put))
     yield program
     program.sent.put_nowait({"type": "websocket.disconnect", "code": 1001})
-    async with asyncio.timeout(20):
+    async with asyncio.timeout(PATIENCE):
         await serving
 
 
@@ -119,8 +119,7 @@ async def test_forwarding_requires_permission_to_see_credentials(web, token, mon
     monkeypatch.setattr(live, "CHECK_SECONDS", 0.5)
     async with opened(web, token) as program:
         program.send(b"GET / HTTP/1.1\r\n")  # the response needs the complete header
-        while not await PortForward.objects.aexists():
-            await asyncio.sleep(0.05)
+        await wait_for_async(PortForward.objects.aexists)
         await ApiToken.objects.all().adelete()
         assert (await program.end())[1]["problem"]["status"] == 401
 
@@ -135,13 +134,10 @@ async def test_a_connection_outlives_an_outage_of_the_database(web, token, monke
 
     async with opened(web, token) as program:
         program.send(b"GET / HTTP/1.1\r\n")
-        while not await PortForward.objects.aexists():
-            await asyncio.sleep(0.05)
+        await wait_for_async(PortForward.objects.aexists)
         with monkeypatch.context() as outage:
             outage.setattr(sockets, "_allowed", away)
-            async with asyncio.timeout(10):
-                while len(asked) < 2:
-                    await asyncio.sleep(0.05)
+            await wait_for_async(lambda: len(asked) >= 2)
         program.send(b"Host: web\r\n\r\n")
         assert b"practice cluster" in (await program.end())[0]
 
@@ -149,8 +145,7 @@ async def test_a_connection_outlives_an_outage_of_the_database(web, token, monke
 async def test_connections_are_limited_per_user(web, token, settings):
     settings.FORWARDS_PER_PERSON = 1
     async with opened(web, token):
-        while not await PortForward.objects.aexists():
-            await asyncio.sleep(0.05)
+        await wait_for_async(PortForward.objects.aexists)
         async with opened(web, token) as second:
             assert (await second.end())[1]["problem"]["code"] == "forward.too_many"
     async with opened(web, token) as third:
@@ -177,4 +172,4 @@ async def test_a_client_that_stops_sending_heartbeats_is_disconnected(monkeypatc
     with pytest.raises(TimeoutError):  # the client never sent heartbeats, so none are expected
         await asyncio.wait_for(client.read(), 1)
     program.send("")
-    assert await asyncio.wait_for(client.read(), 10) is None
+    assert await asyncio.wait_for(client.read(), PATIENCE) is None

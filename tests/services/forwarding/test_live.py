@@ -8,6 +8,7 @@ import pytest
 
 from services.forwarding import live
 from services.forwarding.live import Limits, PortStream
+from tests.support.waiting import PATIENCE
 
 LONG = Limits(60, 60)
 
@@ -37,7 +38,7 @@ async def allowed() -> None:
 
 async def run(port: Side, client: Side, limits: Limits = LONG) -> tuple[str, PortStream]:
     stream = PortStream(port, client, limits, allowed)  # type: ignore[arg-type]
-    async with asyncio.timeout(20):
+    async with asyncio.timeout(PATIENCE):
         return await stream.run(), stream
 
 

@@ -19,7 +19,7 @@ from services.logs.live import reader as logs
 from services.logs.live import stalls
 from services.timeline import live as log_counts
 from tests.support.log_reader import Reader
-from tests.support.waiting import wait_for
+from tests.support.waiting import wait_for, wait_for_async
 
 pytestmark = [pytest.mark.django_db(transaction=True), pytest.mark.usefixtures("_database")]
 SECRET = "healthz"  # a word that the containers print
@@ -61,7 +61,7 @@ async def test_two_pods_are_one_log_that_survives_cuts_on_both_sides(service, to
     for _ in range(3):
         await reader.more()
         await reader.cut()
-        await asyncio.sleep(0.3)
+        await asyncio.sleep(0.3)  # lines are written meanwhile
     await reader.more()
     await sync_to_async(practice.configure)(fail="unreachable")
     await asyncio.sleep(0.7)
@@ -73,7 +73,7 @@ async def test_two_pods_are_one_log_that_survives_cuts_on_both_sides(service, to
     late = sum(a > b for a, b in zip(times, times[1:], strict=False))
     assert late < 10, "the lines of both pods are in the order of time"
     assert SECRET not in str(reader.lines) and "GET /•••• 200" in str(reader.lines)
-    assert not api._open.total(), "a stream that was left is not counted any more"
+    await wait_for_async(lambda: not api._open.total(), "a stream that was left is not counted any more")
 
 
 async def test_logs_wait_for_a_reader_who_is_slower(service, practice, install):
@@ -160,11 +160,16 @@ async def test_logs_can_be_paged_filtered_and_downloaded(service, token, install
     async def page(query: str) -> Any:
         return (await Reader(service, token, query).ask("application/json")).json()
 
-    await asyncio.sleep(1.5)
+    async def page_with(lines: int, query: str) -> Any:
+        async def full() -> Any:
+            return len((found := await page(query))["lines"]) >= lines and found
+
+        return await wait_for_async(full, f"{lines} lines for {query}")
+
+    await page_with(101, "limit=101")
     found = await page("limit=30")
     assert len(found["lines"]) == 30 and len(found["containers"]) == 2
-    await asyncio.sleep(0.5)
-    after = await page(f"after={found['id']}&q=ITEMS&level=warning")
+    after = await page_with(1, f"after={found['id']}&q=ITEMS&level=warning")
     assert after["lines"] and all("/items/" in line["text"] for line in after["lines"])
     assert {line["level"] for line in after["lines"]} == {"warning"}
     assert min(line["time"] for line in after["lines"]) > found["lines"][0]["time"]

@@ -22,6 +22,7 @@ from services.metrics.live import metrics
 from services.metrics.selectors.monitoring import OWN_PROMETHEUS
 from tests.charts.chart import ROOT
 from tests.support import factories, fakes
+from tests.support.waiting import PATIENCE
 
 pytestmark = pytest.mark.django_db
 SEEN = {
@@ -264,7 +265,7 @@ def test_queries_do_not_wait_for_current_usage(there, monkeypatch):
     prometheus(there, lambda path, query: asked.set() or one_series(path, query))
 
     def after_a_query(*arguments):
-        assert asked.wait(5)
+        assert asked.wait(PATIENCE)
         return read_usage(*arguments)
 
     monkeypatch.setattr(metrics, "read_usage", after_a_query)

@@ -33,6 +33,7 @@ from services.pages.live import serving, visits
 from services.pages.live.clients import PageClients
 from services.pages.models import ServicePage
 from tests.support import factories
+from tests.support.waiting import PATIENCE, wait_for_async
 
 pytestmark = [pytest.mark.django_db(transaction=True), pytest.mark.usefixtures("_database")]
 MEGABYTE = 1024 * 1024
@@ -74,7 +75,7 @@ async def _answer(request: web.Request) -> web.StreamResponse:
     if "x-amz-date" in request.headers and request.path in ("/", "/shut"):
         return web.Response(status=403, text="<Error><Code>AccessDenied</Code></Error>")
     if request.path == "/stall":
-        await asyncio.sleep(60)
+        await asyncio.sleep(2 * PATIENCE)
     if request.path == "/break":
         response = web.StreamResponse(headers={"Content-Length": "50"})
         await response.prepare(request)
@@ -265,7 +266,7 @@ async def test_a_page_answers_while_a_whole_team_holds_sockets_to_it(gate):
         for _ in range(80):
             socket = gate.http.ws_connect(gate.server.make_url("/talk"), headers=headers, protocols=["notes"])
             await held.enter_async_context(socket)
-        async with asyncio.timeout(10), gate.http.get(gate.server.make_url("/"), headers=headers) as answer:
+        async with asyncio.timeout(PATIENCE), gate.http.get(gate.server.make_url("/"), headers=headers) as answer:
             assert answer.status == 200
 
 
@@ -317,7 +318,7 @@ async def test_a_visit_ends_when_its_authorization_ends(gate, what, monkeypatch)
             "uninstall": lambda: Service.objects.update(state=ServiceState.UNINSTALLED),
         }
         await sync_to_async(ends[what])()
-        async with asyncio.timeout(10):
+        async with asyncio.timeout(PATIENCE):
             assert (await socket.receive()).type in (aiohttp.WSMsgType.CLOSED, aiohttp.WSMsgType.CLOSE)
     assert (await gate.ask(label, cookie=cookie)).status in (401, 403, 404, 409)
 
@@ -336,14 +337,13 @@ async def test_a_visit_still_ends_after_the_database_was_away(gate, monkeypatch)
     async with gate.http.ws_connect(gate.server.make_url("/talk"), headers=headers) as socket:
         with monkeypatch.context() as outage:
             outage.setattr(actions, "visited_page", away)
-            while not asked:
-                await asyncio.sleep(0.05)
+            await wait_for_async(lambda: asked)
             answer = await gate.ask(label, cookie=cookie)
             assert (answer.status, "its database" in await answer.text()) == (503, True)
         await socket.send_str("here")
         assert await socket.receive_str() == "here"
         await sync_to_async(browser.logout)()
-        async with asyncio.timeout(5):
+        async with asyncio.timeout(PATIENCE):
             assert (await socket.receive()).type in (aiohttp.WSMsgType.CLOSED, aiohttp.WSMsgType.CLOSE)
 
 
@@ -367,7 +367,7 @@ async def test_wrong_cookies_leave_nothing_behind(gate):
 async def test_an_error_page_gives_the_reason_and_links_to_the_service(gate, error, words):
     label, cookie, _ = await entered(gate)
     gate.ports["error"] = error
-    answer = await asyncio.wait_for(gate.ask(label, cookie=cookie, headers=NAVIGATION), 5)
+    answer = await asyncio.wait_for(gate.ask(label, cookie=cookie, headers=NAVIGATION), PATIENCE)
     text = await answer.text()
     assert answer.status >= 400 and words in text
     assert f"http://portal.example/o/acme/services/{gate.service.pk}" in text

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import asyncio
 import threading
-import time
 from collections.abc import Callable, Iterator
 from dataclasses import dataclass
 from pathlib import Path
@@ -27,6 +26,8 @@ from tests.practice.conftest import PracticeServer
 from tests.practice.session import Session
 from tests.support import factories
 from tests.support.charts import write_chart
+from tests.support.health import wait_for_health
+from tests.support.waiting import PATIENCE
 
 QUICK = Intervals(
     sync=0.3,
@@ -150,7 +151,7 @@ class Running:
         """Stop the watcher and wait for its thread; re-raise its failure, if any."""
         if self._thread.is_alive() and self._task is not None:
             self._loop.call_soon_threadsafe(self._task.cancel)
-        self._thread.join(20)
+        self._thread.join(PATIENCE)
         assert not self._thread.is_alive(), "the watcher does not end"
         if self.failure is not None:
             raise self.failure
@@ -173,15 +174,4 @@ def watch() -> Iterator[Callable[..., Running]]:
 @pytest.fixture
 def until() -> Callable[..., Service]:
     """Return a function that waits until a service has a verdict (and a health code)."""
-
-    def wait(service: Service, verdict: str, code: str | None = None, seconds: float = 20.0) -> Service:
-        ends = time.monotonic() + seconds
-        while True:
-            service.refresh_from_db()
-            if service.verdict == verdict and code in (None, service.health_code):
-                return service
-            seen = f"{service.verdict} {service.health_code}: {service.reason}"
-            assert time.monotonic() < ends, f"wanted {verdict} {code}, saw {seen}"
-            time.sleep(0.05)
-
-    return wait
+    return wait_for_health

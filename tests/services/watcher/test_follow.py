@@ -14,6 +14,7 @@ from anywhere.kubernetes.health_inputs import Kept
 from services.watcher import follow
 from services.watcher.follow import FIRST_WAIT, Follower
 from services.watcher.sources import SOURCES, ObjectSource
+from tests.support.waiting import PATIENCE, wait_for_async
 
 PODS = next(source for source in SOURCES if source.kind == "Pod")
 Script = list[Any]
@@ -101,7 +102,7 @@ async def follow_script(stream: ScriptedStream, source: ObjectSource = PODS) -> 
     """Return the recorded calls once the script has ended."""
     sink = Noted()
     task = asyncio.create_task(Follower(stream, source, sink).run())  # type: ignore[arg-type]
-    await asyncio.wait_for(stream.done.wait(), 20)
+    await asyncio.wait_for(stream.done.wait(), PATIENCE)
     task.cancel()
     with contextlib.suppress(asyncio.CancelledError):
         await task
@@ -164,9 +165,7 @@ async def test_a_forbidden_kind_is_reported() -> None:
     stream = ScriptedStream(Forbidden("secrets is forbidden"))
     sink = Noted()
     task = asyncio.create_task(Follower(stream, PODS, sink).run())  # type: ignore[arg-type]
-    async with asyncio.timeout(5):
-        while not sink.blind:
-            await asyncio.sleep(0.01)
+    await wait_for_async(lambda: sink.blind)
     task.cancel()
     assert sink.blind == ["Pod"]
 

@@ -61,7 +61,7 @@ def test_a_crash_loop_is_seen_and_so_is_its_end(
     here = place(fail="crash_loop")
     service = here.install("shop", chart)
     watch()
-    until(service, "failed", "container.exited", seconds=40)
+    until(service, "failed", "container.exited")
     here.session.configure(fail=None)
     here.apply(service, chart, image="docker.io/library/nginx:1.28")
     until(service, "healthy")
@@ -153,9 +153,9 @@ def test_interrupted_watches_and_expired_resource_versions_lose_nothing(
     for tag in ("missing", "1.28", "missing", "1.27"):
         here.apply(service, chart, image=f"docker.io/library/nginx:{tag}")
         if tag == "missing":
-            until(service, "degraded", "image.not_found", seconds=30)
+            until(service, "degraded", "image.not_found")
         else:
-            until(service, "healthy", seconds=30)
+            until(service, "healthy")
 
 
 def test_a_new_service_in_a_new_namespace_is_taken_up_while_it_runs(

@@ -21,6 +21,7 @@ from services.watcher.follow import INITIAL_END
 from services.watcher.health_updates import HealthUpdate, ShownHealth
 from services.watcher.object_cache import Manifest, Reference, WatchedService
 from tests.services.watcher.conftest import QUICK
+from tests.support.waiting import wait_for_async
 
 CASES = Path(__file__).parents[2] / "anywhere/kubernetes/health"
 OBJECTS = [path for path in sorted(CASES.glob("*/*.yaml")) if path.parent.name not in ("service", "cause")]
@@ -147,12 +148,8 @@ async def test_a_problem_of_an_object_reaches_the_verdict(api_version: str, kind
     api = Api(api_version, kind, {"apiVersion": api_version, "kind": kind, "metadata": meta, **body})
     task = asyncio.create_task(watch._watch(api))  # type: ignore[arg-type]
     try:
-        async with asyncio.timeout(10):
-            while code not in news.codes:
-                assert not task.done(), task.exception()
-                await asyncio.sleep(0.01)
-    except TimeoutError:
-        pytest.fail(f"wanted {code}, saw {news.codes}")
+        await wait_for_async(lambda: code in news.codes or task.done(), lambda: f"{code}, not {news.codes}")
+        assert not task.done(), task.exception()
     finally:
         task.cancel()
         with contextlib.suppress(asyncio.CancelledError):

@@ -142,19 +142,13 @@ describe('connecting', () => {
     await user.click(within(dialog).getByRole('textbox', { name: 'Kubeconfig' }))
     await user.paste('apiVersion: v1')
     expect(
-      await within(dialog).findByText(
-        clusterTexts.kubeconfigRead('k8s.asia.example', 'admin', 'token'),
-        {},
-        { timeout: 3000 },
-      ),
+      await within(dialog).findByText(clusterTexts.kubeconfigRead('k8s.asia.example', 'admin', 'token')),
     ).toBeInTheDocument()
     expect(within(dialog).getByText('anywhere-system')).toBeInTheDocument()
     expect(within(dialog).getByRole('textbox', { name: 'Name' })).toHaveValue('asia')
     expect(await violations()).toEqual([])
     await user.click(within(dialog).getByRole('radio', { name: /ci/ }))
-    await waitFor(() => expect(inspections.at(-1)?.body).toEqual({ kubeconfig: 'apiVersion: v1', context: 'ci' }), {
-      timeout: 3000,
-    })
+    await waitFor(() => expect(inspections.at(-1)?.body).toEqual({ kubeconfig: 'apiVersion: v1', context: 'ci' }))
     await waitFor(() => expect(within(dialog).getByRole('button', { name: 'Connect' })).toBeEnabled())
     await user.click(within(dialog).getByRole('button', { name: 'Connect' }))
     await waitFor(() => expect(path()).toBe('/o/tern/operations/o1'))
@@ -178,12 +172,8 @@ describe('connecting', () => {
     await user.paste('x')
     await user.click(within(dialog).getByText(clusterTexts.oneNamespace))
     await user.type(within(dialog).getByRole('textbox', { name: 'Namespace' }), 'team')
-    await waitFor(() => expect(inspections.at(-1)?.body).toEqual({ kubeconfig: 'x', namespace: 'team' }), {
-      timeout: 3000,
-    })
-    await waitFor(() => expect(within(dialog).getByRole('button', { name: 'Connect' })).toBeEnabled(), {
-      timeout: 3000,
-    })
+    await waitFor(() => expect(inspections.at(-1)?.body).toEqual({ kubeconfig: 'x', namespace: 'team' }))
+    await waitFor(() => expect(within(dialog).getByRole('button', { name: 'Connect' })).toBeEnabled())
     await user.click(within(dialog).getByRole('button', { name: 'Connect' }))
     await waitFor(() => expect(path()).toBe('/o/tern/operations/o1'))
     expect(calls[0]?.body).toEqual({ name: 'asia', kubeconfig: 'x', namespace: 'team' })
@@ -209,7 +199,7 @@ describe('connecting', () => {
     await user.click(within(dialog).getByRole('radio', { name: /Upload a kubeconfig/ }))
     await user.click(within(dialog).getByRole('textbox', { name: 'Kubeconfig' }))
     await user.paste('x')
-    expect(await within(dialog).findByText('It runs a command to sign in', {}, { timeout: 3000 })).toBeInTheDocument()
+    expect(await within(dialog).findByText('It runs a command to sign in')).toBeInTheDocument()
     expect(within(dialog).getByText('Use a token.')).toBeInTheDocument()
     expect(within(dialog).getByRole('button', { name: 'Connect' })).toBeDisabled()
   })
@@ -228,9 +218,7 @@ describe('connecting', () => {
     await user.click(within(dialog).getByRole('radio', { name: /Upload a kubeconfig/ }))
     await user.click(within(dialog).getByRole('textbox', { name: 'Kubeconfig' }))
     await user.paste('x')
-    await waitFor(() => expect(within(dialog).getByRole('button', { name: 'Connect' })).toBeEnabled(), {
-      timeout: 3000,
-    })
+    await waitFor(() => expect(within(dialog).getByRole('button', { name: 'Connect' })).toBeEnabled())
     await user.click(within(dialog).getByRole('button', { name: 'Connect' }))
     expect(await within(dialog).findByText('There is a cluster of this name.')).toBeInTheDocument()
     expect(within(dialog).getByRole('textbox', { name: 'Name' })).toHaveAttribute('aria-invalid', 'true')
@@ -270,7 +258,7 @@ describe('connecting', () => {
     expect(await violations()).toEqual([])
     answer('get', 'organizations/tern/clusters/join/j1/', { ...join, state: 'joined', cluster: 'c1', operation: 'o1' })
     announce({ joins: ['j1'] })
-    await waitFor(() => expect(path()).toBe('/o/tern/clusters/c1'), { timeout: 5000 })
+    await waitFor(() => expect(path()).toBe('/o/tern/clusters/c1'))
   })
 
   test('by a command: a refusal is shown and the command stays; an expired one is replaced', async () => {
@@ -282,12 +270,12 @@ describe('connecting', () => {
     }
     answer('get', 'organizations/tern/clusters/join/j1/', { ...join, kubectl_context: 'admin@old', refusal })
     const { user } = await askForCommand()
-    expect(await screen.findByText(refusal.title, {}, { timeout: 5000 })).toBeInTheDocument()
+    expect(await screen.findByText(refusal.title)).toBeInTheDocument()
     expect(screen.getByRole('link', { name: 'Open that cluster' })).toHaveAttribute('href', '/o/tern/clusters/c1')
     expect(screen.getByText(join.command)).toBeInTheDocument()
     answer('get', 'organizations/tern/clusters/join/j1/', { ...join, state: 'expired' })
     announce({ joins: ['j1'] })
-    expect(await screen.findByText(clusterTexts.commandExpired, {}, { timeout: 5000 })).toBeInTheDocument()
+    expect(await screen.findByText(clusterTexts.commandExpired)).toBeInTheDocument()
     expect(screen.queryByText(join.command)).not.toBeInTheDocument()
     await user.click(screen.getByRole('button', { name: 'Get a new command' }))
     expect(await screen.findByRole('button', { name: 'Get the command' })).toBeInTheDocument()
@@ -399,10 +387,8 @@ describe('one cluster', () => {
     expect(within(dialog).getByRole('button', { name: 'Replace' })).toBeDisabled()
     await user.click(within(dialog).getByRole('textbox', { name: 'Kubeconfig' }))
     await user.paste('y')
-    await user.click(await within(dialog).findByRole('radio', { name: /ci/ }, { timeout: 3000 }))
-    await waitFor(() => expect(within(dialog).getByRole('button', { name: 'Replace' })).toBeEnabled(), {
-      timeout: 3000,
-    })
+    await user.click(await within(dialog).findByRole('radio', { name: /ci/ }))
+    await waitFor(() => expect(within(dialog).getByRole('button', { name: 'Replace' })).toBeEnabled())
     await user.click(within(dialog).getByRole('button', { name: 'Replace' }))
     await waitFor(() => expect(path()).toBe('/o/tern/operations/o1'))
     expect(calls[0]?.body).toEqual({ kubeconfig: 'y', context: 'ci' })

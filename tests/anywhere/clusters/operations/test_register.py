@@ -21,6 +21,7 @@ from anywhere.operations.models import Operation, OperationEvent
 from tests.anywhere.clusters.conftest import SERVER
 from tests.anywhere.clusters.kubeconfigs import TOKEN, b64, certificate, text
 from tests.support.fakes import FAKES
+from tests.support.heartbeats import wait_until_stops_are_noticed
 
 pytestmark = pytest.mark.django_db(transaction=True)
 
@@ -242,9 +243,7 @@ def test_cancelling_deletes_the_credential_and_lists_leftover_objects(fake, acme
         original(verb, what)
         if verb == "token_request":
             operations.cancel(operation)
-            import time
-
-            time.sleep(1.5)
+            wait_until_stops_are_noticed()
 
     fake.called = cancel_at_the_token
     ended = carry_out(operation)

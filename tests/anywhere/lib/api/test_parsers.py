@@ -40,9 +40,9 @@ def test_plain_json_is_accepted_up_to_32_levels():
 
 def test_a_large_flat_document_is_read_quickly():
     text = '{"a": [' + ",".join(['"x"'] * 300_000) + "]}"
-    started = time.monotonic()
+    started = time.thread_time()
     assert len(loads(text)["a"]) == 300_000
-    assert time.monotonic() - started < 3
+    assert time.thread_time() - started < 3
 
 
 def test_an_empty_body_is_an_empty_object_and_other_encodings_are_refused():

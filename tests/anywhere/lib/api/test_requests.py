@@ -15,6 +15,7 @@ from anywhere.accounts.models import AuditEntry, IdempotencyRecord, Organization
 from anywhere.lib.api import idempotency
 from anywhere.lib.errors import AppError
 from tests.support import factories
+from tests.support.waiting import PATIENCE
 
 pytestmark = pytest.mark.django_db
 ORGANIZATIONS = "/api/v1/organizations/"
@@ -186,16 +187,16 @@ def test_a_concurrent_request_with_the_same_idempotency_key_returns_409(alice):
             with transaction.atomic():
                 assert idempotency.try_lock_until_commit(f"{alice.pk}\n{ORGANIZATIONS}\nk1")
                 holds.set()
-                finish.wait(10)
+                finish.wait(PATIENCE)
         finally:
             connection.close()
 
     worker = threading.Thread(target=first)
     worker.start()
-    assert holds.wait(10)
+    assert holds.wait(PATIENCE)
     assert code(post(client, {"name": "Blue"})) == (409, "idempotency.in_flight")
     finish.set()
-    worker.join(10)
+    worker.join(PATIENCE)
     assert post(client, {"name": "Blue"}).status_code == 201
 
 

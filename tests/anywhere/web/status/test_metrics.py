@@ -6,7 +6,6 @@ import os
 import platform
 import re
 import subprocess
-import time
 from datetime import timedelta
 
 import httpx2 as httpx
@@ -23,6 +22,7 @@ from anywhere.lib import counters, redis_client
 from anywhere.operations import actions, ended, process_heartbeats
 from anywhere.operations.models import Operation, State
 from tests.support import factories
+from tests.support.waiting import PATIENCE, wait_for
 
 TOKEN = "only-for-prometheus"
 
@@ -154,34 +154,18 @@ def test_two_web_processes_give_the_same_sums(tmp_path):
         for port in ports
     ]
     try:
-        webs = [httpx.Client(base_url=f"http://127.0.0.1:{port}") for port in ports]
+        webs = [httpx.Client(base_url=f"http://127.0.0.1:{port}", timeout=PATIENCE) for port in ports]
         for web in webs:
-            _wait_for(web)
+            wait_for(lambda web=web: web.get("/healthz").status_code == 200, despite=httpx.TransportError)
         for web, times in zip(webs, (3, 5), strict=True):
             for _ in range(times):
                 assert web.get("/api/v1/clusters/").status_code == 404
-        until = time.monotonic() + 20
-        sums: set[float] = set()
-        while sums != {8.0} and time.monotonic() < until:
-            sums = {_not_found(web) for web in webs}
-            time.sleep(0.3)
-        assert sums == {8.0}
+        wait_for(lambda: {_not_found(web) for web in webs} == {8.0}, lambda: [_not_found(web) for web in webs])
     finally:
         for process in processes:
             process.terminate()
         for process in processes:
-            process.wait(20)
-
-
-def _wait_for(web: httpx.Client) -> None:
-    until = time.monotonic() + 60
-    while True:
-        try:
-            assert web.get("/healthz").status_code == 200
-            return
-        except httpx.TransportError:
-            assert time.monotonic() < until
-            time.sleep(0.2)
+            process.wait(PATIENCE)
 
 
 def _not_found(web: httpx.Client) -> float:

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import shutil
-import time
 from dataclasses import replace
 from datetime import datetime, timedelta
 
@@ -25,6 +24,7 @@ from services.core.models import Revision, Service, Sighting
 from services.core.operations import failures, recovery
 from tests.services.core.operations.conftest import Killed, World, due, finish, let_pass, work, work_until_killed
 from tests.support.clock import set_database_clock
+from tests.support.heartbeats import wait_until_stops_are_noticed
 
 pytestmark = pytest.mark.django_db(transaction=True)
 
@@ -330,7 +330,7 @@ def test_a_cancel_before_any_call_says_what_was_left_and_a_retry_finishes(world)
 
         def ask(asked: Operation = operation) -> None:
             operations.cancel(asked)
-            time.sleep(0.3)  # time for the heartbeat to notice
+            wait_until_stops_are_noticed()
 
         world.cell.plan(number, ask)
         work(operation)
@@ -367,7 +367,7 @@ def test_a_newer_request_at_any_call_supersedes_the_install_and_its_values_win(w
 
         def intend(service: Service = service, newer: list[Operation] = newer) -> None:
             newer.append(world.change(service, values={"replicas": 4}))
-            time.sleep(0.3)
+            wait_until_stops_are_noticed()
 
         world.cell.plan(number, intend)
         work(operation)

@@ -2,8 +2,6 @@
 
 from __future__ import annotations
 
-import time
-
 import pytest
 
 from anywhere.helm.errors import HelmFailed
@@ -12,6 +10,7 @@ from services.core.actions import service_requests
 from services.core.models import Service
 from services.core.operations import hooks
 from tests.services.core.operations.conftest import MortalHelm, finish, work
+from tests.support.waiting import wait_for
 
 pytestmark = pytest.mark.django_db(transaction=True)
 
@@ -139,10 +138,7 @@ def test_a_hook_whose_image_is_not_there_ends_the_wait_with_the_reason(world, mo
         status = {"phase": "Pending", "containerStatuses": [{"name": "m", "image": "store:none",
                                                              "state": {"waiting": waiting}}]}  # fmt: skip
         self.cluster.put({"apiVersion": "v1", "kind": "Pod", "metadata": meta, "status": status})
-        ends = time.monotonic() + 10
-        while not should_abort():
-            assert time.monotonic() < ends, "the wait goes on"
-            time.sleep(0.02)
+        wait_for(should_abort, "the wait ends")
         raise Stopped("The operation was stopped.", outcome_unknown=True)
 
     monkeypatch.setattr(MortalHelm, "install_or_upgrade", install_or_upgrade)

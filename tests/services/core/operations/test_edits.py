@@ -16,6 +16,7 @@ from services.core.models import Service
 from services.core.operations import hooks
 from tests.services.core.operations.conftest import World, finish, work
 from tests.support import factories
+from tests.support.waiting import PATIENCE
 
 pytestmark = pytest.mark.django_db(transaction=True)
 
@@ -91,7 +92,7 @@ def test_two_people_who_change_different_values_at_the_same_time_both_get_their_
     start = Barrier(2)
 
     def edit(values: dict[str, object]) -> None:
-        start.wait(10)
+        start.wait(PATIENCE)
         patch(world, service, values=values)
         connection.close()
 
@@ -99,7 +100,7 @@ def test_two_people_who_change_different_values_at_the_same_time_both_get_their_
     for person in people:
         person.start()
     for person in people:
-        person.join(30)
+        person.join(PATIENCE)
     for operation in Operation.objects.filter(subject_id=service.pk, state="queued"):
         work(operation)
     assert {"image": "store:1.7", "size": "3Gi"}.items() <= world.cell.applied[-1].items()

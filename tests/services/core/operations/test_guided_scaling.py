@@ -22,6 +22,7 @@ from tests.catalog.archives import chart
 from tests.services.core.operations import conftest
 from tests.services.core.operations.conftest import Cell, Killed, World, due, finish, work, work_until_killed
 from tests.support import factories, fakes
+from tests.support.heartbeats import wait_until_stops_are_noticed
 
 pytestmark = pytest.mark.django_db(transaction=True)
 
@@ -405,9 +406,7 @@ def test_a_cancel_between_steps_says_what_is_left(ring):
 
     def cancel(namespace: str, pod: str, command: list[str]) -> SimulatedResult:
         operations.cancel(operation)
-        import time
-
-        time.sleep(0.3)  # time for the heartbeat to notice
+        wait_until_stops_are_noticed()
         return answer(namespace, pod, command)
 
     ring.cell.commands = cancel

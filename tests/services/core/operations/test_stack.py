@@ -42,6 +42,7 @@ from tests.services.core.operations.conftest import (  # fmt: skip
     work_until_killed,
 )
 from tests.support.row_locks import wait_until_blocking
+from tests.support.waiting import PATIENCE
 
 pytestmark = pytest.mark.django_db(transaction=True)
 
@@ -630,7 +631,7 @@ def test_a_change_of_a_stack_and_its_worker_never_wait_for_each_other(world, pai
     def begin(verb: str, what: str) -> None:
         if verb == "template" and not holds.is_set():
             asking.start()
-            assert holds.wait(5)
+            assert holds.wait(PATIENCE)
         world.cell.calls.append((verb, what))
 
     world.cell.called = begin

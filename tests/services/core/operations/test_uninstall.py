@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import threading
-import time
 
 import pytest
 from django.db import connection, transaction
@@ -14,7 +13,9 @@ from services.core.actions import service_requests
 from services.core.errors import ConfirmationMissing, ServiceUninstalled
 from services.core.models import Service, Stack
 from tests.services.core.operations.conftest import Killed, World, due, finish, work, work_until_killed
+from tests.support.heartbeats import wait_until_stops_are_noticed
 from tests.support.row_locks import wait_until_blocking
+from tests.support.waiting import PATIENCE
 
 pytestmark = pytest.mark.django_db(transaction=True)
 
@@ -165,7 +166,7 @@ def test_an_uninstall_supersedes_a_running_install(world):
 
     def change_of_mind() -> None:
         asked.append(service_requests.request_uninstall(service, world.owner, delete_data=False, confirm=""))
-        time.sleep(0.3)
+        wait_until_stops_are_noticed()
 
     world.cell.plan(8, change_of_mind)
     assert work(install) == "superseded"
@@ -217,7 +218,7 @@ def test_an_uninstall_that_was_cancelled_after_the_release_was_gone_is_finished_
 
     def cancel() -> None:
         operations.cancel(first)
-        time.sleep(0.3)
+        wait_until_stops_are_noticed()
 
     world.cell.plan(last - 1, cancel)  # during the check that all is gone
     assert work(first) == "cancelled"
@@ -264,7 +265,7 @@ def test_a_change_of_a_stack_and_an_uninstall_of_its_last_service_never_wait_for
     def begin(verb: str, what: str) -> None:
         if verb == "uninstall":
             asking.start()
-            assert holds.wait(5)
+            assert holds.wait(PATIENCE)
         world.cell.calls.append((verb, what))
 
     world.cell.called = begin

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import time
 from typing import Any
 
 import pytest
@@ -13,6 +12,7 @@ from services.core.actions import service_requests
 from services.core.errors import ChangeRefused
 from services.core.operations import volume_expansion
 from tests.services.core.operations.conftest import Killed, World, finish, work, work_until_killed
+from tests.support.heartbeats import wait_until_stops_are_noticed
 
 pytestmark = pytest.mark.django_db(transaction=True)
 
@@ -114,7 +114,7 @@ def test_a_cancel_while_the_stateful_set_is_recreated_leaves_no_orphaned_pods(wo
         note(verb, what)
         if verb == "delete":
             operations.cancel(operation)
-            time.sleep(0.3)  # time for the heartbeat to notice
+            wait_until_stops_are_noticed()
 
     note: Any = world.cell.called
     world.cell.called = cancel_after_the_delete
