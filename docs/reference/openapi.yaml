@@ -3828,6 +3828,13 @@ paths:
       description: Return a page of services, newest first unless `sort` says otherwise.
       parameters:
       - in: query
+        name: category
+        schema:
+          type: array
+          items:
+            type: string
+        description: Category of the package, such as `databases`. May be repeated.
+      - in: query
         name: cluster
         schema:
           type: array
@@ -4086,6 +4093,13 @@ paths:
       description: Return a page of service summaries, worst health first unless `sort`
         says otherwise.
       parameters:
+      - in: query
+        name: category
+        schema:
+          type: array
+          items:
+            type: string
+        description: Category of the package, such as `databases`. May be repeated.
       - in: query
         name: cluster
         schema:
@@ -14073,9 +14087,12 @@ components:
           type: string
         icon_url:
           type: string
+        category:
+          type: string
         counts:
           $ref: '#/components/schemas/VerdictCounts'
       required:
+      - category
       - counts
       - icon_url
       - name

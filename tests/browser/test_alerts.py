@@ -78,7 +78,7 @@ def test_a_failure_alert_is_sent_shown_acknowledged_and_resolved(
     expect(page.get_by_text(area_text("alerts", "alertTexts.testDelivered"))).to_be_visible(timeout=PATIENT)
     assert len(receiver.messages) == 1
 
-    page.get_by_role("navigation", name="Alerts").get_by_role("link", name="Alerts").click()
+    page.get_by_role("navigation", name="Main", exact=True).get_by_role("link", name="Alerts").click()
     expect(page.get_by_role("button", name="Test On call")).to_have_count(0, timeout=PATIENT)
     expect(all_well).to_contain_text(area_text("alerts", "alertTexts.sentTo", ["On call"]), timeout=PATIENT)
     api.behave(cluster, fail="crash_loop")

@@ -9,7 +9,7 @@ import pytest
 from playwright.sync_api import Page, expect
 
 from tests.support.browser import Seat
-from tests.support.wording import ANY, area_text, exported, like, operation_title
+from tests.support.wording import area_text, audit_sentence, operation_title
 
 PATIENT = 60_000
 
@@ -21,9 +21,9 @@ def org(api: Any) -> str:
 
 
 def choose(page: Page, action: str) -> None:
-    """Choose from the page's menu of actions."""
-    page.get_by_role("button", name="More", exact=True).first.click()
-    page.get_by_role("menuitem", name=action).click()
+    """Press a button in the settings of the open cluster."""
+    page.get_by_role("navigation", name="Cluster").get_by_role("link", name="Settings").click()
+    page.get_by_role("button", name=action, exact=True).click()
 
 
 def test_a_cluster_is_renamed_and_found_under_its_new_name(sit: Callable[..., Seat], api: Any, org: str) -> None:
@@ -55,8 +55,8 @@ def test_a_cluster_is_renamed_and_found_under_its_new_name(sit: Callable[..., Se
     page = seat.open(f"/o/{org}/services/{operation['subject']['id']}")
     expect(page.get_by_role("main").get_by_role("link", name="rehearsal")).to_be_visible(timeout=PATIENT)
     page = seat.open(f"/o/{org}/activity")
-    renamed = exported("features/activity/rules/sentence", "actionText", "cluster.rename")
-    expect(page.get_by_role("main")).to_contain_text(like(f"{renamed}{ANY}rehearsal"), timeout=PATIENT)
+    renamed = audit_sentence("cluster.rename", "rehearsal", before="nursery")
+    expect(page.get_by_role("main")).to_contain_text(renamed, timeout=PATIENT)
     assert seat.faults() == []
 
 
@@ -85,7 +85,7 @@ def test_on_a_phone_menus_are_touch_sized_and_a_dialog_footer_covers_no_field(
     cluster = api.practice(org, "pocket")
     seat = sit(width=360, height=740)
     page = seat.open(f"/o/{org}/clusters/{cluster}")
-    page.get_by_role("main").get_by_role("button", name="More", exact=True).first.click()
+    page.get_by_role("button", name="More", exact=True).click()
     page.get_by_role("menu").wait_for()
     heights = page.get_by_role("menuitem").evaluate_all("items => items.map((item) => item.offsetHeight)")
     assert min(heights) >= 44

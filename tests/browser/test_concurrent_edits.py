@@ -44,7 +44,7 @@ def refusal(*fields: str) -> str:
 def test_editing_an_alert_channel_keeps_a_concurrent_change(sit: Callable[..., Seat], api: Any, org: str) -> None:
     body = {"kind": "webhook", "name": "Pager", "settings": {"url": f"http://127.0.0.1:{free_ports()}/alerts"}}
     address = f"channels/{api.call('POST', f'organizations/{org}/channels/', body)['id']}/"
-    page = sit(height=600).open(f"/o/{org}/alerts/channels")
+    page = sit(height=600).open(f"/o/{org}/settings/channels")
     dialog = edit(page, "Pager")
     dialog.get_by_label("Name", exact=True).fill("On call")
     api.call("PATCH", address, {"severities": ["critical"]})
@@ -68,7 +68,7 @@ def test_editing_a_repository_keeps_a_concurrent_change(
 ) -> None:
     added = api.call("POST", f"organizations/{org}/repositories/", {"url": repository.url, "name": "shelf"})
     address = f"repositories/{api.finished(added)['subject']['id']}/"
-    page = sit().open(f"/o/{org}/repositories")
+    page = sit().open(f"/o/{org}/settings/repositories")
     dialog = edit(page, "shelf")
     api.call("PATCH", address, {"charts": ["web"]})
     dialog.get_by_role("button", name="Save").click()
@@ -161,9 +161,8 @@ def test_editing_cluster_labels_or_name_keeps_a_concurrent_change(sit: Callable[
     expect(dialog).to_have_count(0, timeout=WAIT)
     assert api.call("GET", address)["labels"] == {"team": "payments", "env": "prod", "tier": "1"}
 
-    page = seat.open(f"/o/{org}/clusters/{cluster}")
-    page.get_by_role("button", name="More").click()
-    page.get_by_role("menuitem", name="Rename").click()
+    page = seat.open(f"/o/{org}/clusters/{cluster}/settings")
+    page.get_by_role("button", name="Rename").click()
     dialog.get_by_label("Name", exact=True).fill("mine")
     api.call("PATCH", f"clusters/{cluster}/", {"name": "theirs"})
     dialog.get_by_role("button", name="Rename").click()

@@ -97,7 +97,7 @@ def test_single_key_shortcuts_navigate_and_are_disabled_in_fields(sit: Callable[
 
 
 def test_a_dialog_traps_and_restores_the_focus(sit: Callable[..., Seat], org: str) -> None:
-    page = sit().open(f"/o/{org}/account")
+    page = sit().open("/account/tokens")
     opener = page.get_by_role("button", name="New token")
     opener.focus()
     page.keyboard.press("Enter")
@@ -158,7 +158,7 @@ def test_the_skip_link_leads_past_the_side_bar(sit: Callable[..., Seat], org: st
 def test_entries_of_a_menu_are_large_enough_to_hit(sit: Callable[..., Seat], org: str) -> None:
     page = sit().open(f"/o/{org}")
     page.get_by_role("button", name="You:").click()
-    entry = page.get_by_role("menuitem", name="Account and tokens")
+    entry = page.get_by_role("menuitem", name="Account")
     expect(entry).to_be_visible()
     box = entry.bounding_box()
     assert box is not None and box["height"] >= 28  # including padding, whichever style sheet loaded last

@@ -54,12 +54,13 @@ def record_traffic(page: Page) -> tuple[list[int], Counter[str]]:
 
 
 IDLE = {
-    "organization": ["", "/services", "/activity", "/operations", "/clusters", "/alerts", "/repositories", "/people"],
+    "organization": ["", "/services", "/activity", "/activity/operations", "/clusters", "/alerts"],
+    "settings": ["/settings", "/settings/repositories", "/settings/members", "/stacks", "/p/anywhere"],
     "others": ["/catalogue", "/catalogue/valkey/install", "/clusters/{cluster}", "/operations/{operation}", "/volumes"],
     "service": [
         f"/services/{{service}}/{tab}" for tab in "metrics timeline console logs connect history events".split()
     ],
-    "portal": ["/usage", "/services/{service}", "/p/anywhere/packages", "/p/anywhere/rollouts", "/status"],
+    "portal": ["/usage", "/services/{service}", "/p/anywhere/packages", "/p/anywhere/rollouts", "/admin/status"],
 }
 
 
@@ -71,7 +72,7 @@ def test_idle_pages_load_next_to_nothing(sit: Callable[..., Seat], api: Any, org
     for path in IDLE[group]:
         seat = sit()
         seat.page.clock.install()
-        pages[path] = seat.open(path if path.startswith(("/p/", "/status")) else f"/o/{org}{path.format(**ids)}")
+        pages[path] = seat.open(path if path.startswith(("/p/", "/admin/status")) else f"/o/{org}{path.format(**ids)}")
 
     def run_for(milliseconds: int, then_wait: int) -> None:
         for page in pages.values():

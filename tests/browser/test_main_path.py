@@ -11,7 +11,7 @@ from playwright.sync_api import Page, expect
 
 from services.core.rules.changes import restart_text
 from tests.support.browser import Seat
-from tests.support.wording import area_text, exported, operation_title, verdict_word
+from tests.support.wording import area_text, audit_sentence, operation_title, verdict_word
 
 pytestmark = pytest.mark.smoke
 
@@ -100,8 +100,8 @@ def _connects(page: Page) -> None:
     credentials.get_by_role("button", name="Hide").click()
     assert secret not in page.content()
     page.get_by_role("navigation", name="Main", exact=True).get_by_role("link", name="Activity").click()
-    revealed = exported("features/activity/rules/sentence", "actionText", "service.reveal_credentials")
-    expect(page.get_by_role("main")).to_contain_text(f"{revealed} orders-db", timeout=PATIENT)
+    revealed = audit_sentence("service.reveal_credentials", "orders-db")
+    expect(page.get_by_role("main")).to_contain_text(revealed, timeout=PATIENT)
     page.go_back()
 
 

@@ -30,7 +30,7 @@ PAGES = {
     "uninstall": "/o/{org}/services/{service}?do=uninstall",
     "restart": "/o/{org}/services/{service}?do=restart",
     "labels of a service": "/o/{org}/services/{service}?do=label",
-    "operations": "/o/{org}/operations",
+    "operations": "/o/{org}/activity/operations",
     "operation that is done": "/o/{org}/operations/{done}",
     "operation that failed": "/o/{org}/operations/{failed}",
     "catalogue": "/o/{org}/catalogue",
@@ -44,21 +44,36 @@ PAGES = {
     "operation of a stack": "/o/{org}/operations/{stacked}",
     "service of a stack": "/o/{org}/services/{member}",
     "uninstall of a service that others are bound to": "/o/{org}/services/{member}?do=uninstall",
-    "repositories": "/o/{org}/repositories",
+    "repositories": "/o/{org}/settings/repositories",
     "usage": "/o/{org}/usage",
     "clusters": "/o/{org}/clusters",
     "cluster": "/o/{org}/clusters/{cluster}",
+    "services of a cluster": "/o/{org}/clusters/{cluster}/services",
+    "nodes of a cluster": "/o/{org}/clusters/{cluster}/nodes",
+    "add-ons of a cluster": "/o/{org}/clusters/{cluster}/add-ons",
+    "Helm releases of a cluster": "/o/{org}/clusters/{cluster}/releases",
+    "settings of a cluster": "/o/{org}/clusters/{cluster}/settings",
+    "adopt without a cluster": "/o/{empty}/adopt",
+    "stacks": "/o/{org}/stacks",
+    "kept volumes": "/o/{org}/volumes",
     "connect a cluster": "/o/{org}/clusters/new",
     "alerts": "/o/{org}/alerts",
     "alerts of nobody yet": "/o/{empty}/alerts",
-    "channels": "/o/{org}/alerts/channels",
-    "new channel": "/o/{org}/alerts/channels?add=true",
+    "channels": "/o/{org}/settings/channels",
+    "new channel": "/o/{org}/settings/channels?add=true",
     "activity": "/o/{org}/activity",
-    "account": "/o/{org}/account",
-    "people": "/o/{org}/people",
+    "profile": "/account",
+    "security": "/account/security",
+    "tokens": "/account/tokens",
+    "appearance": "/account/appearance",
+    "settings": "/o/{org}/settings",
+    "members": "/o/{org}/settings/members",
     "organizations": "/organizations",
-    "approvals": "/approvals",
-    "portal status": "/status",
+    "approvals": "/admin/approvals",
+    "portal status": "/admin/status",
+    "overview of a provider": "/p/anywhere",
+    "installs of a provider": "/p/anywhere/installs",
+    "settings of a provider": "/p/anywhere/settings",
     "packages of a provider": "/p/anywhere/packages",
     "versions of a package": "/p/anywhere/packages/postgresql",
     "rollouts": "/p/anywhere/rollouts",
@@ -134,10 +149,10 @@ def test_a_page_is_accessible_without_overflow_or_layout_shift(
     assert seat.troubles == []
 
 
-def test_the_scheme_can_be_chosen_and_is_kept(sit: Callable[..., Seat], places: dict[str, str]) -> None:
-    page = sit().open(f"/o/{places['org']}/services")
+def test_the_scheme_can_be_chosen_and_is_kept(sit: Callable[..., Seat]) -> None:
+    page = sit().open("/account/appearance")
     page.emulate_media(color_scheme="light")
-    page.get_by_role("button", name="Switch theme").click()
+    page.get_by_role("radio", name="Dark").check()
     page.wait_for_function("() => document.documentElement.dataset.mantineColorScheme === 'dark'")
     page.reload()
     page.get_by_role("heading", level=1).wait_for()

@@ -43,11 +43,12 @@ def test_a_provider_publishes_and_sees_the_installs_of_others(
     api.call("POST", "catalog/packages/boutique/share/", {})
     api.finished(api.install(beta, "boutique", "hidden-name", api.practice(beta, "try"), plan="default"))
     seat = sit()
-    page = seat.open("/p/acme/packages")
+    page = seat.open("/p/acme/installs")
     installs = page.get_by_role("region", name="Installs")
     installs.get_by_role("cell", name="beta").wait_for()
     installs.get_by_text("boutique 1.0.0").wait_for()
     assert "hidden-name" not in page.content()
+    page.get_by_role("navigation", name="Main", exact=True).get_by_role("link", name="Packages").click()
     archive = chart(name="boutique", metadata=BOUTIQUE.replace("1.0.0", "2.0.0"))
     upload = page.get_by_role("region", name="Publish a chart")
     given = {"name": "boutique-2.0.0.tgz", "mimeType": "application/gzip", "buffer": archive}

@@ -11,8 +11,8 @@ from tests.support.wording import area_text
 def test_an_administrator_finds_the_state_of_the_portal_and_it_stays_current(sit: Callable[..., Seat]) -> None:
     seat = sit()
     page = seat.open("/")
-    page.get_by_role("button", name="You:").click()
-    page.get_by_role("menuitem", name=area_text("status", "statusTexts.title")).click()
+    page.get_by_role("button", name="Switch context").click()
+    page.get_by_role("menuitem", name="Administration").click()
     page.get_by_role("heading", name=area_text("status", "statusTexts.title"), level=1).wait_for()
     processes = page.get_by_role("region", name="Processes")
     for kind in ("web@", "events@", "worker@", "watcher@", "beat"):

@@ -27,8 +27,7 @@ AXE = ROOT / "frontend" / "node_modules" / "axe-core" / "axe.min.js"
 AXE_OPTIONS = {
     "resultTypes": ["violations"],
     "runOnly": ["wcag2a", "wcag2aa", "wcag21a", "wcag21aa", "wcag22aa", "best-practice"],
-    # An experimental axe rule that treats hidden decoration (initials, key caps) as part of a name.
-    "rules": {"label-content-name-mismatch": {"enabled": False}},
+    "rules": {"label-content-name-mismatch": {"enabled": True}},
 }
 NOT_MOVING = """
 () => document.getAnimations().every((a) => a.playState !== 'running' || a.effect.getTiming().iterations > 9)

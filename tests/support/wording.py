@@ -56,6 +56,12 @@ def operation_title(kind: str, name: str, state: str = "succeeded", *, applied: 
     return exported("lib/operations", "operationTitle", operation)
 
 
+def audit_sentence(action: str, name: str, **detail: object) -> str:
+    """Return what Activity says about an audit entry on the subject of this name."""
+    module = "features/activity/rules/sentences"
+    return exported(module, "sentenceOf", {"action": action, "detail": detail}).replace("\0", name)
+
+
 def verdict_word(verdict: str) -> str:
     """Return the label of a verdict."""
     return exported("components/verdict", f"verdictLabels.{verdict}")

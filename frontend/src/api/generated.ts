@@ -4682,6 +4682,7 @@ export interface components {
             provider: string;
             title: string;
             icon_url: string;
+            category: string;
             counts: components["schemas"]["VerdictCounts"];
         };
         /** @description A web page of a service. */
@@ -9675,6 +9676,8 @@ export interface operations {
     services_list: {
         parameters: {
             query?: {
+                /** @description Category of the package, such as `databases`. May be repeated. */
+                category?: string[];
                 /** @description Name or id. May be repeated. */
                 cluster?: string[];
                 /** @description `next` or `previous` of a page, or the cursor in it. */
@@ -9836,6 +9839,8 @@ export interface operations {
     services_summaries: {
         parameters: {
             query?: {
+                /** @description Category of the package, such as `databases`. May be repeated. */
+                category?: string[];
                 /** @description Name or id. May be repeated. */
                 cluster?: string[];
                 /** @description `next` or `previous` of a page, or the cursor in it. */

@@ -8,6 +8,7 @@ import '@mantine/core/styles/Modal.css'
 import '@mantine/core/styles/Overlay.css'
 import '@mantine/core/styles/Paper.css'
 import { type KeyboardEvent, type ReactElement, useEffect, useRef, useState } from 'react'
+import { useColorScheme } from '../components/color-scheme'
 import { Icon } from '../components/icon'
 import { connectionQuery } from '../features/services/api/get-connection'
 import { proceduresQuery } from '../features/services/api/procedures'
@@ -16,11 +17,11 @@ import { useRestoreFocus } from '../lib/restore-focus'
 import { pagesQuery } from '../lib/service-pages'
 import { useMayChange } from '../lib/session'
 import { serviceQuery } from '../lib/subjects'
-import { useColorScheme } from './color-scheme'
 import { type Command, matchingCommands } from './palette/command'
 import { generalCommands } from './palette/general-commands'
 import { useSearchResults } from './palette/search-results'
 import { serviceCommands } from './palette/service-commands'
+import { useContexts } from './use-contexts'
 
 /** The commands for the current service; empty on other pages. */
 function useOpenService(org: string): Command[] {
@@ -40,13 +41,14 @@ export default function CommandPalette({ org, onClose }: { org: string; onClose:
   const navigate = useNavigate()
   const mayChange = useMayChange()
   const colors = useColorScheme()
+  const contexts = useContexts()
   useRestoreFocus(true)
   const [text, setText] = useState('')
   // An arrow-key selection survives new results; without one, the best match is selected.
   const [selected, setSelected] = useState<string | null>(null)
   const list = useRef<HTMLDivElement>(null)
   const shown = matchingCommands(
-    [...useOpenService(org), ...generalCommands(org, mayChange, colors)],
+    [...useOpenService(org), ...generalCommands(org, mayChange, contexts, colors)],
     useSearchResults(org, text),
     text,
   )

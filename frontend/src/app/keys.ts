@@ -35,6 +35,7 @@ export type KeyAction =
   | 'alerts'
   | 'operations'
   | 'activity'
+  | 'settings'
   | 'install'
   | 'palette'
   | 'keys'
@@ -48,6 +49,7 @@ const afterG: Record<string, KeyAction> = {
   l: 'alerts',
   o: 'operations',
   a: 'activity',
+  ',': 'settings',
 }
 
 /** The action for a key, given whether `g` preceded it; null if none. */
@@ -83,8 +85,9 @@ const paths = {
   catalogue: '/o/$org/catalogue',
   clusters: '/o/$org/clusters',
   alerts: '/o/$org/alerts',
-  operations: '/o/$org/operations',
+  operations: '/o/$org/activity/operations',
   activity: '/o/$org/activity',
+  settings: '/o/$org/settings',
   install: '/o/$org/catalogue',
 } as const
 

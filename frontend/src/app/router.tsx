@@ -1,14 +1,17 @@
 /** The router: maps URLs to pages and wraps authenticated pages in the shell. */
 import type { QueryClient } from '@tanstack/react-query'
 import { createRouter, type RouterHistory } from '@tanstack/react-router'
-import { appRoute, rootRoute } from '../lib/parent-routes'
+import { accountRoute, appRoute, rootRoute, settingsRoute } from '../lib/parent-routes'
 import { NotFound, PageCrash } from './fallbacks'
 import { Root } from './root'
 import { routeTree } from './routes'
+import { AccountSettings, OrganizationSettings } from './settings-pages'
 import { Shell } from './shell'
 
 rootRoute.update({ component: Root })
 appRoute.update({ component: Shell })
+settingsRoute.update({ component: OrganizationSettings })
+accountRoute.update({ component: AccountSettings })
 
 export function buildRouter(queryClient: QueryClient, history?: RouterHistory) {
   return createRouter({

@@ -1,8 +1,8 @@
 /** Registers all feature routes. A new feature adds its import and one entry in its parent's list. */
 import { createRoute, redirect } from '@tanstack/react-router'
-import { accountRoutes, organizationsRoutes } from '../features/account/routes'
+import { accountRoutes, organizationSettingsRoutes, organizationsRoutes } from '../features/account/routes'
 import { activityRoutes } from '../features/activity/routes'
-import { alertRoutes } from '../features/alerts/routes'
+import { alertsRoute, channelsRoute } from '../features/alerts/routes'
 import { authRoutes } from '../features/auth/routes'
 import { catalogRoutes } from '../features/catalog/routes'
 import { clusterRoutes } from '../features/clusters/routes'
@@ -11,14 +11,14 @@ import { installRoutes } from '../features/install/routes'
 import { operationRoutes } from '../features/operations/routes'
 import { packageRoutes } from '../features/package/routes'
 import { approvalsRoute, newProviderRoute, providerRoutes } from '../features/providers/routes'
-import { repositoryRoutes } from '../features/repositories/routes'
+import { repositoriesRoute } from '../features/repositories/routes'
 import { serviceRoutes } from '../features/services/routes'
 import { stackRoutes } from '../features/stacks/routes'
 import { statusRoute } from '../features/status/routes'
 import { supportRoutes } from '../features/support/routes'
 import { providerUsageRoutes, usageRoutes } from '../features/usage/routes'
 import { volumeRoutes } from '../features/volumes/routes'
-import { appRoute, orgRoute, providerRoute, rootRoute } from '../lib/parent-routes'
+import { accountRoute, appRoute, orgRoute, providerRoute, rootRoute, settingsRoute } from '../lib/parent-routes'
 import { defaultOrg } from '../lib/session'
 import { NoOrganization } from './fallbacks'
 
@@ -33,11 +33,21 @@ const startRoute = createRoute({
   component: NoOrganization,
 })
 
+const administrationRoute = createRoute({
+  getParentRoute: () => appRoute,
+  path: '/admin',
+  beforeLoad: () => {
+    throw redirect({ to: '/admin/status', replace: true })
+  },
+})
+
 export const routeTree = rootRoute.addChildren([
   ...authRoutes,
   appRoute.addChildren([
     startRoute,
     ...organizationsRoutes,
+    accountRoute.addChildren(accountRoutes),
+    administrationRoute,
     approvalsRoute,
     statusRoute,
     orgRoute.addChildren([
@@ -50,12 +60,11 @@ export const routeTree = rootRoute.addChildren([
       ...operationRoutes,
       ...clusterRoutes,
       ...activityRoutes,
-      ...alertRoutes,
+      alertsRoute,
       ...catalogRoutes,
       ...packageRoutes,
-      ...repositoryRoutes,
       ...installRoutes,
-      ...accountRoutes,
+      settingsRoute.addChildren([...organizationSettingsRoutes, channelsRoute, repositoriesRoute]),
     ]),
     providerRoute.addChildren([...providerRoutes, ...providerUsageRoutes, ...supportRoutes]),
   ]),

@@ -3,7 +3,7 @@ import userEvent from '@testing-library/user-event'
 import { expect, test } from 'vitest'
 import { sharedTexts } from '../lib/texts'
 import { renderAt } from '../test/render'
-import { answer, listOf, problem, session } from '../test/server'
+import { announce, answer, listOf, problem, session } from '../test/server'
 import { keyAction, paletteKey } from './keys'
 
 const kafka = {
@@ -52,21 +52,71 @@ test('the navigation links to every section and marks the current one', async ()
     within(main)
       .getAllByRole('link')
       .map((link) => link.textContent),
-  ).toEqual([
-    'Anywhere',
-    'Home',
-    'Services',
-    'Catalogue',
-    'Clusters',
-    'Alerts',
-    'Operations',
-    'Activity',
-    'Usage',
-    'People',
-  ])
+  ).toEqual(['Anywhere', 'Home', 'Services', 'Catalogue', 'Clusters', 'Alerts', 'Activity', 'Usage', 'Settings'])
   await waitFor(() =>
     expect(within(main).getByRole('link', { name: 'Catalogue' })).toHaveAttribute('aria-current', 'page'),
   )
+})
+
+test('an administrator switches to a provider and to the administration, each with its own places', async () => {
+  portal()
+  answer('get', 'auth/session/', { ...session, user: { ...session.user, is_staff: true } })
+  answer('get', 'providers/', listOf([{ id: 'p1', slug: 'acme', name: 'Acme', organization: 'tern' }]))
+  answer('get', 'providers/acme/packages/', listOf([]))
+  answer('get', 'providers/acme/rollouts/', listOf([]))
+  answer('get', 'status/', problem('x', 'On the way', ''), 404)
+  const { user } = renderAt('/o/tern/catalogue')
+  const main = within(await screen.findByRole('navigation', { name: 'Main' }))
+  const placesOf = async (name: string) => {
+    await user.click(main.getByRole('button', { name: /^Switch context/ }))
+    await user.click(await screen.findByRole('menuitem', { name }))
+    await main.findByRole('button', { name: new RegExp(`${name}$`) })
+    return main
+      .getAllByRole('link')
+      .slice(1)
+      .map((link) => link.textContent)
+      .join(' ')
+  }
+  expect(await placesOf('Acme')).toBe('Overview Packages Installs Rollouts Support Usage Settings')
+  expect(await placesOf('Administration')).toBe('Status Approvals')
+})
+
+test('the account keeps the organization that was open before it', async () => {
+  portal()
+  const organizations = [{ slug: 'other', name: 'Other', role: 'owner' }, ...(session.user?.organizations ?? [])]
+  answer('get', 'auth/session/', { ...session, user: { ...session.user, organizations, organization: 'other' } })
+  const { user } = renderAt('/o/tern/catalogue')
+  await user.click(await screen.findByRole('button', { name: /^You: Mira Koch/ }))
+  await user.click(await screen.findByRole('menuitem', { name: 'Account' }))
+  await screen.findByRole('heading', { name: 'Profile' })
+  expect(screen.getByRole('link', { name: 'Settings' })).toHaveAttribute('href', '/o/tern/settings')
+})
+
+test('the top bar lists the running operations until they end', async () => {
+  portal()
+  const running = { id: 'o1', kind: 'install', state: 'running', subject: { type: 'service', id: 's1', name: 'db' } }
+  const calls = answer('get', 'organizations/tern/operations/', listOf([running]))
+  const { user } = renderAt('/o/tern/catalogue')
+  await user.click(await screen.findByRole('button', { name: '1 running' }))
+  expect(await screen.findByRole('menuitem', { name: 'Installing db' })).toHaveAttribute(
+    'href',
+    '/o/tern/operations/o1',
+  )
+  expect(calls[0]?.url.searchParams.get('state')).toBe('active')
+  answer('get', 'organizations/tern/operations/', listOf([]))
+  announce({ operations: ['o1'] })
+  await waitFor(() => expect(screen.queryByRole('button', { name: '1 running' })).toBeNull())
+})
+
+test('a viewer sees under New who can create things', async () => {
+  portal()
+  const organizations = [{ slug: 'tern', name: 'Tern', role: 'viewer' }]
+  answer('get', 'auth/session/', { ...session, user: { ...session.user, organizations } })
+  const { user } = renderAt('/o/tern/catalogue')
+  await user.click(within(await screen.findByRole('banner')).getByRole('button', { name: 'New' }))
+  const items = await screen.findAllByRole('menuitem', { name: /can do this$/ })
+  expect(items).toHaveLength(screen.getAllByRole('menuitem').length)
+  for (const item of items) expect(item).toBeDisabled()
 })
 
 test('Ctrl K finds anything and Enter goes there', async () => {

@@ -3,7 +3,8 @@ import { Menu as MantineMenu } from '@mantine/core'
 import '@mantine/core/styles/UnstyledButton.layer.css'
 import '@mantine/core/styles/Popover.css'
 import '@mantine/core/styles/Menu.css'
-import type { ReactElement, ReactNode } from 'react'
+import { Link, type LinkProps } from '@tanstack/react-router'
+import { Fragment, type MouseEvent, type ReactElement, type ReactNode } from 'react'
 import { rememberMenu } from '../lib/restore-focus'
 import { Icon, type IconName } from './icon'
 
@@ -14,7 +15,34 @@ export interface MenuItem {
   /** Why the item is disabled; shown under the label. */
   disabled?: string
   selected?: boolean
-  onSelect: () => void
+  /** The heading above this item and the next ones of the same group. */
+  group?: string
+  /** An item opens a page of the app (`link`), opens a URL in a new tab (`href`), or acts (`onSelect`). */
+  link?: Pick<LinkProps, 'to' | 'params' | 'search'>
+  href?: string
+  onSelect?: () => void
+}
+
+function Item({ item }: { item: MenuItem }): ReactElement {
+  const { link, href, disabled } = item
+  const shared = {
+    leftSection: item.icon ? <Icon name={item.icon} /> : undefined,
+    rightSection: item.selected ? <Icon name="check" label="Selected" /> : undefined,
+    className: item.danger ? 'danger-text' : undefined,
+    onClick: (event: MouseEvent<HTMLElement>) => {
+      rememberMenu(event.currentTarget)
+      item.onSelect?.()
+    },
+    children: (
+      <>
+        {item.label}
+        {disabled && <span className="tiny faint block-line">{disabled}</span>}
+      </>
+    ),
+  }
+  if (link && !disabled) return <MantineMenu.Item {...shared} renderRoot={(props) => <Link {...props} {...link} />} />
+  if (href) return <MantineMenu.Item {...shared} component="a" href={href} target="_blank" rel="noopener" />
+  return <MantineMenu.Item {...shared} disabled={Boolean(disabled)} />
 }
 
 /** `children` is the trigger; defaults to a three-dot button labelled `label`. */
@@ -39,22 +67,16 @@ export function Menu({
         )}
       </MantineMenu.Target>
       <MantineMenu.Dropdown aria-label={label}>
-        {items.map((item) => (
-          <MantineMenu.Item
-            key={item.label}
-            disabled={Boolean(item.disabled)}
-            leftSection={item.icon ? <Icon name={item.icon} /> : undefined}
-            rightSection={item.selected ? <Icon name="check" label="Selected" /> : undefined}
-            className={item.danger ? 'danger-text' : undefined}
-            onClick={(event) => {
-              rememberMenu(event.currentTarget)
-              item.onSelect()
-            }}
-          >
-            {item.label}
-            {item.disabled && <span className="tiny faint block-line">{item.disabled}</span>}
-          </MantineMenu.Item>
-        ))}
+        {items.map((item, i) => {
+          const startsGroup = item.group !== items[i - 1]?.group
+          return (
+            <Fragment key={i}>
+              {startsGroup && i > 0 && <MantineMenu.Divider />}
+              {startsGroup && item.group && <MantineMenu.Label>{item.group}</MantineMenu.Label>}
+              <Item item={item} />
+            </Fragment>
+          )
+        })}
       </MantineMenu.Dropdown>
     </MantineMenu>
   )

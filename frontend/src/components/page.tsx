@@ -74,10 +74,32 @@ export function PageHead({
 /**
  * Tabs are links, so the active one is in the URL. Pass router Links with `activeProps={{ 'aria-current': 'page' }}`.
  */
-export function Tabs({ label, children }: { label: string; children: ReactNode }): ReactElement {
+export function Tabs({
+  label,
+  wrap,
+  children,
+}: {
+  label: string
+  /** On a narrow screen the tabs wrap instead of scrolling, so that all are in view. */
+  wrap?: boolean
+  children: ReactNode
+}): ReactElement {
   return (
-    <nav className="tabs" aria-label={label}>
+    <nav className={wrap ? 'tabs wrap' : 'tabs'} aria-label={label}>
       {children}
     </nav>
+  )
+}
+
+/** The heading of a part of a page that has several cards, such as a section of settings. */
+export function SectionHead({ title, lead, acts }: { title: string; lead: string; acts?: ReactNode }): ReactElement {
+  return (
+    <div className="head">
+      <div className="txt">
+        <h2>{title}</h2>
+        <p className="dim">{lead}</p>
+      </div>
+      {acts && <div className="acts">{acts}</div>}
+    </div>
   )
 }

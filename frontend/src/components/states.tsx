@@ -1,6 +1,6 @@
 /** The four states of every view: loading, error, empty, ready. */
 
-import type { UseQueryResult } from '@tanstack/react-query'
+import type { UseInfiniteQueryResult, UseQueryResult } from '@tanstack/react-query'
 import { type CSSProperties, type ReactElement, type ReactNode, useEffect, useState } from 'react'
 import { useLastError } from '../lib/last-error'
 import { useIsSlow } from '../lib/use-is-slow'
@@ -74,6 +74,19 @@ export function Empty({
       {children && <p className="dim">{children}</p>}
       {action && <div className="row">{action}</div>}
     </div>
+  )
+}
+
+/** The foot of a card whose list has further pages. */
+export function ShowMore({ query }: { query: UseInfiniteQueryResult }): ReactNode {
+  return (
+    query.hasNextPage && (
+      <div className="pad">
+        <Button busy={query.isFetchingNextPage} onClick={() => void query.fetchNextPage()}>
+          Show more
+        </Button>
+      </div>
+    )
   )
 }
 

@@ -2,13 +2,19 @@
 
 import type { QueryClient } from '@tanstack/react-query'
 import { createRootRouteWithContext, createRoute, redirect } from '@tanstack/react-router'
+import { movedTo } from './moved-pages'
 import { sessionQuery } from './session'
 
 export interface RouterContext {
   queryClient: QueryClient
 }
 
-export const rootRoute = createRootRouteWithContext<RouterContext>()()
+export const rootRoute = createRootRouteWithContext<RouterContext>()({
+  beforeLoad: ({ location: { pathname, searchStr, hash } }) => {
+    const path = movedTo(pathname)
+    if (path) throw redirect({ href: `${path}${searchStr}${hash && `#${hash}`}`, replace: true })
+  },
+})
 
 /** The routes that require sign-in; other users are redirected to /sign-in and back. */
 export const appRoute = createRoute({
@@ -23,6 +29,12 @@ export const appRoute = createRoute({
 
 /** /o/<org>: the organization's slug is the param `org`. */
 export const orgRoute = createRoute({ getParentRoute: () => appRoute, path: '/o/$org' })
+
+/** /o/<org>/settings: features add their sections below it. */
+export const settingsRoute = createRoute({ getParentRoute: () => orgRoute, path: '/settings' })
+
+/** /account: the settings of the user. */
+export const accountRoute = createRoute({ getParentRoute: () => appRoute, path: '/account' })
 
 /** /p/<provider>: the provider's slug is the param `provider`. */
 export const providerRoute = createRoute({ getParentRoute: () => appRoute, path: '/p/$provider' })

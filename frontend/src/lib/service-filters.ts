@@ -1,7 +1,7 @@
 /** The service list's filters and sorting in the URL; multiple values are comma-separated. */
 import { fromPageUrl, type Query } from '../api/client'
 
-const several = ['verdict', 'cluster', 'package', 'namespace', 'stack', 'label'] as const
+const several = ['verdict', 'cluster', 'package', 'category', 'namespace', 'stack', 'label'] as const
 export type MultiValueFilter = (typeof several)[number]
 export const sorts = {
   severity: 'Most severe first',

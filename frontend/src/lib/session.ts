@@ -23,9 +23,17 @@ export function useMe(): Me {
   return user
 }
 
-/** The default when the URL has no organization: the last used one, else the first. */
+let lastOpened: string | undefined
+
+/** Keeps the organization for the pages whose URL has none, such as the account. */
+export function rememberOrg(org: string): void {
+  lastOpened = org
+}
+
+/** The default when the URL has no organization: the last opened one, else the last used one, else the first. */
 export function defaultOrg(me: Me): string | undefined {
-  return me.organizations.find((each) => each.slug === me.organization)?.slug ?? me.organizations[0]?.slug
+  const own = me.organizations.map((each) => each.slug)
+  return own.find((slug) => slug === lastOpened) ?? own.find((slug) => slug === me.organization) ?? own[0]
 }
 
 /** The organization in the URL, that of the provider in the URL, or the user's default. */

@@ -52,9 +52,11 @@ const always = [
   http.get('*/api/v1/organizations/tern/services/totals/', () =>
     HttpResponse.json({ clusters: [], packages: [], namespaces: [], labels: [] }),
   ),
+  http.get('*/api/v1/organizations/tern/services/summaries/', () => HttpResponse.json(page([]))),
   http.get('*/api/v1/organizations/tern/repositories/', () => HttpResponse.json(page([]))),
   http.get('*/api/v1/organizations/tern/members/', () => HttpResponse.json(page([]))),
   http.get('*/api/v1/organizations/tern/alerts/', () => HttpResponse.json(page([]))),
+  http.get('*/api/v1/organizations/tern/operations/', () => HttpResponse.json(page([]))),
   http.get('*/api/v1/organizations/tern/mutes/', () => HttpResponse.json(page([]))),
   http.get('*/api/v1/clusters/:id/monitoring/', () =>
     HttpResponse.json({

@@ -140,5 +140,5 @@ class UnknownPerson(UserFault):
 def unknown_person() -> UnknownPerson:
     """Return the error for an e-mail address without an account."""
     return UnknownPerson.of_field(
-        "email", "This address has no account. An administrator of the portal can create one: People, Invite a person."
+        "email", "This address has no account. An administrator of the portal can create one under Settings, Members."
     )

@@ -41,6 +41,7 @@ class PackageTotalOut(Out):
     provider = serializers.CharField()
     title = serializers.CharField()
     icon_url = serializers.CharField()
+    category = serializers.CharField()
     counts = VerdictCountsOut()
 
 

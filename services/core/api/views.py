@@ -49,6 +49,7 @@ FILTERS = {
     "cluster": "Name or id.",
     "package": "Name.",
     "verdict": "The health verdict.",
+    "category": "Category of the package, such as `databases`.",
     "namespace": "Name.",
     "stack": "Name or id.",
     "label": "`name=value`, or a name alone for any value. Filters on different labels must all match.",

@@ -38,8 +38,9 @@ def totals(organization: Organization) -> dict[str, list[dict[str, Any]]]:
             for row in clusters.only("id", "name", "is_practice", "state", "reachable")[:MAX_ROWS]
         ],
         "packages": [
-            references.short(row.provider.slug, row.name, row.title) | {"counts": of_package[row.pk]}
-            for row in packages.only("name", "title", "provider__slug")[:MAX_ROWS]
+            references.short(row.provider.slug, row.name, row.title)
+            | {"category": row.category, "counts": of_package[row.pk]}
+            for row in packages.only("name", "title", "category", "provider__slug")[:MAX_ROWS]
         ],
         "namespaces": [{"name": row["namespace"], "services": row["n"]} for row in namespaces],
         "labels": [

@@ -47,8 +47,9 @@ def _reversed(name: str) -> str:
 def services(organization: Organization, **filters: Sequence[str]) -> QuerySet[Service]:
     """Return an organization's services that match every filter; the values of one filter are alternatives.
 
-    Filters: cluster (name or id), package, verdict, namespace, stack (name or id), state, label (name=value, or a name
-    alone), and q, whose words are each looked for in the names of service, package, cluster, stack and namespace.
+    Filters: cluster (name or id), package, category, verdict, namespace, stack (name or id), state, label (name=value,
+    or a name alone), and q, whose words are each looked for in the names of service, package, cluster, stack and
+    namespace.
     """
     rows = Service.objects.filter(organization=organization)
     states = filters.get("state") or [ServiceState.PRESENT]
@@ -59,7 +60,7 @@ def services(organization: Organization, **filters: Sequence[str]) -> QuerySet[S
             rows = rows.filter(Q(**{f"{noun}__name__in": given}) | Q(**{f"{noun}__id__in": ids}))
     if given := filters.get("package"):
         rows = rows.filter(references.named("package__", given))
-    for name, column in (("verdict", "verdict"), ("namespace", "namespace")):
+    for name, column in (("verdict", "verdict"), ("namespace", "namespace"), ("category", "package__category")):
         if given := filters.get(name):
             rows = rows.filter(**{f"{column}__in": given})
     for name, values in labels.wanted(filters.get("label") or ()).items():

@@ -87,9 +87,9 @@ def test_the_shown_command_turns_the_dialog_into_the_clusters_page(
 
 
 def choose(page: Page, action: str) -> None:
-    """Choose from the page's menu of actions."""
-    page.get_by_role("button", name="More", exact=True).first.click()
-    page.get_by_role("menuitem", name=action).click()
+    """Press a button in the settings of the open cluster."""
+    page.get_by_role("navigation", name="Cluster").get_by_role("link", name="Settings").click()
+    page.get_by_role("button", name=action, exact=True).click()
 
 
 def test_a_credential_is_replaced_after_the_account_was_deleted(

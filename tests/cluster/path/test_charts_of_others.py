@@ -46,7 +46,7 @@ def repositories(desk: Seat) -> Iterator[dict[str, HttpRepository]]:
             if chart.repository not in found:
                 found[chart.repository] = stack.enter_context(served(HttpRepository()))
             found[chart.repository].publish(chart.older.read_bytes())
-        page = desk.open("/o/home/repositories")
+        page = desk.open("/o/home/settings/repositories")
         for name, repository in found.items():
             page.get_by_role("button", name="Add a repository").first.click()
             dialog = page.get_by_role("dialog")

@@ -90,7 +90,7 @@ export function useSearchResults(org: string, text: string): Command[] {
         label: name || email,
         hint: `${name ? `${email}, ` : ''}${role}`,
         icon: 'user',
-        link: { to: '/o/$org/people', params: { org } },
+        link: { to: '/o/$org/settings/members', params: { org } },
       }
       return matchRank(command, q) === null ? [] : [command]
     }),

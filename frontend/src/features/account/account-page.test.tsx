@@ -23,7 +23,7 @@ test('a new token is shown once', async () => {
     { id: 't2', name: 'laptop', token: 'aw_secret', created_at: '2026-11-01T00:00:00Z', expires_at: null },
     201,
   )
-  const { user } = renderAt('/o/tern/account')
+  const { user } = renderAt('/account/tokens')
   expect(await screen.findByText(accountTexts.noTokens)).toBeInTheDocument()
   await user.click(screen.getByRole('button', { name: 'New token' }))
   const dialog = await screen.findByRole('dialog')
@@ -38,7 +38,7 @@ test('a new token is shown once', async () => {
 test('a token is revoked after a confirmation that explains the effect', async () => {
   portal([token])
   const calls = answer('delete', 'account/tokens/t1/', null, 204)
-  const { user } = renderAt('/o/tern/account')
+  const { user } = renderAt('/account/tokens')
   await screen.findByRole('button', { name: 'Revoke token pipeline' })
   expect(await violations()).toEqual([])
   await user.click(screen.getByRole('button', { name: 'Revoke token pipeline' }))
@@ -57,7 +57,7 @@ test('a wrong current password is shown at its field', async () => {
     }),
     400,
   )
-  const { user } = renderAt('/o/tern/account')
+  const { user } = renderAt('/account/security')
   await user.type(await screen.findByLabelText('Current password'), 'old')
   await user.type(screen.getByLabelText('New password'), 'long enough 1')
   await user.click(screen.getByRole('button', { name: 'Change password' }))

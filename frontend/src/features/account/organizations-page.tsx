@@ -157,7 +157,7 @@ export function OrganizationsPage(): ReactElement {
                 <th>Organization</th>
                 <th>Your role</th>
                 <th>
-                  <span className="vh">People</span>
+                  <span className="vh">Members</span>
                 </th>
               </tr>
             </thead>
@@ -171,8 +171,8 @@ export function OrganizationsPage(): ReactElement {
                   </td>
                   <td data-l="Your role">{role}</td>
                   <td className="right">
-                    <Link to="/o/$org/people" params={{ org: slug }} aria-label={`People of ${name}`}>
-                      People
+                    <Link to="/o/$org/settings/members" params={{ org: slug }} aria-label={`Members of ${name}`}>
+                      Members
                     </Link>
                   </td>
                 </tr>

@@ -28,7 +28,7 @@ test('an owner changes the role of a person', async () => {
   portal()
   answer('get', 'organizations/tern/members/m2/', people[1])
   const calls = answer('patch', 'organizations/tern/members/m2/', { ...people[1], role: 'member' })
-  const { user } = renderAt('/o/tern/people')
+  const { user } = renderAt('/o/tern/settings/members')
   await user.selectOptions(await screen.findByLabelText('Role of bob@tern.example'), 'member')
   await waitFor(() => expect(calls[0]?.body).toEqual({ role: 'member' }))
 })
@@ -49,7 +49,7 @@ test('an invited person is shown as invited, with a link to send', async () => {
     },
     201,
   )
-  const { user } = renderAt('/o/tern/people')
+  const { user } = renderAt('/o/tern/settings/members')
   await user.click(await screen.findByRole('button', { name: 'Invite a person' }))
   answer('get', 'organizations/tern/invitations/', listOf([invitation]))
   const dialog = await screen.findByRole('dialog')
@@ -77,7 +77,7 @@ test('an invited person accepts and joins the organization', async () => {
   answer('get', 'auth/session/', session)
   answer('get', 'invitations/', listOf([]))
   await user.click(accept)
-  expect(await screen.findByRole('link', { name: 'People of Tern Logistics' })).toBeInTheDocument()
+  expect(await screen.findByRole('link', { name: 'Members of Tern Logistics' })).toBeInTheDocument()
   expect(calls).toHaveLength(1)
 })
 
@@ -109,9 +109,20 @@ test('a new organization opens, and a taken name is shown at its field', async (
 test('an owner says who may open consoles', async () => {
   portal()
   const calls = answer('patch', 'organizations/tern/', { ...organization, consoles: 'nobody' })
-  const { user } = renderAt('/o/tern/people')
+  const { user } = renderAt('/o/tern/settings')
   const choice = await screen.findByLabelText('Who may open consoles of services')
   await user.selectOptions(choice, 'nobody')
   await waitFor(() => expect(choice).toHaveValue('nobody'))
   expect(calls[0]?.body).toEqual({ consoles: 'nobody' })
+})
+
+test('an owner renames the organization', async () => {
+  portal()
+  const calls = answer('patch', 'organizations/tern/', { ...organization, name: 'Tern Freight' })
+  const { user } = renderAt('/o/tern/settings')
+  const name = await screen.findByLabelText('Name')
+  await user.clear(name)
+  await user.type(name, 'Tern Freight ')
+  await user.click(screen.getByRole('button', { name: 'Save' }))
+  await waitFor(() => expect(calls[0]?.body).toEqual({ name: 'Tern Freight' }))
 })

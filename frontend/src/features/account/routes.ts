@@ -1,20 +1,42 @@
-/** /o/<org>/account (profile, tokens), /o/<org>/people, and /organizations (the user's memberships, invitations). */
+/** The sections of /account, the general settings and members of an organization, and /organizations. */
 import { createRoute, lazyRouteComponent, redirect } from '@tanstack/react-router'
-import { appRoute, orgRoute } from '../../lib/parent-routes'
+import { accountRoute, appRoute, settingsRoute } from '../../lib/parent-routes'
 
-export const accountRoute = createRoute({
-  getParentRoute: () => orgRoute,
-  path: '/account',
-  component: lazyRouteComponent(() => import('./account-page'), 'AccountPage'),
-})
+export const accountRoutes = [
+  createRoute({
+    getParentRoute: () => accountRoute,
+    path: '/',
+    component: lazyRouteComponent(() => import('./components/profile-card'), 'ProfileCard'),
+  }),
+  createRoute({
+    getParentRoute: () => accountRoute,
+    path: '/security',
+    component: lazyRouteComponent(() => import('./components/password-card'), 'PasswordCard'),
+  }),
+  createRoute({
+    getParentRoute: () => accountRoute,
+    path: '/tokens',
+    component: lazyRouteComponent(() => import('./components/tokens-card'), 'TokensCard'),
+  }),
+  createRoute({
+    getParentRoute: () => accountRoute,
+    path: '/appearance',
+    component: lazyRouteComponent(() => import('./components/appearance-card'), 'AppearanceCard'),
+  }),
+] as const
 
-export const peopleRoute = createRoute({
-  getParentRoute: () => orgRoute,
-  path: '/people',
-  component: lazyRouteComponent(() => import('./people-page'), 'PeoplePage'),
-})
-
-export const accountRoutes = [accountRoute, peopleRoute] as const
+export const organizationSettingsRoutes = [
+  createRoute({
+    getParentRoute: () => settingsRoute,
+    path: '/',
+    component: lazyRouteComponent(() => import('./general-page'), 'GeneralPage'),
+  }),
+  createRoute({
+    getParentRoute: () => settingsRoute,
+    path: '/members',
+    component: lazyRouteComponent(() => import('./people-page'), 'PeoplePage'),
+  }),
+] as const
 
 const organizationsRoute = createRoute({
   getParentRoute: () => appRoute,

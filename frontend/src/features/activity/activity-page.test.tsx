@@ -1,7 +1,7 @@
 import { screen, waitFor } from '@testing-library/react'
 import { violations } from '../../test/axe'
 import { renderAt } from '../../test/render'
-import { answer, listOf, problem } from '../../test/server'
+import { answer, type Call, listOf, problem } from '../../test/server'
 import { activityTexts } from './rules/texts'
 
 const entry = {
@@ -18,8 +18,17 @@ test('says who did what to which service, once', async () => {
   renderAt('/o/tern/activity')
   const link = await screen.findByRole('link', { name: 'orders' })
   expect(link).toHaveAttribute('href', '/o/tern/services/s1')
-  expect(link.closest('li')).toHaveTextContent(/Scale orders brokers from 3 to 5 on prod-eu\s*mira@tern\.example$/)
+  expect(link.closest('li')).toHaveTextContent(/Started scaling orders: brokers from 3 to 5\s*mira@tern\.example$/)
   expect(await violations()).toEqual([])
+})
+test('an entry that started an operation shows how that ended', async () => {
+  const operation = '72b7e1c2-3854-4d70-b268-e57eccfe29e9'
+  answer('get', 'organizations/tern/audit/', listOf([{ ...entry, detail: { ...entry.detail, operation } }]))
+  answer('get', 'organizations/tern/operations/', ({ url }: Call) =>
+    listOf(url.searchParams.has('state') ? [] : [{ id: operation, state: 'failed' }]),
+  )
+  renderAt('/o/tern/activity')
+  expect(await screen.findByRole('link', { name: 'Failed' })).toHaveAttribute('href', `/o/tern/operations/${operation}`)
 })
 test('searches and filters on the server, with the state in the URL', async () => {
   answer(

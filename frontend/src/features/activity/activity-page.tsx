@@ -1,24 +1,27 @@
-/** The Activity page: the audit trail, searched and filtered on the server. */
+/** The Activity page: the audit trail, searched and filtered on the server, with the states of its operations. */
 import '../../styles/ops.css'
 import { useInfiniteQuery, useQuery } from '@tanstack/react-query'
 import { Link, useNavigate, useParams, useSearch } from '@tanstack/react-router'
 import type { ReactElement } from 'react'
-import type { AuditEntry } from '../../api/types'
+import type { AuditEntry, OperationState } from '../../api/types'
 import { Button } from '../../components/button'
 import { FilterMenu } from '../../components/filter-menu'
 import { Icon } from '../../components/icon'
-import { PageHead } from '../../components/page'
 import { ProblemPanel } from '../../components/problem-panel'
 import { SearchField } from '../../components/search-field'
 import { Empty, Loading, SkeletonCard } from '../../components/states'
 import { useNow } from '../../components/time'
+import { OperationBadge } from '../../components/verdict'
 import { clock, fullTime } from '../../lib/format'
 import { useLastError } from '../../lib/last-error'
 import { membersQuery } from '../../lib/members'
 import { joinValues, valuesOf } from '../../lib/service-filters'
 import { auditQuery } from './api/list-audit'
+import { operationsQuery } from './api/list-operations'
+import { ActivityHead } from './components/activity-head'
 import { type ActivityFilters, subjects } from './rules/filters'
-import { type ActivityLine, actionIcon, actionText, byDay, dayTitle, detailText, operationOf } from './rules/sentence'
+import { type ActivityLine, actionIcon, byDay, dayTitle, operationOf } from './rules/lines'
+import { SUBJECT, sentenceOf } from './rules/sentences'
 import { activityTexts } from './rules/texts'
 
 function Subject({ entry, org }: { entry: AuditEntry; org: string }): ReactElement {
@@ -51,9 +54,10 @@ function Subject({ entry, org }: { entry: AuditEntry; org: string }): ReactEleme
   return <b>{name}</b>
 }
 
-function Entry({ line, org }: { line: ActivityLine; org: string }): ReactElement {
+/** `state` is that of the operation that the entry started, if it is known. */
+function Entry({ line, org, state }: { line: ActivityLine; org: string; state?: OperationState }): ReactElement {
   const { entry, times, since, actor } = line
-  const detail = detailText(entry.detail)
+  const [before, after] = sentenceOf(entry).split(SUBJECT)
   const operation = operationOf(entry.detail)
   return (
     <li>
@@ -63,15 +67,9 @@ function Entry({ line, org }: { line: ActivityLine; org: string }): ReactElement
       <Icon name={actionIcon(entry.action)} />
       <div className="entry-sentence">
         <span className="break grow">
-          {operation ? (
-            <Link to="/o/$org/operations/$id" params={{ org, id: operation }} title="Open the operation">
-              {actionText(entry.action)}
-            </Link>
-          ) : (
-            actionText(entry.action)
-          )}{' '}
-          <Subject entry={entry} org={org} />
-          {detail && <span className="dim"> {detail}</span>}
+          {before}
+          {after !== undefined && <Subject entry={entry} org={org} />}
+          {after}
           {times > 1 && (
             <>
               {' '}
@@ -81,6 +79,11 @@ function Entry({ line, org }: { line: ActivityLine; org: string }): ReactElement
             </>
           )}
         </span>
+        {operation && (
+          <Link className="small plain-link" to="/o/$org/operations/$id" params={{ org, id: operation }}>
+            {state ? <OperationBadge state={state} /> : 'View operation'}
+          </Link>
+        )}
         {actor && <span className="small dim break">{actor}</span>}
       </div>
     </li>
@@ -129,20 +132,25 @@ export function ActivityPage(): ReactElement {
   const query = useInfiniteQuery(auditQuery(org, filters))
   const error = useLastError(query)
   const entries = query.data?.pages.flatMap((page) => page.results) ?? []
+  const operations = useInfiniteQuery(operationsQuery(org, {}))
+  const states = new Map<string | null, OperationState>(
+    operations.data?.pages.flatMap((page) => page.results.map(({ id, state }) => [id, state])),
+  )
+  const showEarlier = () => void Promise.all([query.fetchNextPage(), operations.fetchNextPage()])
   const filtered = Object.values(filters).some(Boolean)
   const go = (search: ActivityFilters) =>
     void navigate({ to: '/o/$org/activity', params: { org }, search, replace: true })
   return (
     <>
-      <PageHead title="Activity" lead="Who did what and when. Secrets are never recorded." />
+      <ActivityHead org={org} />
       {(filtered || entries.length > 0) && <Filters org={org} filters={filters} go={go} />}
       {error !== null && !query.data && <ProblemPanel problem={error} onRetry={() => void query.refetch()} />}
-      {query.isPending && error === null && (
+      {(query.isPending || operations.isLoading) && error === null && (
         <Loading what="the activity" onRetry={() => void query.refetch()}>
           <SkeletonCard lines={8} />
         </Loading>
       )}
-      {query.data && entries.length === 0 && (
+      {query.data && !operations.isLoading && entries.length === 0 && (
         <section className="card">
           {filtered ? (
             <Empty
@@ -156,23 +164,24 @@ export function ActivityPage(): ReactElement {
           )}
         </section>
       )}
-      {byDay(entries).map((day) => (
-        <section className="card" key={day.key} aria-label={dayTitle(day.key, now)}>
-          <header>
-            <h2>{dayTitle(day.key, now)}</h2>
-          </header>
-          <div className="pad">
-            <ol className="time">
-              {day.lines.map((line) => (
-                <Entry key={line.entry.id} line={line} org={org} />
-              ))}
-            </ol>
-          </div>
-        </section>
-      ))}
+      {!operations.isLoading &&
+        byDay(entries).map((day) => (
+          <section className="card" key={day.key} aria-label={dayTitle(day.key, now)}>
+            <header>
+              <h2>{dayTitle(day.key, now)}</h2>
+            </header>
+            <div className="pad">
+              <ol className="time">
+                {day.lines.map((line) => (
+                  <Entry key={line.entry.id} line={line} org={org} state={states.get(operationOf(line.entry.detail))} />
+                ))}
+              </ol>
+            </div>
+          </section>
+        ))}
       {query.hasNextPage && (
         <div>
-          <Button busy={query.isFetchingNextPage} onClick={() => void query.fetchNextPage()}>
+          <Button busy={query.isFetchingNextPage} onClick={showEarlier}>
             Show earlier
           </Button>
         </div>

@@ -1,4 +1,4 @@
-/** /o/<org>/activity. */
+/** /o/<org>/activity and its view of operations. */
 import { createRoute, lazyRouteComponent } from '@tanstack/react-router'
 import { orgRoute } from '../../lib/parent-routes'
 import { readActivityFilters } from './rules/filters'
@@ -10,4 +10,17 @@ export const activityRoute = createRoute({
   component: lazyRouteComponent(() => import('./activity-page'), 'ActivityPage'),
 })
 
-export const activityRoutes = [activityRoute] as const
+const word = (value: unknown): string | undefined => (typeof value === 'string' && value !== '' ? value : undefined)
+
+const operationsRoute = createRoute({
+  getParentRoute: () => orgRoute,
+  path: '/activity/operations',
+  validateSearch: (search: Record<string, unknown>): { state?: string; kind?: string; cluster?: string } => ({
+    state: word(search.state),
+    kind: word(search.kind),
+    cluster: word(search.cluster),
+  }),
+  component: lazyRouteComponent(() => import('./operations-page'), 'OperationsPage'),
+})
+
+export const activityRoutes = [activityRoute, operationsRoute] as const

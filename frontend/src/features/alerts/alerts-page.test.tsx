@@ -165,7 +165,7 @@ test('without alerts the page shows the channels, or offers to add one', async (
   answer('get', 'organizations/tern/channel-kinds/', [{ kind: 'webhook', available: true, reason: '' }])
   await user.click(await screen.findByRole('link', { name: 'Add a channel' }))
   expect(await screen.findByRole('dialog', { name: 'Add a channel' })).toBeInTheDocument()
-  expect(path()).toBe('/o/tern/alerts/channels')
+  expect(path()).toBe('/o/tern/settings/channels')
   unmount()
   portal([], [], [channel])
   renderAt('/o/tern/alerts')

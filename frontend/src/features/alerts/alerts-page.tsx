@@ -16,7 +16,6 @@ import { useMayChange, useRole } from '../../lib/session'
 import { sharedTexts } from '../../lib/texts'
 import { channelsQuery } from './api/channels'
 import { AlertFiltersRow } from './components/alert-filters'
-import { AlertTabs } from './components/alert-tabs'
 import { MutesCard } from './components/mutes-card'
 import { OpenAlerts } from './components/open-alerts'
 import { ResolvedAlerts } from './components/resolved-alerts'
@@ -34,7 +33,7 @@ function NoChannel({ org }: { org: string }): ReactElement {
   return (
     <section className="note v-degraded">
       <p className="grow">No notifications are sent for these alerts.</p>
-      <ButtonLink small to="/o/$org/alerts/channels" params={{ org }}>
+      <ButtonLink small to="/o/$org/settings/channels" params={{ org }}>
         Add a channel
       </ButtonLink>
     </section>
@@ -49,7 +48,7 @@ function NoAlerts({ org, channels }: { org: string; channels: string[] | null })
         title={sharedTexts.allRunning}
         action={
           nobody && (
-            <ButtonLink variant="main" to="/o/$org/alerts/channels" params={{ org }} search={{ add: true }}>
+            <ButtonLink variant="main" to="/o/$org/settings/channels" params={{ org }} search={{ add: true }}>
               Add a channel
             </ButtonLink>
           )
@@ -98,8 +97,15 @@ export function AlertsPage(): ReactElement {
     )
   return (
     <>
-      <PageHead title="Alerts" lead="Open and resolved alerts." />
-      <AlertTabs org={org} />
+      <PageHead
+        title="Alerts"
+        lead="Open and resolved alerts."
+        acts={
+          <ButtonLink to="/o/$org/settings/channels" params={{ org }}>
+            Notification channels
+          </ButtonLink>
+        }
+      />
       {(filtered || openAlerts.length + past.length > 0) && (
         <AlertFiltersRow filters={filters} clusters={clusters} nameOf={(id) => names.get(id)} go={go} />
       )}

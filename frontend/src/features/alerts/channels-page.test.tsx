@@ -36,7 +36,7 @@ const portal = (channels: Channel[]) => {
 test('the form says what is missing, and why a kind is not offered', async () => {
   portal([])
   const calls = answer('post', 'organizations/tern/channels/', chat, 201)
-  const { user } = renderAt('/o/tern/alerts/channels?add=true')
+  const { user } = renderAt('/o/tern/settings/channels?add=true')
   const dialog = await screen.findByRole('dialog')
   expect(await within(dialog).findByRole('option', { name: 'Email (not available)' })).toBeDisabled()
   expect(within(dialog).getByText('Email: No mail server is set.')).toBeInTheDocument()
@@ -52,7 +52,7 @@ test('the secret of a new webhook is shown once', async () => {
   const settings = { url: 'https://x.example/', secret: 'whsec_abc' }
   const made = { ...chat, id: 'k2', name: 'Mine', kind: 'webhook', settings }
   const calls = answer('post', 'organizations/tern/channels/', made, 201)
-  const { user } = renderAt('/o/tern/alerts/channels')
+  const { user } = renderAt('/o/tern/settings/channels')
   await user.click(await screen.findByRole('button', { name: 'Add a channel' }))
   const dialog = await screen.findByRole('dialog')
   await user.type(await within(dialog).findByLabelText('Name'), 'Mine')
@@ -76,7 +76,7 @@ test('the secret of a new webhook is shown once', async () => {
 test('a failing channel says why, and a test shows its result', async () => {
   portal([chat])
   answer('post', 'channels/k1/test/', { delivered: false, detail: 'Slack answered 410.' })
-  const { user } = renderAt('/o/tern/alerts/channels')
+  const { user } = renderAt('/o/tern/settings/channels')
   expect(await screen.findByText('Slack answered 404.')).toBeInTheDocument()
   expect(screen.getByText(/^Failing/)).toBeInTheDocument()
   await user.click(screen.getByRole('button', { name: 'Test Chat' }))
@@ -91,7 +91,7 @@ test('an edit keeps the stored secret; quiet hours use the time zone of the edit
   portal([chat])
   answer('get', 'channels/k1/', chat)
   const calls = answer('patch', 'channels/k1/', chat)
-  const { user } = renderAt('/o/tern/alerts/channels')
+  const { user } = renderAt('/o/tern/settings/channels')
   await user.click(await screen.findByRole('button', { name: 'More for Chat' }))
   await user.click(await screen.findByRole('menuitem', { name: 'Edit' }))
   const dialog = await screen.findByRole('dialog', { name: 'Edit Chat' })
@@ -119,7 +119,7 @@ test('a server validation error is shown at its field', async () => {
   const detail = { 'settings.url': ['This address is not allowed.'] }
   answer('get', 'channels/k1/', chat)
   answer('patch', 'channels/k1/', problem('request.invalid', 'Invalid', 'Correct it.', detail), 400)
-  const { user } = renderAt('/o/tern/alerts/channels')
+  const { user } = renderAt('/o/tern/settings/channels')
   await user.click(await screen.findByRole('button', { name: 'More for Chat' }))
   await user.click(await screen.findByRole('menuitem', { name: 'Edit' }))
   const dialog = await screen.findByRole('dialog', { name: 'Edit Chat' })
@@ -132,7 +132,7 @@ test('a server validation error is shown at its field', async () => {
 test('a channel is deleted after confirmation', async () => {
   portal([chat])
   const calls = answer('delete', 'channels/k1/', null, 204)
-  const { user } = renderAt('/o/tern/alerts/channels')
+  const { user } = renderAt('/o/tern/settings/channels')
   await user.click(await screen.findByRole('button', { name: 'More for Chat' }))
   await user.click(await screen.findByRole('menuitem', { name: 'Delete' }))
   portal([])
@@ -143,7 +143,7 @@ test('a channel is deleted after confirmation', async () => {
 
 test('the receiver for an Alertmanager has the address of this organization', async () => {
   portal([chat])
-  const { user } = renderAt('/o/tern/alerts/channels')
+  const { user } = renderAt('/o/tern/settings/channels')
   await user.click(await screen.findByText(alertTexts.showAlertmanager))
   const address = `${window.location.origin}/api/v1/organizations/tern/alerts/received/`
   expect(screen.getByRole('group', { name: 'receiver' })).toHaveTextContent(`url: ${address}`)
@@ -160,7 +160,7 @@ test('members are told whom to ask', async () => {
     'organizations/tern/members/',
     listOf([{ id: 'm1', email: 'a@tern.example', name: 'Anna Berg', role: 'owner' }]),
   )
-  renderAt('/o/tern/alerts/channels')
+  renderAt('/o/tern/settings/channels')
   expect(await screen.findByText(alertTexts.askOwners(['Anna Berg']))).toBeInTheDocument()
   expect(screen.queryByRole('button', { name: 'Add a channel' })).not.toBeInTheDocument()
 })

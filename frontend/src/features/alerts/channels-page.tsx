@@ -7,12 +7,11 @@ import { type ReactElement, useState } from 'react'
 import type { Channel } from '../../api/types'
 import { Button } from '../../components/button'
 import { Icon } from '../../components/icon'
-import { PageHead } from '../../components/page'
+import { SectionHead } from '../../components/page'
 import { Empty, QueryView, SkeletonCard } from '../../components/states'
 import { useOwnerNames } from '../../lib/members'
 import { useMayChange, useRole } from '../../lib/session'
 import { channelKindsQuery, channelsQuery } from './api/channels'
-import { AlertTabs } from './components/alert-tabs'
 import { AlertmanagerCard } from './components/alertmanager-card'
 import { ChannelDialog } from './components/channel-dialog'
 import { ChannelTable } from './components/channel-table'
@@ -29,8 +28,8 @@ function AskAnOwner({ org }: { org: string }): ReactElement {
 }
 
 export function ChannelsPage(): ReactElement {
-  const { org } = useParams({ from: '/app/o/$org/alerts/channels' })
-  const { add } = useSearch({ from: '/app/o/$org/alerts/channels' })
+  const { org } = useParams({ from: '/app/o/$org/settings/channels' })
+  const { add } = useSearch({ from: '/app/o/$org/settings/channels' })
   const navigate = useNavigate()
   const isOwner = useRole() === 'owner'
   const mayChange = useMayChange()
@@ -40,7 +39,7 @@ export function ChannelsPage(): ReactElement {
   const [editing, setEditing] = useState<Channel | null>(null)
   const ask = (open: boolean) =>
     void navigate({
-      to: '/o/$org/alerts/channels',
+      to: '/o/$org/settings/channels',
       params: { org },
       search: open ? { add: true } : {},
       replace: true,
@@ -53,13 +52,11 @@ export function ChannelsPage(): ReactElement {
   )
   return (
     <>
-      <PageHead
-        title="Channels"
+      <SectionHead
+        title="Notification channels"
         lead="Where alert notifications are sent."
-        crumbs={[{ label: 'Alerts', link: { to: '/o/$org/alerts', params: { org } } }]}
         acts={isOwner && (query.data?.length ?? 0) > 0 && addButton}
       />
-      <AlertTabs org={org} />
       {isOwner ? (
         <QueryView
           query={query}

@@ -1,20 +1,18 @@
-/** /o/<org>/alerts and /o/<org>/alerts/channels. */
+/** /o/<org>/alerts and /o/<org>/settings/channels. */
 import { createRoute, lazyRouteComponent } from '@tanstack/react-router'
-import { orgRoute } from '../../lib/parent-routes'
+import { orgRoute, settingsRoute } from '../../lib/parent-routes'
 import { readAlertFilters } from './rules/filters'
 
-const alertsRoute = createRoute({
+export const alertsRoute = createRoute({
   getParentRoute: () => orgRoute,
   path: '/alerts',
   validateSearch: readAlertFilters,
   component: lazyRouteComponent(() => import('./alerts-page'), 'AlertsPage'),
 })
 
-const channelsRoute = createRoute({
-  getParentRoute: () => orgRoute,
-  path: '/alerts/channels',
+export const channelsRoute = createRoute({
+  getParentRoute: () => settingsRoute,
+  path: '/channels',
   validateSearch: (search: Record<string, unknown>): { add?: true } => (search.add ? { add: true } : {}),
   component: lazyRouteComponent(() => import('./channels-page'), 'ChannelsPage'),
 })
-
-export const alertRoutes = [alertsRoute, channelsRoute] as const

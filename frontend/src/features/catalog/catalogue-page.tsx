@@ -129,7 +129,7 @@ export function CataloguePage(): ReactElement {
             : undefined
         }
         acts={
-          <ButtonLink to="/o/$org/repositories" params={{ org }}>
+          <ButtonLink to="/o/$org/settings/repositories" params={{ org }}>
             Repositories
           </ButtonLink>
         }

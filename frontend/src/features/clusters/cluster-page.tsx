@@ -1,44 +1,27 @@
-/** One cluster: reachability, capacity and capabilities. */
+/** The page of one cluster: its state, what needs attention, its tabs and its dialogs. */
 import '../../styles/ops.css'
 import { useQuery } from '@tanstack/react-query'
-import { Link, useNavigate, useParams, useSearch } from '@tanstack/react-router'
+import { Link, Outlet, useNavigate, useParams, useSearch } from '@tanstack/react-router'
 import type { ReactElement } from 'react'
 import type { Cluster } from '../../api/types'
-import { Button, ButtonLink } from '../../components/button'
+import { ButtonLink } from '../../components/button'
 import { Icon, VerdictIcon } from '../../components/icon'
-import { Menu } from '../../components/menu'
-import { MonitoringOffer } from '../../components/monitoring-offer'
-import { PageHead } from '../../components/page'
-import { ProblemPanel } from '../../components/problem-panel'
+import { PageHead, Tabs } from '../../components/page'
 import { QueryView, SkeletonCard } from '../../components/states'
-import { TextWithTimes, TimeAgo, useNow } from '../../components/time'
+import { TextWithTimes, useNow } from '../../components/time'
 import { Verdict } from '../../components/verdict'
-import { useLacksMonitoring } from '../../lib/monitoring'
 import { isActive, operationTitle } from '../../lib/operations'
-import { useMayChange, useSession } from '../../lib/session'
+import { useMayChange } from '../../lib/session'
 import { clusterQuery } from '../../lib/subjects'
-import { useRefreshCluster } from './api/refresh-cluster'
-import { CapacityCard } from './components/capacity-card'
 import { CredentialDialog, RemoveDialog, RenameDialog } from './components/cluster-dialogs'
 import { LogStoreDialog } from './components/log-store-dialog'
-import { MonitoringCard } from './components/monitoring-card'
-import { NodesCard } from './components/nodes-card'
-import { PracticeCard } from './components/practice-card'
-import { ReleasesCard } from './components/releases-card'
-import { ServicesCard } from './components/services-card'
-import { capabilities } from './rules/capabilities'
 import { factsLine } from './rules/capacity'
-import { credentialLine, isJustConnected, reachabilityView } from './rules/reachability'
+import { reachabilityView } from './rules/reachability'
 import { clusterTexts } from './rules/texts'
 
 function Head({ cluster, org }: { cluster: Cluster; org: string }): ReactElement {
   const now = useNow()
-  const navigate = useNavigate()
-  const mayChange = useMayChange()
   const state = reachabilityView(cluster, now)
-  const open = (what: 'credential' | 'rename' | 'remove' | 'log-store') =>
-    void navigate({ to: '/o/$org/clusters/$id', params: { org, id: cluster.id }, search: { do: what } })
-  const refused = mayChange ? undefined : 'Owners and members can do this'
   return (
     <PageHead
       title={cluster.name}
@@ -49,35 +32,11 @@ function Head({ cluster, org }: { cluster: Cluster; org: string }): ReactElement
         </span>
       }
       acts={
-        <>
-          {cluster.state === 'registered' && (
-            <ButtonLink variant="main" to="/o/$org/catalogue" params={{ org }} search={{ cluster: cluster.name }}>
-              Install here
-            </ButtonLink>
-          )}
-          <Menu
-            label="More actions"
-            items={[
-              { label: 'Rename', icon: 'edit', disabled: refused, onSelect: () => open('rename') },
-              { label: 'Link a log store', icon: 'link', disabled: refused, onSelect: () => open('log-store') },
-              ...(cluster.is_practice
-                ? []
-                : [
-                    {
-                      label: 'Replace credential',
-                      icon: 'key' as const,
-                      disabled: refused,
-                      onSelect: () => open('credential'),
-                    },
-                  ]),
-              { label: 'Remove', icon: 'trash', danger: true, disabled: refused, onSelect: () => open('remove') },
-            ]}
-          >
-            <Button>
-              More <Icon name="down" />
-            </Button>
-          </Menu>
-        </>
+        cluster.state === 'registered' && (
+          <ButtonLink variant="main" to="/o/$org/catalogue" params={{ org }} search={{ cluster: cluster.name }}>
+            Install here
+          </ButtonLink>
+        )
       }
     >
       <p>
@@ -205,99 +164,40 @@ function Notes({ cluster, org }: { cluster: Cluster; org: string }): ReactElemen
   )
 }
 
-function ConnectionDetails({ cluster, org }: { cluster: Cluster; org: string }): ReactElement {
-  const now = useNow()
-  const refresh = useRefreshCluster(cluster.id)
-  const mayChange = useMayChange()
-  const checking = refresh.isPending || (cluster.operation?.kind === 'refresh' && isActive(cluster.operation))
+function ClusterTabs({ cluster, org }: { cluster: Cluster; org: string }): ReactElement {
+  const isConnected = cluster.state === 'registered'
+  const mayAdopt = useMayChange() && isConnected
+  const tabs = [
+    ['Overview', '/o/$org/clusters/$id', true],
+    ['Services', '/o/$org/clusters/$id/services', true],
+    ['Nodes', '/o/$org/clusters/$id/nodes', Boolean(cluster.inventory?.nodes.length)],
+    ['Add-ons', '/o/$org/clusters/$id/add-ons', isConnected],
+    ['Helm releases', '/o/$org/clusters/$id/releases', mayAdopt],
+    ['Settings', '/o/$org/clusters/$id/settings', true],
+  ] as const
   return (
-    <section className="card" aria-labelledby="reaching">
-      <header>
-        <h2 id="reaching">Connection</h2>
-      </header>
-      <div className="pad stack" style={{ '--gap': 'var(--aw-3)' }}>
-        <dl className="kv">
-          <dt>Address</dt>
-          <dd>{cluster.is_practice ? 'inside Anywhere' : cluster.server_host}</dd>
-          <dt>Credential</dt>
-          <dd>{cluster.credential?.kind.replaceAll('-', ' ').replaceAll('_', ' ') || 'no credential'}</dd>
-          {!cluster.is_practice && (
-            <>
-              <dt>Token</dt>
-              <dd>{credentialLine(cluster.credential, now)}</dd>
-            </>
-          )}
-          <dt>Checked</dt>
-          <dd>{cluster.reachability.checked_at ? <TimeAgo at={cluster.reachability.checked_at} /> : 'not yet'}</dd>
-        </dl>
-        <div className="row">
-          <Button
-            small
-            busy={checking}
-            disabled={!mayChange || cluster.state !== 'registered'}
-            onClick={() => refresh.mutate()}
-          >
-            Check now
-          </Button>
-          <Link className="small" to="/o/$org/operations" params={{ org }}>
-            Operations
+    <Tabs label="Cluster" wrap>
+      {tabs
+        .filter(([, , applies]) => applies)
+        .map(([label, to]) => (
+          <Link key={to} to={to} params={{ org, id: cluster.id }} activeOptions={{ exact: true, includeSearch: false }}>
+            {label}
           </Link>
-        </div>
-        {refresh.error ? <ProblemPanel problem={refresh.error} alert /> : null}
-      </div>
-    </section>
+        ))}
+    </Tabs>
   )
 }
 
 function Ready({ cluster, org }: { cluster: Cluster; org: string }): ReactElement {
   const { do: doing } = useSearch({ from: '/app/o/$org/clusters/$id' })
   const navigate = useNavigate()
-  const close = () =>
-    void navigate({ to: '/o/$org/clusters/$id', params: { org, id: cluster.id }, search: {}, replace: true })
-  const stale = cluster.reachability.reachable === false
-  const now = useNow()
-  const offersMonitoring = useLacksMonitoring(cluster) && !stale && isJustConnected(cluster, now)
-  const { features } = useSession()
-  const mayChange = useMayChange()
+  const close = () => void navigate({ to: '.', search: {}, replace: true })
   return (
     <>
       <Head cluster={cluster} org={org} />
       <Notes cluster={cluster} org={org} />
-      {offersMonitoring && <MonitoringOffer cluster={cluster.id} org={org} />}
-      <div className="split">
-        <div className="stack" style={{ '--gap': 'var(--aw-5)' }}>
-          <CapacityCard cluster={cluster} />
-          <ServicesCard org={org} cluster={cluster} />
-          {cluster.inventory && cluster.inventory.nodes.length > 0 && (
-            <NodesCard inventory={cluster.inventory} stale={stale} />
-          )}
-          {cluster.state === 'registered' && mayChange && <ReleasesCard cluster={cluster} org={org} />}
-        </div>
-        <aside className="stack" aria-label="About this cluster">
-          {cluster.is_practice && features.practice && <PracticeCard cluster={cluster.id} />}
-          {cluster.inventory && (
-            <section className="card" aria-labelledby="can">
-              <header>
-                <h2 id="can">Capabilities</h2>
-              </header>
-              <div className="pad">
-                <ul className="ticks">
-                  {capabilities(cluster.inventory).map((ability) => (
-                    <li key={ability.text}>
-                      {ability.able ? <VerdictIcon verdict="healthy" label="Yes" /> : <Icon name="minus" label="No" />}
-                      <span>
-                        {ability.text} <span className="small dim">{ability.detail}</span>
-                      </span>
-                    </li>
-                  ))}
-                </ul>
-              </div>
-            </section>
-          )}
-          {cluster.state === 'registered' && !offersMonitoring && <MonitoringCard cluster={cluster} org={org} />}
-          <ConnectionDetails cluster={cluster} org={org} />
-        </aside>
-      </div>
+      <ClusterTabs cluster={cluster} org={org} />
+      <Outlet />
       {doing === 'rename' && <RenameDialog cluster={cluster} org={org} onClose={close} />}
       {doing === 'log-store' && <LogStoreDialog cluster={cluster} onClose={close} />}
       {doing === 'credential' && <CredentialDialog cluster={cluster} org={org} onClose={close} />}

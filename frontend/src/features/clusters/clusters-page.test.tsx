@@ -305,13 +305,18 @@ describe('one cluster', () => {
     answer('get', 'organizations/tern/services/summaries/', listOf([]))
     return renderAt(address)
   }
+  const choose = async (user: ReturnType<typeof renderAt>['user'], name: string) => {
+    await user.click(within(await screen.findByRole('navigation', { name: 'Cluster' })).getByText('Settings'))
+    await user.click(await screen.findByRole('button', { name }))
+  }
   test('shows capacity, nodes and capabilities', async () => {
-    open(cluster)
+    const { user } = open(cluster)
     expect(await screen.findByRole('heading', { level: 1, name: 'prod-eu' })).toBeInTheDocument()
-    expect(screen.getByRole('img', { name: 'CPU: 7 of 8 cores' })).toBeInTheDocument()
-    expect(screen.getByText('n1')).toBeInTheDocument()
+    expect(await screen.findByRole('img', { name: 'CPU: 7 of 8 cores' })).toBeInTheDocument()
     expect(screen.getByText(clusterTexts.noStorage)).toBeInTheDocument()
     expect(await violations()).toEqual([])
+    await user.click(screen.getByRole('link', { name: 'Nodes' }))
+    expect(await screen.findByText('n1')).toBeInTheDocument()
   })
   test('a newly connected cluster offers monitoring once, as the next step', async () => {
     open({ ...cluster, created_at: new Date().toISOString() })
@@ -321,14 +326,15 @@ describe('one cluster', () => {
     ])
     expect(await violations()).toEqual([])
   })
-  test('an older cluster offers monitoring in the sidebar', async () => {
-    open({ ...cluster, created_at: '2020-01-01T00:00:00Z' })
-    const side = within(await screen.findByRole('complementary', { name: 'About this cluster' }))
-    expect(await side.findByRole('button', { name: 'Install monitoring' })).toBeInTheDocument()
+  test('an older cluster offers monitoring under Add-ons', async () => {
+    const { user } = open({ ...cluster, created_at: '2020-01-01T00:00:00Z' })
+    await screen.findByRole('complementary', { name: 'About this cluster' })
     expect(screen.queryByRole('region', { name: 'Next: monitoring' })).not.toBeInTheDocument()
+    await user.click(screen.getByRole('link', { name: 'Add-ons' }))
+    expect(await screen.findByRole('button', { name: 'Install monitoring' })).toBeInTheDocument()
   })
   test('an unreachable cluster keeps its last numbers and shows the reason', async () => {
-    open(silent)
+    open(silent, `/o/tern/clusters/${silent.id}/nodes`)
     expect(await screen.findByText(clusterTexts.unreachable('plant-ham'))).toBeInTheDocument()
     expect(screen.getByText(/Connection refused\./)).toBeInTheDocument()
     expect(screen.getByText(clusterTexts.wasReady)).toBeInTheDocument()
@@ -339,7 +345,7 @@ describe('one cluster', () => {
   ])('ready monitoring is shown as %s, depending on cluster reachability', async (verdict, given) => {
     const ready = { state: 'ready', detail: '', service: null, endpoint: null, found: [], operation: null }
     answer('get', `clusters/${given.id}/monitoring/`, ready)
-    open(given)
+    open(given, `/o/tern/clusters/${given.id}/add-ons`)
     const card = await screen.findByRole('region', { name: 'Monitoring' })
     await waitFor(() => expect(card.querySelector('.v')).toHaveClass(`v-${verdict}`))
   })
@@ -357,8 +363,7 @@ describe('one cluster', () => {
       400,
     )
     const { user } = open(cluster)
-    await user.click(await within(await screen.findByRole('main')).findByRole('button', { name: 'More' }))
-    await user.click(await screen.findByRole('menuitem', { name: 'Rename' }))
+    await choose(user, 'Rename')
     const dialog = await screen.findByRole('dialog', { name: 'Rename prod-eu' })
     expect(within(dialog).getByRole('button', { name: 'Rename' })).toBeDisabled()
     await user.clear(within(dialog).getByRole('textbox', { name: 'Name' }))
@@ -380,8 +385,7 @@ describe('one cluster', () => {
     )
     answer('get', 'operations/o1/', problem('x', 'On the way', ''), 404)
     const { user, path } = open(cluster)
-    await user.click(await within(await screen.findByRole('main')).findByRole('button', { name: 'More' }))
-    await user.click(await screen.findByRole('menuitem', { name: 'Replace credential' }))
+    await choose(user, 'Replace credential')
     const dialog = await screen.findByRole('dialog', { name: 'Replace the credential of prod-eu' })
     await user.click(within(dialog).getByRole('radio', { name: /Upload a kubeconfig/ }))
     expect(within(dialog).getByRole('button', { name: 'Replace' })).toBeDisabled()
@@ -420,7 +424,7 @@ describe('one cluster', () => {
   })
 })
 
-test('existing Helm releases are listed on request and can be adopted', async () => {
+test('existing Helm releases are listed and can be adopted', async () => {
   answer('get', 'clusters/c1/', cluster)
   const release = {
     name: 'shop',
@@ -442,8 +446,7 @@ test('existing Helm releases are listed on request and can be adopted', async ()
     202,
   )
   answer('get', 'operations/o1/', problem('x', 'On the way', ''), 404)
-  const { user, path } = renderAt('/o/tern/clusters/c1')
-  await user.click(await screen.findByRole('button', { name: 'Find releases' }))
+  const { user, path } = renderAt('/o/tern/clusters/c1/releases')
   expect(await screen.findByRole('button', { name: 'Adopt broken' })).toBeDisabled()
   await user.click(screen.getByRole('button', { name: 'Adopt shop' }))
   const dialog = await screen.findByRole('dialog', { name: 'Adopt shop?' })

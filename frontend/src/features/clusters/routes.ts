@@ -1,4 +1,4 @@
-/** /o/<org>/clusters, the dialog to connect one, and one cluster. */
+/** /o/<org>/clusters, the dialog to connect one, the tabs of one cluster, and /o/<org>/adopt. */
 import { createRoute, lazyRouteComponent } from '@tanstack/react-router'
 import { orgRoute } from '../../lib/parent-routes'
 
@@ -24,4 +24,43 @@ export const clusterRoute = createRoute({
   component: lazyRouteComponent(() => import('./cluster-page'), 'ClusterPage'),
 })
 
-export const clusterRoutes = [clustersRoute, newClusterRoute, clusterRoute] as const
+const tabRoutes = [
+  createRoute({
+    getParentRoute: () => clusterRoute,
+    path: '/',
+    component: lazyRouteComponent(() => import('./overview-page'), 'OverviewPage'),
+  }),
+  createRoute({
+    getParentRoute: () => clusterRoute,
+    path: '/services',
+    component: lazyRouteComponent(() => import('./services-page'), 'ServicesPage'),
+  }),
+  createRoute({
+    getParentRoute: () => clusterRoute,
+    path: '/nodes',
+    component: lazyRouteComponent(() => import('./nodes-page'), 'NodesPage'),
+  }),
+  createRoute({
+    getParentRoute: () => clusterRoute,
+    path: '/add-ons',
+    component: lazyRouteComponent(() => import('./add-ons-page'), 'AddOnsPage'),
+  }),
+  createRoute({
+    getParentRoute: () => clusterRoute,
+    path: '/releases',
+    component: lazyRouteComponent(() => import('./releases-page'), 'ReleasesPage'),
+  }),
+  createRoute({
+    getParentRoute: () => clusterRoute,
+    path: '/settings',
+    component: lazyRouteComponent(() => import('./settings-page'), 'SettingsPage'),
+  }),
+] as const
+
+const adoptRoute = createRoute({
+  getParentRoute: () => orgRoute,
+  path: '/adopt',
+  component: lazyRouteComponent(() => import('./adopt-page'), 'AdoptPage'),
+})
+
+export const clusterRoutes = [clustersRoute, newClusterRoute, clusterRoute.addChildren(tabRoutes), adoptRoute] as const

@@ -27,10 +27,20 @@ const cluster = (name: string, of: object, more = {}) => ({
   ...more,
 })
 const kafka = { name: 'kafka', title: 'Kafka', icon_url: '', counts: { healthy: 1, failed: 1 } }
-const totals = (clusters: object[], packages: object[]) =>
+const clicks = {
+  id: 's1',
+  name: 'clicks',
+  package: kafka,
+  version: '1.0.0',
+  cluster: { name: 'prod-eu' },
+  health: { verdict: 'failed', reason: 'Its pods do not start.' },
+}
+function totals(clusters: object[], packages: object[]) {
   answer('get', 'organizations/tern/services/totals/', { clusters, packages, namespaces: [], labels: [] })
+  answer('get', 'organizations/tern/services/summaries/', listOf(packages.length > 0 ? [clicks] : []))
+}
 
-test('the title shows what needs attention, each line its fix, then counts by cluster and package', async () => {
+test('the title shows what needs attention, each line its fix, then the services and counts by cluster', async () => {
   answer('get', 'organizations/tern/overview/', { needs_attention: [attention], counts, recent: [] })
   totals([cluster('prod-us', {}, { reachable: false }), cluster('prod-eu', { healthy: 1, failed: 1 })], [kafka])
   renderAt('/o/tern')
@@ -42,9 +52,8 @@ test('the title shows what needs attention, each line its fix, then counts by cl
     'href',
     '/o/tern/services?cluster=prod-eu&verdict=failed',
   )
-  expect(
-    within(screen.getByRole('region', { name: 'By package' })).getByRole('link', { name: 'Kafka' }),
-  ).toHaveAttribute('href', '/o/tern/services?package=kafka')
+  const services = within(screen.getByRole('region', { name: 'Services' }))
+  expect(services.getByRole('link', { name: 'clicks' })).toHaveAttribute('href', '/o/tern/services/s1')
   expect(document.title).toBe('Home · Anywhere')
   expect(await violations()).toEqual([])
 })

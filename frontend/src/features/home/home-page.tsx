@@ -1,18 +1,18 @@
-/** Home: what needs attention, what runs where, recent operations; stays short at any scale. */
-import { useQuery } from '@tanstack/react-query'
+/** Home: what needs attention, the services, the clusters, recent operations; stays short at any scale. */
+import { useInfiniteQuery, useQuery } from '@tanstack/react-query'
 import { Link } from '@tanstack/react-router'
 import type { ReactElement } from 'react'
-import type { Overview, ServiceTotals } from '../../api/types'
+import type { Overview, ServiceSummary, ServiceTotals } from '../../api/types'
 import { ButtonLink } from '../../components/button'
 import { Icon } from '../../components/icon'
 import { OperationLine } from '../../components/operation-line'
 import { PageHead } from '../../components/page'
+import { ServiceHealthTable } from '../../components/service-health-table'
 import { QueryView, Skeleton, SkeletonCard } from '../../components/states'
-import { Tile } from '../../components/tile'
 import { Verdict, verdictLabels, verdictOrder } from '../../components/verdict'
 import { count } from '../../lib/format'
 import { unhealthyFirst } from '../../lib/service-totals'
-import { totalsQuery } from '../../lib/services'
+import { servicesQuery, totalsQuery } from '../../lib/services'
 import { useMayChange, useOrg } from '../../lib/session'
 import { overviewQuery } from './api/overview'
 import { AttentionCard } from './components/attention-card'
@@ -23,6 +23,7 @@ import { homeTitle } from './rules/title'
 
 /** The number of operations shown; the rest are on their own page. */
 const recent = 6
+const mostServices = 8
 
 function HomeSkeleton(): ReactElement {
   return (
@@ -42,7 +43,8 @@ export function HomePage(): ReactElement {
   const org = useOrg()
   const overview = useQuery(overviewQuery(org))
   const totals = useQuery(totalsQuery(org))
-  // Wait for both queries before rendering, to avoid layout shift.
+  const services = useInfiniteQuery(servicesQuery(org))
+  // Wait for all queries before rendering, to avoid layout shift.
   return (
     <QueryView page query={overview} what="the overview" skeleton={<HomeSkeleton />}>
       {(seen) => (
@@ -51,7 +53,9 @@ export function HomePage(): ReactElement {
             isNew(counted) ? (
               <FirstSteps org={org} problems={seen.needs_attention} />
             ) : (
-              <Ready org={org} overview={seen} totals={counted} />
+              <QueryView page query={services} what="your services" skeleton={<HomeSkeleton />}>
+                {({ pages }) => <Ready org={org} overview={seen} totals={counted} services={pages[0]?.results ?? []} />}
+              </QueryView>
             )
           }
         </QueryView>
@@ -60,7 +64,17 @@ export function HomePage(): ReactElement {
   )
 }
 
-function Ready({ org, overview, totals }: { org: string; overview: Overview; totals: ServiceTotals }): ReactElement {
+function Ready({
+  org,
+  overview,
+  totals,
+  services,
+}: {
+  org: string
+  overview: Overview
+  totals: ServiceTotals
+  services: ServiceSummary[]
+}): ReactElement {
   const mayChange = useMayChange()
   const title = homeTitle(overview)
   const clusters = unhealthyFirst(totals.clusters).map(
@@ -70,13 +84,6 @@ function Ready({ org, overview, totals }: { org: string; overview: Overview; tot
       search: { cluster: each.name },
       icon: <Icon name="cluster" />,
       note: clusterNote(each),
-    }),
-  )
-  const packages = unhealthyFirst(totals.packages).map(
-    (each): TotalsLine => ({
-      ...each,
-      search: { package: each.name },
-      icon: <Tile name={each.name} title={each.title} iconUrl={each.icon_url} size="sm" />,
     }),
   )
   return (
@@ -108,6 +115,26 @@ function Ready({ org, overview, totals }: { org: string; overview: Overview; tot
         </div>
       </PageHead>
       {overview.needs_attention.length > 0 && <AttentionCard items={overview.needs_attention} />}
+      <section className="card" aria-labelledby="services-head">
+        <header>
+          <h2 id="services-head">Services</h2>
+          <span className="faint small">most severe first</span>
+          <Link className="end small" to="/o/$org/services" params={{ org }}>
+            All services
+          </Link>
+        </header>
+        {services.length > 0 ? (
+          <ServiceHealthTable org={org} services={services.slice(0, mostServices)} last="cluster" />
+        ) : (
+          <p className="pad dim">
+            Nothing is installed yet.{' '}
+            <Link to="/o/$org/catalogue" params={{ org }}>
+              Choose something from the catalogue
+            </Link>
+            .
+          </p>
+        )}
+      </section>
       <div className="cols" style={{ '--min': '19rem' }}>
         <TotalsCard
           org={org}
@@ -119,50 +146,25 @@ function Ready({ org, overview, totals }: { org: string; overview: Overview; tot
             </Link>
           }
         />
-        {packages.length > 0 ? (
-          <TotalsCard
-            org={org}
-            title="By package"
-            lines={packages}
-            all={
-              <Link to="/o/$org/services" params={{ org }}>
-                All services
-              </Link>
-            }
-          />
-        ) : (
-          <section className="card" aria-label="Services">
-            <header>
-              <h2>Services</h2>
-            </header>
-            <p className="pad dim">
-              Nothing is installed yet.{' '}
-              <Link to="/o/$org/catalogue" params={{ org }}>
-                Choose something from the catalogue
-              </Link>
-              .
-            </p>
-          </section>
-        )}
+        <section className="card" aria-labelledby="recent-head">
+          <header>
+            <h2 id="recent-head">Recent operations</h2>
+            <Link className="end small" to="/o/$org/activity/operations" params={{ org }}>
+              All operations
+            </Link>
+          </header>
+          <div className="pad">
+            {overview.recent.length === 0 && (
+              <p className="dim">Installs, changes and checks are listed here with who requested them.</p>
+            )}
+            <ol className="time" aria-label={count(Math.min(recent, overview.recent.length), 'operation')}>
+              {overview.recent.slice(0, recent).map((operation) => (
+                <OperationLine key={operation.id} org={org} operation={operation} />
+              ))}
+            </ol>
+          </div>
+        </section>
       </div>
-      <section className="card" aria-labelledby="recent-head">
-        <header>
-          <h2 id="recent-head">Recent operations</h2>
-          <Link className="end small" to="/o/$org/operations" params={{ org }}>
-            All operations
-          </Link>
-        </header>
-        <div className="pad">
-          {overview.recent.length === 0 && (
-            <p className="dim">Installs, changes and checks are listed here with who requested them.</p>
-          )}
-          <ol className="time" aria-label={count(Math.min(recent, overview.recent.length), 'operation')}>
-            {overview.recent.slice(0, recent).map((operation) => (
-              <OperationLine key={operation.id} org={org} operation={operation} />
-            ))}
-          </ol>
-        </div>
-      </section>
     </>
   )
 }

@@ -364,33 +364,6 @@ test('an unknown operation is reported as not found', async () => {
   expect(await screen.findByText(sharedTexts.notFound)).toBeInTheDocument()
 })
 
-describe('the list of operations', () => {
-  test('shows each with its state and links to it', async () => {
-    answer('get', 'organizations/tern/operations/', listOf([failed]))
-    renderAt('/o/tern/operations')
-    expect(await screen.findByRole('link', { name: 'Install orders-db' })).toHaveAttribute(
-      'href',
-      '/o/tern/operations/o1',
-    )
-    expect(screen.getByText('The image postgres:99 was not found')).toBeInTheDocument()
-    expect(await violations()).toEqual([])
-  })
-  test('keeps the filter in the URL and sends it to the API', async () => {
-    const calls = answer('get', 'organizations/tern/operations/', listOf([]))
-    const { user, search } = renderAt('/o/tern/operations')
-    expect(await screen.findByText(operationTexts.empty)).toBeInTheDocument()
-    await user.click(screen.getByRole('button', { name: 'Failed' }))
-    expect(await screen.findByText(operationTexts.noMatch)).toBeInTheDocument()
-    expect(search()).toEqual({ state: 'failed' })
-    expect(calls.at(-1)?.url.searchParams.get('state')).toBe('failed')
-  })
-  test('shows the reason when loading fails', async () => {
-    answer('get', 'organizations/tern/operations/', problem('portal.busy', 'Anywhere is busy', 'Try again.'), 500)
-    renderAt('/o/tern/operations')
-    expect(await screen.findByText('Anywhere is busy')).toBeInTheDocument()
-  })
-})
-
 test('an unknown operation shows a not-found page and is not requested again', async () => {
   vi.useFakeTimers({ shouldAdvanceTime: true })
   const calls = answer('get', 'operations/o9/', problem('not_found', 'Not found', 'There is no such thing.'), 404)

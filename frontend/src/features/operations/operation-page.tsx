@@ -255,7 +255,7 @@ function Ready({
     <>
       <PageHead
         title={operationTitle(operation)}
-        crumbs={[{ label: 'Operations', link: { to: '/o/$org/operations', params: { org } } }]}
+        crumbs={[{ label: 'Activity', link: { to: '/o/$org/activity/operations', params: { org } } }]}
         acts={
           <>
             <Cancel operation={operation} />

@@ -33,7 +33,8 @@ test('shows installs by version, health and why operations failed', async () => 
       },
     ]),
   )
-  renderAt('/p/anywhere/packages')
+  answer('get', 'providers/anywhere/rollouts/', listOf([]))
+  renderAt('/p/anywhere')
   expect(await screen.findByRole('heading', { name: 'Kafka' })).toBeInTheDocument()
   expect(screen.getByRole('img', { name: '1.1.0: 2 installs, 2 healthy' })).toBeInTheDocument()
   expect(screen.getByText('No node has enough memory')).toBeInTheDocument()
@@ -58,7 +59,7 @@ test('an owner asks for a package to be listed for everybody', async () => {
   answer('get', 'providers/anywhere/packages/', listOf([entry]))
   const calls = answer('post', 'providers/anywhere/packages/kafka/share/', { listing: 'requested' })
   const { user } = renderAt('/p/anywhere/packages')
-  const button = await screen.findByRole('button', { name: 'List Kafka for everybody' })
+  const button = await screen.findByRole('button', { name: 'List for everybody: Kafka' })
   answer('get', 'providers/anywhere/packages/', listOf([{ ...entry, listing: 'requested' }]))
   await user.click(button)
   expect(await screen.findByText(providerTexts.awaitsApproval)).toBeInTheDocument()
@@ -83,7 +84,7 @@ test('an administrator of the portal approves a package', async () => {
     ]),
   )
   const calls = answer('post', 'providers/team/packages/kafka/approve/', { listing: 'public' })
-  const { user } = renderAt('/approvals')
+  const { user } = renderAt('/admin/approvals')
   const button = await screen.findByRole('button', { name: 'Approve Kafka' })
   expect(screen.getByRole('link', { name: 'Kafka' })).toHaveAttribute(
     'href',
@@ -115,6 +116,6 @@ test('packages of all pages are shown', async () => {
     ),
   )
   renderAt('/p/anywhere/packages')
-  expect(await screen.findByRole('heading', { name: 'Kafka' })).toBeVisible()
-  expect(screen.getByRole('heading', { name: 'Valkey' })).toBeVisible()
+  expect(await screen.findByRole('link', { name: 'Kafka' })).toBeVisible()
+  expect(screen.getByRole('link', { name: 'Valkey' })).toBeVisible()
 })

@@ -58,7 +58,7 @@ test('adding a trusted job shows its publish command', async () => {
     workflow: '.github/workflows/release.yml',
     environment: 'production',
   })
-  const { user } = renderAt('/p/acme/packages')
+  const { user } = renderAt('/p/acme/settings')
   await user.click(await screen.findByRole('button', { name: 'Add a job' }))
   const dialog = await screen.findByRole('dialog')
   await user.type(within(dialog).getByLabelText('Repository ID'), '42')
@@ -72,7 +72,7 @@ test('installs of others are shown with their cause', async () => {
   const entry = { package: { name: 'shop', title: 'Shop' }, installs: 1, versions: [], failed_operations: [] }
   answer('get', 'providers/acme/packages/', listOf([entry]))
   answer('get', 'providers/acme/installs/', listOf([install]))
-  renderAt('/p/acme/packages')
+  renderAt('/p/acme/installs')
   expect(await screen.findByText('Beta <b>')).toBeInTheDocument()
   expect(screen.getByText('An image was not found')).toBeInTheDocument()
   expect(screen.getByRole('link', { name: 'Export as CSV' })).toHaveAttribute(
@@ -85,7 +85,7 @@ test('an administrator declines with a message that the publisher reads', async 
   const listing = { name: 'shop', title: 'Shop', summary: '', version: '1.0.0', provider, organization: 'tern' }
   answer('get', 'catalog/requests/', listOf([listing]))
   const sent = answer('post', 'providers/acme/packages/shop/decline/', listing)
-  const { user } = renderAt('/approvals')
+  const { user } = renderAt('/admin/approvals')
   await user.click(await screen.findByRole('button', { name: 'Decline Shop' }))
   await user.type(await screen.findByLabelText('Message to the publisher'), 'Add a README.')
   await user.click(screen.getByRole('button', { name: 'Decline' }))

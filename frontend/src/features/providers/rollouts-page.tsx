@@ -8,7 +8,6 @@ import { OwnersOnly } from '../../components/owners-only'
 import { PageHead } from '../../components/page'
 import { Empty, QueryView, SkeletonCard } from '../../components/states'
 import { rolloutsQuery } from './api/rollouts'
-import { ProviderTabs } from './components/provider-tabs'
 import { RolloutCard } from './components/rollout-card'
 import { StartRolloutDialog } from './components/start-rollout'
 import { providerTexts } from './rules/texts'
@@ -30,7 +29,6 @@ export function RolloutsPage(): ReactElement {
           </OwnersOnly>
         }
       />
-      <ProviderTabs provider={provider} />
       <QueryView
         query={query}
         what="the rollouts"

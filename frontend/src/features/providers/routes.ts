@@ -1,6 +1,24 @@
-/** /p/<provider>/packages, the pages of one package below it, /rollouts, and /approvals for portal administrators. */
+/** The pages of a provider below /p/<provider>, /o/<org>/publish, and /admin/approvals for portal administrators. */
 import { createRoute, lazyRouteComponent } from '@tanstack/react-router'
 import { appRoute, orgRoute, providerRoute } from '../../lib/parent-routes'
+
+const overviewRoute = createRoute({
+  getParentRoute: () => providerRoute,
+  path: '/',
+  component: lazyRouteComponent(() => import('./overview-page'), 'OverviewPage'),
+})
+
+const installsRoute = createRoute({
+  getParentRoute: () => providerRoute,
+  path: '/installs',
+  component: lazyRouteComponent(() => import('./installs-page'), 'InstallsPage'),
+})
+
+const settingsRoute = createRoute({
+  getParentRoute: () => providerRoute,
+  path: '/settings',
+  component: lazyRouteComponent(() => import('./settings-page'), 'SettingsPage'),
+})
 
 export const packagesRoute = createRoute({
   getParentRoute: () => providerRoute,
@@ -30,7 +48,7 @@ export const correctRoute = createRoute({
 
 export const approvalsRoute = createRoute({
   getParentRoute: () => appRoute,
-  path: '/approvals',
+  path: '/admin/approvals',
   component: lazyRouteComponent(() => import('./approvals-page'), 'ApprovalsPage'),
 })
 
@@ -40,4 +58,12 @@ export const newProviderRoute = createRoute({
   component: lazyRouteComponent(() => import('./new-provider-page'), 'NewProviderPage'),
 })
 
-export const providerRoutes = [packagesRoute, packageVersionsRoute, correctRoute, rolloutsRoute] as const
+export const providerRoutes = [
+  overviewRoute,
+  installsRoute,
+  settingsRoute,
+  packagesRoute,
+  packageVersionsRoute,
+  correctRoute,
+  rolloutsRoute,
+] as const

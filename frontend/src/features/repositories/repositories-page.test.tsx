@@ -65,7 +65,7 @@ const portal = (rows: Repository[]) => {
 test('a well-known repository is added with one click', async () => {
   portal([])
   const calls = answer('post', 'organizations/tern/repositories/', operation, 202)
-  const { user } = renderAt('/o/tern/repositories')
+  const { user } = renderAt('/o/tern/settings/repositories')
   expect(await screen.findByText(repositoryTexts.empty)).toBeInTheDocument()
   const button = await screen.findByRole('button', { name: 'Add Grafana' })
   expect(await violations()).toEqual([])
@@ -79,7 +79,7 @@ test('a well-known repository is added with one click', async () => {
 test('a refresh shows what it found, and what is not offered has its reason', async () => {
   portal([charts])
   answer('post', 'repositories/r1/refresh/', operation, 202)
-  const { user } = renderAt('/o/tern/repositories')
+  const { user } = renderAt('/o/tern/settings/repositories')
   await user.click(await screen.findByRole('button', { name: 'Refresh charts' }))
   const message = reportLines({ ...report, added: 2 }).join(', ')
   expect(message.match(/\d+/g)).toEqual(['12', '80', '2', '1'])
@@ -100,7 +100,7 @@ test('a failed refresh shows the reason, and an index with many removals needs c
   }
   portal([{ ...charts, state: 'failing', error }, kept])
   const calls = answer('post', 'repositories/r2/refresh/', operation, 202)
-  const { user } = renderAt('/o/tern/repositories')
+  const { user } = renderAt('/o/tern/settings/repositories')
   expect(await screen.findByText('The repository refuses the sign-in')).toBeInTheDocument()
   await user.click(screen.getByRole('button', { name: 'Accept the new index of broken' }))
   await waitFor(() => expect(calls[0]?.body).toEqual({ accept_removals: true }))
@@ -110,7 +110,7 @@ test('the form needs an address only, and marks what the portal refuses', async 
   portal([charts])
   const refusal = problem('request.invalid', 'Some values are not right', 'No key.', { verification_key: ['No key.'] })
   const calls = answer('post', 'organizations/tern/repositories/', refusal, 400)
-  const { user } = renderAt('/o/tern/repositories')
+  const { user } = renderAt('/o/tern/settings/repositories')
   await user.click(await screen.findByRole('button', { name: 'Add a repository' }))
   const dialog = await screen.findByRole('dialog')
   await user.type(within(dialog).getByLabelText('Address'), 'https://charts.jetstack.io')
@@ -124,7 +124,7 @@ test('a member refreshes, an owner removes', async () => {
   const organizations = [{ slug: 'tern', name: 'Tern', role: 'member' }]
   answer('get', 'auth/session/', { ...session, user: { ...session.user, organizations } })
   portal([charts])
-  renderAt('/o/tern/repositories')
+  renderAt('/o/tern/settings/repositories')
   expect(await screen.findByRole('button', { name: 'Refresh charts' })).toBeInTheDocument()
   expect(screen.queryByRole('button', { name: 'More for charts' })).not.toBeInTheDocument()
   expect(screen.queryByText(repositoryTexts.wellKnown)).not.toBeInTheDocument()

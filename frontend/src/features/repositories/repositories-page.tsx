@@ -1,11 +1,12 @@
 /** Chart repositories: what they add to the catalogue, and their status. */
 import '../../styles/ops.css'
 import { useQuery } from '@tanstack/react-query'
+import { useNavigate, useSearch } from '@tanstack/react-router'
 import { type ReactElement, useState } from 'react'
 import type { Repository } from '../../api/types'
 import { Button } from '../../components/button'
 import { Icon } from '../../components/icon'
-import { PageHead } from '../../components/page'
+import { SectionHead } from '../../components/page'
 import { Empty, QueryView, SkeletonCard } from '../../components/states'
 import { useOrg, useRole } from '../../lib/session'
 import { repositoriesQuery } from './api/repositories'
@@ -18,19 +19,27 @@ export function RepositoriesPage(): ReactElement {
   const org = useOrg()
   const isOwner = useRole() === 'owner'
   const query = useQuery(repositoriesQuery(org))
-  const [edited, setEdited] = useState<Repository | 'new' | null>(null)
+  const [edited, setEdited] = useState<Repository | null>(null)
+  const { add } = useSearch({ from: '/app/o/$org/settings/repositories' })
+  const navigate = useNavigate()
+  const ask = (open: boolean) =>
+    void navigate({
+      to: '/o/$org/settings/repositories',
+      params: { org },
+      search: open ? { add: true } : {},
+      replace: true,
+    })
   const addButton = (
-    <Button variant="main" onClick={() => setEdited('new')}>
+    <Button variant="main" onClick={() => ask(true)}>
       <Icon name="plus" />
       Add a repository
     </Button>
   )
   return (
     <>
-      <PageHead
-        title="Repositories"
+      <SectionHead
+        title="Repositories and registries"
         lead="Helm repositories and OCI registries whose charts appear in your catalogue."
-        crumbs={[{ label: 'Catalogue', link: { to: '/o/$org/catalogue', params: { org } } }]}
         acts={
           isOwner ? (
             (query.data?.length ?? 0) > 0 && addButton
@@ -55,8 +64,15 @@ export function RepositoriesPage(): ReactElement {
         {(rows) => <RepositoryTable org={org} rows={rows} onEdit={setEdited} />}
       </QueryView>
       {isOwner && query.data && <SuggestionsCard org={org} rows={query.data} />}
-      {isOwner && edited && (
-        <RepositoryDialog org={org} row={edited === 'new' ? null : edited} onClose={() => setEdited(null)} />
+      {isOwner && (add || edited) && (
+        <RepositoryDialog
+          org={org}
+          row={edited}
+          onClose={() => {
+            setEdited(null)
+            if (add) ask(false)
+          }}
+        />
       )}
     </>
   )

@@ -1,11 +1,10 @@
-/** /o/<org>/repositories: the sources of third-party packages. */
+/** /o/<org>/settings/repositories: the sources of third-party packages. */
 import { createRoute, lazyRouteComponent } from '@tanstack/react-router'
-import { orgRoute } from '../../lib/parent-routes'
+import { settingsRoute } from '../../lib/parent-routes'
 
-const repositoriesRoute = createRoute({
-  getParentRoute: () => orgRoute,
+export const repositoriesRoute = createRoute({
+  getParentRoute: () => settingsRoute,
   path: '/repositories',
+  validateSearch: (search: Record<string, unknown>): { add?: true } => (search.add ? { add: true } : {}),
   component: lazyRouteComponent(() => import('./repositories-page'), 'RepositoriesPage'),
 })
-
-export const repositoryRoutes = [repositoriesRoute] as const

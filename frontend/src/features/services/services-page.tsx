@@ -6,8 +6,8 @@ import { type ReactElement, useState } from 'react'
 import type { ServiceSummary } from '../../api/types'
 import { Button, ButtonLink } from '../../components/button'
 import { Icon } from '../../components/icon'
-import { PageHead } from '../../components/page'
 import { ProblemPanel } from '../../components/problem-panel'
+import { ServiceViews } from '../../components/service-views'
 import { useStableOrder } from '../../components/stable-order'
 import { Empty, Loading, SkeletonCard } from '../../components/states'
 import { count } from '../../lib/format'
@@ -42,8 +42,9 @@ export function ServicesPage(): ReactElement {
   )
   return (
     <>
-      <PageHead
-        title="Services"
+      <ServiceViews
+        org={org}
+        filters={filters}
         lead={
           filters.state === 'uninstalled' ? serviceTexts.uninstalledList : 'Everything that runs for this organization.'
         }

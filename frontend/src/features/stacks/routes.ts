@@ -1,4 +1,4 @@
-/** /o/<org>/stacks/<id>: several services that were installed as one. */
+/** /o/<org>/stacks and one stack: several services that were installed as one. */
 import { createRoute, lazyRouteComponent } from '@tanstack/react-router'
 import { orgRoute } from '../../lib/parent-routes'
 
@@ -10,4 +10,10 @@ export const stackRoute = createRoute({
   component: lazyRouteComponent(() => import('./stack-page'), 'StackPage'),
 })
 
-export const stackRoutes = [stackRoute] as const
+const stacksRoute = createRoute({
+  getParentRoute: () => orgRoute,
+  path: '/stacks',
+  component: lazyRouteComponent(() => import('./stacks-page'), 'StacksPage'),
+})
+
+export const stackRoutes = [stacksRoute, stackRoute] as const

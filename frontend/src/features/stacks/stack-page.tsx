@@ -177,7 +177,7 @@ function Ready({ stack, org }: { stack: Stack; org: string }): ReactElement {
     <>
       <PageHead
         title={stack.name}
-        crumbs={[{ label: 'Services', link: { to: '/o/$org/services', params: { org } } }]}
+        crumbs={[{ label: 'Stacks', link: { to: '/o/$org/stacks', params: { org } } }]}
         tile={<Tile name={stack.package.name} title={stack.package.title} iconUrl={stack.package.icon_url} size="lg" />}
         acts={
           mayChange &&

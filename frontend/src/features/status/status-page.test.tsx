@@ -22,7 +22,7 @@ const well: PortalStatus = {
 
 test('a healthy portal is shown as running', async () => {
   answer('get', 'status/', well)
-  renderAt('/status')
+  renderAt('/admin/status')
   expect(await screen.findByText(statusTexts.fine)).toBeInTheDocument()
   expect(screen.getByText(statusTexts.noClusters)).toBeInTheDocument()
   expect(await violations()).toEqual([])
@@ -59,7 +59,7 @@ test('each fault says what to do', async () => {
       failing: [{ name: 'On call', organization: 'Tern', failing_since: at, error: 'Refused' }],
     },
   })
-  renderAt('/status')
+  renderAt('/admin/status')
   expect(await screen.findByText('Start it.')).toBeInTheDocument()
   for (const text of ['Missing', 'Check overdue', 'On call of Tern']) {
     expect(screen.getByText(text)).toBeInTheDocument()
@@ -69,6 +69,6 @@ test('each fault says what to do', async () => {
 
 test('a non-administrator is told that access is denied', async () => {
   answer('get', 'status/', problem('forbidden', 'Only administrators of the portal can do this', ''), 403)
-  renderAt('/status')
+  renderAt('/admin/status')
   expect(await screen.findByText('Only administrators of the portal can do this')).toBeInTheDocument()
 })

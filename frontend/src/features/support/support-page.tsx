@@ -117,11 +117,7 @@ export function SupportPage(): ReactElement {
   const query = useQuery(providerSupportQuery(provider))
   return (
     <>
-      <PageHead
-        title="Support requests"
-        crumbs={[{ label: 'Packages', link: { to: '/p/$provider/packages', params: { provider } } }]}
-        lead="Services that organizations have temporarily shared with you."
-      />
+      <PageHead title="Support requests" lead="Services that organizations have temporarily shared with you." />
       <QueryView
         query={query}
         what="the support requests"

@@ -29,7 +29,6 @@ export function ProviderUsagePage(): ReactElement {
     <>
       <PageHead
         title="Usage and prices"
-        crumbs={[{ label: 'Packages', link: { to: '/p/$provider/packages', params: { provider } } }]}
         lead="Usage of your packages by organization, excluding practice clusters. Months start and end in UTC."
         acts={
           query.data && (

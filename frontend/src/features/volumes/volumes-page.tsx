@@ -6,9 +6,9 @@ import { type ReactElement, useState } from 'react'
 import type { Volume } from '../../api/types'
 import { Button } from '../../components/button'
 import { ConfirmDialog } from '../../components/dialog'
-import { PageHead } from '../../components/page'
 import { ProblemPanel } from '../../components/problem-panel'
-import { Empty, Loading, SkeletonCard } from '../../components/states'
+import { ServiceViews } from '../../components/service-views'
+import { Empty, Loading, ShowMore, SkeletonCard } from '../../components/states'
 import { TableHead } from '../../components/table-head'
 import { Moment, TimeAgo } from '../../components/time'
 import { useFollow } from '../../lib/follow'
@@ -90,9 +90,9 @@ export function VolumesPage(): ReactElement {
   const volumes = query.data?.pages.flatMap((page) => page.results) ?? []
   return (
     <>
-      <PageHead
-        title="Kept volumes"
-        crumbs={[{ label: 'Services', link: { to: '/o/$org/services', params: { org } } }]}
+      <ServiceViews
+        org={org}
+        tab="Kept volumes"
         lead="Data of services that were uninstalled. Installing the same package under the old name reuses it."
       />
       {error !== null && !query.data && <ProblemPanel problem={error} onRetry={() => void query.refetch()} />}
@@ -123,13 +123,7 @@ export function VolumesPage(): ReactElement {
               ))}
             </tbody>
           </table>
-          {query.hasNextPage && (
-            <div className="pad">
-              <Button busy={query.isFetchingNextPage} onClick={() => void query.fetchNextPage()}>
-                Show more
-              </Button>
-            </div>
-          )}
+          <ShowMore query={query} />
         </section>
       )}
       {chosen && <DeleteDialog volume={chosen} org={org} onClose={() => setChosen(null)} />}

@@ -42,4 +42,5 @@ def test_services_are_counted_by_cluster_package_and_namespace_with_what_is_seen
     assert {p["name"]: p["counts"] for p in found["packages"]} == {
         "kafka": {"healthy": 1, "failed": 1}, "store": {"healthy": 1}
     }  # fmt: skip
+    assert [p["category"] for p in found["packages"]] == [kafka.category, store.category]
     assert found["namespaces"] == [{"name": "shop", "services": 2}, {"name": "files", "services": 1}]

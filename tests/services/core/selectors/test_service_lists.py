@@ -35,7 +35,8 @@ def client(alice):
 def acme(alice):
     row = factories.organization("acme", owner=alice)
     east, west = factories.cluster(row, "east"), factories.cluster(row, "west")
-    kafka, postgresql = factories.package("kafka", title="Apache Kafka"), factories.package("postgresql")
+    kafka = factories.package("kafka", title="Apache Kafka", category="streaming")
+    postgresql = factories.package("postgresql")
     verdicts = ("healthy", "healthy", "progressing", "failed", "unknown", "healthy", "degraded", "suspended", "healthy")
     for number, verdict in enumerate(verdicts):
         where = {"cluster": (east, west)[number % 2], "package": (kafka, postgresql)[number % 3 == 0]}
@@ -102,6 +103,7 @@ def test_without_an_order_the_list_is_newest_first_as_it_always_was(client, acme
         ("package=postgresql&cluster=east", ["s3", "s9"]),
         ("cluster=east&cluster=west&verdict=suspended", ["s2"]),
         ("namespace=team-1&verdict=healthy", ["s4", "s8"]),
+        ("category=databases&category=web&cluster=east", ["s3", "s9"]),
         ("q=kafka+WEST", ["s2", "s4", "s8"]),
         ("q=apache+team-0+s5", ["s5"]),
         ("q=east+west", []),

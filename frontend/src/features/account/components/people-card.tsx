@@ -131,7 +131,7 @@ export function PeopleCard({ org, onLeft }: { org: string; onLeft: () => void })
   return (
     <section className="card" aria-labelledby="people-head">
       <header>
-        <h2 id="people-head">People</h2>
+        <h2 id="people-head">Members</h2>
         {isOwner ? (
           <span className="end">
             <Button small onClick={() => setAdding(true)}>

@@ -1,4 +1,4 @@
-/** The current user's name, time zone and password. */
+/** The current user's name and time zone. */
 import { type FormEvent, type ReactElement, useId, useState } from 'react'
 import { asProblem } from '../../../api/client'
 import { Button } from '../../../components/button'
@@ -8,56 +8,6 @@ import { toast } from '../../../components/toasts'
 import { useChangeAccount } from '../../../lib/account'
 import { useMe } from '../../../lib/session'
 import { localTimeZone, timeZones } from '../../../lib/time-zones'
-import { useChangePassword } from '../api/account'
-
-function PasswordForm(): ReactElement {
-  const change = useChangePassword()
-  const problem = change.error ? asProblem(change.error) : null
-  const onField = problem !== null && Object.keys(problem.fields).length > 0
-  const submit = (event: FormEvent<HTMLFormElement>) => {
-    event.preventDefault()
-    const form = event.currentTarget
-    const data = new FormData(form)
-    change.mutate(
-      { current_password: String(data.get('current')), new_password: String(data.get('new')) },
-      {
-        onSuccess: () => {
-          form.reset()
-          toast('Your password was changed, and your API tokens were revoked.')
-        },
-      },
-    )
-  }
-  return (
-    <form className="stack" onSubmit={submit}>
-      <h3>Password</h3>
-      <div className="fields">
-        <Field
-          label="Current password"
-          name="current"
-          type="password"
-          autoComplete="current-password"
-          required
-          errors={problem?.fields.current_password}
-        />
-        <Field
-          label="New password"
-          name="new"
-          type="password"
-          autoComplete="new-password"
-          required
-          minLength={8}
-          help="At least 8 characters."
-          errors={problem?.fields.new_password}
-        />
-      </div>
-      {problem && !onField ? <ProblemPanel problem={problem} alert /> : null}
-      <Button type="submit" busy={change.isPending}>
-        Change password
-      </Button>
-    </form>
-  )
-}
 
 export function ProfileCard(): ReactElement {
   const me = useMe()
@@ -80,37 +30,33 @@ export function ProfileCard(): ReactElement {
   return (
     <section className="card" aria-labelledby="you-head">
       <header>
-        <h2 id="you-head">You</h2>
-        <span className="faint small">{me.email}</span>
+        <h2 id="you-head">Profile</h2>
       </header>
-      <div className="pad stack" style={{ '--gap': 'var(--aw-5)' }}>
-        <form className="stack" onSubmit={submit}>
-          <div className="fields">
-            <Field
-              label="Name"
-              value={name}
-              maxLength={120}
-              autoComplete="name"
-              onChange={(event) => setName(event.target.value)}
-              errors={change.error ? asProblem(change.error).fields.name : undefined}
-            />
-            <div className="field">
-              <label htmlFor={zoneId}>Time zone</label>
-              <select className="in" id={zoneId} value={zone} onChange={(event) => setZone(event.target.value)}>
-                {timeZones(zone).map((each) => (
-                  <option key={each}>{each}</option>
-                ))}
-              </select>
-              <span className="help">Used for your quiet hours.</span>
-            </div>
+      <form className="pad stack" onSubmit={submit}>
+        <div className="fields">
+          <Field
+            label="Name"
+            value={name}
+            maxLength={120}
+            autoComplete="name"
+            onChange={(event) => setName(event.target.value)}
+            errors={change.error ? asProblem(change.error).fields.name : undefined}
+          />
+          <div className="field">
+            <label htmlFor={zoneId}>Time zone</label>
+            <select className="in" id={zoneId} value={zone} onChange={(event) => setZone(event.target.value)}>
+              {timeZones(zone).map((each) => (
+                <option key={each}>{each}</option>
+              ))}
+            </select>
+            <span className="help">Used for your quiet hours.</span>
           </div>
-          {change.error ? <ProblemPanel problem={change.error} alert /> : null}
-          <Button type="submit" busy={change.isPending} disabled={name.trim() === me.name && zone === me.time_zone}>
-            Save
-          </Button>
-        </form>
-        <PasswordForm />
-      </div>
+        </div>
+        {change.error ? <ProblemPanel problem={change.error} alert /> : null}
+        <Button type="submit" busy={change.isPending} disabled={name.trim() === me.name && zone === me.time_zone}>
+          Save
+        </Button>
+      </form>
     </section>
   )
 }

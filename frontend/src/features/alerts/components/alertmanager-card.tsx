@@ -27,10 +27,7 @@ export function AlertmanagerCard({ org }: { org: string }): ReactElement {
       <div className="stack">
         <p>
           Add this receiver to <code>alertmanager.yml</code> and reference it in a route. TOKEN is an{' '}
-          <Link to="/o/$org/account" params={{ org }}>
-            API token
-          </Link>{' '}
-          of your account.
+          <Link to="/account/tokens">API token</Link> of your account.
         </p>
         <CodeBlock text={configuration(window.location.origin, org)} label="receiver" />
       </div>

@@ -23,7 +23,7 @@ export function InstallsCard({ provider }: { provider: string }): ReactElement {
   return (
     <section className="card" aria-labelledby="installs">
       <header>
-        <h2 id="installs">Installs</h2>
+        <h2 id="installs">All installs</h2>
         <span className="end row">
           <label className="row small">
             <input type="checkbox" checked={affected} onChange={(event) => setAffected(event.target.checked)} />

@@ -10,6 +10,7 @@ export const providerTexts = {
   wrongStages: 'Enter percentages that increase to 100, such as 5, 25, 100.',
   adoption: (newest: string, some: number, all: number) => `${newest}, the newest, runs in ${some} of ${all}`,
   earlierAdoption: (weeks: number, some: number, all: number) => `${weeks} weeks ago in ${some} of ${all}`,
+  nothingInstalled: 'No installs yet',
   nothingPublished: 'Nothing published yet',
   noRollout: 'No rollout yet',
   notSaved: 'Unsaved changes',

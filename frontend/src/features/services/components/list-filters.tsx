@@ -1,6 +1,5 @@
 /** Search, filters and sorting of the service list; all are stored in the URL. */
 import { useQuery } from '@tanstack/react-query'
-import { Link } from '@tanstack/react-router'
 import type { ReactElement } from 'react'
 import { FilterMenu, type FilterOption } from '../../../components/filter-menu'
 import { SearchField } from '../../../components/search-field'
@@ -95,19 +94,6 @@ export function ListFilters({
           )}
         </select>
       </label>
-      <button
-        type="button"
-        className="chip"
-        aria-pressed={filters.state === 'uninstalled'}
-        onClick={() => choose({ state: filters.state === 'uninstalled' ? undefined : 'uninstalled' })}
-      >
-        Uninstalled
-      </button>
-      {filters.state === 'uninstalled' && (
-        <Link className="small" to="/o/$org/volumes" params={{ org }}>
-          Kept volumes
-        </Link>
-      )}
     </div>
   )
 }

@@ -1,9 +1,10 @@
 /** A cluster's nodes with their requested resources. */
 import type { ReactElement } from 'react'
-import type { ClusterInventory } from '../../../api/types'
-import { Verdict } from '../../../components/verdict'
-import { nodePercentages } from '../rules/capacity'
-import { clusterTexts } from '../rules/texts'
+import { Empty } from '../../components/states'
+import { Verdict } from '../../components/verdict'
+import { nodePercentages } from './rules/capacity'
+import { clusterTexts } from './rules/texts'
+import { useCluster } from './use-cluster'
 
 function Share({ title, percent, stale }: { title: string; percent: number; stale: boolean }): ReactElement {
   return (
@@ -13,7 +14,15 @@ function Share({ title, percent, stale }: { title: string; percent: number; stal
   )
 }
 
-export function NodesCard({ inventory, stale }: { inventory: ClusterInventory; stale: boolean }): ReactElement {
+export function NodesPage(): ReactElement {
+  const { inventory, reachability } = useCluster().cluster
+  const stale = reachability.reachable === false
+  if (!inventory?.nodes.length)
+    return (
+      <section className="card">
+        <Empty title="No nodes are known">Anywhere has not been able to list the nodes of this cluster.</Empty>
+      </section>
+    )
   return (
     <section className="card" aria-labelledby="nodes">
       <header>

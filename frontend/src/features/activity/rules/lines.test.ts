@@ -1,15 +1,7 @@
 import type { AuditEntry } from '../../../api/types'
-import { actionIcon, actionText, actorName, byDay, dayTitle, detailText, operationOf } from './sentence'
-import { actionTexts, activityTexts } from './texts'
+import { actionIcon, actorName, byDay, dayTitle, operationOf } from './lines'
+import { activityTexts } from './texts'
 
-test.each([
-  ['service.install', 'Install'],
-  ['cluster.register', actionTexts['cluster.register']],
-  ['member.add', 'Add'],
-  ['backup.make_now', 'Make now'],
-])('%s is worded as %s', (action, words) => {
-  expect(actionText(action)).toBe(words)
-})
 test('the actor is a person, otherwise Anywhere', () => {
   expect([actorName({ actor: { email: 'a@b.example' } }), actorName({ actor: null })]).toEqual([
     'a@b.example',
@@ -52,36 +44,13 @@ test('consecutive entries name their actor once, and identical ones collapse int
     ['1', 1, '07:00', 'Anywhere'],
   ])
 })
-test('the detail omits ids and does not repeat the verb', () => {
+test('an entry names its operation only by an id', () => {
   const operation = '72b7e1c2-3854-4d70-b268-e57eccfe29e9'
-  expect(detailText({ cluster: 'prod-eu', operation, summary: 'Install Valkey 1.0.0', digest: 'a77c' })).toBe(
-    `Valkey 1.0.0 ${activityTexts.onCluster('prod-eu')}`,
-  )
-  expect(detailText({ cluster: 'prod-eu', summary: 'Scale brokers from 3 to 5' })).toBe(
-    `brokers from 3 to 5 ${activityTexts.onCluster('prod-eu')}`,
-  )
-  expect([
-    detailText({ summary: 'Uninstall' }),
-    detailText({ summary: 'Apply again' }),
-    detailText({ summary: 'Uninstall and delete the data' }),
-  ]).toEqual(['', '', 'and delete the data'])
   expect([operationOf({ operation }), operationOf({ operation: 'x' }), operationOf(null)]).toEqual([
     operation,
     null,
     null,
   ])
-  expect(
-    detailText({
-      version: '18.6',
-      plan: 'small',
-      operation_id: 'x',
-      id: 'y',
-      delete_data: true,
-      values: { a: 1 },
-      note: '',
-    }),
-  ).toBe('version 18.6, plan small, delete data')
-  expect([detailText('renamed from a'), detailText(null), detailText([1])]).toEqual(['renamed from a', '', ''])
 })
 test.each([
   ['service.install', 'plus'],

@@ -1,14 +1,15 @@
-/** Helm releases installed outside the portal. The cluster is queried only on demand. */
+/** Helm releases installed outside the portal. */
 import { useQuery } from '@tanstack/react-query'
 import { type ReactElement, useState } from 'react'
-import type { Cluster, FoundRelease, VerdictName } from '../../../api/types'
-import { Button } from '../../../components/button'
-import { ConfirmDialog } from '../../../components/dialog'
-import { QueryView, SkeletonCard } from '../../../components/states'
-import { TableHead } from '../../../components/table-head'
-import { Verdict } from '../../../components/verdict'
-import { useFollow } from '../../../lib/follow'
-import { foundReleasesQuery, useAdoptRelease } from '../api/found-releases'
+import type { Cluster, FoundRelease, VerdictName } from '../../api/types'
+import { Button } from '../../components/button'
+import { ConfirmDialog } from '../../components/dialog'
+import { QueryView, SkeletonCard } from '../../components/states'
+import { TableHead } from '../../components/table-head'
+import { Verdict } from '../../components/verdict'
+import { useFollow } from '../../lib/follow'
+import { foundReleasesQuery, useAdoptRelease } from './api/found-releases'
+import { useCluster } from './use-cluster'
 
 function AdoptDialog({
   release,
@@ -82,26 +83,18 @@ function Rows({ releases, cluster, org }: { releases: FoundRelease[]; cluster: C
   )
 }
 
-export function ReleasesCard({ cluster, org }: { cluster: Cluster; org: string }): ReactElement {
-  const [isWanted, setWanted] = useState(false)
-  const query = useQuery({ ...foundReleasesQuery(cluster.id), enabled: isWanted })
+export function ReleasesPage(): ReactElement {
+  const { org, cluster } = useCluster()
+  const query = useQuery(foundReleasesQuery(cluster.id))
   return (
     <section className="card" aria-labelledby="releases">
       <header>
         <h2 id="releases">Other Helm releases</h2>
+        <span className="faint small">each can be adopted as a service, without a restart</span>
       </header>
-      {isWanted ? (
-        <QueryView query={query} what="the releases" skeleton={<SkeletonCard lines={3} />}>
-          {(found) => <Rows releases={found.results} cluster={cluster} org={org} />}
-        </QueryView>
-      ) : (
-        <div className="pad row">
-          <p className="grow dim">A release installed with Helm can be adopted as a service, without a restart.</p>
-          <Button small onClick={() => setWanted(true)}>
-            Find releases
-          </Button>
-        </div>
-      )}
+      <QueryView query={query} what="the releases" skeleton={<SkeletonCard lines={3} />}>
+        {(found) => <Rows releases={found.results} cluster={cluster} org={org} />}
+      </QueryView>
     </section>
   )
 }

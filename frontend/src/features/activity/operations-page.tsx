@@ -5,7 +5,6 @@ import { Link, useNavigate, useParams, useSearch } from '@tanstack/react-router'
 import type { ReactElement } from 'react'
 import type { Operation } from '../../api/types'
 import { Button, ButtonLink } from '../../components/button'
-import { PageHead } from '../../components/page'
 import { ProblemPanel } from '../../components/problem-panel'
 import { Empty, Loading, SkeletonCard } from '../../components/states'
 import { Duration, TimeAgo } from '../../components/time'
@@ -14,7 +13,8 @@ import { useLastError } from '../../lib/last-error'
 import { isFinal, operationLabel, progressSentence } from '../../lib/operations'
 import { summaryDetail } from '../../lib/summary'
 import { operationsQuery } from './api/list-operations'
-import { operationTexts } from './rules/texts'
+import { ActivityHead } from './components/activity-head'
+import { activityTexts } from './rules/texts'
 
 const filters = [
   { state: undefined, label: 'All' },
@@ -60,17 +60,17 @@ function Row({ operation, org }: { operation: Operation; org: string }): ReactEl
 }
 
 export function OperationsPage(): ReactElement {
-  const { org } = useParams({ from: '/app/o/$org/operations' })
-  const search = useSearch({ from: '/app/o/$org/operations' })
+  const { org } = useParams({ from: '/app/o/$org/activity/operations' })
+  const search = useSearch({ from: '/app/o/$org/activity/operations' })
   const navigate = useNavigate()
   const query = useInfiniteQuery(operationsQuery(org, search))
   const error = useLastError(query)
   const rows = query.data?.pages.flatMap((page) => page.results) ?? []
   const choose = (state: string | undefined) =>
-    void navigate({ to: '/o/$org/operations', params: { org }, search: { ...search, state } })
+    void navigate({ to: '/o/$org/activity/operations', params: { org }, search: { ...search, state } })
   return (
     <>
-      <PageHead title="Operations" lead="Everything Anywhere has done or is doing to your services and clusters." />
+      <ActivityHead org={org} />
       <div className="chips line" role="group" aria-label="State">
         {filters.map((filter) => (
           <button
@@ -83,6 +83,16 @@ export function OperationsPage(): ReactElement {
             {filter.label}
           </button>
         ))}
+        {search.cluster && (
+          <button
+            type="button"
+            className="chip"
+            aria-pressed
+            onClick={() => void navigate({ to: '.', search: { ...search, cluster: undefined } })}
+          >
+            Cluster: {search.cluster}
+          </button>
+        )}
       </div>
       {error !== null && !query.data && <ProblemPanel problem={error} onRetry={() => void query.refetch()} />}
       {query.isPending && error === null && (
@@ -92,23 +102,25 @@ export function OperationsPage(): ReactElement {
       )}
       {query.data &&
         rows.length === 0 &&
-        (search.state || search.kind ? (
+        (search.state || search.kind || search.cluster ? (
           <section className="card">
             <Empty
-              title={operationTexts.noMatch}
+              title={activityTexts.noOperationMatches}
               action={
-                <Button onClick={() => void navigate({ to: '/o/$org/operations', params: { org }, search: {} })}>
+                <Button
+                  onClick={() => void navigate({ to: '/o/$org/activity/operations', params: { org }, search: {} })}
+                >
                   Clear filters
                 </Button>
               }
             >
-              No operation has this state.
+              Other filters may show more.
             </Empty>
           </section>
         ) : (
           <section className="card">
             <Empty
-              title={operationTexts.empty}
+              title={activityTexts.noOperations}
               action={
                 <ButtonLink variant="main" to="/o/$org/catalogue" params={{ org }}>
                   Open the catalogue

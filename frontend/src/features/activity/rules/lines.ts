@@ -1,16 +1,8 @@
-/** An audit entry as text: "installed orders-db". */
+/** Audit entries as lines, grouped by day. */
 import type { AuditEntry } from '../../../api/types'
 import type { IconName } from '../../../components/icon'
-import { capitalize } from '../../../lib/format'
-import { summaryDetail } from '../../../lib/summary'
-import { actionTexts, activityTexts } from './texts'
-
-/**
- * "Install", "Reveal the credentials of": the action as its button labels it; unknown ones are derived from their code.
- */
-export function actionText(action: string): string {
-  return actionTexts[action] ?? capitalize((action.split('.').at(-1) ?? action).replaceAll('_', ' '))
-}
+import { sentenceOf } from './sentences'
+import { activityTexts } from './texts'
 
 /** The actor's email address, or the name of the portal for its own actions. */
 export function actorName(entry: Pick<AuditEntry, 'actor'>): string {
@@ -32,7 +24,7 @@ export interface ActivityDay {
 }
 
 const what = (entry: AuditEntry) =>
-  JSON.stringify([actorName(entry), entry.action, entry.subject, detailText(entry.detail)])
+  JSON.stringify([actorName(entry), entry.subject, sentenceOf(entry), operationOf(entry.detail)])
 
 /** Groups entries, newest first, into lines by local day. */
 export function byDay(entries: AuditEntry[]): ActivityDay[] {
@@ -93,28 +85,4 @@ const uuid = /^[0-9a-f]{8}-[0-9a-f-]{27}$/
 export function operationOf(detail: unknown): string | null {
   if (typeof detail !== 'object' || detail === null || !('operation' in detail)) return null
   return typeof detail.operation === 'string' && uuid.test(detail.operation) ? detail.operation : null
-}
-
-/**
- * The readable parts of an entry's detail: "Valkey 1.0.0 on prod-eu". Omits IDs and digests, which mean nothing to
- * users, and the action, which is already shown.
- */
-export function detailText(detail: unknown): string {
-  if (typeof detail === 'string') return detail
-  if (typeof detail !== 'object' || detail === null || Array.isArray(detail)) return ''
-  const { summary, cluster, ...others } = detail as Record<string, unknown>
-  const plain = Object.entries(others)
-    .filter(
-      ([key, value]) =>
-        !/(^|_)(id|digest|operation)$/.test(key) &&
-        (typeof value === 'string' || typeof value === 'number' || value === true) &&
-        value !== '' &&
-        !uuid.test(String(value)),
-    )
-    .map(([key, value]) => (value === true ? key.replaceAll('_', ' ') : `${key.replaceAll('_', ' ')} ${String(value)}`))
-  const first = typeof summary === 'string' ? summaryDetail(summary) : ''
-  const text = [first, ...plain].filter(Boolean).join(', ')
-  return [text, typeof cluster === 'string' && cluster !== '' ? activityTexts.onCluster(cluster) : '']
-    .filter(Boolean)
-    .join(' ')
 }

@@ -3,12 +3,12 @@ import { useComputedColorScheme, useMantineColorScheme } from '@mantine/core'
 
 export interface ColorScheme {
   scheme: 'light' | 'dark'
+  chosen: 'light' | 'dark' | 'auto'
   choose: (scheme: 'light' | 'dark' | 'auto') => void
-  toggle: () => void
 }
 
 export function useColorScheme(): ColorScheme {
-  const { setColorScheme } = useMantineColorScheme()
+  const { colorScheme, setColorScheme } = useMantineColorScheme()
   const scheme = useComputedColorScheme('light')
-  return { scheme, choose: setColorScheme, toggle: () => setColorScheme(scheme === 'dark' ? 'light' : 'dark') }
+  return { scheme, chosen: colorScheme, choose: setColorScheme }
 }

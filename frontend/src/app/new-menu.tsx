@@ -1,0 +1,48 @@
+/** The New button: everything that can be created in an organization. */
+import type { ReactElement } from 'react'
+import { Icon } from '../components/icon'
+import { Menu, type MenuItem } from '../components/menu'
+import { useMayChange, useOrg, useRole } from '../lib/session'
+
+export function NewMenu({ className }: { className?: string }): ReactElement {
+  const params = { org: useOrg() }
+  const forMembers = useMayChange() ? undefined : 'Owners and members can do this'
+  const forOwners = useRole() === 'owner' ? undefined : 'Owners can do this'
+  const items: MenuItem[] = [
+    {
+      group: 'Service',
+      label: 'From the catalogue',
+      icon: 'catalogue',
+      disabled: forMembers,
+      link: { to: '/o/$org/catalogue', params },
+    },
+    {
+      group: 'Service',
+      label: 'From a Helm release',
+      icon: 'down-load',
+      disabled: forMembers,
+      link: { to: '/o/$org/adopt', params },
+    },
+    { label: 'Cluster', icon: 'cluster', disabled: forMembers, link: { to: '/o/$org/clusters/new', params } },
+    {
+      label: 'Notification channel',
+      icon: 'bell',
+      disabled: forOwners,
+      link: { to: '/o/$org/settings/channels', params, search: { add: true } },
+    },
+    {
+      label: 'Repository',
+      icon: 'box',
+      disabled: forOwners,
+      link: { to: '/o/$org/settings/repositories', params, search: { add: true } },
+    },
+  ]
+  return (
+    <Menu label="New" items={items}>
+      <button type="button" className={className}>
+        <Icon name="plus" />
+        New
+      </button>
+    </Menu>
+  )
+}

@@ -1,0 +1,137 @@
+/** The contexts of the app and their pages; the side bar, the bottom bar and the command palette list these. */
+import type { LinkProps } from '@tanstack/react-router'
+import type { IconName } from '../components/icon'
+
+export type Target = Pick<LinkProps, 'to' | 'params' | 'search'>
+
+export interface Place {
+  label: string
+  icon: IconName
+  link: Target
+  /** Other words that find it in the command palette. */
+  names?: string[]
+  /** The first page of its context: pages below its URL do not mark it as current. */
+  isFirst?: boolean
+  /** Matches the paths outside its own URL that belong to it. */
+  owns?: RegExp
+}
+
+/** An organization, a provider, or the administration of the portal. */
+export interface Context {
+  kind: 'Organization' | 'Provider' | 'Portal'
+  id: string
+  name: string
+  places: Place[]
+  /** The places at the foot of the side bar. */
+  foot: Place[]
+  /** The labels of the places in the bottom bar of a phone; the others are under More. */
+  onPhone: string[]
+}
+
+export function organizationContext(org: string, name: string): Context {
+  const params = { org }
+  return {
+    kind: 'Organization',
+    id: `o/${org}`,
+    name,
+    places: [
+      { label: 'Home', icon: 'home', link: { to: '/o/$org', params }, isFirst: true },
+      {
+        label: 'Services',
+        icon: 'services',
+        link: { to: '/o/$org/services', params },
+        owns: /^\/o\/[^/]+\/(stacks|volumes)/,
+      },
+      {
+        label: 'Catalogue',
+        icon: 'catalogue',
+        link: { to: '/o/$org/catalogue', params },
+        names: ['packages', 'catalog'],
+      },
+      { label: 'Clusters', icon: 'cluster', link: { to: '/o/$org/clusters', params } },
+      {
+        label: 'Alerts',
+        icon: 'bell',
+        link: { to: '/o/$org/alerts', params },
+        names: ['incidents', 'mute', 'acknowledge'],
+      },
+      {
+        label: 'Activity',
+        icon: 'clock',
+        link: { to: '/o/$org/activity', params },
+        names: ['audit'],
+        owns: /^\/o\/[^/]+\/operations/,
+      },
+    ],
+    foot: [
+      {
+        label: 'Usage',
+        icon: 'meter',
+        link: { to: '/o/$org/usage', params },
+        names: ['cost', 'price', 'bill', 'metering', 'hours'],
+      },
+      { label: 'Settings', icon: 'settings', link: { to: '/o/$org/settings', params } },
+    ],
+    onPhone: ['Home', 'Services', 'Alerts'],
+  }
+}
+
+export function providerContext(provider: string, name: string): Context {
+  const params = { provider }
+  return {
+    kind: 'Provider',
+    id: `p/${provider}`,
+    name,
+    places: [
+      { label: 'Overview', icon: 'home', link: { to: '/p/$provider', params }, isFirst: true },
+      { label: 'Packages', icon: 'box', link: { to: '/p/$provider/packages', params } },
+      { label: 'Installs', icon: 'services', link: { to: '/p/$provider/installs', params } },
+      { label: 'Rollouts', icon: 'up', link: { to: '/p/$provider/rollouts', params } },
+      { label: 'Support', icon: 'user', link: { to: '/p/$provider/support', params } },
+    ],
+    foot: [
+      { label: 'Usage', icon: 'meter', link: { to: '/p/$provider/usage', params }, names: ['prices'] },
+      { label: 'Settings', icon: 'settings', link: { to: '/p/$provider/settings', params } },
+    ],
+    onPhone: ['Overview', 'Packages', 'Rollouts', 'Support'],
+  }
+}
+
+export const administrationContext: Context = {
+  kind: 'Portal',
+  id: 'admin',
+  name: 'Administration',
+  places: [
+    { label: 'Status', icon: 'shield', link: { to: '/admin/status' }, names: ['portal status'] },
+    { label: 'Approvals', icon: 'check', link: { to: '/admin/approvals' } },
+  ],
+  foot: [],
+  onPhone: ['Status', 'Approvals'],
+}
+
+export function settingsSections(org: string): Place[] {
+  const params = { org }
+  return [
+    { label: 'General', icon: 'settings', link: { to: '/o/$org/settings', params }, names: ['rename', 'consoles'] },
+    { label: 'Members', icon: 'user', link: { to: '/o/$org/settings/members', params }, names: ['people', 'invite'] },
+    {
+      label: 'Notification channels',
+      icon: 'bell',
+      link: { to: '/o/$org/settings/channels', params },
+      names: ['alert channels', 'slack', 'webhook', 'email'],
+    },
+    {
+      label: 'Repositories and registries',
+      icon: 'box',
+      link: { to: '/o/$org/settings/repositories', params },
+      names: ['helm', 'oci', 'charts'],
+    },
+  ]
+}
+
+export const accountSections: Place[] = [
+  { label: 'Profile', icon: 'user', link: { to: '/account' }, names: ['account', 'time zone'] },
+  { label: 'Security', icon: 'shield', link: { to: '/account/security' }, names: ['password'] },
+  { label: 'Tokens', icon: 'key', link: { to: '/account/tokens' }, names: ['api token'] },
+  { label: 'Appearance', icon: 'theme', link: { to: '/account/appearance' } },
+]

@@ -1,0 +1,65 @@
+/** The heading of Services and its views: all, by kind of package, stacks, and what uninstalled services left. */
+import { useQuery } from '@tanstack/react-query'
+import { Link } from '@tanstack/react-router'
+import type { ReactElement, ReactNode } from 'react'
+import type { ServiceFilters } from '../lib/service-filters'
+import { totalsQuery } from '../lib/services'
+import { PageHead, Tabs } from './page'
+
+/** The catalogue's categories that each view shows. */
+const kinds = {
+  Data: ['databases', 'streaming', 'caches', 'storage'],
+  Apps: ['web', 'observability', 'other'],
+  Models: ['machine-learning'],
+  Compute: ['compute'],
+}
+
+/** The list of services passes its `filters`; the other views pass `tab`, their title. */
+export function ServiceViews({
+  org,
+  filters,
+  tab,
+  lead,
+  acts,
+}: {
+  org: string
+  filters?: ServiceFilters
+  tab?: string
+  lead: string
+  acts?: ReactNode
+}): ReactElement {
+  const packages = useQuery(totalsQuery(org)).data?.packages ?? []
+  const list = (label: string, search: Pick<ServiceFilters, 'category' | 'state'>) => {
+    const isOpen = filters && filters.category === search.category && filters.state === search.state
+    return (
+      <Link
+        key={label}
+        to="/o/$org/services"
+        params={{ org }}
+        search={search}
+        activeOptions={{ exact: true }}
+        aria-current={isOpen ? 'page' : undefined}
+      >
+        {label}
+      </Link>
+    )
+  }
+  return (
+    <>
+      <PageHead title="Services" tab={tab} lead={lead} acts={acts} />
+      <Tabs label="Services" wrap>
+        {list('All', {})}
+        {Object.entries(kinds)
+          .filter(([, categories]) => packages.some(({ category }) => categories.includes(category)))
+          .map(([label, categories]) => list(label, { category: categories.join(',') }))}
+        <Link to="/o/$org/stacks" params={{ org }}>
+          Stacks
+        </Link>
+        {list('Uninstalled', { state: 'uninstalled' })}
+        <Link to="/o/$org/volumes" params={{ org }}>
+          Kept volumes
+        </Link>
+      </Tabs>
+    </>
+  )
+}

@@ -1,0 +1,22 @@
+/** The general settings of an organization: its name, and who may open consoles. */
+import { useQuery } from '@tanstack/react-query'
+import type { ReactElement } from 'react'
+import { QueryView } from '../../components/states'
+import { useOrg } from '../../lib/session'
+import { organizationQuery } from './api/organizations'
+import { ConsolesCard } from './components/consoles-card'
+import { NameCard } from './components/name-card'
+
+export function GeneralPage(): ReactElement {
+  const org = useOrg()
+  return (
+    <QueryView query={useQuery(organizationQuery(org))} what="the organization">
+      {(organization) => (
+        <>
+          <NameCard key={org} organization={organization} />
+          <ConsolesCard org={org} />
+        </>
+      )}
+    </QueryView>
+  )
+}

@@ -1,0 +1,144 @@
+/**
+ * One sentence for each action of the audit trail. An entry records the request for an operation, not its outcome, so
+ * such a sentence says "Started". A test of the server compares this table with the actions that it writes.
+ */
+import type { AuditEntry } from '../../../api/types'
+import { count, duration, fullTime } from '../../../lib/format'
+import { summaryDetail } from '../../../lib/summary'
+
+/** Stands for the entry's subject in a sentence. No stored text can contain it. */
+export const SUBJECT = '\0'
+const it = SUBJECT
+
+type Detail = Record<string, unknown>
+
+/** The phrase around a value; nothing if the entry lacks the value, as those of earlier versions may. */
+const part = (before: string, value: unknown, after = ''): string => (value ? `${before}${String(value)}${after}` : '')
+const on = (d: Detail) => part(' on ', d.cluster)
+/** What an operation's summary says beyond its verb, such as "brokers from 3 to 5". */
+const asked = (d: Detail) => summaryDetail(String(d.summary ?? ''))
+const lasted = (d: Detail) => (typeof d.seconds === 'number' ? ` after ${duration(d.seconds)}` : '')
+const consoleUsers: Record<string, string> = { members: 'members and owners', owners: 'only owners', nobody: 'nobody' }
+const stopReasons: Record<string, string> = {
+  failures: ' because upgrades failed',
+  withdrawn: ' because the version was withdrawn',
+}
+
+const install = (d: Detail) => `Started installing ${it}${part(' (', asked(d), ')')}${on(d)}`
+const change = (d: Detail) => `Started changing ${it}${part(': ', asked(d))}`
+const uninstall = (d: Detail) => {
+  if (String(d.summary).startsWith('Remove the entry')) return `Started removing the entry of ${it}`
+  return `Started uninstalling ${it}${asked(d).includes('delete the data') ? ' and deleting its data' : ''}`
+}
+
+const sentences: Record<string, (detail: Detail) => string> = {
+  'service.install': install,
+  'service.change': change,
+  'service.uninstall': uninstall,
+  'service.scale': (d) => `Started scaling ${it}${part(': ', asked(d))}`,
+  'service.rollback': (d) => `Started rolling back ${it}${part(' ', asked(d))}`,
+  'service.restart': () => `Started a restart of ${it}`,
+  'service.retry': (d) => `Started applying ${it} again${asked(d).replace(/^in /, ' in ')}`,
+  'service.procedure': (d) => `Started the procedure${part(' “', d.summary, '”')} of ${it}`,
+  'service.adopt': (d) => `Adopted the Helm release ${it}${on(d)}`,
+  'service.label': (d) => (d.labels ? `Set the labels of ${it} to ${d.labels}` : `Removed the labels of ${it}`),
+  'service.choose_updates': (d) => `Turned automatic updates of ${it} ${d.automatic ? 'on' : 'off'}`,
+  'service.automatic_update': (d) => `Started an automatic update of ${it}${part(' to ', d.version)}`,
+  'service.automatic_rollback': (d) => `Started rolling back ${it}${part(' to ', d.version)} after a failed update`,
+  'service.follow_channel': (d) =>
+    d.channel ? `Set ${it} to follow the channel ${d.channel}` : `Set ${it} to follow no channel`,
+  'service.reveal_credentials': () => `Revealed the credentials of ${it}`,
+  'service.open_console': (d) => `Opened the${part(' ', d.console)} console of ${it}${part(' in the pod ', d.pod)}`,
+  'service.close_console': (d) => `Closed the${part(' ', d.console)} console of ${it}${lasted(d)}`,
+  'service.forward_port': () => `Started forwarding a port of ${it}`,
+  'service.end_forward_port': (d) => `Stopped forwarding a port of ${it}${lasted(d)}`,
+  'service.open_page': (d) => `Opened the web page${part(' ', d.page)} of ${it}`,
+  'service.ask_support': (d) =>
+    `Shared ${it}${d.logs ? ' and its logs' : ''} with ${d.provider} for ${count(Number(d.hours), 'hour')} of support`,
+  'service.end_support': () => `Ended the support access to ${it}`,
+  'service.support_view': (d) => `Viewed the ${d.what} of ${it} for the support of ${d.provider}`,
+  'stack.install': install,
+  'stack.change': change,
+  'stack.uninstall': uninstall,
+  'stack.retry': () => `Started installing the remaining services of ${it}`,
+  'volume.delete': (d) => `Started deleting the volume ${it}${part(' of ', d.service)}${on(d)}`,
+  'operation.cancel': () => `Asked to cancel an operation on ${it}`,
+
+  'cluster.register': (d) =>
+    `Started connecting ${it}${part(' at ', d.server)}${d.insecure_tls ? ' without verifying its certificate' : ''}`,
+  'cluster.register_practice': () => `Created the practice cluster ${it}`,
+  'cluster.register_refused': (d) => `Tried to connect the cluster ${it} and was refused${part(' (', d.code, ')')}`,
+  'cluster.join_ask': () => `Created a command to connect the cluster ${it}`,
+  'cluster.join': (d) => `Ran the command to connect the cluster ${it}${part(' at ', d.server)}`,
+  'cluster.join_refuse': (d) => `Ran the command to connect ${it} and was refused${part(' (', d.code, ')')}`,
+  'cluster.join_cancel': () => `Cancelled the command to connect ${it}`,
+  'cluster.join_expire': () => `Discarded the unused command to connect ${it}`,
+  'cluster.refresh': () => `Started a check of the cluster ${it}`,
+  'cluster.rename': (d) => `Renamed the cluster${part(' ', d.before)} to ${it}`,
+  'cluster.replace_credential': () => `Started replacing the credential of ${it}`,
+  'cluster.set_log_link': (d) => (d.log_link ? `Linked a log store to ${it}` : `Unlinked the log store of ${it}`),
+  'cluster.monitoring': (d) =>
+    d.prometheus ? `Chose an existing Prometheus for ${it}` : `Stopped using an existing Prometheus for ${it}`,
+  'cluster.configure_practice': () => `Changed the behaviour of the practice cluster ${it}`,
+  'cluster.remove': (d) =>
+    `Started removing the cluster ${it}${d.services_left ? ` with ${count(Number(d.services_left), 'service')}` : ''}`,
+
+  'alert.acknowledge': (d) =>
+    d.acknowledged === false ? `Withdrew the acknowledgement of the alert ${it}` : `Acknowledged the alert ${it}`,
+  'mute.create': (d) => `Muted alerts${d.until ? ` until ${fullTime(String(d.until))}` : ''}${part(': ', d.reason)}`,
+  'mute.delete': () => `Ended a mute of alerts (${it})`,
+  'channel.create': () => `Added the notification channel ${it}`,
+  'channel.change': (d) => `Changed the notification channel ${it}${d.enabled === false ? ', which is now off' : ''}`,
+  'channel.delete': () => `Deleted the notification channel ${it}`,
+
+  'organization.create': () => `Created the organization ${it}`,
+  'organization.rename': (d) => `Renamed the organization${part(' ', d.before)} to ${it}`,
+  'organization.allow_consoles': (d) => `Allowed ${consoleUsers[String(d.after)]} to open consoles in ${it}`,
+  'member.invite': (d) => `Invited ${it}${part(' as ', d.role)}`,
+  'member.add': (d) => `Added ${it}${part(' as ', d.role)}`,
+  'member.join': (d) => `Accepted the invitation for ${it}${part(' as ', d.role)}`,
+  'member.decline': () => `Declined the invitation for ${it}`,
+  'member.withdraw_invitation': () => `Withdrew the invitation of ${it}`,
+  'member.change_role': (d) => `Changed the role of ${it}${part(' from ', d.before)}${part(' to ', d.role)}`,
+  'member.remove': () => `Removed ${it} from the organization`,
+  'token.create': () => `Created the API token ${it}`,
+  'token.delete': () => `Revoked the API token ${it}`,
+  'account.change_password': () => `Changed the password of ${it}`,
+
+  'repository.add': (d) => `Added the repository ${it}${part(' at ', d.url)}${d.everybody ? ' for everybody' : ''}`,
+  'repository.change': () => `Changed the repository ${it}`,
+  'repository.refresh': () => `Started a refresh of the repository ${it}`,
+  'repository.remove': () => `Removed the repository ${it}`,
+
+  'provider.create': () => `Created the provider ${it}`,
+  'provider.verify': (d) => (d.verified ? `Verified the provider ${it}` : `Withdrew the verification of ${it}`),
+  'provider.trust_job': (d) => `Allowed the CI job${part(' ', d.workflow)} to publish for ${it}`,
+  'provider.end_trust': (d) => `Stopped allowing the CI job${part(' ', d.workflow)} to publish for ${it}`,
+  'provider.let_job_in': (d) => `Gave a CI job a token to publish for ${it}${part(' (', d.run, ')')}`,
+  'package.publish': (d) => `Published ${it}${part(' ', d.version)}`,
+  'package.correct': (d) => `Corrected ${it}${part(' ', d.version)}`,
+  'package.describe_version': (d) =>
+    d.state === d.before
+      ? `Changed the description of ${it} ${d.version}`
+      : `Marked ${it} ${d.version} as ${d.state}${part(': ', d.reason)}`,
+  'package.move_channel': (d) => `Moved the channel ${d.channel} of ${it} to ${d.version}`,
+  'package.remove_channel': (d) => `Removed the channel ${d.channel} of ${it}`,
+  'package.share': (d) => `Shared ${it} with the organization ${d.organization}`,
+  'package.end_share': (d) => `Stopped sharing ${it} with the organization ${d.organization}`,
+  'package.request_listing': () => `Asked for ${it} to be listed for everybody`,
+  'package.approve_listing': () => `Approved listing ${it} for everybody`,
+  'package.decline_listing': (d) => `Declined listing ${it} for everybody${part(': ', d.message)}`,
+  'package.set_price': (d) => `Set a price for ${it}${part(' in the plan ', d.plan)}`,
+  'package.remove_price': (d) => `Removed a price of ${it}${part(' in the plan ', d.plan)}`,
+  'rollout.start': () => `Started the rollout of ${it}`,
+  'rollout.pause': () => `Paused the rollout of ${it}`,
+  'rollout.continue': () => `Continued the rollout of ${it}`,
+  'rollout.offer_to_everybody': () => `Offered ${it} to everybody`,
+  'rollout.stop': (d) => `Stopped the rollout of ${it}${stopReasons[String(d.reason)] ?? ''}`,
+  'rollout.finish': () => `Finished the rollout of ${it}`,
+}
+
+/** The sentence of an entry, with `SUBJECT` in place of its subject; an unknown action is shown by its code. */
+export function sentenceOf({ action, detail }: Pick<AuditEntry, 'action' | 'detail'>): string {
+  return sentences[action]?.((detail ?? {}) as Detail) ?? `Recorded ${action} for ${it}`
+}

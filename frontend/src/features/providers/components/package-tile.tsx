@@ -1,0 +1,18 @@
+/** The tile of one of a provider's packages. */
+import type { ReactElement } from 'react'
+import { apiUrl } from '../../../api/client'
+import type { ProviderPackage } from '../../../api/types'
+import { Tile } from '../../../components/tile'
+
+export function PackageTile({ provider, entry }: { provider: string; entry: ProviderPackage }): ReactElement {
+  return (
+    <Tile
+      name={entry.package.name}
+      title={entry.package.title}
+      iconUrl={
+        entry.package.icon_url ??
+        apiUrl('/providers/{provider}/packages/{name}/icon/', { path: { provider, name: entry.package.name } })
+      }
+    />
+  )
+}

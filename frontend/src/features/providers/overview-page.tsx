@@ -1,0 +1,186 @@
+/** For providers: unfinished rollouts, then each package's failed operations, health and installs by version. */
+import '../../styles/ops.css'
+import { useQuery } from '@tanstack/react-query'
+import { Link, useParams } from '@tanstack/react-router'
+import type { ReactElement } from 'react'
+import type { Adoption, ProviderPackage } from '../../api/types'
+import { ButtonLink } from '../../components/button'
+import { VerdictIcon } from '../../components/icon'
+import { PageHead } from '../../components/page'
+import { ProblemPanel } from '../../components/problem-panel'
+import { Empty, QueryView, SkeletonCard } from '../../components/states'
+import { TimeAgo } from '../../components/time'
+import { Verdict, verdictLabels } from '../../components/verdict'
+import { count } from '../../lib/format'
+import { providerPackagesQuery, providersQuery } from '../../lib/providers'
+import { adoptionQuery } from './api/provider-packages'
+import { rolloutsQuery } from './api/rollouts'
+import { PackageTile } from './components/package-tile'
+import { RolloutCard } from './components/rollout-card'
+import { VersionWeeks } from './components/version-weeks'
+import { adoptionText, healthCounts, healthyShare, versionBars } from './rules/adoption'
+import { providerTexts } from './rules/texts'
+
+function Versions({ entry }: { entry: ProviderPackage }): ReactElement {
+  return (
+    <div className="vbars num">
+      {versionBars(entry).map((bar) => [
+        <b key={`${bar.version}-n`}>{bar.version}</b>,
+        <span
+          key={`${bar.version}-b`}
+          className="bar"
+          role="img"
+          aria-label={`${bar.version}: ${count(bar.installs, 'install')}, ${bar.healthy} healthy`}
+        >
+          <i style={{ '--p': `${bar.percent}%` }} />
+        </span>,
+        <span key={`${bar.version}-c`}>{bar.installs}</span>,
+      ])}
+    </div>
+  )
+}
+
+/** Compares the number of failed operations with the previous 30 days. */
+function trend({ count: now, before }: ProviderPackage['failed_operations'][number]): string {
+  return before === undefined ? '' : ` (${now === before ? 'same as' : before} in the 30 days before)`
+}
+
+function Failures({ entry, org }: { entry: ProviderPackage; org: string | undefined }): ReactElement {
+  if (entry.failed_operations.length === 0) return <p className="in-pad dim">No operation on this package failed.</p>
+  return (
+    <>
+      {entry.failed_operations.map((failure) => (
+        <div className="act" key={failure.cause_code}>
+          <VerdictIcon verdict="failed" label="Failed" />
+          <div>
+            <b>{failure.title}</b>{' '}
+            <span className="faint small">
+              · {count(failure.count, 'operation')} in 30 days{trend(failure)}, last <TimeAgo at={failure.last_at} />
+            </span>
+            <p>
+              <code className="faint">{failure.cause_code}</code>
+            </p>
+          </div>
+          <div className="fix">
+            {org &&
+              (failure.examples ?? []).slice(0, 3).map((id, index) => (
+                <Link key={id} className="small" to="/o/$org/operations/$id" params={{ org, id }}>
+                  Example {index + 1}
+                </Link>
+              ))}
+          </div>
+        </div>
+      ))}
+    </>
+  )
+}
+
+function PackageSection({
+  provider,
+  entry,
+  org,
+  adoption,
+}: {
+  provider: string
+  entry: ProviderPackage
+  org: string | undefined
+  adoption: Adoption | undefined
+}): ReactElement {
+  const share = healthyShare(entry)
+  return (
+    <section className="card" aria-labelledby={`p-${entry.package.name}`}>
+      <header>
+        <PackageTile provider={provider} entry={entry} />
+        <h2 id={`p-${entry.package.name}`}>
+          <Link to="/p/$provider/packages/$package" params={{ provider, package: entry.package.name }}>
+            {entry.package.title}
+          </Link>
+        </h2>
+        <span className="faint small">{count(entry.installs, 'install')}</span>
+      </header>
+      <div className="split provider-split">
+        <div>
+          <h3>Failed operations, by cause</h3>
+          <Failures entry={entry} org={org} />
+        </div>
+        <div className="in-pad stack">
+          {share && (
+            <div className="row baseline">
+              <span className="big-num">{share.percent} %</span>
+              <span className="dim">healthy, {share.text}</span>
+            </div>
+          )}
+          <div className="tally small">
+            {healthCounts(entry).map(({ verdict, count: n }) => (
+              <Verdict key={verdict} verdict={verdict}>
+                {n} {verdictLabels[verdict].toLowerCase()}
+              </Verdict>
+            ))}
+          </div>
+          {entry.versions.length > 0 && (
+            <>
+              <h3>Installs by version</h3>
+              {adoption && adoption.installs > 0 && <p className="small dim">{adoptionText(adoption)}</p>}
+              <Versions entry={entry} />
+              {adoption && <VersionWeeks adoption={adoption} versions={entry.versions.map((each) => each.version)} />}
+            </>
+          )}
+        </div>
+      </div>
+    </section>
+  )
+}
+
+const isUsed = (entry: ProviderPackage) => entry.installs > 0 || entry.failed_operations.length > 0
+
+export function OverviewPage(): ReactElement {
+  const { provider } = useParams({ from: '/app/p/$provider/' })
+  const org = useQuery(providersQuery).data?.find((each) => each.slug === provider)?.organization
+  const query = useQuery(providerPackagesQuery(provider))
+  const adoption = useQuery(adoptionQuery(provider))
+  const rollouts = useQuery(rolloutsQuery(provider))
+  const unfinished = rollouts.data?.filter(({ state }) => state === 'running' || state === 'paused')
+  return (
+    <>
+      <PageHead title="Overview" lead="How your packages are doing where they are installed." />
+      <QueryView query={query} what="the packages" skeleton={<SkeletonCard lines={5} />}>
+        {(list) =>
+          // Rollouts come first, so the packages wait for them, to avoid layout shift.
+          rollouts.isPending || adoption.isPending ? (
+            <SkeletonCard lines={5} />
+          ) : (
+            <>
+              {rollouts.error && <ProblemPanel problem={rollouts.error} onRetry={() => void rollouts.refetch()} />}
+              {unfinished?.map((rollout) => (
+                <RolloutCard key={rollout.id} rollout={rollout} provider={provider} />
+              ))}
+              {list.filter(isUsed).map((entry) => (
+                <PackageSection
+                  key={entry.package.name}
+                  provider={provider}
+                  entry={entry}
+                  org={org}
+                  adoption={adoption.data?.find((each) => each.package === entry.package.name)}
+                />
+              ))}
+              {!list.some(isUsed) && (
+                <section className="card">
+                  <Empty
+                    title={list.length > 0 ? providerTexts.nothingInstalled : providerTexts.nothingPublished}
+                    action={
+                      <ButtonLink to="/p/$provider/packages" params={{ provider }}>
+                        Go to packages
+                      </ButtonLink>
+                    }
+                  >
+                    A package appears here with its health and its errors once somebody installs it.
+                  </Empty>
+                </section>
+              )}
+            </>
+          )
+        }
+      </QueryView>
+    </>
+  )
+}

@@ -1,0 +1,17 @@
+/** The former URLs of pages, which bookmarks and old messages still have. */
+
+const moves: [RegExp, string][] = [
+  [/^(\/o\/[^/]+)\/operations$/, '$1/activity/operations'],
+  [/^(\/o\/[^/]+)\/people$/, '$1/settings/members'],
+  [/^(\/o\/[^/]+)\/alerts\/channels$/, '$1/settings/channels'],
+  [/^(\/o\/[^/]+)\/repositories$/, '$1/settings/repositories'],
+  [/^\/o\/[^/]+\/account$/, '/account'],
+  [/^\/(status|approvals)$/, '/admin/$1'],
+]
+
+/** The current path of a page that has moved; undefined for any other path. */
+export function movedTo(pathname: string): string | undefined {
+  const path = pathname.replace(/\/$/, '')
+  const move = moves.find(([former]) => former.test(path))
+  return move && path.replace(...move)
+}
