@@ -2,19 +2,17 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable
 from datetime import timedelta
-from typing import Any, Literal, TypeVar, cast
+from typing import Any, Literal, TypeVar
 from uuid import UUID
 
+from django.core.exceptions import ValidationError
 from django.db.models import Model, QuerySet, Subquery
 from django.utils import timezone
 
 from anywhere.accounts import errors
 from anywhere.accounts.models import Membership, Organization, Role, User
 from anywhere.lib.api.faults import SignInNeeded
-from anywhere.lib.compiled import Parameter, Rows, compiled
-from anywhere.lib.ids import uuid_of
 
 To = Literal["view", "change", "own"]
 NEEDS: dict[str, Role] = {"view": Role.VIEWER, "change": Role.MEMBER, "own": Role.OWNER}
@@ -28,14 +26,8 @@ def role_of(user: User | None, organization: Organization | UUID) -> Role | None
     """Return the person's role in the organization, or None."""
     if user is None or not user.is_active:
         return None
-    key = organization.pk if isinstance(organization, Organization) else organization
-    role = _roles(user.pk, key).first()
+    role = Membership.objects.filter(user=user, organization=organization).values_list("role", flat=True).first()
     return None if role is None else Role(role)
-
-
-@compiled
-def _roles(user: Parameter, organization: Parameter) -> QuerySet[Membership, int]:
-    return Membership.objects.filter(user=user, organization=organization).values_list("role", flat=True)
 
 
 def check(role: Role | None, to: To) -> Role:
@@ -58,19 +50,15 @@ def get_organization(user: User | None, slug: str, *, to: To = "view", is_used: 
 
     Record it as the person's current organization, except for background requests of an open page (`is_used=False`).
     """
-    membership = found(_memberships(_signed_in(user).pk, slug))
+    own = Membership.objects.filter(user=_signed_in(user))
+    newest = own.filter(used_at__isnull=False).order_by("-used_at").values("used_at")[:1]
+    rows = own.select_related("organization").annotate(newest_use=Subquery(newest))
+    membership = found(rows.filter(organization__slug=slug))
     organization: Organization = membership.organization
     organization.role = check(Role(membership.role), to)  # type: ignore[attr-defined]
     if is_used:
         _record_use(membership)
     return organization
-
-
-@compiled
-def _memberships(user: Parameter, slug: Parameter) -> QuerySet[Membership]:
-    newest = Membership.objects.filter(user=user, used_at__isnull=False).order_by("-used_at").values("used_at")[:1]
-    rows = Membership.objects.select_related("organization").annotate(newest_use=Subquery(newest))
-    return rows.filter(user=user, organization__slug=slug)
 
 
 def _record_use(membership: Any) -> None:
@@ -87,7 +75,7 @@ def _signed_in(user: User | None) -> User:
     return user
 
 
-def found(rows: QuerySet[Row] | Rows[Row]) -> Row:
+def found(rows: QuerySet[Row]) -> Row:
     """Return the first of the rows, or raise NotFoundFault."""
     row = rows.first()
     if row is None:
@@ -97,10 +85,8 @@ def found(rows: QuerySet[Row] | Rows[Row]) -> Row:
 
 def visible_to(rows: QuerySet[Row], user: User | None, through: str = "organization") -> QuerySet[Row]:
     """Return the rows of the person's organizations; `through` is the path from a row to its organization."""
-    return rows.none() if user is None else _of_member(rows, user, through)
-
-
-def _of_member(rows: QuerySet[Row], user: User | Parameter, through: str = "organization") -> QuerySet[Row]:
+    if user is None:
+        return rows.none()
     return rows.filter(**{f"{through}__in": Membership.objects.filter(user=user).values("organization")})
 
 
@@ -110,23 +96,13 @@ def get_row(rows: QuerySet[Row], user: User | None, id: Any, *, to: To = "view",
     It takes one query, or two when `to` is more than "view".
     """
     _signed_in(user)
-    row = found(visible_to(rows, user, through).filter(pk=id))
+    try:
+        row = found(visible_to(rows, user, through).filter(pk=id))
+    except ValidationError:  # not a UUID
+        raise errors.not_found() from None
     if to != "view":
         owner: Any = row
         for part in through.split("__"):
             owner = getattr(owner, part)
         check(role_of(user, owner), to)
     return row
-
-
-def get_compiled_row(rows: Callable[[], QuerySet[Row]], user: User | None, id: Any, *, to: To = "view") -> Row:
-    """Return the same row as `get_row`, using a statement that is compiled once for each `rows` function."""
-    row: Any = found(_visible_row(_signed_in(user).pk, uuid_of(str(id)) or UUID(int=0), rows=rows))
-    if to != "view":
-        check(role_of(user, row.organization_id), to)
-    return cast(Row, row)
-
-
-@compiled
-def _visible_row(user: Parameter, id: Parameter, *, rows: Callable[[], QuerySet[Any]]) -> QuerySet[Any]:
-    return _of_member(rows(), user).filter(pk=id)

@@ -8,14 +8,13 @@ import hashlib
 import secrets
 from datetime import timedelta
 
-from django.db.models import Q, QuerySet
+from django.db.models import Q
 from django.utils import timezone
 from rest_framework.authentication import BaseAuthentication, get_authorization_header
 from rest_framework.exceptions import AuthenticationFailed
 from rest_framework.request import Request
 
 from anywhere.accounts.models import ApiToken, User
-from anywhere.lib.compiled import Parameter, compiled
 
 TOKEN_PREFIX = "aw_"
 PREFIX_LENGTH = 10
@@ -69,16 +68,11 @@ class BasicTokenAuthentication(BaseAuthentication):
         return 'Basic realm="anywhere"'
 
 
-@compiled
-def _valid_tokens(token_digest: Parameter, now: Parameter) -> QuerySet[ApiToken]:
-    alive = Q(expires_at__isnull=True) | Q(expires_at__gt=now)
-    return ApiToken.objects.select_related("user").filter(alive, digest=token_digest, user__is_active=True)
-
-
 def _signed_in(token: str) -> tuple[User, ApiToken]:
     """Return the token's user and the token; raise AuthenticationFailed if the token is not valid."""
     now = timezone.now()
-    found = _valid_tokens(digest(token), now).first()
+    alive = Q(expires_at__isnull=True) | Q(expires_at__gt=now)
+    found = ApiToken.objects.select_related("user").filter(alive, digest=digest(token), user__is_active=True).first()
     if found is None:
         raise AuthenticationFailed("The token is unknown or has expired.")
     if found.last_used_at is None or found.last_used_at < now - USE_INTERVAL:

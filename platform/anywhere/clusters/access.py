@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import Any
 
-from django.db.models import Q, QuerySet
+from django.db.models import Q
 
 from anywhere.accounts import access
 from anywhere.accounts.models import Organization, User
@@ -12,7 +12,6 @@ from anywhere.clusters import errors
 from anywhere.clusters.models import Cluster, Join
 from anywhere.clusters.selectors import present
 from anywhere.lib.api.faults import InvalidRequest
-from anywhere.lib.compiled import Parameter, compiled
 from anywhere.lib.ids import uuid_of
 
 
@@ -28,17 +27,13 @@ def get_join(organization: Organization, join_id: Any) -> Join:
 
 def get_cluster_by_name(organization: Organization, id_or_name: str) -> Cluster:
     """Return the organization's cluster of this id or name; NotFoundFault when there is none."""
-    found = _clusters(organization.pk, id_or_name, by="name").first()
+    rows = present().filter(organization=organization)
+    found = rows.filter(name=id_or_name).first()
     if found is None and (id_ := uuid_of(id_or_name)):
-        found = _clusters(organization.pk, id_, by="pk").first()
+        found = rows.filter(pk=id_).first()
     if found is None:
         raise errors.cluster_not_found(id_or_name)
     return found
-
-
-@compiled
-def _clusters(organization: Parameter, wanted: Parameter, *, by: str) -> QuerySet[Cluster]:
-    return present().filter(organization=organization, **{by: wanted})
 
 
 def check_filter(organization: Organization, id_or_name: str) -> None:

@@ -6,7 +6,6 @@ from collections.abc import Mapping
 from typing import Any
 
 from django.conf import settings
-from django.db.models import QuerySet
 
 from anywhere.clusters import errors
 from anywhere.clusters.models import Cluster, Credential
@@ -14,20 +13,14 @@ from anywhere.clusters.rules.kubeconfig_record import Kubeconfig
 from anywhere.gate.proxy_url import proxy_url
 from anywhere.kubernetes.access import ClusterAccess
 from anywhere.lib.addresses import AddressPolicy
-from anywhere.lib.compiled import Parameter, compiled
 from anywhere.lib.encryption import CannotDecrypt
 
 PORTAL, UPLOADED = "portal", "uploaded"
 
 
-@compiled
-def _credentials(cluster: Parameter, purpose: Parameter) -> QuerySet[Credential]:
-    return Credential.objects.filter(cluster=cluster, purpose=purpose)
-
-
 def access_of(cluster: Cluster) -> ClusterAccess:
     """Return the access with the portal's own credential; raise ClusterNotReady when there is none."""
-    credential = _credentials(cluster.pk, PORTAL).first()
+    credential = Credential.objects.filter(cluster=cluster.pk, purpose=PORTAL).first()
     if credential is None:
         raise errors.credential_missing(cluster.name)
     try:
@@ -38,7 +31,7 @@ def access_of(cluster: Cluster) -> ClusterAccess:
 
 def uploaded_access_of(cluster: Cluster) -> ClusterAccess:
     """Return the access with the uploaded credential; raise CredentialDeleted once that has been used and deleted."""
-    credential = _credentials(cluster.pk, UPLOADED).first()
+    credential = Credential.objects.filter(cluster=cluster.pk, purpose=UPLOADED).first()
     if credential is None:
         raise errors.credential_deleted()
     return access_with(cluster, credential.secret)

@@ -16,7 +16,6 @@ from anywhere.clusters.rules import access as access_rules
 from anywhere.clusters.rules import kubeconfig as rules
 from anywhere.clusters.rules.findings import Finding
 from anywhere.clusters.rules.kubeconfig_record import Kubeconfig
-from anywhere.lib.compiled import Parameter, compiled
 from anywhere.operations.models import ACTIVE, Operation
 
 
@@ -38,34 +37,11 @@ def registrations(cluster: Cluster, *, removed: bool = False) -> QuerySet[Cluste
 
     A cluster is identified by the uid of its kube-system namespace, or by its address if the account may not read that.
     """
-    same = _same_cluster(cluster.pk, cluster.identity, cluster.server, **_match_flags(cluster))
-    return (Cluster.objects.all() if removed else present()).filter(same)
-
-
-def registration_states(cluster: Cluster) -> list[tuple[UUID, UUID, str]]:
-    """Return id, organization and state of each of `registrations`, the removed ones too."""
-    return list(_registration_states(cluster.pk, cluster.identity, cluster.server, **_match_flags(cluster)))
-
-
-def registration_ids(cluster: Cluster) -> list[UUID]:
-    """Return the ids of `registrations`."""
-    return [pk for pk, _, state in registration_states(cluster) if state != ClusterState.REMOVED]
-
-
-@compiled
-def _registration_states(*place: Parameter, **known_by: bool) -> QuerySet[Cluster, tuple[UUID, UUID, str]]:
-    return Cluster.objects.filter(_same_cluster(*place, **known_by)).values_list("pk", "organization_id", "state")
-
-
-def _match_flags(cluster: Cluster) -> dict[str, bool]:
-    return {"by_identity": bool(cluster.identity), "by_address": bool(cluster.server), "practice": cluster.is_practice}
-
-
-def _same_cluster(*place: object, by_identity: bool, by_address: bool, practice: bool) -> Q:
-    """Return the filter for a physical cluster's registrations; `place` is the (id, identity, server) of any one."""
-    pk, identity, server = place
-    at_address = Q(server=server, is_practice=practice) if by_address else Q(pk=pk)
-    return Q(pk=pk) | (Q(identity=identity) | (at_address & Q(identity="")) if by_identity else at_address)
+    itself = Q(pk=cluster.pk)
+    same = Q(server=cluster.server, is_practice=cluster.is_practice) if cluster.server else itself
+    if cluster.identity:
+        same = Q(identity=cluster.identity) | (same & Q(identity=""))
+    return (Cluster.objects.all() if removed else present()).filter(itself | same)
 
 
 def shared(cluster: Cluster) -> dict[str, Any]:

@@ -9,12 +9,10 @@ from uuid import UUID
 
 from celery import current_app
 from django.db import transaction
-from django.db.models import QuerySet
 from django.db.models.functions import Now
 
 from anywhere.accounts.actions import write_audit
 from anywhere.accounts.models import Organization, User
-from anywhere.lib.compiled import Parameter, compiled
 from anywhere.operations import ended, errors, lease, registry
 from anywhere.operations.errors import superseded_document
 from anywhere.operations.models import ACTIVE, LEASED, Operation, State
@@ -148,11 +146,6 @@ def enqueue_dependents(operation: Operation) -> None:
         resume(operation.parent_id)
     if operation.subject_type == "none":
         return
-    for waiting in _next_queued(operation.subject_type, operation.subject_id):
+    rows = Operation.objects.filter(subject_type=operation.subject_type, subject_id=operation.subject_id)
+    for waiting in rows.filter(state=State.QUEUED).values_list("pk", flat=True)[:1]:
         enqueue(waiting)
-
-
-@compiled
-def _next_queued(subject_type: Parameter, subject_id: Parameter) -> QuerySet[Operation, UUID]:
-    rows = Operation.objects.filter(subject_type=subject_type, subject_id=subject_id, state=State.QUEUED)
-    return rows.values_list("pk", flat=True)[:1]

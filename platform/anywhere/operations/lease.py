@@ -15,10 +15,9 @@ from uuid import UUID
 
 from django.conf import settings
 from django.db import DatabaseError, IntegrityError, InterfaceError, close_old_connections, connection, transaction
-from django.db.models import DateTimeField, ExpressionWrapper, F, Q, QuerySet
+from django.db.models import DateTimeField, ExpressionWrapper, F, Q
 from django.db.models.functions import Now
 
-from anywhere.lib.compiled import Parameter, compiled
 from anywhere.operations import access
 from anywhere.operations.models import LEASED, Operation, State
 
@@ -70,40 +69,28 @@ def acquire(operation_id: str, owner: str, deadline_seconds: int) -> Operation |
     the previous owner's work is unknown, and the operation becomes `verifying`.
     """
     lease = timedelta(seconds=settings.OPERATION_LEASE_SECONDS)
+    due = Q(next_attempt_at=None) | is_attempt_due()
+    free = Q(state=State.QUEUED) | Q(state__in=LEASED, lease_expires_at__lt=Now())
+    available = Operation.objects.select_for_update(skip_locked=True).filter(due, free, pk=operation_id)
     try:
         with transaction.atomic():
-            operation = _available(operation_id).first()
+            operation = available.annotate(database_now=Now()).first()
             if operation is None:
                 return None
             known = operation.attempt == 0 or operation.state == State.QUEUED or _is_suspended(operation)
             state = State.RUNNING if known else State.VERIFYING
             if operation.cancel_requested_at:
                 state = State.CANCELLING
-            now = operation.database_now  # type: ignore[attr-defined]
+            now = operation.database_now
             operation.deadline_at = now + _time_left(operation, timedelta(seconds=deadline_seconds))
             operation.state, operation.epoch, operation.attempt = state, operation.epoch + 1, operation.attempt + 1
             operation.lease_owner, operation.lease_expires_at = owner, now + lease
             operation.started_at, operation.next_attempt_at = operation.started_at or now, None
             acquired = {name: getattr(operation, name) for name in ACQUIRED_FIELDS}
-            of_epoch(operation.pk, operation.epoch - 1).update(**acquired)
+            Operation.objects.filter(pk=operation.pk, epoch=operation.epoch - 1).update(**acquired)
     except IntegrityError:  # another operation on the same subject is running
         return None
     return operation
-
-
-@compiled
-def _available(operation: Parameter) -> QuerySet[Operation]:
-    due = Q(next_attempt_at=None) | is_attempt_due()
-    free = Q(state=State.QUEUED) | Q(state__in=LEASED, lease_expires_at__lt=Now())
-    rows = Operation.objects.select_for_update(skip_locked=True).filter(due, free, pk=operation)
-    return rows.annotate(database_now=Now())
-
-
-@compiled
-def of_epoch(operation: Parameter, epoch: Parameter, *, lock: bool = False) -> QuerySet[Operation]:
-    """Return the operation as long as no other worker has acquired it since."""
-    rows = Operation.objects.filter(pk=operation, epoch=epoch)
-    return rows.select_for_update(no_key=True) if lock else rows
 
 
 def is_attempt_due() -> Q:

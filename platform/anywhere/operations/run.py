@@ -19,7 +19,7 @@ from anywhere.lib.times import format_time
 from anywhere.operations import ended, errors, event_writer, pubsub
 from anywhere.operations.clock import Clock
 from anywhere.operations.errors import Cancelled, CheckAgain, LeaseLost, OperationFailed, WaitFor
-from anywhere.operations.lease import Heartbeat, of_epoch, seconds_added
+from anywhere.operations.lease import Heartbeat, seconds_added
 from anywhere.operations.models import Operation, OperationEvent, State
 from anywhere.operations.rules.steps import step as step_of
 
@@ -82,7 +82,8 @@ class Run:
         """Save facts for a later attempt of the same operation."""
         self.operation.memory = {**self.operation.memory, **facts}
         self.raise_if_lost()
-        if not of_epoch(self.operation.pk, self.operation.epoch).update(memory=self.operation.memory):
+        own = Operation.objects.filter(pk=self.operation.pk, epoch=self.operation.epoch)
+        if not own.update(memory=self.operation.memory):
             raise LeaseLost(str(self.operation.pk))
         self._unwritten.pop("memory", None)
 
@@ -254,7 +255,8 @@ class Run:
         """Open a transaction in which this run still holds its operation; else raise LeaseLost."""
         self.raise_if_lost()
         with transaction.atomic(savepoint=False):
-            if not of_epoch(self.operation.pk, self.operation.epoch, lock=True).exists():
+            own = Operation.objects.filter(pk=self.operation.pk, epoch=self.operation.epoch)
+            if not own.select_for_update(no_key=True).exists():
                 raise LeaseLost(str(self.operation.pk))
             yield
 

@@ -6,10 +6,8 @@ import logging
 from typing import Any
 
 from django.db import DatabaseError, InterfaceError
-from django.db.models import QuerySet
 
 from anywhere.kubernetes.errors import GatewayError, Stopped
-from anywhere.lib.compiled import Parameter, compiled
 from anywhere.lib.errors import AppError
 from anywhere.operations import access, errors, lease, registry
 from anywhere.operations.actions import enqueue, enqueue_dependents, resume, superseded_error
@@ -37,7 +35,7 @@ def run(operation_id: str, clock: Clock | None = None) -> str:
 
     The handler waits on `clock`. The lease and the deadline always use real time.
     """
-    kind = _kinds(operation_id).first()
+    kind = Operation.objects.filter(pk=operation_id).values_list("kind", flat=True).first()
     if kind is None:
         return "gone"
     handler = registry.find(kind)
@@ -60,11 +58,6 @@ def run(operation_id: str, clock: Clock | None = None) -> str:
     if state not in {"queued", "verifying", "waiting"}:
         enqueue_dependents(operation)
     return state
-
-
-@compiled
-def _kinds(operation: Parameter) -> QuerySet[Operation, str]:
-    return Operation.objects.filter(pk=operation).values_list("kind", flat=True)
 
 
 def _release_lease(operation: Operation) -> None:

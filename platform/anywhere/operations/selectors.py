@@ -5,7 +5,6 @@ from __future__ import annotations
 from django.db.models import Q, QuerySet
 
 from anywhere.accounts.models import Organization
-from anywhere.lib.compiled import Parameter, compiled
 from anywhere.lib.ids import uuid_of
 from anywhere.operations.models import FINAL, READ_ONLY_KINDS, Operation, OperationEvent
 
@@ -36,18 +35,7 @@ def _subject(value: str) -> Q:
 
 def events_after(operation: Operation, after: int = 0, limit: int = MAX_EVENTS) -> list[OperationEvent]:
     """Return the events of an operation after a sequence number, in order."""
-    return list(_events(operation.pk, after, limit=limit))
-
-
-@compiled
-def _events(operation: Parameter, after: Parameter, *, limit: int) -> QuerySet[OperationEvent]:
-    return OperationEvent.objects.filter(operation=operation, seq__gt=after).order_by("seq")[:limit]
-
-
-@compiled
-def with_state(operation: Parameter) -> QuerySet[Operation]:
-    """Return the operation with this id, loading only its state."""
-    return Operation.objects.filter(pk=operation).only("pk", "state")
+    return list(OperationEvent.objects.filter(operation=operation, seq__gt=after).order_by("seq")[:limit])
 
 
 def usual_seconds(kind: str, subject_type: str, subjects: QuerySet) -> int | None:

@@ -6,12 +6,9 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, replace
 from typing import Any
 
-from django.db.models import QuerySet
-
 from anywhere.clusters import selectors as clusters
 from anywhere.clusters.models import Cluster
 from anywhere.lib import redact
-from anywhere.lib.compiled import OneOf, Parameter, compiled
 from catalog.models import Version
 from catalog.rules.corrections import with_defaults
 from catalog.rules.schema import generated_secrets
@@ -91,18 +88,12 @@ def _with_placeholders(version: Version, whole: Mapping[str, Any]) -> Mapping[st
 
 def secrets_of_predecessor(cluster: Cluster, namespace: str, name: str, version: Version) -> dict[str, str]:
     """Return the secrets that unlock the volumes of an uninstalled service, for a new one of its name to reuse."""
-    everywhere = [pk for pk, _, _ in clusters.registration_states(cluster)]
-    before = _predecessors(cluster.organization_id, everywhere, namespace, name, version.package_id).first()
+    rows = Service.objects.filter(
+        cluster__in=clusters.registrations(cluster, removed=True), organization=cluster.organization_id,
+        namespace=namespace, name=name, package=version.package_id, state=ServiceState.UNINSTALLED,
+    )  # fmt: skip
+    before = rows.exclude(data_kept=[], release=ReleaseState.NONE).order_by("-created_at").only("secrets_blob").first()
     return dict((before.secrets if before else None) or {})
-
-
-@compiled
-def _predecessors(
-    organization: Parameter, registrations: Parameter, namespace: Parameter, name: Parameter, package: Parameter
-) -> QuerySet[Service]:
-    rows = Service.objects.filter(OneOf("cluster", registrations), organization=organization, namespace=namespace)
-    gone = rows.filter(name=name, package=package, state=ServiceState.UNINSTALLED)
-    return gone.exclude(data_kept=[], release=ReleaseState.NONE).order_by("-created_at").only("secrets_blob")
 
 
 def check_guards(service: Service, choice: Choice) -> None:

@@ -29,7 +29,6 @@ from services.core.models import Service, ServiceState
 from services.core.rules import names, procedures
 from services.core.rules.refused_apply import RETRY_OPTIONS
 from services.core.selectors import bindings, effective_values, free_names, service_details
-from services.core.selectors.service_row import service_row
 
 
 def request_install(
@@ -107,7 +106,7 @@ def start_operation(
         changes=changes,
         is_first=kind == "install",
     )
-    service_row(service.pk).update(operation=operation.pk)
+    Service.objects.filter(pk=service.pk).update(operation=operation.pk)
     service.operation = operation
     detail = {"summary": summary, "cluster": service.cluster.name, "operation": str(operation.pk)}
     write_audit(service.organization, user, f"service.{kind}", ("service", service.pk, service.name), detail)

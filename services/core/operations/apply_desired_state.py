@@ -5,7 +5,6 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any
 
-from django.db.models import QuerySet
 from django.db.models.functions import Greatest
 
 from anywhere.clusters.connection import access_of
@@ -19,7 +18,6 @@ from anywhere.helm.render import has_subcharts
 from anywhere.kubernetes.errors import Conflict, Stopped
 from anywhere.kubernetes.gateway import Object, Ref
 from anywhere.kubernetes.objects import kind_of, name_of
-from anywhere.lib.compiled import Parameter, compiled
 from anywhere.operations.errors import Cancelled, OperationFailed
 from anywhere.operations.registry import handler
 from anywhere.operations.run import Run
@@ -141,15 +139,8 @@ def _run_rounds_before_apply(
 
 
 def _load_service(run: Run) -> Service:
-    (service,) = _services(run.operation.subject_id)
-    return service
-
-
-@compiled
-def _services(service: Parameter) -> QuerySet[Service]:
-    related = ("cluster", "version", "package", "organization")
-    rows = Service.objects.select_related(*related).defer(*(f"version__{name}" for name in UNUSED_OF_VERSION))
-    return rows.filter(pk=service)
+    rows = Service.objects.select_related("cluster", "version", "package", "organization")
+    return rows.defer(*(f"version__{name}" for name in UNUSED_OF_VERSION)).get(pk=str(run.operation.subject_id))
 
 
 def _is_checked(run: Run, newest: Release | None) -> bool:
@@ -230,14 +221,9 @@ def _save_failed_revision(run: Run, service: Service) -> None:
             save_revision(run, service, status="failed")
 
 
-@compiled
-def _revision_numbers(service: Parameter) -> QuerySet[Revision, int]:
-    return Revision.objects.filter(service=service).order_by("-number").values_list("number", flat=True)
-
-
 def save_revision(run: Run, service: Service, status: str = "current") -> Revision:
     """Save and return this operation's revision, current or failed; the previous current revision is superseded."""
-    last = _revision_numbers(service.pk).first()
+    last = Revision.objects.filter(service=service).order_by("-number").values_list("number", flat=True).first()
     existing = Revision.objects.filter(service=service, operation=run.operation).first() if last else None
     if existing:
         existing.status = status

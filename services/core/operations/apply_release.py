@@ -6,15 +6,12 @@ from collections.abc import Sequence
 from dataclasses import replace
 from functools import partial
 
-from django.db.models import QuerySet
-
 from anywhere.clusters.connection import access_of
 from anywhere.clusters.gateways import Gateways
 from anywhere.helm.errors import InvalidChart, ReleaseBusy
 from anywhere.helm.gateway import Release, ReleaseRequest
 from anywhere.kubernetes.errors import Forbidden, GatewayError, Stopped
 from anywhere.kubernetes.gateway import Object, Ref
-from anywhere.lib.compiled import Parameter, compiled
 from anywhere.operations.errors import OperationFailed, RetryLater
 from anywhere.operations.run import Run
 from services.core.models import Service, Volume
@@ -59,18 +56,13 @@ def apply_release(
         release = _run_helm(run, service, request, gateways, newest, rendered, step)
         run.left_behind = failures.revision_applied(release.revision, service.namespace)
         run.log(f"Applied as revision {release.revision}.", step=step, defer=True)
-        if dropped or _volumes(service.pk).exists():
+        if dropped or Volume.objects.filter(service=service).exists():
             with desired_release.locked(service), run.fenced():
                 volumes.remove_reused(service, rendered)
                 volumes.save(service, dropped)
         if dropped:
             run.log(f"Kept, but no longer used: {', '.join(one.name for one in dropped)}.", step=step)
         return release
-
-
-@compiled
-def _volumes(service: Parameter) -> QuerySet[Volume]:
-    return Volume.objects.filter(service=service)
 
 
 def helm_request(run: Run, service: Service, wanted: DesiredRelease, part: str = "") -> ReleaseRequest:

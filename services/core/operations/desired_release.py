@@ -21,7 +21,6 @@ from catalog.rules.schema import generated_secrets
 from catalog.rules.values import find, insert_secrets, overlay
 from services.core.models import Service
 from services.core.selectors import effective_values
-from services.core.selectors.service_row import service_row
 
 _ALPHABET = string.ascii_letters + string.digits
 PASSWORD_LENGTH = 24
@@ -117,7 +116,7 @@ def make_secret(kind: str) -> str:
 def locked(service: Service) -> Iterator[None]:
     """Open a transaction that locks the service's row; always before the operation's row, as requests do."""
     with transaction.atomic():
-        if not service_row(service.pk, lock=True).exists():
+        if not Service.objects.select_for_update().filter(pk=service.pk).exists():
             raise Service.DoesNotExist
         yield
 
@@ -128,10 +127,10 @@ def ensure_secrets(run: Run, service: Service) -> None:
         run.secrets |= {str(s) for s in (service.secrets or {}).values() if s}
         return
     with locked(service), run.fenced():
-        (row,) = service_row(service.pk)  # a user may just have set a secret
+        row = Service.objects.get(pk=service.pk)  # a user may just have set a secret
         known = dict(row.secrets or {})
         made = generate_missing(service.version, service.plan, service.values, known)
         service.secrets = {**known, **made}
         if made:
-            service_row(service.pk).update(secrets_blob=service.secrets_blob)
+            Service.objects.filter(pk=service.pk).update(secrets_blob=service.secrets_blob)
     run.secrets |= {str(s) for s in (service.secrets or {}).values() if s}

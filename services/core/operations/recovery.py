@@ -20,7 +20,6 @@ from anywhere.operations.models import Operation
 from anywhere.operations.run import Run
 from services.core.models import ReleaseState, Service
 from services.core.operations import desired_release, failures, ownership
-from services.core.selectors.service_row import service_row
 
 INSTALL_HOOKS = {"pre-install"}
 RECHECK_SECONDS = 5.0
@@ -107,7 +106,7 @@ def recorded_revision(run: Run, gateways: Gateways, service: Service, newest: Re
 
 def _set_release_marked(service: Service) -> None:
     """Record that the release names its service as owner; one from an earlier portal version does after an apply."""
-    service_row(service.pk).update(release=ReleaseState.MARKED)
+    Service.objects.filter(pk=service.pk).update(release=ReleaseState.MARKED)
     service.release = ReleaseState.MARKED
 
 

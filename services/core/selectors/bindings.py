@@ -11,7 +11,6 @@ from django.db.models.functions import Cast
 from anywhere.accounts.models import Organization
 from anywhere.clusters import selectors as clusters
 from anywhere.clusters.models import Cluster, ClusterState
-from anywhere.lib.compiled import Parameter, compiled
 from anywhere.lib.ids import uuid_of
 from catalog.rules.values import keys_of
 from services.core.models import Service, ServiceState
@@ -109,14 +108,11 @@ def namespaces_with_copies(service: Service) -> set[str]:
     if not secret:
         return set()
     name = qualified(secret, service.namespace)
-    others = [row for row in _mentioning(service.organization_id, service.cluster_id, name) if row.pk != service.pk]
+    rows = Service.objects.filter(
+        organization=service.organization_id, cluster=service.cluster_id, state=ServiceState.PRESENT
+    )
+    others = rows.exclude(pk=service.pk).alias(text=Cast("values", TextField())).filter(text__contains=name)
     return {other.namespace for other in others if other.is_installed and name in qualified_names(other.values)}
-
-
-@compiled
-def _mentioning(organization: Parameter, cluster: Parameter, text: Parameter) -> QuerySet[Service]:
-    rows = Service.objects.filter(organization=organization, cluster=cluster, state=ServiceState.PRESENT)
-    return rows.alias(text=Cast("values", TextField())).filter(text__contains=text)
 
 
 def qualified_names_in(cluster: Cluster, namespace: str, without: Service | None = None) -> set[str]:

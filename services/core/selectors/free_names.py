@@ -9,8 +9,7 @@ from uuid import UUID
 from django.db.models import QuerySet
 
 from anywhere.clusters import selectors as clusters
-from anywhere.clusters.models import Cluster, ClusterState
-from anywhere.lib.compiled import OneOf, Parameter, compiled
+from anywhere.clusters.models import Cluster
 from anywhere.lib.locks import lock_until_commit
 from anywhere.operations.models import ACTIVE
 from services.core import errors
@@ -35,9 +34,9 @@ def name_conflict(
     A service of another registration holds its name once it has a release and, with `waiting`, while it has an active
     operation. A refused install holds its name only within its own registration.
     """
-    everywhere = clusters.registration_states(cluster)
-    present = [pk for pk, _, state in everywhere if state != ClusterState.REMOVED]
-    for service in _named(present, namespace, list(names), list(apart_from)):
+    rows = Service.objects.filter(cluster__in=clusters.registrations(cluster), namespace=namespace, name__in=names)
+    holders = rows.filter(state=ServiceState.PRESENT).exclude(pk__in=apart_from).order_by("name")
+    for service in holders.values("name", "organization_id", "cluster_id", "cluster__name", *_HOLDS):
         own = service["cluster_id"] == cluster.pk
         if not own and not _holds_name(service, waiting=waiting):
             continue
@@ -46,19 +45,10 @@ def name_conflict(
         if own:
             return errors.service_name_taken(service["name"], namespace, cluster.name)
         return errors.service_name_taken_elsewhere(service["name"], namespace, cluster.name, service["cluster__name"])
-    others = [pk for pk, organization, _ in everywhere if organization != cluster.organization_id]
-    if others and Volume.objects.filter(cluster__in=others, namespace=namespace, service__name__in=names).exists():
+    others = clusters.registrations(cluster, removed=True).exclude(organization=cluster.organization_id)
+    if Volume.objects.filter(cluster__in=others, namespace=namespace, service__name__in=names).exists():
         return errors.data_of_other_organization()
     return None
-
-
-@compiled
-def _named(
-    registrations: Parameter, namespace: Parameter, names: Parameter, apart_from: Parameter
-) -> QuerySet[Service, Any]:
-    rows = Service.objects.filter(OneOf("cluster", registrations), OneOf("name", names), namespace=namespace)
-    holders = rows.filter(state=ServiceState.PRESENT).exclude(OneOf("pk", apart_from))
-    return holders.order_by("name").values("name", "organization_id", "cluster_id", "cluster__name", *_HOLDS)
 
 
 def _holds_name(service: Mapping[str, Any], *, waiting: bool) -> bool:

@@ -5,9 +5,6 @@ from __future__ import annotations
 from datetime import UTC, datetime
 from typing import Any
 
-from django.db.models import QuerySet
-
-from anywhere.lib.compiled import Parameter, compiled
 from anywhere.operations.models import READ_ONLY_KINDS, Operation, State
 from services.core.models import Service, Sighting
 
@@ -19,30 +16,19 @@ _OF_LEVELS = {"warning": "warning", "error": "critical"}
 def marks(service: Service, start: int, end: int) -> list[dict[str, Any]]:
     """Return [{time, kind, title, severity, operation}] between two times, oldest first; at most the newest 100."""
     between = (datetime.fromtimestamp(start, UTC), datetime.fromtimestamp(end, UTC))
+    operations = Operation.objects.filter(subject_type="service", subject_id=service.pk, created_at__range=between)
+    operations = operations.exclude(kind__in=READ_ONLY_KINDS).order_by("-created_at")
     found = [
         _mark(
             one.started_at or one.created_at, "operation", one.summary or one.kind.replace("_", " ").capitalize(),
             _OF_OPERATIONS.get(State(one.state), "info"), str(one.pk),
         )
-        for one in _operations(service.pk, *between)
+        for one in operations.only("kind", "summary", "state", "created_at", "started_at")[:MOST_MARKS]
     ]  # fmt: skip
-    for one in _health_changes(service.pk, *between):
+    for one in Sighting.objects.filter(service=service, kind="health", at__range=between).order_by("-at")[:MOST_MARKS]:
         title = f"{one.reason.capitalize()}: {one.message}" if one.message else one.reason.capitalize()
         found.append(_mark(one.at, "health", title, _OF_LEVELS.get(one.level, "info"), None))
     return sorted(found, key=lambda mark: mark["time"])[-MOST_MARKS:]
-
-
-@compiled
-def _operations(service: Parameter, start: Parameter, end: Parameter) -> QuerySet[Operation]:
-    rows = Operation.objects.filter(subject_type="service", subject_id=service).exclude(kind__in=READ_ONLY_KINDS)
-    rows = rows.filter(created_at__gte=start, created_at__lte=end).order_by("-created_at")
-    return rows.only("kind", "summary", "state", "created_at", "started_at")[:MOST_MARKS]
-
-
-@compiled
-def _health_changes(service: Parameter, start: Parameter, end: Parameter) -> QuerySet[Sighting]:
-    rows = Sighting.objects.filter(service=service, kind="health", at__gte=start, at__lte=end)
-    return rows.order_by("-at")[:MOST_MARKS]
 
 
 def _mark(at: datetime, kind: str, title: str, severity: str, operation: str | None) -> dict[str, Any]:

@@ -10,7 +10,6 @@ from django.db.models import QuerySet
 from anywhere.clusters import selectors as clusters
 from anywhere.clusters.models import Cluster
 from anywhere.clusters.rules.access import METRICS_NAMESPACE
-from anywhere.lib.compiled import OneOf, Parameter, compiled
 from services.core.models import Service, ServiceState
 
 PACKAGE, PROVIDER = "monitoring", "anywhere"
@@ -40,16 +39,14 @@ OWN_PROMETHEUS = Endpoint(METRICS_NAMESPACE, "prometheus", PORT)
 
 def monitoring_service(cluster: Cluster) -> Service | None:
     """Return the installed package `monitoring` of the cluster, whichever registration of the organization has it."""
-    return _installed(cluster.organization_id, clusters.registration_ids(cluster), is_whole=True).first()
+    return _installed(cluster).select_related("operation").first()
 
 
-@compiled
-def _installed(organization: Parameter, registrations: Parameter, *, is_whole: bool) -> QuerySet[Service]:
-    rows = Service.objects.filter(
-        OneOf("cluster", registrations), organization=organization, state=ServiceState.PRESENT,
+def _installed(cluster: Cluster) -> QuerySet[Service]:
+    return Service.objects.filter(
+        cluster__in=clusters.registrations(cluster), organization=cluster.organization_id, state=ServiceState.PRESENT,
         package__name=PACKAGE, package__provider__slug=PROVIDER,
     ).order_by("created_at")  # fmt: skip
-    return rows.select_related("operation") if is_whole else rows.only("namespace", "name")
 
 
 def endpoint_of(cluster: Cluster) -> Endpoint | None:
@@ -58,16 +55,12 @@ def endpoint_of(cluster: Cluster) -> Endpoint | None:
         return OWN_PROMETHEUS
     if cluster.prometheus:
         return Endpoint(**cluster.prometheus)
-    found = _installed(cluster.organization_id, clusters.registration_ids(cluster), is_whole=False).first()
+    found = _installed(cluster).only("namespace", "name").first()
     return Endpoint(found.namespace, found.name, PORT) if found else None
 
 
 def neighbours(service: Service) -> set[str]:
     """Return the names of other organizations' services in the same namespace of the same physical cluster."""
-    return set(_names_of_others(service.organization_id, clusters.registration_ids(service.cluster), service.namespace))
-
-
-@compiled
-def _names_of_others(organization: Parameter, registrations: Parameter, namespace: Parameter) -> QuerySet[Service, str]:
-    rows = Service.objects.filter(OneOf("cluster", registrations), namespace=namespace, state=ServiceState.PRESENT)
-    return rows.exclude(organization=organization).values_list("name", flat=True)
+    rows = Service.objects.filter(cluster__in=clusters.registrations(service.cluster), namespace=service.namespace)
+    others = rows.filter(state=ServiceState.PRESENT).exclude(organization=service.organization_id)
+    return set(others.values_list("name", flat=True))

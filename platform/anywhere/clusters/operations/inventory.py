@@ -7,7 +7,6 @@ from datetime import datetime, timedelta
 from typing import Any
 from uuid import UUID
 
-from django.db.models import QuerySet
 from django.utils import timezone
 
 from anywhere.clusters.models import Cluster
@@ -15,7 +14,6 @@ from anywhere.clusters.rules import inventory as rules
 from anywhere.kubernetes import kinds
 from anywhere.kubernetes.errors import Forbidden, NotFound
 from anywhere.kubernetes.gateway import KubernetesGateway, Ref
-from anywhere.lib.compiled import Parameter, compiled
 
 EVERY_SECONDS = 300
 PAUSE = timedelta(seconds=5)  # debounces a burst of changes into one read
@@ -128,9 +126,4 @@ def save(cluster: Cluster, document: dict[str, Any], now: datetime | None = None
 def read_soon(cluster: UUID, now: datetime | None = None) -> None:
     """Schedule another read of the inventory: the cluster's pods have changed, and with them its free capacity."""
     due = (now or timezone.now()) + PAUSE
-    _due_after(cluster, due).update(inventory_due_at=due)
-
-
-@compiled
-def _due_after(cluster: Parameter, moment: Parameter) -> QuerySet[Cluster]:
-    return Cluster.objects.filter(pk=cluster, inventory_due_at__gt=moment)
+    Cluster.objects.filter(pk=cluster, inventory_due_at__gt=due).update(inventory_due_at=due)

@@ -27,7 +27,7 @@ from anywhere.lib.api.views import ApiView
 from anywhere.lib.errors import AppError
 from anywhere.lib.times import format_time
 from anywhere.operations import access, errors, pubsub, selectors
-from anywhere.operations.models import FINAL
+from anywhere.operations.models import FINAL, Operation
 
 logger = logging.getLogger(__name__)
 Endpoint = Callable[..., Coroutine[Any, Any, Any]]
@@ -129,7 +129,7 @@ def _allowed(request: HttpRequest, operation_id: str) -> bool:
 
 def _rows(operation_id: str, after: int) -> tuple[list[Any], bool]:
     close_old_connections()
-    (operation,) = selectors.with_state(operation_id)
+    operation = Operation.objects.only("state").get(pk=operation_id)
     over = operation.state in FINAL  # read before the rows, so that no final event is missed
     return selectors.events_after(operation, after), over
 
