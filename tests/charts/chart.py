@@ -11,8 +11,6 @@ from pathlib import Path
 
 import yaml
 
-from anywhere.helm.command import QUICK_LOCALE
-
 REPOSITORY = Path(__file__).resolve().parents[2]
 ROOT = REPOSITORY / "helm-charts"
 CASES = Path(__file__).parent / "cases"
@@ -71,9 +69,8 @@ class Chart:
     def run(self, *arguments: str | Path) -> subprocess.CompletedProcess[str]:
         """Run Helm and return the result; do not raise on failure."""
         return subprocess.run(
-            [self.helm, *map(str, arguments)], check=False, capture_output=True, text=True, timeout=60,
-            env={**os.environ, "LANG": QUICK_LOCALE},
-        )  # fmt: skip
+            [self.helm, *map(str, arguments)], check=False, capture_output=True, text=True, timeout=60
+        )
 
     def template(
         self, *files: Path, release: str = "shop", more: Sequence[str] = ()

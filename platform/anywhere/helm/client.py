@@ -16,7 +16,7 @@ from django.conf import settings
 
 from anywhere.helm import gateway as h
 from anywhere.helm import private_dirs, process, storage, unset_replicas
-from anywhere.helm.command import QUICK_LOCALE, READ_SECONDS, HelmCommand, run_coroutine
+from anywhere.helm.command import READ_SECONDS, HelmCommand, run_coroutine
 from anywhere.helm.errors import InvalidName
 from anywhere.helm.gateway import Release, ReleaseRequest
 from anywhere.helm.paused import PausedHelm
@@ -86,7 +86,6 @@ class HelmClient:
         env = {
             "HOME": str(directory),
             "TMPDIR": str(directory),
-            "LANG": QUICK_LOCALE,
             # Helm is short-lived: at the default rate, garbage collection is a third of its work.
             "GOGC": "800",
             "GOMAXPROCS": "1",  # it mostly waits for the cluster, and idle threads spin

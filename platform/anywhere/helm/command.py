@@ -22,9 +22,6 @@ logger = logging.getLogger(__name__)
 
 HISTORY = 10
 READ_SECONDS = 30.0
-# At startup Helm parses the translations of kubectl's help, which it never shows. In English that is a fifth of its
-# run time, in French almost nothing: only a few titles are translated. Helm itself has no translations.
-QUICK_LOCALE = "fr_FR.UTF-8"
 
 _versions: dict[tuple[str, float], semver.Version] = {}
 _versions_lock = threading.Lock()
