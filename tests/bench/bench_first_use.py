@@ -70,6 +70,8 @@ def _compare(client: Any, pair: Pair, chart: Path) -> Result:
             ours, theirs = ours + took["ours"] / ROUNDS, theirs + took["theirs"] / ROUNDS
     note = f"peer: the chart {pair.peer}" if isinstance(pair.peer, str) else "peer: plain workloads"
     name = f"first use of {pair.package}, plan {pair.plan}"
+    if pair.compared:
+        name += ", " + " and ".join(workload.partition("/")[2] for workload in pair.compared)
     return Result(name, ours, theirs, "s", f"≤ {GOAL:g} of the peer", ours <= GOAL * theirs, note)
 
 
@@ -89,8 +91,11 @@ def _install(client: Any, pair: Pair, space: str) -> float:
         "plan": pair.plan, "values": pair.values,
     }  # fmt: skip
     answer = client.post("/api/v1/organizations/home/services/", json=body)
-    wait_for(client, answer, PATIENCE)
-    took = time.monotonic() - began
+    for workload in pair.compared:
+        _wait_until_ready(workload.replace("/", f"/{name}-"), space)
+    compared = time.monotonic() - began
+    wait_for(client, answer, PATIENCE)  # the whole service has to come up, also where a part is timed
+    took = compared if pair.compared else time.monotonic() - began
     if pair.namespace:
         address = f"/api/v1/services/{answer.json()['subject']['id']}/uninstall/"
         wait_for(client, client.post(address, json={"delete_data": True, "confirm": name}))
@@ -105,11 +110,16 @@ def _install_peer(pair: Pair, chart: Path, space: str) -> float:
         _helm("upgrade", "--install", "peer", str(chart), "-n", space, *waits, *settings)
         for name in kubectl("get", "statefulsets", "-n", space, "-o", "name").split():
             # Helm does not wait for a StatefulSet with the OnDelete update strategy.
-            ready = ("--for=jsonpath={.status.readyReplicas}", f"--timeout={PATIENCE}s")
-            kubectl("wait", name, "-n", space, *ready, seconds=PATIENCE)
+            _wait_until_ready(name, space)
         return time.monotonic() - began
     finally:
         _helm("uninstall", "peer", "-n", space, "--ignore-not-found")  # it may have objects outside its namespace
+
+
+def _wait_until_ready(workload: str, space: str) -> None:
+    """Wait until a workload exists and has a ready pod."""
+    conditions = ("--for=create", "--for=jsonpath={.status.readyReplicas}", f"--timeout={PATIENCE}s")
+    kubectl("wait", workload, "-n", space, *conditions, seconds=PATIENCE)
 
 
 def _helm(*arguments: str) -> None:

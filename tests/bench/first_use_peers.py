@@ -35,6 +35,8 @@ class Pair:
     peer_values: dict[str, str] = field(default_factory=dict)
     namespace: str = ""  # the only namespace that the package can run in
     plan: str = "small"
+    # Where the peer lacks a server of ours: the workloads that both have. The rest still starts beside them.
+    compared: tuple[str, ...] = ()
 
 
 def _server(part: str, image: str, port: int, **container: Any) -> str:
@@ -138,7 +140,8 @@ PAIRS = (
     Pair("model-server", PLAIN_MODEL, ONE_MODEL),
     Pair("model-server", "application", ONE_MODEL, APPLICATION),  # the peer has no router
     Pair("spark", PLAIN_SPARK),
-    Pair("spark", "spark-standalone", {}, SPARK_STANDALONE),  # the peer has no Spark Connect
+    # The peer has no Spark Connect; the plain one has.
+    Pair("spark", "spark-standalone", {}, SPARK_STANDALONE, compared=("statefulset/master", "deployment/worker")),
     Pair("spark-job", PLAIN_SPARK_JOB),
     Pair("monitoring", "prometheus", {}, PROMETHEUS, namespace="monitoring"),
     Pair("cassandra", "cassandra", {}, {"image.tag": "5.0.9", "config.cluster_size": "1", "config.seed_size": "1"}),
