@@ -1,15 +1,15 @@
-"""The current code opens a home created by the first release without losing anything."""
+"""The current code opens the home of each release without losing anything, and serves its command and its tasks."""
 
 from __future__ import annotations
 
 import json
 import os
 import re
+import signal
 import subprocess
 import sys
 import sysconfig
 import tempfile
-import time
 import venv
 from collections.abc import Iterator
 from importlib.metadata import PackageNotFoundError, distribution
@@ -21,17 +21,30 @@ import pytest
 
 from anywhere.launcher.paths import ROOT
 from tests.support.portal import Portal, free_ports
+from tests.support.waiting import wait_for
 
 pytestmark = pytest.mark.long
 
-RELEASED = "9e4c5da"  # format version 1
+RELEASES = ("9e4c5da", "1e0dbc52")
+ENDED = ("succeeded", "failed", "cancelled", "superseded")
+# Prints the tasks of the code on the path, with their parameters, and those that beat sends.
+TASKS = """
+import importlib, inspect, json, django
+from anywhere.launcher.commands import CELERY
+module = importlib.import_module(CELERY)
+django.setup()
+module.app.loader.import_default_modules()
+tasks = {name: task for name, task in module.app.tasks.items() if not name.startswith("celery.")}
+parameters = {name: list(inspect.signature(task.run).parameters) for name, task in tasks.items()}
+print(json.dumps([parameters, [entry["task"] for entry in module.app.conf.beat_schedule.values()]]))
+"""
 
 
-def released_source(folder: Path) -> Path:
+def released_source(commit: str, folder: Path) -> Path:
     """Return the released version's source."""
-    archive = subprocess.run(["git", "archive", RELEASED], cwd=ROOT, capture_output=True, check=False)
+    archive = subprocess.run(["git", "archive", commit], cwd=ROOT, capture_output=True, check=False)
     if archive.returncode != 0:
-        pytest.skip(f"the history of this checkout does not reach {RELEASED}")
+        pytest.skip(f"the history of this checkout does not reach {commit}")
     folder.mkdir()
     subprocess.run(["tar", "-x", "-C", str(folder)], input=archive.stdout, check=True)
     return folder
@@ -54,16 +67,14 @@ def released_python(source: Path, folder: Path) -> Path:
     required = re.findall(r"^([\w.-]+)(==.+) \\$", (source / "requirements/run.txt").read_text(), re.MULTILINE)
     missing = [name + version_and_marker for name, version_and_marker in required if not is_installed(name)]
     pip = [sys.executable, "-m", "pip", "--disable-pip-version-check", "install", "--quiet", "--no-deps"]
-    subprocess.run([*pip, "--target", str(packages), *missing], check=True, timeout=300)
+    if missing:
+        subprocess.run([*pip, "--target", str(packages), *missing], check=True, timeout=300)
     return python
 
 
 def done(client: httpx.Client, operation: dict[str, Any]) -> dict[str, Any]:
-    deadline = time.monotonic() + 120
-    while operation["state"] not in ("succeeded", "failed", "cancelled", "superseded"):
-        assert time.monotonic() < deadline, operation
-        time.sleep(0.2)
-        operation = client.get(f"/api/v1/operations/{operation['id']}/").json()
+    address = f"/api/v1/operations/{operation['id']}/"
+    operation = wait_for(lambda: (now := client.get(address).json())["state"] in ENDED and now, operation["kind"], 300)
     assert operation["state"] == "succeeded", operation
     return operation
 
@@ -75,21 +86,22 @@ def ask(client: httpx.Client, path: str, **body: Any) -> dict[str, Any]:
 
 
 class Released(NamedTuple):
-    """The released version, the home that it left, and the credentials that it showed for the service there."""
+    """A release, the home that it left, the credentials of the service there, and a change of it in the queue."""
 
     python: Path
     source: Path
     home: Path
     credentials: Any
+    queued: dict[str, Any]
 
 
-@pytest.fixture(scope="module")
-def released() -> Iterator[Released]:
+@pytest.fixture(scope="module", params=RELEASES)
+def released(request: pytest.FixtureRequest) -> Iterator[Released]:
     """Return the released version after it has made a practice cluster with a service on it, changed once."""
     with tempfile.TemporaryDirectory(prefix="anywhere-upgrade-", dir="/tmp") as name:
         folder = Path(name)
         folder.chmod(0o755)
-        source = released_source(folder / "source")
+        source = released_source(request.param, folder / "source")
         program = (released_python(source, folder / "python"), "-m", "anywhere.launcher")
         environment = {"ANYWHERE_HELM": os.environ["ANYWHERE_HELM"]}
         before = Portal(folder / "home", free_ports(), environment, root=source, program=program)
@@ -103,16 +115,25 @@ def released() -> Iterator[Released]:
             ask(client, f"services/{service['id']}/change/", values={"settings": {"databases": 12}})
             reveal = f"/api/v1/services/{service['id']}/connect/reveal/"
             credentials = client.post(reveal, json={}).json()["credentials"]
+            wait_for(lambda: [*before.home.glob("run/beat-schedule*")], "beat has stored its schedule")
+            for worker in before.find(r"celery.* worker"):
+                os.kill(worker, signal.SIGSTOP)  # the launcher kills it in the end
+            change = {"values": {"settings": {"databases": 10}}}
+            queued = client.post(f"/api/v1/services/{service['id']}/change/", json=change).json()
+            assert queued["state"] == "queued"
         finally:
             before.stop()
-        yield Released(program[0], source, folder / "home", credentials)
+        yield Released(program[0], source, folder / "home", credentials, queued)
 
 
 def test_services_survive_a_portal_upgrade_and_can_be_changed_and_uninstalled(released: Released) -> None:
-    now = Portal(released.home, free_ports())
+    now, beacon = Portal(released.home, free_ports()), released.home / "run" / "beacon-beat"
+    beacon.unlink(missing_ok=True)
     try:
         now.start()
         client = now.client()
+        done(client, released.queued)
+        wait_for(beacon.exists, "beat has read its stored schedule")
         org = client.get("/api/v1/organizations/").json()["results"][0]["slug"]
         (service,) = client.get(f"/api/v1/organizations/{org}/services/").json()["results"]
         assert (service["name"], service["namespace"]) == ("cache", "cache")
@@ -121,11 +142,27 @@ def test_services_survive_a_portal_upgrade_and_can_be_changed_and_uninstalled(re
         assert revealed and released.credentials.items() <= revealed.items()
         ask(client, f"services/{service['id']}/change/", values={"settings": {"databases": 8}})
         assert client.post(reveal, json={}).json()["credentials"] == revealed
-        assert len(client.get(f"/api/v1/services/{service['id']}/history/").json()["results"]) == 3
+        assert len(client.get(f"/api/v1/services/{service['id']}/history/").json()["results"]) == 4
         ask(client, f"services/{service['id']}/uninstall/", delete_data=True, confirm="cache")
         assert client.get(f"/api/v1/organizations/{org}/services/").json()["results"] == []
+        assert "Traceback" not in (released.home / "logs" / "beat.log").read_text()
     finally:
         now.stop()
+
+
+def tasks_of(python: Path, source: Path) -> tuple[dict[str, list[str]], list[str]]:
+    """Return the parameters of a version's tasks by their names, and the names of those that its beat sends."""
+    environment = {**os.environ, "PYTHONPATH": f"{source / 'platform'}{os.pathsep}{source}"}
+    del environment["DJANGO_SETTINGS_MODULE"]
+    return json.loads(subprocess.check_output([python, "-c", TASKS], cwd=source, env=environment))
+
+
+def test_tasks_that_a_release_queued_or_scheduled_are_still_known(released: Released) -> None:
+    tasks, scheduled = tasks_of(released.python, released.source)
+    tasks_now, scheduled_now = tasks_of(Path(sys.executable), ROOT)
+    assert "operations.run" in tasks and "operations.sweep" in scheduled
+    assert {name: tasks_now.get(name) for name in tasks} == tasks
+    assert set(scheduled) <= set(scheduled_now) <= set(tasks_now)
 
 
 def test_the_released_command_works_with_todays_portal(released: Released, tmp_path: Path) -> None:
