@@ -29,7 +29,7 @@ NAME = re.compile(r"^[a-z0-9]([a-z0-9-]{0,51}[a-z0-9])?$")
 _MISSING = object()
 NAMING_VALUES = (
     "scaling", "guards", "volumes", "upgrades", "costs", "procedures", "consoles", "clients", "endpoints", "pages",
-    "snippets",
+    "snippets", "failover",
 )  # fmt: skip
 
 
@@ -116,6 +116,11 @@ def inconsistencies(
         for key, path in (definition.get("domain") or {}).items()
         if key != "signIn" and not has_value(path, values, schema)
     ]
+    found += [
+        f"backups names {path}, which the chart's values do not have."
+        for path in backup_paths(definition.get("backups") or {})
+        if not has_value(path, values, schema)
+    ]
     found += _command_problems(definition)
     found += _console_problems(definition)
     found += _range_problems(definition)
@@ -126,6 +131,13 @@ def inconsistencies(
         for problem in validation.problems(schema, merged)[:3]:
             found.append(f"The plan {plan['name']}: {problem.path}: {problem.message}")
     return found
+
+
+def backup_paths(backups: Mapping[str, Any]) -> list[str]:
+    """Return the paths of the values that `backups` of a definition reads or sets."""
+    restore = backups.get("restore") or {}
+    named = [backups.get(key) for key in ("enabled", "destination", "schedule", "keep", "folder")]
+    return [path for path in (*named, restore.get("folder"), restore.get("time")) if path]
 
 
 def _named_paths(definition: Mapping[str, Any]) -> Iterator[tuple[str, list[str]]]:

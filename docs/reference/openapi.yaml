@@ -7141,6 +7141,36 @@ paths:
               schema:
                 $ref: '#/components/schemas/Problem'
           description: A refusal, with a stable code.
+  /api/v1/services/{id}/backups/:
+    get:
+      operationId: services_backups
+      description: Return its backups, read live from its object store where the package
+        can list them.
+      parameters:
+      - in: path
+        name: id
+        schema:
+          type: string
+          format: uuid
+        required: true
+      tags:
+      - services
+      security:
+      - token: []
+      - cookieAuth: []
+      responses:
+        '200':
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/BackupList'
+          description: ''
+        default:
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+          description: A refusal, with a stable code.
   /api/v1/services/{id}/change/:
     post:
       operationId: services_change
@@ -8070,6 +8100,36 @@ paths:
             application/problem+json:
               schema:
                 $ref: '#/components/schemas/ChangedMeanwhile'
+          description: ''
+        default:
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+          description: A refusal, with a stable code.
+  /api/v1/services/{id}/protection/:
+    get:
+      operationId: services_protection
+      description: Return the state of its backups and failover, and how many channels
+        receive its alerts.
+      parameters:
+      - in: path
+        name: id
+        schema:
+          type: string
+          format: uuid
+        required: true
+      tags:
+      - services
+      security:
+      - token: []
+      - cookieAuth: []
+      responses:
+        '200':
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/Protection'
           description: ''
         default:
           content:
@@ -9596,10 +9656,14 @@ components:
           $ref: '#/components/schemas/AlertRuleStateEnum'
         detail:
           type: string
+        setting:
+          type: string
+          description: The value that must be true for it to be evaluated.
       required:
       - detail
       - name
       - seconds
+      - setting
       - severity
       - state
       - summary
@@ -9796,6 +9860,102 @@ components:
       - id
       - name
       - type
+    Backup:
+      type: object
+      description: One backup.
+      properties:
+        at:
+          type: string
+          format: date-time
+        detail:
+          type: string
+      required:
+      - at
+      - detail
+    BackupList:
+      type: object
+      description: Backups, newest first. Unless `is_complete`, they are only those
+        that were taken through the portal.
+      properties:
+        results:
+          type: array
+          items:
+            $ref: '#/components/schemas/Backup'
+        is_complete:
+          type: boolean
+        problem:
+          type: string
+          description: Why the object store could not be asked.
+      required:
+      - is_complete
+      - problem
+      - results
+    BackupPaths:
+      type: object
+      description: The paths of the values that control the backups; empty where the
+        package has no such value.
+      properties:
+        enabled:
+          type: string
+        destination:
+          type: string
+        schedule:
+          type: string
+        keep:
+          type: string
+      required:
+      - destination
+      - enabled
+      - keep
+      - schedule
+    Backups:
+      type: object
+      description: Whether and how a service is backed up. The procedure `backup`
+        takes a backup on demand.
+      properties:
+        state:
+          $ref: '#/components/schemas/BackupsStateEnum'
+        summary:
+          type: string
+          description: What the procedure `backup` does.
+        last_at:
+          type: string
+          format: date-time
+          nullable: true
+          description: The last backup taken through the portal.
+        paths:
+          allOf:
+          - $ref: '#/components/schemas/BackupPaths'
+          nullable: true
+        destination:
+          type: string
+          description: The binding Secret of the object store.
+        schedule:
+          type: string
+          description: A cron schedule in UTC.
+        keep:
+          type: integer
+          nullable: true
+        restore:
+          allOf:
+          - $ref: '#/components/schemas/Restore'
+          nullable: true
+          description: Null when only the procedure `restore` can restore, or nothing.
+      required:
+      - destination
+      - keep
+      - last_at
+      - paths
+      - restore
+      - schedule
+      - state
+      - summary
+    BackupsStateEnum:
+      enum:
+      - scheduled
+      - on_demand
+      - 'off'
+      type: string
     Badge:
       type: object
       description: A badge with the number of matching packages that have it.
@@ -11238,6 +11398,27 @@ components:
       - failing_since
       - name
       - organization
+    Failover:
+      type: object
+      description: 'What happens when a server is lost. `can_scale`: more replicas
+        improve it.'
+      properties:
+        state:
+          $ref: '#/components/schemas/FailoverStateEnum'
+        summary:
+          type: string
+        can_scale:
+          type: boolean
+      required:
+      - can_scale
+      - state
+      - summary
+    FailoverStateEnum:
+      enum:
+      - automatic
+      - manual
+      - none
+      type: string
     Features:
       type: object
       description: What this portal allows.
@@ -14674,6 +14855,29 @@ components:
       - port
       - service
       additionalProperties: false
+    Protection:
+      type: object
+      description: How a service is protected. Null stands for what its package does
+        not offer or declare.
+      properties:
+        backups:
+          allOf:
+          - $ref: '#/components/schemas/Backups'
+          nullable: true
+        failover:
+          allOf:
+          - $ref: '#/components/schemas/Failover'
+          nullable: true
+        has_volumes:
+          type: boolean
+        alert_channels:
+          type: integer
+          description: How many channels receive its critical alerts.
+      required:
+      - alert_channels
+      - backups
+      - failover
+      - has_volumes
     ProtocolEnum:
       enum:
       - http
@@ -15718,6 +15922,20 @@ components:
       - memory
       - pods
       - storage
+    Restore:
+      type: object
+      description: 'How to restore: install the same package, version and plan in
+        the same namespace, with these values.'
+      properties:
+        values:
+          type: object
+          additionalProperties: {}
+        time:
+          type: string
+          description: The path of the value for a point in time, if any.
+      required:
+      - time
+      - values
     RetryRequest:
       type: object
       description: 'Options of a retry beyond applying the same state again: the actions
@@ -17991,6 +18209,10 @@ components:
           type: string
         plan:
           type: string
+        volumes:
+          type: array
+          items:
+            $ref: '#/components/schemas/VolumeSize'
       required:
       - defaults
       - merged_yaml
@@ -17998,6 +18220,7 @@ components:
       - schema
       - values
       - version
+      - volumes
     VerdictCounts:
       type: object
       description: The number of services by verdict; verdicts without services are
@@ -18153,6 +18376,21 @@ components:
       - next
       - previous
       - results
+    VolumeSize:
+      type: object
+      description: A value that sets the size of volumes which the service has; raising
+        it expands them.
+      properties:
+        name:
+          type: string
+        path:
+          type: string
+        size:
+          type: string
+      required:
+      - name
+      - path
+      - size
     VolumeUse:
       type: object
       description: How full a volume is, in bytes.

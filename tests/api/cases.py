@@ -206,6 +206,8 @@ CASES: dict[tuple[str, str], str] = {
     ("services/<uuid:service>/procedures/", "get"): VIEW,
     ("services/<uuid:service>/procedures/<slug:procedure>/", "post"): CHANGE,
     ("services/<uuid:service>/nodes/", "get"): VIEW,
+    ("services/<uuid:service>/protection/", "get"): VIEW,
+    ("services/<uuid:service>/backups/", "get"): VIEW,
     ("services/<uuid:service>/values/", "get"): VIEW,
     ("services/<uuid:service>/connect/", "get"): VIEW,
     ("services/<uuid:service>/connect/reveal/", "post"): CHANGE,

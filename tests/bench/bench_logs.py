@@ -119,7 +119,7 @@ def measure() -> Iterator[Result]:
         yield from _results("Lines lost of a log", ours, peer)
         with chromium() as browser, seat(browser, portal.address) as taken:
             sign_in(taken.open("/"))
-            taken.open(f"/o/home/services/{service}/timeline")
+            taken.open(f"/o/home/services/{service}/activity")
             taken.settle()
             still = taken.page.evaluate(FRAMES, 5000)
             taken.page.add_init_script(COUNTER)

@@ -10,7 +10,7 @@ import pytest
 from playwright.sync_api import Page, expect
 
 from services.core.rules.changes import restart_text
-from tests.support.browser import Seat
+from tests.support.browser import Seat, open_tab
 from tests.support.wording import area_text, audit_sentence, operation_title, verdict_word
 
 pytestmark = pytest.mark.smoke
@@ -84,7 +84,7 @@ def _installs(page: Page) -> None:
     ends(page, operation_title("install", "orders-db"))
     assert steps() == told
     page.get_by_role("main").get_by_role("link", name="orders-db").click()
-    expect(page.locator(".facts .seen")).to_contain_text(verdict_word("healthy"), timeout=PATIENT)
+    expect(page.get_by_role("region", name="Current state")).to_contain_text(verdict_word("healthy"), timeout=PATIENT)
 
 
 def _connects(page: Page) -> None:
@@ -106,7 +106,7 @@ def _connects(page: Page) -> None:
 
 
 def _changes_after_seeing_the_plan(page: Page) -> None:
-    page.get_by_role("navigation", name="Service").get_by_role("link", name="Values").click()
+    open_tab(page, "Settings", "Configuration")
     page.get_by_role("link", name="Change", exact=True).click()
     page.locator("summary", has_text="Size").click()
     page.get_by_label("Connections").fill("60")
@@ -116,27 +116,27 @@ def _changes_after_seeing_the_plan(page: Page) -> None:
     dialog.get_by_role("button", name="Apply changes").click()
     ends(page, operation_title("change", "orders-db"))
     page.get_by_role("link", name="Open the service").click()
-    page.get_by_role("navigation", name="Service").get_by_role("link", name="Values").click()
+    open_tab(page, "Settings", "Configuration")
     expect(page.get_by_role("region", name="Custom values")).to_contain_text("maxConnections: 60", timeout=PATIENT)
 
 
 def _rolls_back(page: Page) -> None:
-    page.get_by_role("navigation", name="Service").get_by_role("link", name="History").click()
+    open_tab(page, "Activity")
     page.get_by_role("row", name=re.compile("Revision 1")).get_by_role("button", name="Roll back to this").click()
     dialog = page.get_by_role("dialog")
     expect(dialog).to_contain_text(restart_text(1), timeout=PATIENT)
     dialog.get_by_role("button", name="Roll back").click()
     ends(page, operation_title("rollback", "orders-db"))
     page.get_by_role("link", name="Open the service").click()
-    page.get_by_role("navigation", name="Service").get_by_role("link", name="Values").click()
+    open_tab(page, "Settings", "Configuration")
     own = page.get_by_role("region", name="Custom values")
     expect(own).to_be_visible(timeout=PATIENT)
     expect(own).not_to_contain_text("maxConnections")
 
 
 def _uninstalls(page: Page) -> None:
-    page.get_by_role("button", name="More", exact=True).first.click()
-    page.get_by_role("menuitem", name="Uninstall").click()
+    open_tab(page, "Settings", "Danger zone")
+    page.get_by_role("button", name="Uninstall", exact=True).click()
     dialog = page.get_by_role("dialog")
     dialog.get_by_text("Delete the data too").click()
     expect(dialog.get_by_role("button", name="Uninstall and delete the data")).to_be_disabled()

@@ -30,7 +30,7 @@ def test_metrics_are_plotted_read_by_keyboard_and_shown_as_a_table(sit: Callable
     wait_for(lambda: api.call("GET", f"services/{service}/metrics/")["state"] == "simulated", "first values", 120)
     seat = sit()
     page = seat.open(f"/o/{org}/services/{service}")
-    expect(page.get_by_role("region", name="Current usage")).to_contain_text("data-sessions-0", timeout=PATIENT)
+    expect(page.locator(".panels canvas")).to_have_count(4, timeout=PATIENT)
     page.get_by_role("navigation", name="Service").get_by_role("link", name="Metrics").click()
     memory = page.get_by_role("region", name="Memory", exact=True)
     summary = like(area_text("services/metrics", "metricTexts.range", ANY, ANY))

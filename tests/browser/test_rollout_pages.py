@@ -30,7 +30,7 @@ def test_a_rollout_is_started_and_updates_are_chosen(api: Any, sit: Callable[...
         assert seat.violations(scheme) == []
 
     seat = sit(width=360)
-    page = seat.open(f"/o/{org}/services/{service}")
+    page = seat.open(f"/o/{org}/services/{service}/settings/automation")
     page.get_by_text(area_text("services", "serviceTexts.notifiedOfUpdates")).wait_for()
     page.get_by_role("button", name="Change the update policy").click()
     page.get_by_label("Install updates automatically").check()

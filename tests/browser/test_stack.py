@@ -11,7 +11,7 @@ from anywhere.kubernetes.health import images
 from services.core.actions.stack_requests import PREFLIGHT_STEP
 from services.core.rules.stacks import progress_message
 from tests.support import stacks
-from tests.support.browser import Seat
+from tests.support.browser import Seat, open_tab
 from tests.support.portal import Portal
 from tests.support.wording import ANY, area_text, like, operation_title, shared
 
@@ -46,6 +46,7 @@ def test_one_click_installs_three_services_and_one_removes_them(sit: Callable[..
     page.get_by_role("link", name="Open the stack").click()
     page.get_by_text(shared("allHealthy", 3)).wait_for()
     page.get_by_role("link", name="corner-db").click()
+    open_tab(page, "Connect")
     page.get_by_role("heading", name=area_text("services", "serviceTexts.usedBy")).wait_for()
     page.get_by_role("link", name="corner", exact=True).click()
     page.get_by_role("button", name="Uninstall the stack").click()
@@ -71,7 +72,7 @@ def test_a_stack_continues_after_a_failed_member_is_fixed(sit: Callable[..., Sea
     way.wait_for()
     stack = api.call("GET", f"stacks/{failed['subject']['id']}/")
     cache = next(m["id"] for m in stack["members"] if m["member"] == "cache")
-    assert (way.get_attribute("href") or "").endswith(f"/services/{cache}/values?do=change")
+    assert (way.get_attribute("href") or "").endswith(f"/services/{cache}/settings/configuration?do=change")
     api.finished(api.call("POST", f"services/{cache}/change/", {"values": {}}))
     page.get_by_role("button", name="Retry").click()
     page.get_by_role("heading", name=operation_title("install_stack", "half")).wait_for()

@@ -21,7 +21,7 @@ def test_a_crash_appears_without_a_reload_and_its_time_has_a_link(sit: Callable[
     install = api.install(org, "valkey", "sessions", cluster)
     service = install["subject"]["id"]
     seat = sit()
-    page = seat.open(f"/o/{org}/services/{service}/timeline")
+    page = seat.open(f"/o/{org}/services/{service}/activity")
     happened = page.get_by_role("region", name="What happened")
     expect(happened).to_contain_text(
         exported("features/services/timeline/rules/view", "kinds.restart"), timeout=PATIENT
@@ -48,6 +48,7 @@ def test_a_crash_appears_without_a_reload_and_its_time_has_a_link(sit: Callable[
     there.settle()
     assert there.overflow() <= 0
 
+    lanes.scroll_into_view_if_needed()
     box = lanes.bounding_box()
     assert box
     page.mouse.move(box["x"] + box["width"] * 0.5, box["y"] + 20)

@@ -129,3 +129,10 @@ def sign_in(page: Page) -> None:
     page.get_by_label("Password").fill(PASSWORD)
     page.get_by_role("button", name="Sign in").click()
     page.get_by_role("heading", name="Sign in").wait_for(state="detached")
+
+
+def open_tab(page: Page, tab: str, section: str = "") -> None:
+    """Open a tab of the service whose page is shown, and a section of its Settings."""
+    page.get_by_role("navigation", name="Service", exact=True).get_by_role("link", name=tab, exact=True).click()
+    if section:
+        page.get_by_role("navigation", name="Service settings").get_by_role("link", name=section).click()

@@ -2081,6 +2081,23 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/services/{id}/backups/": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** @description Return its backups, read live from its object store where the package can list them. */
+        get: operations["services_backups"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/services/{id}/change/": {
         parameters: {
             query?: never;
@@ -2457,6 +2474,23 @@ export interface paths {
         put?: never;
         /** @description Return the operation that runs the procedure. */
         post: operations["services_run"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/services/{id}/protection/": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** @description Return the state of its backups and failover, and how many channels receive its alerts. */
+        get: operations["services_protection"];
+        put?: never;
+        post?: never;
         delete?: never;
         options?: never;
         head?: never;
@@ -2961,6 +2995,8 @@ export interface components {
             seconds: number;
             state: components["schemas"]["AlertRuleStateEnum"];
             detail: string;
+            /** @description The value that must be true for it to be evaluated. */
+            setting: string;
         };
         /** @enum {string} */
         AlertRuleStateEnum: "inactive" | "pending" | "firing" | "off" | "refused";
@@ -3041,6 +3077,47 @@ export interface components {
             id: string | null;
             name: string;
         };
+        /** @description One backup. */
+        Backup: {
+            /** Format: date-time */
+            at: string;
+            detail: string;
+        };
+        /** @description Backups, newest first. Unless `is_complete`, they are only those that were taken through the portal. */
+        BackupList: {
+            results: components["schemas"]["Backup"][];
+            is_complete: boolean;
+            /** @description Why the object store could not be asked. */
+            problem: string;
+        };
+        /** @description The paths of the values that control the backups; empty where the package has no such value. */
+        BackupPaths: {
+            enabled: string;
+            destination: string;
+            schedule: string;
+            keep: string;
+        };
+        /** @description Whether and how a service is backed up. The procedure `backup` takes a backup on demand. */
+        Backups: {
+            state: components["schemas"]["BackupsStateEnum"];
+            /** @description What the procedure `backup` does. */
+            summary: string;
+            /**
+             * Format: date-time
+             * @description The last backup taken through the portal.
+             */
+            last_at: string | null;
+            paths: components["schemas"]["BackupPaths"] | null;
+            /** @description The binding Secret of the object store. */
+            destination: string;
+            /** @description A cron schedule in UTC. */
+            schedule: string;
+            keep: number | null;
+            /** @description Null when only the procedure `restore` can restore, or nothing. */
+            restore: components["schemas"]["Restore"] | null;
+        };
+        /** @enum {string} */
+        BackupsStateEnum: "scheduled" | "on_demand" | "off";
         /** @description A badge with the number of matching packages that have it. */
         Badge: {
             name: string;
@@ -3592,6 +3669,14 @@ export interface components {
             failing_since: string;
             error: string;
         };
+        /** @description What happens when a server is lost. `can_scale`: more replicas improve it. */
+        Failover: {
+            state: components["schemas"]["FailoverStateEnum"];
+            summary: string;
+            can_scale: boolean;
+        };
+        /** @enum {string} */
+        FailoverStateEnum: "automatic" | "manual" | "none";
         /** @description What this portal allows. */
         Features: {
             loopback_clusters: boolean;
@@ -4924,6 +5009,14 @@ export interface components {
             service: string;
             port: number;
         };
+        /** @description How a service is protected. Null stands for what its package does not offer or declare. */
+        Protection: {
+            backups: components["schemas"]["Backups"] | null;
+            failover: components["schemas"]["Failover"] | null;
+            has_volumes: boolean;
+            /** @description How many channels receive its critical alerts. */
+            alert_channels: number;
+        };
         /** @enum {string} */
         ProtocolEnum: "http" | "https" | "tcp" | "postgresql" | "mysql" | "mongodb" | "redis" | "rabbitmq" | "kafka" | "cassandra" | "nats" | "memcached" | "zookeeper" | "etcd";
         /** @description A provider of one of the person's organizations. */
@@ -5373,6 +5466,14 @@ export interface components {
             memory: number;
             storage: number;
             pods: number;
+        };
+        /** @description How to restore: install the same package, version and plan in the same namespace, with these values. */
+        Restore: {
+            values: {
+                [key: string]: unknown;
+            };
+            /** @description The path of the value for a point in time, if any. */
+            time: string;
         };
         /** @description Options of a retry beyond applying the same state again: the actions that an error's `next` offers. */
         RetryRequest: {
@@ -6258,6 +6359,7 @@ export interface components {
             };
             version: string;
             plan: string;
+            volumes: components["schemas"]["VolumeSize"][];
         };
         /** @description The number of services by verdict; verdicts without services are omitted. */
         VerdictCounts: {
@@ -6320,6 +6422,12 @@ export interface components {
             previous: string | null;
             /** @description The maximum number of rows per page. */
             limit: number;
+        };
+        /** @description A value that sets the size of volumes which the service has; raising it expands them. */
+        VolumeSize: {
+            name: string;
+            path: string;
+            size: string;
         };
         /** @description How full a volume is, in bytes. */
         VolumeUse: {
@@ -12359,6 +12467,36 @@ export interface operations {
             };
         };
     };
+    services_backups: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["BackupList"];
+                };
+            };
+            /** @description A refusal, with a stable code. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
     services_change: {
         parameters: {
             query?: never;
@@ -13144,6 +13282,36 @@ export interface operations {
                 };
                 content: {
                     "application/problem+json": components["schemas"]["ChangedMeanwhile"];
+                };
+            };
+            /** @description A refusal, with a stable code. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    services_protection: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Protection"];
                 };
             };
             /** @description A refusal, with a stable code. */

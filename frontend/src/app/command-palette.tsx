@@ -12,6 +12,7 @@ import { useColorScheme } from '../components/color-scheme'
 import { Icon } from '../components/icon'
 import { connectionQuery } from '../features/services/api/get-connection'
 import { proceduresQuery } from '../features/services/api/procedures'
+import { protectionQuery } from '../features/services/api/protection'
 import { isActive } from '../lib/operations'
 import { useRestoreFocus } from '../lib/restore-focus'
 import { pagesQuery } from '../lib/service-pages'
@@ -30,10 +31,16 @@ function useOpenService(org: string): Command[] {
   const { data: service } = useQuery({ ...serviceQuery(id), enabled: false })
   const runs = Boolean(mayChange && service?.state === 'present' && !isActive(service.operation))
   const { data: procedures } = useQuery({ ...proceduresQuery(id), enabled: runs })
-  // The service's page header has already fetched both queries.
+  // The service's page header has already fetched these queries.
   const { data: pages } = useQuery({ ...pagesQuery(id), enabled: false })
   const { data: connection } = useQuery({ ...connectionQuery(id), enabled: false })
-  const offered = { procedures: runs ? procedures?.results : [], pages, canShare: Boolean(connection?.domain) }
+  const { data: protection } = useQuery({ ...protectionQuery(id), enabled: false })
+  const offered = {
+    procedures: runs ? procedures?.results : [],
+    pages,
+    canShare: Boolean(connection?.domain),
+    hasBackups: Boolean(protection?.backups),
+  }
   return service ? serviceCommands(org, service, mayChange, offered) : []
 }
 

@@ -94,6 +94,8 @@ const seen = new Set([
   'nodes',
   'consoles',
   'alert-rules',
+  'protection',
+  'backups',
   'monitoring',
 ])
 

@@ -11,6 +11,15 @@ export const isNotInstalled = (
   service: Pick<Service, 'state' | 'installed'> & { operation: Pick<Operation, 'state'> | null },
 ): boolean => service.state === 'present' && service.installed === false && !isActive(service.operation)
 
+/** Whether applying the desired state again can help: its last operation did not succeed, or it is not healthy. */
+export const needsRetry = (service: {
+  health: Pick<Service['health'], 'verdict'>
+  operation: Pick<Operation, 'state'> | null
+}): boolean =>
+  !isActive(service.operation) &&
+  (['failed', 'cancelled'].includes(service.operation?.state ?? '') ||
+    ['failed', 'degraded'].includes(service.health.verdict))
+
 /** The label shown instead of a verdict for a service that is not in the cluster. */
 export function absenceText(service: Parameters<typeof isNotInstalled>[0]): string | undefined {
   if (service.state === 'uninstalled') return 'Uninstalled'

@@ -2,7 +2,7 @@
 
 import { HttpResponse, http, type JsonBodyType } from 'msw'
 import { setupServer } from 'msw/node'
-import type { Session } from '../api/types'
+import type { Protection, Session } from '../api/types'
 import type { Changes } from '../lib/changes'
 
 export const session: Session = {
@@ -29,6 +29,8 @@ export function announce(changes: Partial<Changes>): void {
 
 const page = (results: JsonBodyType[]) => ({ results, next: null, previous: null })
 
+export const protection: Protection = { backups: null, failover: null, has_volumes: true, alert_channels: 0 }
+
 /** The requests that the shell makes on every page. */
 const always = [
   http.get('*/api/v1/auth/session/', () => HttpResponse.json(session as unknown as JsonBodyType)),
@@ -46,6 +48,9 @@ const always = [
   http.get('*/api/v1/providers/:provider/packages/:name/prices/', () => HttpResponse.json(page([]))),
   http.get('*/api/v1/providers/:provider/jobs/', () => HttpResponse.json(page([]))),
   http.get('*/packages/:name/channels/', () => HttpResponse.json(page([]))),
+  http.get('*/api/v1/services/:id/protection/', () => HttpResponse.json(protection)),
+  http.get('*/api/v1/services/:id/history/', () => HttpResponse.json(page([]))),
+  http.get('*/api/v1/services/:id/timeline/', () => HttpResponse.json(problem('x', 'No events', ''), { status: 502 })),
   http.get('*/api/v1/services/:id/updates/', () =>
     HttpResponse.json({ automatic: false, window: null, allowed_by: null, problem: '', last: null }),
   ),

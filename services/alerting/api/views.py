@@ -24,6 +24,7 @@ class AlertRuleOut(Out):
     seconds = serializers.IntegerField(help_text="How long the expression must be true before the alert opens.")
     state = serializers.ChoiceField(choices=["inactive", "pending", "firing", "off", "refused"])
     detail = serializers.CharField(allow_blank=True)
+    setting = serializers.CharField(allow_blank=True, help_text="The value that must be true for it to be evaluated.")
 
 
 class AlertRulesOut(Out):

@@ -15,7 +15,7 @@ from services.core.models import Service, ServiceState, Verdict
 from services.core.selectors.effective_values import plan_values
 
 VERSION_COLUMNS = ("id", "package_id", "version", "digest", "definition", "values", "plans")
-METRICS_OFF = "Switch Metrics on in the values of the service: this rule reads the metrics that it then exposes."
+METRICS_OFF = "This rule reads the metrics of the service, which are off."
 
 
 def watched(cluster: Cluster) -> list[Service]:

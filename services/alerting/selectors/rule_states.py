@@ -62,5 +62,5 @@ def _shown(service: Service, rule: Rule, active: ActiveRule | None, refused: str
     summary = re.sub(r"\{\{.*?\}\}", "…", rule.summary)
     return {
         "name": rule.name, "summary": summary, "severity": rule.severity, "seconds": int(rule.seconds),
-        "state": state, "detail": detail,
+        "state": state, "detail": detail, "setting": "metrics.enabled" if detail == METRICS_OFF else "",
     }  # fmt: skip

@@ -68,12 +68,18 @@ def request_install(
             )  # fmt: skip
             service.secrets = choice.secrets
             service.save(force_insert=True)
-            operation = start_operation(service, user, "install", f"Install {version.package.title} {version.version}")
+            operation = start_operation(service, user, "install", install_summary(service))
     except IntegrityError as exc:
         if "service_name_once" not in str(exc):
             raise
         raise errors.service_name_taken(name, namespace, cluster.name) from None
     return service, operation
+
+
+def install_summary(service: Service) -> str:
+    """Return "Install PostgreSQL 18.6": with the version of the server, or of the package where that is unknown."""
+    server = effective_values.server_version(service.version, service.plan, service.values)
+    return f"Install {service.package.title} {server or service.version.version}"
 
 
 def check_cluster(cluster: Cluster) -> None:

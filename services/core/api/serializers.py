@@ -510,6 +510,14 @@ class ChangedMeanwhileOut(ProblemOut):
     edits = EditOut(many=True)
 
 
+class VolumeSizeOut(Out):
+    """A value that sets the size of volumes which the service has; raising it expands them."""
+
+    name = serializers.CharField()
+    path = serializers.CharField()
+    size = serializers.CharField()
+
+
 class ValuesOut(Out):
     """The values of a service; secrets are masked."""
 
@@ -519,6 +527,7 @@ class ValuesOut(Out):
     schema = serializers.DictField()
     version = serializers.CharField()
     plan = serializers.CharField()
+    volumes = VolumeSizeOut(many=True)
 
 
 class EndpointOut(Out):

@@ -409,6 +409,7 @@ class ServiceValues(ApiView):
                 "schema": service.version.schema,
                 "version": service.version.version,
                 "plan": service.plan,
+                "volumes": service_details.volume_sizes(service),
             }
         )
 

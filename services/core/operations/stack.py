@@ -204,9 +204,7 @@ def _apply_member(run: Run, stack: Stack, service: Service, verb: str) -> None:
 def _start_member_operation(run: Run, stack: Stack, service: Service, verb: str) -> Operation:
     changes = (run.input.get("changes") or {}).get(service.member)
     if not service.is_installed:
-        return _start_operation(
-            run, service, "install", f"Install {service.package.title} {service.version.version} in {stack.name}"
-        )
+        return _start_operation(run, service, "install", f"{service_requests.install_summary(service)} in {stack.name}")
     if verb == "changed" and changes:
         return _start_operation(run, service, "change", f"Change with {stack.name}", changes=changes)
     return _start_operation(run, service, "retry", f"Apply again in {stack.name}")

@@ -77,6 +77,17 @@ def objects(service: Service) -> dict[str, Any]:
     return {**found, "workloads": [{**row, "title": titles.get(row["name"], "")} for row in found["workloads"]]}
 
 
+def volume_sizes(service: Service) -> list[dict[str, str]]:
+    """Return [{name, path, size}] for each entry of the package's `volumes` of which a claim was seen."""
+    merged, claims = merged_values(service), (service.objects_seen or {}).get("claims") or []
+    words = [claim["name"].replace(service.name, "", 1) for claim in claims]
+    return [
+        {"name": one.get("component") or one["template"], "path": one["path"], "size": str(find(merged, one["path"]))}
+        for one in service.version.definition.get("volumes") or []
+        if any(one["template"] in word and one.get("component", "") in word for word in words)
+    ]
+
+
 def costs(service: Service) -> list[dict[str, Any]]:
     """Return [{unit, each, times}]: the service's resource requests, as its package calculates them."""
     definition = service.version.definition

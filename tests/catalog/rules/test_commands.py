@@ -54,6 +54,8 @@ def test_a_consistent_definition_has_no_problems():
     ({"scaling": [{"component": "node", "path": "replicas", "confirm": "nowhere"}]}, "scaling nowhere"),
     ({"guards": [{"path": "size", "when": {"path": "nowhere", "equals": 1}}]}, "guards nowhere"),
     ({"procedures": [{"showIf": {"path": "nowhere", "equals": 1}, "steps": []}]}, "procedures nowhere"),
+    ({"backups": {"enabled": "on", "destination": "size", "restore": {"folder": "nowhere"}}}, "backups nowhere"),
+    ({"failover": [{"when": {"path": "nowhere", "above": 1}}]}, "failover nowhere"),
 ])  # fmt: skip
 def test_inconsistencies_in_a_definition_are_named(definition, named):
     (sentence,) = wrong(**definition)

@@ -10,6 +10,7 @@ import yaml
 from playwright.sync_api import Page, expect
 
 from tests.cluster.path.chaos import Api
+from tests.support.browser import open_tab
 from tests.support.command_line import CommandLine
 from tests.support.wording import area_text, operation_title
 
@@ -54,27 +55,31 @@ class Browser:
         return {"username": shown.get("user", ""), **shown}
 
     def change(self, values: Values) -> None:
-        self._open_tab("Values")
+        open_tab(self.page, "Settings", "Configuration")
         self.page.get_by_role("link", name="Change", exact=True).click()
         self._type(values)
         self.page.get_by_role("button", name="Review changes").click()
         self._apply("Apply changes", "change")
 
     def scale(self, servers: int) -> None:
-        self._open_tab("Overview")
+        open_tab(self.page, "Settings", "Plan and storage")
         self.page.get_by_role("button", name=re.compile(" more$")).click()  # to the next number that the package allows
         self.page.get_by_role("button", name=f"Scale to {servers}").click()
         self._apply(f"Scale to {servers}", "scale")
 
     def roll_back(self, revision: int) -> None:
-        self._open_tab("History")
+        open_tab(self.page, "Activity")
+        revisions = self.page.get_by_role("region", name="Revisions")
+        revisions.get_by_role("table").wait_for()
+        for older in revisions.get_by_role("button", name="Show all").all():
+            older.click()
         row = self.page.get_by_role("row", name=re.compile(f"Revision {revision}"))
         row.get_by_role("button", name="Roll back to this").click()
         self._apply("Roll back", "rollback")
 
     def uninstall(self, *, delete_data: bool) -> None:
-        self.page.get_by_role("main").get_by_role("button", name="More", exact=True).first.click()
-        self.page.get_by_role("menuitem", name="Uninstall").click()
+        open_tab(self.page, "Settings", "Danger zone")
+        self.page.get_by_role("button", name="Uninstall", exact=True).click()
         dialog = self.page.get_by_role("dialog")
         if delete_data:
             dialog.get_by_text("Delete the data too").click()
@@ -86,9 +91,6 @@ class Browser:
     def _type(self, values: Values) -> None:
         self.page.get_by_role("button", name="Edit", exact=True).click()
         self.page.get_by_label("Values as YAML").fill(yaml.safe_dump(values))
-
-    def _open_tab(self, name: str) -> None:
-        self.page.get_by_role("navigation", name="Service").get_by_role("link", name=name, exact=True).click()
 
     def _apply(self, verb: str, kind: str) -> None:
         self.page.get_by_role("dialog").get_by_role("button", name=verb).click(timeout=MINUTE)

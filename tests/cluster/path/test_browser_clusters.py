@@ -163,5 +163,7 @@ def test_a_namespaces_administrator_connects_it_and_installs_there_only(
         )
         assert "sessions-0" in kubectl("-n", space, "get", "pods", "-o", "name")
         main.get_by_role("link", name="sessions").first.click()
-        expect(page.locator(".facts .seen")).to_contain_text(verdict_word("healthy"), timeout=MINUTE)
+        expect(page.get_by_role("region", name="Current state")).to_contain_text(
+            verdict_word("healthy"), timeout=MINUTE
+        )
         assert taken.troubles == []

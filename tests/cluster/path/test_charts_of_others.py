@@ -17,7 +17,7 @@ import pytest
 from playwright.sync_api import Page, expect
 
 from tests.cluster.path.others import CASES, TEXT, Chart, Client, Login, charts_in, missing_in
-from tests.support.browser import Seat, chromium, seat, sign_in
+from tests.support.browser import Seat, chromium, open_tab, seat, sign_in
 from tests.support.chart_repository import HttpRepository, served
 from tests.support.command_line import CommandLine
 from tests.support.portal import Portal
@@ -133,7 +133,7 @@ def upgrade(page: Page, chart: Chart, repository: HttpRepository, name: str) -> 
     page.get_by_role("button", name=f"Refresh {chart.repository}").click()
     expect(page.get_by_role("row", name=re.compile(chart.repository))).to_contain_text("1 new", timeout=MINUTE)
     page.goto(service)
-    page.get_by_role("main").get_by_role("button", name="More", exact=True).click()
+    page.get_by_role("main").get_by_role("button", name="Actions", exact=True).click()
     page.get_by_role("menuitem", name=re.compile("^Upgrade to")).click(timeout=MINUTE)
     version = chart.newer.stem.rpartition("-")[2]
     page.get_by_label("Package version").select_option(version)
@@ -145,8 +145,8 @@ def upgrade(page: Page, chart: Chart, repository: HttpRepository, name: str) -> 
 
 def uninstall(page: Page, name: str) -> None:
     """Uninstall the service of the open page; its data stays."""
-    page.get_by_role("main").get_by_role("button", name="More", exact=True).click()
-    page.get_by_role("menuitem", name="Uninstall").click()
+    open_tab(page, "Settings", "Danger zone")
+    page.get_by_role("button", name="Uninstall", exact=True).click()
     page.get_by_role("dialog").get_by_role("button", name="Uninstall", exact=True).click(timeout=MINUTE)
     ends(page, operation_title("uninstall", name))
 

@@ -15,13 +15,14 @@ interface Offered {
   procedures?: Procedure[]
   pages?: ServicePages
   canShare?: boolean
+  hasBackups?: boolean
 }
 
 export function serviceCommands(
   org: string,
   service: Subject,
   mayChange: boolean,
-  { procedures = [], pages, canShare = false }: Offered = {},
+  { procedures = [], pages, canShare = false, hasBackups = false }: Offered = {},
 ): Command[] {
   const { id, name } = service
   const sizes =
@@ -52,15 +53,23 @@ export function serviceCommands(
       to: '/o/$org/services/$id/console',
       params,
     }),
-    one('timeline', `Timeline of ${name}`, 'clock', ['timeline', 'events', 'happened'], {
-      to: '/o/$org/services/$id/timeline',
+    one('activity', `Activity of ${name}`, 'clock', ['activity', 'timeline', 'events', 'history', 'revisions'], {
+      to: '/o/$org/services/$id/activity',
       params,
     }),
-    one('values', `Values of ${name}`, 'edit', ['values'], { to: '/o/$org/services/$id/values', params }),
-    one('history', `History of ${name}`, 'restart', ['history', 'revisions'], {
-      to: '/o/$org/services/$id/history',
+    one('settings', `Settings of ${name}`, 'edit', ['settings'], { to: '/o/$org/services/$id/settings', params }),
+    one('configuration', `Configuration of ${name}`, 'edit', ['configuration', 'values'], {
+      to: '/o/$org/services/$id/settings/configuration',
       params,
     }),
+    ...(hasBackups
+      ? [
+          one('backups', `Backups of ${name}`, 'shield', ['backups', 'back up', 'restore'], {
+            to: '/o/$org/services/$id/backups',
+            params,
+          }),
+        ]
+      : []),
   ]
   const isInstalled = service.state === 'present' && service.installed !== false
   if (isInstalled)
@@ -101,13 +110,13 @@ export function serviceCommands(
       `Change ${name}`,
       'edit',
       ['change', 'change values', 'change plan'],
-      { to: '/o/$org/services/$id/values', params, search: { do: 'change' } },
+      { to: '/o/$org/services/$id/settings/configuration', params, search: { do: 'change' } },
       'Its values or plan',
     ),
     ...(service.update
       ? [
           one('upgrade', `Upgrade ${name} to ${service.update.version}`, 'up', ['upgrade', 'update'], {
-            to: '/o/$org/services/$id/values',
+            to: '/o/$org/services/$id/settings/configuration',
             params,
             search: { do: 'change' },
           }),
@@ -120,7 +129,7 @@ export function serviceCommands(
             `Scale ${name}`,
             'scale',
             ['scale', 'replicas'],
-            { to: '/o/$org/services/$id', params, hash: 'scale' },
+            { to: '/o/$org/services/$id/settings/plan', params },
             sizes.join(', '),
           ),
         ]
@@ -130,7 +139,7 @@ export function serviceCommands(
       `Roll back ${name}`,
       'restart',
       ['roll back', 'rollback'],
-      { to: '/o/$org/services/$id/history', params },
+      { to: '/o/$org/services/$id/activity', params },
       'Choose a revision',
     ),
     one(

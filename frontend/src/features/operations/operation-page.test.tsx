@@ -235,7 +235,7 @@ test("a failure shows the cause, what was kept, the cluster's message and the re
   expect(await violations()).toEqual([])
   expect(screen.getByRole('link', { name: 'Change values' })).toHaveAttribute(
     'href',
-    '/o/tern/services/s1/values?do=change',
+    '/o/tern/services/s1/settings/configuration?do=change',
   )
   await user.click(screen.getByRole('button', { name: 'Retry' }))
   await waitFor(() => expect(path()).toBe('/o/tern/operations/o2'))

@@ -274,7 +274,7 @@ function Ready({
               <>
                 {' '}
                 <Link
-                  to="/o/$org/services/$id/timeline"
+                  to="/o/$org/services/$id/activity"
                   params={{ org, id: operation.subject.id }}
                   search={{ at: operation.started_at ?? operation.created_at }}
                 >

@@ -1,43 +1,52 @@
-/** Connect: local access, addresses, credentials hidden until revealed, and snippets to copy. */
+/** Connect: credentials hidden until revealed, addresses, snippets to copy, bindings and port forwarding. */
 
 import { useQuery } from '@tanstack/react-query'
-import { useParams } from '@tanstack/react-router'
+import { Link } from '@tanstack/react-router'
 import { type ReactElement, useState } from 'react'
 import type { Connection, Service } from '../../api/types'
 import { CodeBlock } from '../../components/code-block'
-import { CopyButton } from '../../components/copy-button'
 import { Empty, QueryView, SkeletonCard } from '../../components/states'
+import { Verdict } from '../../components/verdict'
 import { useMayChange } from '../../lib/session'
-import { serviceQuery } from '../../lib/subjects'
 import { connectionQuery } from './api/get-connection'
+import { AddressesCard } from './components/addresses'
 import { Credentials } from './components/credentials'
-import { DnsRecords } from './components/dns-records'
-import { EndpointAddress } from './components/endpoint-address'
 import { LocalAccess } from './components/local-access'
-import { endpointLines, readsPasswordFile, snippets, worksInside } from './rules/connect'
+import { readsPasswordFile, snippets, worksInside } from './rules/connect'
 import { serviceTexts } from './rules/texts'
+import { useService } from './use-service'
 
-function Addresses({ connection, service }: { connection: Connection; service: Service }): ReactElement {
+/** Bindings: the services that this one is bound to, and those bound to it. */
+function Bindings({ service, org }: { service: Service; org: string }): ReactElement | null {
+  const sides = [
+    { title: 'Uses', list: service.bound_to ?? [] },
+    { title: serviceTexts.usedBy, list: service.bound_by ?? [] },
+  ].filter((side) => side.list.length > 0)
+  if (sides.length === 0) return null
   return (
-    <section className="card" aria-labelledby="addresses">
+    <section className="card">
       <header>
-        <h2 id="addresses">Addresses</h2>
-        {connection.is_found && <span className="faint small">{serviceTexts.foundAutomatically}</span>}
+        <h2>Bound services</h2>
       </header>
-      <div>
-        {endpointLines(connection.endpoints, service.cluster.name).map((line) => (
-          <div className="end-pt" key={line.key}>
-            <span className="faint">{line.title}</span>
-            <EndpointAddress line={line} className="break" />
-            <CopyButton icon text={line.url || line.address} label={`Copy ${line.url || line.address}`} />
+      <div className="pad stack" style={{ '--gap': 'var(--aw-3)' }}>
+        {sides.map((side) => (
+          <div key={side.title}>
+            <h3 className="small faint">{side.title}</h3>
+            <ul className="bound">
+              {side.list.map((each) => (
+                <li key={each.id}>
+                  <Verdict verdict={each.verdict}>
+                    <Link to="/o/$org/services/$id" params={{ org, id: each.id }}>
+                      {each.name}
+                    </Link>
+                  </Verdict>{' '}
+                  <span className="small dim">{each.title}</span>
+                </li>
+              ))}
+            </ul>
           </div>
         ))}
       </div>
-      {connection.domain?.host && (
-        <div className="pad">
-          <DnsRecords domain={connection.domain} />
-        </div>
-      )}
     </section>
   )
 }
@@ -79,15 +88,14 @@ function Snippets({ connection }: { connection: Connection }): ReactElement | nu
   )
 }
 
-function Ready({ connection, service }: { connection: Connection; service: Service }): ReactElement {
+function Ready({ connection }: { connection: Connection }): ReactElement {
+  const { service, org } = useService()
   const mayChange = useMayChange()
   const inside = connection.endpoints.some((endpoint) => endpoint.scope === 'inside')
   const outside = connection.endpoints.some((endpoint) => endpoint.scope === 'outside')
   return (
     <div className="split">
       <div className="stack" style={{ '--gap': 'var(--aw-5)' }}>
-        {inside && mayChange && <LocalAccess service={service} />}
-        <Addresses connection={connection} service={service} />
         {connection.credential_keys.length > 0 &&
           (mayChange ? (
             <Credentials service={service.id} keys={connection.credential_keys} open={connection.public} />
@@ -99,7 +107,10 @@ function Ready({ connection, service }: { connection: Connection; service: Servi
               <p className="pad dim">{serviceTexts.whoSeesCredentials}</p>
             </section>
           ))}
+        <AddressesCard connection={connection} />
         <Snippets connection={connection} />
+        <Bindings service={service} org={org} />
+        {inside && mayChange && <LocalAccess service={service} />}
       </div>
       <aside className="stack" aria-label="Help">
         {connection.is_found && (
@@ -112,7 +123,7 @@ function Ready({ connection, service }: { connection: Connection; service: Servi
                 This chart does not say how to connect.{' '}
                 {connection.credential_keys.length > 0
                   ? 'The address and login were detected from its installed objects: check them before you use them.'
-                  : 'Its address was detected, but no login. If it needs one, set it in its values.'}
+                  : 'Its address was detected, but no login. If it needs one, set it under Settings, Configuration.'}
               </p>
             </div>
           </section>
@@ -145,11 +156,9 @@ function Ready({ connection, service }: { connection: Connection; service: Servi
   )
 }
 
-export function ConnectPage(): ReactElement | null {
-  const { id } = useParams({ from: '/app/o/$org/services/$id' })
-  const { data: service } = useQuery(serviceQuery(id))
-  const query = useQuery(connectionQuery(id))
-  if (!service) return null
+export function ConnectPage(): ReactElement {
+  const { service, org } = useService()
+  const query = useQuery(connectionQuery(service.id))
   return (
     <QueryView
       query={query}
@@ -162,18 +171,21 @@ export function ConnectPage(): ReactElement | null {
       }
       isEmpty={(connection) => connection.endpoints.length === 0}
       empty={
-        <section className="card">
-          {service.health.verdict === 'healthy' ? (
-            <Empty title="Nothing to connect to">{serviceTexts.noAddress}</Empty>
-          ) : (
-            <Empty title="Nothing to connect to yet">
-              Addresses and credentials appear here when the service is up.
-            </Empty>
-          )}
-        </section>
+        <>
+          <section className="card">
+            {service.health.verdict === 'healthy' ? (
+              <Empty title="Nothing to connect to">{serviceTexts.noAddress}</Empty>
+            ) : (
+              <Empty title="Nothing to connect to yet">
+                Addresses and credentials appear here when the service is up.
+              </Empty>
+            )}
+          </section>
+          <Bindings service={service} org={org} />
+        </>
       }
     >
-      {(connection) => <Ready connection={connection} service={service} />}
+      {(connection) => <Ready connection={connection} />}
     </QueryView>
   )
 }

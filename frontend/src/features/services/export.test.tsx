@@ -20,11 +20,10 @@ const dialog = () => screen.findByRole('dialog', { name: `Export ${service.name}
 
 beforeEach(() => answerService())
 
-test('the menu opens the file, the commands, and what is left out', async () => {
+test('the settings open the file, the commands, and what is left out', async () => {
   const asked = answer('get', 'services/s1/export/', made)
-  const { user } = renderAt('/o/tern/services/s1')
-  await user.click(await within(await screen.findByRole('main')).findByRole('button', { name: 'More' }))
-  await user.click(await screen.findByRole('menuitem', { name: 'Export' }))
+  const { user } = renderAt('/o/tern/services/s1/settings')
+  await user.click(await screen.findByRole('button', { name: 'Export' }))
   const shown = within(await dialog())
   expect(await shown.findByText('replicas: 3')).toBeInTheDocument()
   expect(shown.getByText('helm upgrade cache')).toBeInTheDocument()

@@ -1,11 +1,12 @@
 /** /o/<org>/services and the pages of one service. */
-import { createRoute, lazyRouteComponent, redirect } from '@tanstack/react-router'
+import { createRoute, lazyRouteComponent, type RouteComponent, redirect } from '@tanstack/react-router'
 import { orgRoute } from '../../lib/parent-routes'
 import { readServiceFilters } from '../../lib/service-filters'
 import { readTimeSpan } from '../../lib/time-span'
 import { readConsoleTarget } from './console/rules/target'
 import { readLogView } from './logs/rules/view'
 import { readTimelineView } from './timeline/rules/view'
+import { readDialog } from './use-dialog'
 
 export const servicesRoute = createRoute({
   getParentRoute: () => orgRoute,
@@ -14,23 +15,19 @@ export const servicesRoute = createRoute({
   component: lazyRouteComponent(() => import('./services-page'), 'ServicesPage'),
 })
 
-/** The dialogs that a link to a service can open directly. */
-const dialogs = ['uninstall', 'change', 'retry', 'restart', 'mute', 'label', 'export', 'share'] as const
-type DialogName = (typeof dialogs)[number]
-
 export const serviceRoute = createRoute({
   getParentRoute: () => orgRoute,
   path: '/services/$id',
-  validateSearch: (search: Record<string, unknown>): { do?: DialogName; run?: string } => ({
-    ...(dialogs.some((each) => each === search.do) ? { do: search.do as DialogName } : {}),
-    ...(typeof search.run === 'string' && search.run !== '' ? { run: search.run } : {}),
-  }),
+  validateSearch: readDialog,
   component: lazyRouteComponent(() => import('./service-layout'), 'ServiceLayout'),
 })
 const overviewRoute = createRoute({
   getParentRoute: () => serviceRoute,
   path: '/',
-  component: lazyRouteComponent(() => import('./overview-page'), 'OverviewPage'),
+  beforeLoad: ({ location, params }) => {
+    if (location.hash === 'scale') throw redirect({ to: '/o/$org/services/$id/settings/plan', params, replace: true })
+  },
+  component: lazyRouteComponent(() => import('./overview/overview-page'), 'OverviewPage'),
 })
 const connectRoute = createRoute({
   getParentRoute: () => serviceRoute,
@@ -55,42 +52,70 @@ const metricsRoute = createRoute({
   validateSearch: readTimeSpan,
   component: lazyRouteComponent(() => import('./metrics/metrics-page'), 'MetricsPage'),
 })
-const timelineRoute = createRoute({
+const backupsRoute = createRoute({
   getParentRoute: () => serviceRoute,
-  path: '/timeline',
+  path: '/backups',
+  component: lazyRouteComponent(() => import('./backups/backups-page'), 'BackupsPage'),
+})
+const activityRoute = createRoute({
+  getParentRoute: () => serviceRoute,
+  path: '/activity',
   validateSearch: readTimelineView,
-  component: lazyRouteComponent(() => import('./timeline/timeline-page'), 'TimelinePage'),
+  component: lazyRouteComponent(() => import('./timeline/activity-page'), 'ActivityPage'),
 })
-/** Redirects links to a service's events to its timeline. */
-const eventsRoute = createRoute({
+const settingsRoute = createRoute({
   getParentRoute: () => serviceRoute,
-  path: '/events',
-  beforeLoad: ({ params }) => {
-    throw redirect({ to: '/o/$org/services/$id/timeline', params, replace: true })
-  },
+  path: '/settings',
+  component: lazyRouteComponent(() => import('./settings/settings-page'), 'SettingsPage'),
 })
-const valuesRoute = createRoute({
-  getParentRoute: () => serviceRoute,
-  path: '/values',
-  component: lazyRouteComponent(() => import('./values-page'), 'ValuesPage'),
-})
-const historyRoute = createRoute({
-  getParentRoute: () => serviceRoute,
-  path: '/history',
-  component: lazyRouteComponent(() => import('./history-page'), 'HistoryPage'),
-})
+const section = <Path extends string>(path: Path, component: RouteComponent) =>
+  createRoute({ getParentRoute: () => settingsRoute, path, component })
+const smallSections = () => import('./settings/settings-page')
+
+/** A former URL of a tab; the query is kept. */
+const moved = <Path extends string>(path: Path, to: string) =>
+  createRoute({
+    getParentRoute: () => serviceRoute,
+    path,
+    beforeLoad: ({ location: { pathname, searchStr } }) => {
+      throw redirect({ href: pathname.replace(/\/[a-z]+\/?$/, to) + searchStr, replace: true })
+    },
+  })
 
 export const serviceRoutes = [
   servicesRoute,
   serviceRoute.addChildren([
     overviewRoute,
     connectRoute,
+    metricsRoute,
     logsRoute,
     consoleRoute,
-    metricsRoute,
-    timelineRoute,
-    eventsRoute,
-    valuesRoute,
-    historyRoute,
+    backupsRoute,
+    activityRoute,
+    settingsRoute.addChildren([
+      section(
+        '/',
+        lazyRouteComponent(() => import('./settings/general-page'), 'GeneralPage'),
+      ),
+      section(
+        '/plan',
+        lazyRouteComponent(() => import('./settings/plan-page'), 'PlanPage'),
+      ),
+      section(
+        '/configuration',
+        lazyRouteComponent(() => import('./settings/configuration-page'), 'ConfigurationPage'),
+      ),
+      section('/automation', lazyRouteComponent(smallSections, 'AutomationPage')),
+      section(
+        '/networking',
+        lazyRouteComponent(() => import('./settings/networking-page'), 'NetworkingPage'),
+      ),
+      section('/support', lazyRouteComponent(smallSections, 'SupportPage')),
+      section('/danger-zone', lazyRouteComponent(smallSections, 'DangerZonePage')),
+    ]),
+    moved('/timeline', '/activity'),
+    moved('/events', '/activity'),
+    moved('/history', '/activity'),
+    moved('/values', '/settings/configuration'),
   ]),
 ] as const

@@ -1,169 +1,86 @@
 /** A service's header and tabs, with the active tab's page below. */
 import '../../styles/ops.css'
+import './service.css'
 import { useQuery } from '@tanstack/react-query'
-import { Link, Outlet, useLocation, useNavigate, useParams, useSearch } from '@tanstack/react-router'
-import { type ReactElement, useEffect } from 'react'
+import { Link, Outlet, useParams } from '@tanstack/react-router'
+import type { ReactElement } from 'react'
+import { asProblem } from '../../api/client'
 import type { Service } from '../../api/types'
-import { Button, ButtonLink } from '../../components/button'
-import { Icon } from '../../components/icon'
-import { Menu, type MenuItem } from '../../components/menu'
+import { ButtonLink } from '../../components/button'
 import { MuteDialog } from '../../components/mute-dialog'
-import { OpenButton } from '../../components/open-button'
 import { PageHead, Tabs } from '../../components/page'
 import { QueryView, SkeletonCard } from '../../components/states'
 import { Tile } from '../../components/tile'
-import { Moment, useNow } from '../../components/time'
+import { useNow } from '../../components/time'
 import { Verdict } from '../../components/verdict'
 import { isActive, operationTitle } from '../../lib/operations'
-import { referenceOf } from '../../lib/packages'
-import { pagesQuery } from '../../lib/service-pages'
-import { absenceText, isNotInstalled } from '../../lib/services'
+import { absenceText } from '../../lib/services'
 import { useMayChange } from '../../lib/session'
 import { serviceQuery } from '../../lib/subjects'
+import { connectionQuery } from './api/get-connection'
 import { proceduresQuery } from './api/procedures'
+import { protectionQuery } from './api/protection'
+import { ByName } from './components/by-name'
 import { ExportDialog } from './components/export-dialog'
 import { LabelTags } from './components/label-tags'
 import { LabelsDialog } from './components/labels-dialog'
 import { ProcedureDialog } from './components/procedure-dialog'
 import { RestartDialog } from './components/restart-dialog'
 import { RetryDialog } from './components/retry-dialog'
-import { ShareButton } from './components/share-button'
+import { ServiceActions } from './components/service-actions'
+import { ShareDialog } from './components/share-dialog'
 import { UninstallDialog } from './components/uninstall-dialog'
 import { VersionNotice } from './components/version-notice'
-import { healthView } from './rules/facts'
+import { healthView, sizeSummary } from './rules/facts'
 import { serviceTexts } from './rules/texts'
+import { useDialog } from './use-dialog'
 
 const tabs = [
   { to: '/o/$org/services/$id', label: 'Overview' },
   { to: '/o/$org/services/$id/connect', label: 'Connect' },
+  { to: '/o/$org/services/$id/metrics', label: 'Metrics' },
   { to: '/o/$org/services/$id/logs', label: 'Logs' },
   { to: '/o/$org/services/$id/console', label: 'Console' },
-  { to: '/o/$org/services/$id/metrics', label: 'Metrics' },
-  { to: '/o/$org/services/$id/timeline', label: 'Timeline' },
-  { to: '/o/$org/services/$id/values', label: 'Values' },
-  { to: '/o/$org/services/$id/history', label: 'History' },
+  { to: '/o/$org/services/$id/backups', label: 'Backups' },
+  { to: '/o/$org/services/$id/activity', label: 'Activity' },
+  { to: '/o/$org/services/$id/settings', label: 'Settings' },
 ] as const
 
-function Actions({ service, org }: { service: Service; org: string }): ReactElement | null {
-  const { data: procedures } = useQuery({ ...proceduresQuery(service.id), enabled: service.state === 'present' })
-  const { data: pages } = useQuery({ ...pagesQuery(service.id), enabled: service.state === 'present' })
-  const { run } = useSearch({ from: '/app/o/$org/services/$id' })
-  const tab = useLocation({ select: (location) => location.pathname.split(service.id)[1] ?? '' })
-  const navigate = useNavigate()
-  const mayChange = useMayChange()
-  const params = { org, id: service.id }
-  const ask = (name: string | undefined) =>
-    void navigate({ to: '.', search: name ? { run: name } : {}, replace: name === undefined })
-  const procedure = mayChange ? (procedures?.results.find((one) => one.name === run) ?? null) : null
-  const refused = mayChange ? undefined : 'Owners and members can do this'
-  const busy = isActive(service.operation) ? 'Another operation is in progress' : undefined
-  const items: MenuItem[] = [
-    {
-      label: service.update ? `Upgrade to ${service.update.version}` : 'Change values or plan',
-      icon: 'edit',
-      disabled: refused,
-      onSelect: () => void navigate({ to: '/o/$org/services/$id/values', params, search: { do: 'change' } }),
-    },
-    {
-      label: 'Roll back',
-      icon: 'restart',
-      disabled: refused,
-      onSelect: () => void navigate({ to: '/o/$org/services/$id/history', params }),
-    },
-    {
-      label: 'Restart',
-      icon: 'restart',
-      disabled: refused ?? busy ?? (isNotInstalled(service) ? 'It is not installed' : undefined),
-      onSelect: () => void navigate({ to: '/o/$org/services/$id', params, search: { do: 'restart' } }),
-    },
-    {
-      label: 'Retry',
-      icon: 'restart',
-      disabled: refused ?? busy,
-      onSelect: () => void navigate({ to: '/o/$org/services/$id', params, search: { do: 'retry' } }),
-    },
-    ...(procedures?.results ?? []).map(
-      (one): MenuItem => ({
-        label: one.title,
-        icon: 'play',
-        disabled: refused ?? busy,
-        onSelect: () => ask(one.name),
-      }),
-    ),
-    {
-      label: 'Mute alerts',
-      icon: 'bell',
-      disabled: refused,
-      onSelect: () => void navigate({ to: '/o/$org/services/$id', params, search: { do: 'mute' } }),
-    },
-    {
-      label: 'Labels',
-      icon: 'tag',
-      disabled: refused,
-      onSelect: () => void navigate({ to: '/o/$org/services/$id', params, search: { do: 'label' } }),
-    },
-    {
-      label: 'Export',
-      icon: 'down-load',
-      disabled: isNotInstalled(service) ? 'It is not installed' : undefined,
-      onSelect: () => void navigate({ to: '/o/$org/services/$id', params, search: { do: 'export' } }),
-    },
-    {
-      label: 'Uninstall',
-      icon: 'trash',
-      danger: true,
-      disabled: refused,
-      onSelect: () => void navigate({ to: '/o/$org/services/$id', params, search: { do: 'uninstall' } }),
-    },
-  ]
-  if (service.state === 'uninstalled') {
-    return mayChange ? (
-      <ButtonLink
-        variant="main"
-        to="/o/$org/catalogue/$package/install"
-        params={{ org, package: referenceOf(service.package) }}
-        search={{
-          plan: service.plan || undefined,
-          cluster: service.cluster.id,
-          name: service.name,
-          namespace: service.namespace,
-          from: service.id,
-        }}
-      >
-        <Icon name="plus" />
-        Install again
-      </ButtonLink>
-    ) : null
+/** Whether a service has the tabs that not every service has. */
+type OptionalTabs = Partial<Record<(typeof tabs)[number]['label'], boolean>>
+
+/** Asked beside the service itself, so that the tabs appear with the header. */
+function useOptionalTabs(id: string, service: Service | undefined): OptionalTabs {
+  const { data: connection } = useQuery(connectionQuery(id))
+  const backups = useQuery(protectionQuery(id)).data?.backups
+  const isPresent = service?.state === 'present'
+  const hasNoAddress = service?.health.verdict === 'healthy' && connection?.endpoints.length === 0
+  return {
+    Connect: isPresent && !hasNoAddress,
+    Console: isPresent,
+    Backups: Boolean(isPresent ? backups : backups?.restore),
   }
-  const opens = Boolean(pages?.results.length && !pages.refusal)
-  return (
-    <>
-      {pages && <OpenButton pages={pages} />}
-      {!tab.startsWith('/connect') && (
-        <ButtonLink
-          variant={opens || tab.startsWith('/values') ? 'plain' : 'main'}
-          to="/o/$org/services/$id/connect"
-          params={params}
-        >
-          <Icon name="link" />
-          Connect
-        </ButtonLink>
-      )}
-      {mayChange && <ShareButton service={service} org={org} />}
-      <Menu label="More actions" items={items}>
-        <Button>
-          More <Icon name="down" />
-        </Button>
-      </Menu>
-      <ProcedureDialog service={service} org={org} procedure={procedure} onClose={() => ask(undefined)} />
-    </>
-  )
 }
 
-/** "installed", or "requested" while its install has not succeeded. */
-function since(service: Service): string {
-  const install = service.operation?.kind === 'install' || service.operation?.kind === 'install_stack'
-  return install && service.operation?.state !== 'succeeded' ? serviceTexts.requested : serviceTexts.installed
+function Dialogs({ service, org }: { service: Service; org: string }): ReactElement {
+  const { opened, close } = useDialog()
+  const mayRun = useMayChange() && service.state === 'present'
+  const { data } = useQuery({ ...proceduresQuery(service.id), enabled: mayRun })
+  const procedure = (mayRun && data?.results.find((one) => one.name === opened.run)) || null
+  return (
+    <>
+      <ProcedureDialog service={service} org={org} procedure={procedure} onClose={close} />
+      <RetryDialog service={service} org={org} opened={opened.do === 'retry'} onClose={close} />
+      <RestartDialog service={service} org={org} opened={opened.do === 'restart'} onClose={close} />
+      {opened.do === 'mute' && (
+        <MuteDialog org={org} name={service.name} target={{ service: service.id }} onClose={close} />
+      )}
+      {opened.do === 'label' && <LabelsDialog service={service} onClose={close} />}
+      {opened.do === 'share' && mayRun && <ShareDialog service={service} org={org} onClose={close} />}
+      <ExportDialog service={service} opened={opened.do === 'export'} onClose={close} />
+      <UninstallDialog service={service} org={org} opened={opened.do === 'uninstall'} onClose={close} />
+    </>
+  )
 }
 
 /** The health of the service, which every tab shows. */
@@ -176,7 +93,7 @@ function Health({ service }: { service: Service }): ReactElement {
   )
 }
 
-function Head({ service, org }: { service: Service; org: string }): ReactElement {
+function Head({ service, org, canConnect }: { service: Service; org: string; canConnect: boolean }): ReactElement {
   return (
     <PageHead
       title={service.name}
@@ -185,10 +102,10 @@ function Head({ service, org }: { service: Service; org: string }): ReactElement
       tile={
         <Tile name={service.package.name} title={service.package.title} iconUrl={service.package.icon_url} size="lg" />
       }
-      acts={<Actions service={service} org={org} />}
+      acts={<ServiceActions service={service} org={org} canConnect={canConnect} />}
       lead={
         <>
-          {service.package.title} on{' '}
+          {service.package.title} {service.server_version} on{' '}
           <Link to="/o/$org/clusters/$id" params={{ org, id: service.cluster.id }}>
             {service.cluster.name}
           </Link>
@@ -198,8 +115,7 @@ function Head({ service, org }: { service: Service; org: string }): ReactElement
               <span className="tag">practice</span>
             </>
           )}{' '}
-          · namespace <code>{service.namespace}</code> · {since(service)} <Moment at={service.created_at} />
-          {service.created_by ? ` by ${service.created_by}` : ''}
+          · {sizeSummary(service)}
           {service.stack && (
             <>
               {' '}
@@ -218,20 +134,10 @@ function Head({ service, org }: { service: Service; org: string }): ReactElement
 
 export function ServiceLayout(): ReactElement {
   const { org, id } = useParams({ from: '/app/o/$org/services/$id' })
-  const search = useSearch({ from: '/app/o/$org/services/$id' })
-  const navigate = useNavigate()
   const query = useQuery(serviceQuery(id))
-  const path = useLocation({ select: (location) => location.pathname })
-  const known = query.data !== undefined
-  const close = () => void navigate({ to: '/o/$org/services/$id', params: { org, id }, search: {}, replace: true })
-  // biome-ignore lint/correctness/useExhaustiveDependencies: the tabs change with the path and on first load
-  useEffect(() => {
-    const show = () =>
-      document.querySelector('.tabs [aria-current]')?.scrollIntoView({ block: 'nearest', inline: 'nearest' })
-    show()
-    window.addEventListener('resize', show)
-    return () => window.removeEventListener('resize', show)
-  }, [path, known])
+  const has = useOptionalTabs(id, query.data)
+  if (!query.data && query.error && asProblem(query.error).status === 404)
+    return <ByName org={org} name={id} problem={query.error} />
   return (
     <QueryView
       page
@@ -247,7 +153,7 @@ export function ServiceLayout(): ReactElement {
     >
       {(service) => (
         <>
-          <Head service={service} org={org} />
+          <Head service={service} org={org} canConnect={has.Connect === true} />
           {isActive(service.operation) && service.operation && (
             <section className="note v-progressing" role="status">
               <div className="grow">
@@ -290,28 +196,25 @@ export function ServiceLayout(): ReactElement {
             </section>
           )}
           <VersionNotice service={service} org={org} />
-          <Tabs label="Service">
-            {tabs.map((tab) => (
-              <Link
-                key={tab.to}
-                to={tab.to}
-                params={{ org, id }}
-                activeOptions={{ exact: true, includeSearch: false }}
-                activeProps={{ 'aria-current': 'page' }}
-              >
-                {tab.label}
-              </Link>
-            ))}
-          </Tabs>
+          <div className="service-tabs">
+            <Tabs label="Service" wrap>
+              {tabs
+                .filter((tab) => has[tab.label] !== false)
+                .map((tab) => (
+                  <Link
+                    key={tab.to}
+                    to={tab.to}
+                    params={{ org, id }}
+                    activeOptions={{ exact: tab.label !== 'Settings', includeSearch: false }}
+                    activeProps={{ 'aria-current': 'page' }}
+                  >
+                    {tab.label}
+                  </Link>
+                ))}
+            </Tabs>
+          </div>
           <Outlet />
-          <RetryDialog service={service} org={org} opened={search.do === 'retry'} onClose={close} />
-          <RestartDialog service={service} org={org} opened={search.do === 'restart'} onClose={close} />
-          {search.do === 'mute' && (
-            <MuteDialog org={org} name={service.name} target={{ service: service.id }} onClose={close} />
-          )}
-          {search.do === 'label' && <LabelsDialog service={service} onClose={close} />}
-          <ExportDialog service={service} opened={search.do === 'export'} onClose={close} />
-          <UninstallDialog service={service} org={org} opened={search.do === 'uninstall'} onClose={close} />
+          <Dialogs service={service} org={org} />
         </>
       )}
     </QueryView>

@@ -142,6 +142,10 @@ function given(over: Partial<Service> = {}): void {
     is_practice: false,
   })
   answer('get', 'organizations/tern/operations/', listOf([]))
+  answer('get', 'services/s1/values/', { values: {}, volumes: [{ name: 'data', path: 'disk.size', size: '20Gi' }] })
+  answer('get', 'catalog/packages/kafka/', {
+    plans: ['Small', 'Standard'].map((title) => ({ name: title.toLowerCase(), title })),
+  })
   answer('get', 'organizations/tern/clusters/', listOf([]))
   answer('get', 'services/s1/uninstall/', removal)
 }
@@ -156,17 +160,45 @@ function asViewer(): void {
   server.use(http.get('*/api/v1/auth/session/', () => HttpResponse.json(viewer as unknown as JsonBodyType)))
 }
 
+// Compiling a lazy page can take longer than a test waits for it.
+beforeAll(async () => {
+  await Promise.all([
+    import('./service-layout'),
+    import('./overview/overview-page'),
+    import('./components/change-form'),
+  ])
+}, 120_000)
+
 describe('the overview', () => {
-  test('shows the requested, in-progress and current state', async () => {
+  test('shows the state, the address and the pods', async () => {
     given()
     renderAt('/o/tern/services/s1')
-    const facts = await screen.findByRole('region', { name: 'Requested, in progress and current state' })
-    expect(facts).toHaveTextContent('Standard, 3 brokers')
-    expect(facts).toHaveTextContent('Nothing')
+    const facts = await screen.findByRole('region', { name: 'Current state' })
+    expect(screen.getByText(/Standard, 3 brokers/)).toHaveTextContent('Kafka 4.3.1 on prod-eu')
+    expect(await screen.findByText('orders.tern-orders.svc:9092')).toBeInTheDocument()
     expect(facts).toHaveTextContent('broker-2 is away; 2 of 3 serve.')
     expect(await screen.findByText(/image x not found/)).toBeInTheDocument()
     expect(screen.getByText('20 GiB, gp3, bound')).toBeInTheDocument()
     expect(await violations()).toEqual([])
+  })
+  test('shows the last events without the routine ones', async () => {
+    given()
+    const entry = (title: string, kind: string, severity: string) => ({
+      id: title,
+      at: service.created_at,
+      title,
+      kind,
+      severity,
+    })
+    const entries = [
+      entry('Pulled', 'event', 'info'),
+      entry('BackOff', 'event', 'warning'),
+      entry('Install', 'operation', 'info'),
+    ]
+    answer('get', 'services/s1/timeline/', { entries })
+    renderAt('/o/tern/services/s1')
+    await screen.findByText('BackOff')
+    expect([screen.queryByText('Install') !== null, screen.queryByText('Pulled')]).toEqual([true, null])
   })
   test('leads to the log of a container that crashes', async () => {
     given({ health: { ...service.health, verdict: 'failed', code: 'container.exited' } })
@@ -186,11 +218,12 @@ describe('the overview', () => {
         error: { title: 'Quota exceeded' },
       } as Operation,
     })
-    renderAt('/o/tern/services/s1')
+    renderAt('/o/tern/services/s1/settings')
     expect(await screen.findByText(`orders ${operationVerbs.install.undone}`)).toBeInTheDocument()
-    const origin = screen.getByText((text) => text.includes(serviceTexts.requested), { selector: 'p' })
-    expect(origin).toHaveTextContent(`${serviceTexts.requested} 1 Nov by mira@tern.example`)
-    expect(screen.queryByText((text) => text.includes(`· ${serviceTexts.installed}`))).not.toBeInTheDocument()
+    expect((await screen.findByText(serviceTexts.requested)).nextSibling).toHaveTextContent(
+      '1 Nov by mira@tern.example',
+    )
+    expect(screen.queryByText(serviceTexts.installed)).not.toBeInTheDocument()
   })
   test('keeps its error during a retry', async () => {
     answer('get', 'services/s1/', problem('portal.broken', 'Unexpected response from Anywhere', ''), 500)
@@ -253,7 +286,7 @@ describe('the overview', () => {
     const plans = answer('post', 'services/s1/plan/', planned(plan), 202)
     const calls = answer('post', 'services/s1/scale/', started('o1'), 202)
     swallowOperation('o1')
-    const { user, path } = renderAt('/o/tern/services/s1')
+    const { user, path } = renderAt('/o/tern/services/s1/settings/plan')
     const stepper = await screen.findByRole('group', { name: 'Brokers' })
     expect(within(stepper).getByRole('button', { name: 'One fewer' })).toBeDisabled()
     expect(screen.getByText('Brokers hold data.')).toBeInTheDocument()
@@ -281,7 +314,7 @@ describe('the overview', () => {
       }),
       202,
     )
-    const { user } = renderAt('/o/tern/services/s1')
+    const { user } = renderAt('/o/tern/services/s1/settings/plan')
     await user.click(
       within(await screen.findByRole('group', { name: 'Brokers' })).getByRole('button', { name: '2 more' }),
     )
@@ -294,7 +327,7 @@ describe('the overview', () => {
   test('a viewer sees who may scale', async () => {
     asViewer()
     given()
-    renderAt('/o/tern/services/s1')
+    renderAt('/o/tern/services/s1/settings/plan')
     expect(await screen.findByText(serviceTexts.whoMayScale)).toBeInTheDocument()
   })
 })
@@ -306,7 +339,7 @@ describe('pod roles, resource requests and procedures of the package', () => {
     summary: 'Compares all copies.',
     danger: 'The service is slower meanwhile.',
   }
-  test('the overview shows role, lag and resource requests', async () => {
+  test('the overview shows role and lag, and the plan its resource requests', async () => {
     given({
       costs: [
         { unit: 'cpu', each: '1', times: 3 },
@@ -328,9 +361,13 @@ describe('pod roles, resource requests and procedures of the package', () => {
         },
       ],
     })
-    renderAt('/o/tern/services/s1')
+    const { user } = renderAt('/o/tern/services/s1')
     expect(await screen.findByText(`leader · ${serviceTexts.behind('12 records')}`)).toBeInTheDocument()
-    expect(screen.getByRole('region', { name: 'Requested, in progress and current state' })).toHaveTextContent(
+    await user.click(
+      within(screen.getByRole('navigation', { name: 'Service' })).getByRole('link', { name: 'Settings' }),
+    )
+    await user.click(await screen.findByRole('link', { name: 'Plan and storage' }))
+    expect(await screen.findByRole('region', { name: 'Plan' })).toHaveTextContent(
       serviceTexts.requests(['3 × 1 CPU', '3 × 20 GiB disk']),
     )
     expect(await violations()).toEqual([])
@@ -341,7 +378,7 @@ describe('pod roles, resource requests and procedures of the package', () => {
     const calls = answer('post', 'services/s1/procedures/repair/', started('o9', 'procedure'), 202)
     swallowOperation('o9')
     const { user } = renderAt('/o/tern/services/s1')
-    await user.click(await within(await screen.findByRole('main')).findByRole('button', { name: 'More' }))
+    await user.click(await within(await screen.findByRole('main')).findByRole('button', { name: 'Actions' }))
     await user.click(await screen.findByRole('menuitem', { name: 'Repair' }))
     const dialog = await screen.findByRole('dialog', { name: 'Repair: orders' })
     expect(dialog).toHaveTextContent('The service is slower meanwhile.')
@@ -353,10 +390,10 @@ describe('pod roles, resource requests and procedures of the package', () => {
     given({ scaling: [] })
     answer('get', 'services/s1/procedures/', { results: [repair] })
     const { user, search } = renderAt('/o/tern/services/s1')
-    const more = await within(await screen.findByRole('main')).findByRole('button', { name: 'More' })
+    const more = await within(await screen.findByRole('main')).findByRole('button', { name: 'Actions' })
     for (const [item, dialog] of [
       ['Repair', 'Repair: orders'],
-      ['Uninstall', 'Uninstall orders?'],
+      ['Restart', 'Restart orders?'],
     ] as const) {
       await user.click(more)
       await user.click(await screen.findByRole('menuitem', { name: item }))
@@ -389,23 +426,46 @@ describe('pod roles, resource requests and procedures of the package', () => {
     given({ scaling: [], operation: { ...started('o1'), state: 'running', steps: [] } as unknown as Operation })
     answer('get', 'services/s1/procedures/', { results: [repair] })
     const { user } = renderAt('/o/tern/services/s1')
-    await user.click(await within(await screen.findByRole('main')).findByRole('button', { name: 'More' }))
+    await user.click(await within(await screen.findByRole('main')).findByRole('button', { name: 'Actions' }))
     expect(await screen.findByRole('menuitem', { name: /Repair/ })).toHaveAttribute('data-disabled', 'true')
   })
 })
 
-test('the active tab stays in view when the window narrows', async () => {
+test.each([
+  [{ health: { ...service.health, verdict: 'healthy' as const } }, ['Restart', 'Scale', 'Mute alerts']],
+  [{ desired: { ...service.desired, generation: 2 } }, ['Retry', 'Restart', 'Scale', 'Roll back', 'Mute alerts']],
+])('Retry and Roll back are offered only when they apply', async (over, offered) => {
+  given(over)
+  answer('get', 'services/s1/history/', listOf([{ revision: 1, status: 'superseded', can_roll_back: true }]))
+  const { user } = renderAt('/o/tern/services/s1')
+  await user.click(await screen.findByRole('button', { name: 'Actions' }))
+  await waitFor(() => expect(screen.getAllByRole('menuitem').map((item) => item.textContent)).toEqual(offered))
+})
+
+test('the plan and the size of the volumes are changed without the form', async () => {
   given()
-  const shown: Element[] = []
-  vi.spyOn(Element.prototype, 'scrollIntoView').mockImplementation(function (this: Element) {
-    shown.push(this)
-  })
-  renderAt('/o/tern/services/s1/connect')
-  await screen.findByText('orders.tern-orders.svc:9092')
-  shown.length = 0
-  window.dispatchEvent(new Event('resize'))
-  expect(shown.map((tab) => tab.textContent)).toEqual(['Connect'])
-  vi.restoreAllMocks()
+  answer('get', 'services/s1/sizes/', { results: [] })
+  const plans = answer('post', 'services/s1/plan/', planned(plan), 202)
+  const { user } = renderAt('/o/tern/services/s1/settings/plan')
+  await user.click(await screen.findByRole('radio', { name: 'Small' }))
+  await user.click(screen.getByRole('button', { name: 'Change to Small' }))
+  await screen.findByText(plan.summary)
+  await user.click(screen.getByRole('button', { name: 'Cancel' }))
+  expect(await screen.findByRole('button', { name: 'Expand' })).toBeDisabled()
+  await user.type(screen.getByLabelText('Size of each data volume, in GiB'), '0{Enter}')
+  await waitFor(() =>
+    expect(plans.map(({ body }) => body)).toEqual([
+      { plan: 'small', merge: true },
+      { values: { disk: { size: '200Gi' } }, merge: true },
+    ]),
+  )
+})
+
+test('a name that several services have leads to the list of them', async () => {
+  answer('get', 'services/orders/*', problem('not_found', 'Not found', ''), 404)
+  answer('get', 'organizations/tern/services/summaries/', listOf([service, { ...service, id: 's2' }]))
+  const { path, search } = renderAt('/o/tern/services/orders')
+  await waitFor(() => expect([path(), search()]).toEqual(['/o/tern/services', { q: 'orders' }]))
 })
 
 test('an open support request is shown with its view count', async () => {
@@ -414,7 +474,7 @@ test('an open support request is shown with its view count', async () => {
   const views = [{ at, by: 'mira@acme.example', what: 'status' }]
   const request = { id: 'r1', provider_name: 'Acme', created_at: at, expires_at: '2126-11-21T14:00:00Z', messages: [] }
   answer('get', 'services/s1/support/', listOf([{ ...request, is_open: true, shows_logs: false, views }]))
-  renderAt('/o/tern/services/s1')
+  renderAt('/o/tern/services/s1/settings/support')
   expect(await screen.findByText(/^1 view\b/)).toBeVisible()
   expect(screen.queryByRole('button', { name: 'Ask for support' })).not.toBeInTheDocument()
 })
@@ -433,6 +493,7 @@ describe('connect', () => {
     answer('get', 'services/s1/connect/', nothing)
     renderAt('/o/tern/services/s1/connect')
     expect(await screen.findByText(serviceTexts.noAddress)).toBeVisible()
+    expect(screen.queryByRole('link', { name: 'Connect' })).not.toBeInTheDocument()
   })
 
   test('shows addresses at once and credentials only when asked for', async () => {
@@ -455,12 +516,12 @@ describe('connect', () => {
     await user.click(screen.getByRole('button', { name: 'Hide' }))
     expect(screen.queryByText('example-not-real')).not.toBeInTheDocument()
   })
-  test('shows local access before the addresses', async () => {
+  test('shows the credentials first, and local access last', async () => {
     given()
     const { user } = renderAt('/o/tern/services/s1/connect')
     expect(await screen.findByText('anywhere connect orders --exec kcat')).toBeInTheDocument()
     const titles = screen.getAllByRole('heading', { level: 2 }).map((title) => title.textContent)
-    expect(titles.indexOf(serviceTexts.localAccess)).toBe(titles.indexOf('Addresses') - 1)
+    expect(titles.slice(0, 4)).toEqual(['Credentials', 'Addresses', 'Use it', serviceTexts.localAccess])
     await user.click(screen.getByRole('button', { name: 'Copy the command that forwards a port' }))
     await waitFor(async () => expect(await navigator.clipboard.readText()).toBe('anywhere connect orders --forward'))
   })
@@ -533,15 +594,15 @@ describe('connect', () => {
   })
 })
 
-test('each tab shows the health, and the old events URL redirects to the timeline', async () => {
+test('each tab shows the health, and the old events URL redirects to the activity', async () => {
   given()
   const { path } = renderAt('/o/tern/services/s1/events')
   const heading = await screen.findByRole('heading', { name: 'orders', level: 1 })
   expect(heading.parentElement).toHaveTextContent('Degraded')
-  await waitFor(() => expect(path()).toContain('/o/tern/services/s1/timeline'))
+  await waitFor(() => expect(path()).toBe('/o/tern/services/s1/activity'))
 })
 
-test('history rolls back after showing the plan', async () => {
+test('a revision rolls back after showing the plan', async () => {
   given()
   const revision = {
     at: '2026-11-20T00:00:00Z',
@@ -566,7 +627,7 @@ test('history rolls back after showing the plan', async () => {
   const plans = answer('post', 'services/s1/plan/', planned(plan), 202)
   const calls = answer('post', 'services/s1/rollback/', started('o1', 'rollback'), 202)
   swallowOperation('o1')
-  const { user, path } = renderAt('/o/tern/services/s1/history')
+  const { user, path } = renderAt('/o/tern/services/s1/activity')
   expect(await screen.findByText('Versions cannot go down.')).toBeInTheDocument()
   expect(screen.getAllByText('4.3.1, package 1.0.0, standard')).toHaveLength(3)
   const row = within(screen.getByText('Retention 7 days').closest('tr') as HTMLElement)
@@ -636,7 +697,7 @@ describe('values', () => {
   }
   test('secrets are masked', async () => {
     arrange()
-    renderAt('/o/tern/services/s1/values')
+    renderAt('/o/tern/services/s1/settings/configuration')
     expect(await screen.findByLabelText('your values')).toHaveTextContent('password: ••••')
     expect(await violations()).toEqual([])
   })
@@ -645,7 +706,7 @@ describe('values', () => {
     const plans = answer('post', 'services/s1/plan/', planned(plan), 202)
     const calls = answer('patch', 'services/s1/', started('o1', 'change'), 202)
     swallowOperation('o1')
-    const { user, path } = renderAt('/o/tern/services/s1/values?do=change')
+    const { user, path } = renderAt('/o/tern/services/s1/settings/configuration?do=change')
     const field = await screen.findByRole('spinbutton', { name: 'Brokers' })
     expect(await violations()).toEqual([])
     expect(screen.getByRole('button', { name: 'Review changes' })).toBeDisabled()
@@ -670,7 +731,7 @@ describe('values', () => {
       { what: 'value', path: 'zone', before: 'a', after: 'b', to_default: true },
     ]
     answer('post', 'services/s1/plan/', planned({ ...plan, values }), 202)
-    const { user } = renderAt('/o/tern/services/s1/values?do=change')
+    const { user } = renderAt('/o/tern/services/s1/settings/configuration?do=change')
     const field = await screen.findByRole('spinbutton', { name: 'Brokers' })
     await user.clear(field)
     await user.type(field, '5')
@@ -698,7 +759,7 @@ describe('values', () => {
       plans: [{ name: 'standard', values: {} }],
       secrets: [],
     })
-    renderAt('/o/tern/services/s1/values?do=change')
+    renderAt('/o/tern/services/s1/settings/configuration?do=change')
     const field = await screen.findByRole('textbox', { name: 'Zone' })
     if (installed) expect(field).toBeDisabled()
     else expect(field).toBeEnabled()
@@ -722,7 +783,7 @@ describe('values', () => {
       { ...problem('service.changed_meanwhile', 'The service was changed meanwhile', ''), generation: 2, edits },
       412,
     )
-    const { user, path } = renderAt('/o/tern/services/s1/values?do=change')
+    const { user, path } = renderAt('/o/tern/services/s1/settings/configuration?do=change')
     const field = await screen.findByRole('spinbutton', { name: 'Brokers' })
     await user.clear(field)
     await user.type(field, '5')
@@ -758,7 +819,7 @@ describe('values', () => {
       results: [{ kind: 'nodes', component: 'broker', title: 'Brokers', path: 'replicas', now: 2, plan: 1 }],
     })
     const plans = answer('post', 'services/s1/plan/', planned(plan), 202)
-    const { user } = renderAt('/o/tern/services/s1/values?do=change')
+    const { user } = renderAt('/o/tern/services/s1/settings/configuration?do=change')
     await user.selectOptions(await screen.findByRole('combobox', { name: 'Plan' }), 'Small')
     expect(await screen.findByRole('radio', { name: /Keep the current size/ })).toBeChecked()
     await user.click(screen.getByRole('radio', { name: /As in the plan/ }))
@@ -769,7 +830,7 @@ describe('values', () => {
   test('a value outside its range is shown at its field, and no plan is requested', async () => {
     arrange()
     const plans = answer('post', 'services/s1/plan/', planned(plan), 202)
-    const { user } = renderAt('/o/tern/services/s1/values?do=change')
+    const { user } = renderAt('/o/tern/services/s1/settings/configuration?do=change')
     const field = await screen.findByRole('spinbutton', { name: 'Brokers' })
     await user.clear(field)
     await user.type(field, '9')
@@ -779,7 +840,7 @@ describe('values', () => {
   })
   test('invalid YAML blocks the review of the change', async () => {
     arrange()
-    const { user } = renderAt('/o/tern/services/s1/values?do=change')
+    const { user } = renderAt('/o/tern/services/s1/settings/configuration?do=change')
     await user.click(await screen.findByRole('button', { name: 'Edit' }))
     await user.click(await screen.findByRole('textbox', { name: 'Values as YAML' }))
     await user.paste('replicas: 5\n')
@@ -790,7 +851,7 @@ describe('values', () => {
   })
   test('values can be edited as YAML, with a diff', async () => {
     arrange()
-    const { user } = renderAt('/o/tern/services/s1/values?do=change')
+    const { user } = renderAt('/o/tern/services/s1/settings/configuration?do=change')
     await user.click(await screen.findByRole('button', { name: 'Edit' }))
     await user.click(await screen.findByRole('textbox', { name: 'Values as YAML' }))
     await user.paste('replicas: 5\n')
@@ -876,6 +937,8 @@ describe('uninstall', () => {
 test('an unknown service shows a not-found page and is not requested again', async () => {
   vi.useFakeTimers({ shouldAdvanceTime: true })
   const calls = answer('get', 'services/s9/', problem('not_found', 'Not found', 'There is no such thing.'), 404)
+  answer('get', 'organizations/tern/services/summaries/', listOf([]))
+  answer('get', 'services/s9/connect/', problem('not_found', 'Not found', ''), 404)
   renderAt('/o/tern/services/s9')
   expect(await screen.findByRole('heading', { level: 1, name: sharedTexts.notFound })).toBeInTheDocument()
   await vi.advanceTimersByTimeAsync(30_000)
@@ -886,7 +949,7 @@ test('an unknown service shows a not-found page and is not requested again', asy
 test('an uninstalled service is not called suspended', async () => {
   given({ state: 'uninstalled' })
   renderAt('/o/tern/services/s1')
-  const facts = await screen.findByRole('region', { name: 'Requested, in progress and current state' })
+  const facts = await screen.findByRole('region', { name: 'Current state' })
   expect(within(facts).getByRole('status')).toHaveTextContent('Uninstalled')
   expect(screen.queryByText('Suspended')).not.toBeInTheDocument()
 })
@@ -909,7 +972,7 @@ describe('a service of a stack', () => {
   const other = (id: string, name: string) => ({ id, name, title: 'Spark', verdict: 'healthy' as const })
   test('shows its stack and its bindings', async () => {
     given({ stack: { id: 'k1', name: 'data' }, bound_to: [], bound_by: [other('s2', 'data-spark')] })
-    renderAt('/o/tern/services/s1')
+    renderAt('/o/tern/services/s1/connect')
     expect(await screen.findByRole('link', { name: 'data' })).toHaveAttribute('href', '/o/tern/stacks/k1')
     expect(await screen.findByRole('heading', { name: serviceTexts.usedBy })).toBeInTheDocument()
     expect(screen.getByRole('link', { name: 'data-spark' })).toHaveAttribute('href', '/o/tern/services/s2')
@@ -961,7 +1024,7 @@ describe('the web pages of a service', () => {
     const result = { values: [], sizes: [], changes: [], refusals: [], warnings: [warning], summary: 'Changes.' }
     const planned = answer('post', 'services/s1/plan/', { id: 'o9', state: 'succeeded', result })
     const changed = answer('patch', 'services/s1/', { id: 'o10', kind: 'change', state: 'queued', subject: null })
-    const { user } = renderAt('/o/tern/services/s1')
+    const { user } = renderAt('/o/tern/services/s1/settings/networking')
     await user.click(await screen.findByRole('button', { name: 'Share the address' }))
     await user.click(screen.getByRole('button', { name: 'Continue' }))
     expect(screen.getByText(serviceTexts.wrongHost)).toBeVisible()
@@ -1018,7 +1081,7 @@ test('a restart is confirmed first and sends the displayed generation as If-Matc
   const subject = { type: 'service', id: 's1', name: 'orders' }
   const calls = answer('post', 'services/s1/restart/', { id: 'o9', kind: 'restart', state: 'queued', subject }, 202)
   const { user, path } = renderAt('/o/tern/services/s1')
-  await user.click(await within(await screen.findByRole('main')).findByRole('button', { name: 'More' }))
+  await user.click(await within(await screen.findByRole('main')).findByRole('button', { name: 'Actions' }))
   await user.click(await screen.findByRole('menuitem', { name: 'Restart' }))
   await user.click(within(await screen.findByRole('dialog')).getByRole('button', { name: 'Restart' }))
   await waitFor(() => expect(path()).toBe('/o/tern/operations/o9'))

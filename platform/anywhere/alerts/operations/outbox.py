@@ -334,7 +334,7 @@ def _ended(incidents: Collection[UUID]) -> tuple[str, ...]:
 def _entry(organization: Organization, row: NoticeEntry, incident: str) -> MessageEntry:
     alert, event = row.alert, row.event
     moment = format_time(alert.started_at, "seconds")
-    page = f"services/{alert.service_id}/timeline?at={moment}" if alert.service_id else "alerts"
+    page = f"services/{alert.service_id}/activity?at={moment}" if alert.service_id else "alerts"
     if alert.cluster_id and not alert.service_id:
         page = f"clusters/{alert.cluster_id}"
     resolved_at = (

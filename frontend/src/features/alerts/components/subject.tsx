@@ -17,7 +17,7 @@ export function Subject({ alert, org }: { alert: Alert; org: string }): ReactEle
           </Link>
           {' · '}
           <Link
-            to="/o/$org/services/$id/timeline"
+            to="/o/$org/services/$id/activity"
             params={{ org, id: service.id }}
             search={{ at: alert.started_at }}
             aria-label={`Timeline of ${service.name} when it began`}

@@ -88,7 +88,7 @@ function NextStep({
       return member ? (
         <ButtonLink
           variant={variant}
-          to="/o/$org/services/$id/values"
+          to="/o/$org/services/$id/settings/configuration"
           params={{ org, id: member.id }}
           search={{ do: 'change' }}
         >
@@ -103,7 +103,12 @@ function NextStep({
       ) : null
     if (way.action === 'change')
       return (
-        <ButtonLink variant={variant} to="/o/$org/services/$id/values" params={{ org, id }} search={{ do: 'change' }}>
+        <ButtonLink
+          variant={variant}
+          to="/o/$org/services/$id/settings/configuration"
+          params={{ org, id }}
+          search={{ do: 'change' }}
+        >
           Change values
         </ButtonLink>
       )
@@ -128,7 +133,7 @@ function NextStep({
       )
     if (way.action === 'rollback')
       return (
-        <ButtonLink variant={variant} to="/o/$org/services/$id/history" params={{ org, id }}>
+        <ButtonLink variant={variant} to="/o/$org/services/$id/activity" params={{ org, id }}>
           Choose a revision
         </ButtonLink>
       )

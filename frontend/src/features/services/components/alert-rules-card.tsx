@@ -4,11 +4,12 @@ import { Link } from '@tanstack/react-router'
 import type { ReactElement } from 'react'
 import type { AlertRule, AlertRules, Service } from '../../../api/types'
 import { Icon, VerdictIcon } from '../../../components/icon'
-import { MonitoringState } from '../../../components/monitoring-state'
 import { QueryView, Skeleton } from '../../../components/states'
 import { duration } from '../../../lib/format'
 import { severityVerdict } from '../../../lib/severities'
 import { alertRulesQuery } from '../api/get-alert-rules'
+import { serviceTexts } from '../rules/texts'
+import { TurnOnButton } from './change-dialog'
 
 const stateLabels: Record<AlertRule['state'], string> = {
   inactive: 'Inactive',
@@ -28,8 +29,15 @@ function Mark({ rule }: { rule: AlertRule }): ReactElement {
 }
 
 function Rules({ found }: { found: AlertRules }): ReactElement {
+  const off = found.state === 'ready' ? found.rules.filter((rule) => rule.setting) : []
   return (
     <>
+      {off[0] && (
+        <div className="note">
+          <p className="grow">{serviceTexts.rulesNeedMetrics(off.length)}</p>
+          <TurnOnButton path={off[0].setting} label="Turn on metrics" />
+        </div>
+      )}
       <p className="small dim">
         {found.state === 'ready'
           ? 'You are notified when one of these conditions is met:'
@@ -45,7 +53,7 @@ function Rules({ found }: { found: AlertRules }): ReactElement {
             )}
             <div className={rule.state === 'firing' ? 'break' : 'break dim'}>
               <p title={`${rule.name}: opens an alert after ${duration(rule.seconds)}`}>{rule.summary}</p>
-              {found.state === 'ready' && rule.detail && <p className="small">{rule.detail}</p>}
+              {found.state === 'ready' && rule.detail && !rule.setting && <p className="small">{rule.detail}</p>}
             </div>
           </li>
         ))}
@@ -57,7 +65,6 @@ function Rules({ found }: { found: AlertRules }): ReactElement {
 export function AlertRulesCard({ service, org }: { service: Service; org: string }): ReactElement | null {
   const query = useQuery({ ...alertRulesQuery(service.id), enabled: service.state === 'present' })
   if (service.state !== 'present') return null
-  const { id, is_practice } = service.cluster
   return (
     <section className="card" aria-labelledby="alert-rules">
       <header>
@@ -71,9 +78,6 @@ export function AlertRulesCard({ service, org }: { service: Service; org: string
           {(found) => (
             <>
               {found.detail && <p className="dim">{found.detail}</p>}
-              {found.state === 'not_installed' && (
-                <MonitoringState cluster={id} org={org} isPractice={is_practice ?? false} />
-              )}
               {found.rules.length > 0 && <Rules found={found} />}
             </>
           )}

@@ -1,5 +1,5 @@
 /** Credentials: non-secret values are shown; secrets are masked, revealed for 30 s, or copied without revealing. */
-import { type ReactElement, useEffect, useState } from 'react'
+import { type ReactElement, type ReactNode, useEffect, useState } from 'react'
 import { Button } from '../../../components/button'
 import { CopyButton } from '../../../components/copy-button'
 import { Icon } from '../../../components/icon'
@@ -13,10 +13,15 @@ export function Credentials({
   service,
   keys,
   open,
+  title = 'Credentials',
+  children,
 }: {
   service: string
   keys: string[]
   open: Record<string, string>
+  title?: string
+  /** Further rows. */
+  children?: ReactNode
 }): ReactElement {
   const [shown, setShown] = useState<Record<string, string> | null>(null)
   const [busy, setBusy] = useState(false)
@@ -50,7 +55,7 @@ export function Credentials({
   return (
     <section className="card" aria-labelledby="credentials">
       <header>
-        <h2 id="credentials">Credentials</h2>
+        <h2 id="credentials">{title}</h2>
         <span className="faint small">{shown ? 'hidden again after 30 s' : 'access is recorded in Activity'}</span>
         <span className="end">
           {shown ? (
@@ -88,6 +93,7 @@ export function Credentials({
             />
           </div>
         ))}
+        {children}
       </div>
       {problem ? (
         <div className="pad">

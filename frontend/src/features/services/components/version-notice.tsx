@@ -26,7 +26,7 @@ export function VersionNotice({ service, org }: { service: Service; org: string 
       </div>
       <ButtonLink
         small
-        to="/o/$org/services/$id/values"
+        to="/o/$org/services/$id/settings/configuration"
         params={{ org, id: service.id }}
         search={{ do: 'change' as const }}
       >

@@ -126,12 +126,11 @@ test.each([
   expect(await panel('Current usage')).toHaveTextContent('0.3 cores of 1 core')
 })
 
-test('disabled metrics link to the values', async () => {
+test('disabled metrics have a button that turns them on', async () => {
   const hint = { code: 'metrics.off', detail: 'They are off.', setting: 'metrics.enabled' }
   answer('get', 'services/s1/metrics/', { ...metrics, hint })
   renderAt(address)
-  const link = await screen.findByRole('link', { name: /metrics\.enabled/ })
-  expect(link).toHaveAttribute('href', '/o/tern/services/s1/values?do=change')
+  expect(await screen.findByRole('button', { name: 'Turn on metrics' })).toBeEnabled()
   expect(screen.getByText(hint.detail)).toBeInTheDocument()
 })
 

@@ -1,7 +1,7 @@
-/** A service's metrics: panels on one time axis, refreshed while the page is visible. */
+/** A service's metrics: panels on one time axis, refreshed while the page is visible, and its alert rules. */
 import './metrics.css'
 import { keepPreviousData, useQuery } from '@tanstack/react-query'
-import { useNavigate, useParams, useSearch } from '@tanstack/react-router'
+import { useNavigate, useSearch } from '@tanstack/react-router'
 import { type ReactElement, useMemo, useState } from 'react'
 import type { MetricMark, Metrics, Service } from '../../../api/types'
 import { Button } from '../../../components/button'
@@ -10,16 +10,17 @@ import { RangeChoice } from '../../../components/range-choice'
 import { QueryView, SkeletonCard } from '../../../components/states'
 import { TextWithTimes } from '../../../components/time'
 import { useSharedCursor } from '../../../lib/cursor'
-import { serviceQuery } from '../../../lib/subjects'
 import { selectedSpan, spanQuery, type TimeSpan } from '../../../lib/time-span'
 import { metricsQuery } from '../api/get-metrics'
+import { AlertRulesCard } from '../components/alert-rules-card'
+import { useService } from '../use-service'
 import { CurrentUsageCard } from './components/current-usage-card'
-import { HintNote } from './components/hint-note'
 import { MarksCard } from './components/marks-card'
 import { Panel } from './components/panel'
+import { HintNote } from './hint-note'
 import { usePalette } from './palette'
 import { metricTexts } from './rules/texts'
-import { pollInterval } from './rules/view'
+import { hasPlots, pollInterval } from './rules/view'
 
 /** The view in the URL; each change adds a history entry. */
 function useView(): { view: TimeSpan; choose: (view: TimeSpan) => void } {
@@ -30,9 +31,6 @@ function useView(): { view: TimeSpan; choose: (view: TimeSpan) => void } {
     choose: (view) => void navigate({ to: '.', search: { ...view }, resetScroll: false }),
   }
 }
-
-const hasPlots = ({ state, panels }: Metrics): boolean =>
-  (state === 'ready' || state === 'simulated') && panels.length > 0
 
 /** The last response with plots, kept while monitoring is temporarily unreachable. */
 function useLastPlots(metrics: Metrics, key: string): Metrics | null {
@@ -59,7 +57,7 @@ function Plots({ metrics, service, org, view, choose }: Shown & { metrics: Metri
     operation
       ? void navigate({ to: '/o/$org/operations/$id', params: { org, id: operation } })
       : void navigate({
-          to: '/o/$org/services/$id/timeline',
+          to: '/o/$org/services/$id/activity',
           params: { org, id: service.id },
           search: { at: new Date(time * 1000).toISOString() },
         })
@@ -159,7 +157,7 @@ function MetricsTab({ service, org }: { service: Service; org: string }): ReactE
       <QueryView query={query} what="metrics" skeleton={<Waiting />}>
         {(metrics) => (
           <div className={`stack${isOld ? ' dimmed' : ''}`} aria-busy={isOld}>
-            <HintNote hint={metrics.hint} org={org} id={service.id} />
+            <HintNote hint={metrics.hint} />
             <Answer
               metrics={metrics}
               service={service}
@@ -171,6 +169,7 @@ function MetricsTab({ service, org }: { service: Service; org: string }): ReactE
           </div>
         )}
       </QueryView>
+      {!query.isPending && <AlertRulesCard service={service} org={org} />}
     </>
   )
 }
@@ -183,8 +182,7 @@ const Waiting = (): ReactElement => (
   </div>
 )
 
-export function MetricsPage(): ReactElement | null {
-  const { org, id } = useParams({ from: '/app/o/$org/services/$id/metrics' })
-  const { data: service } = useQuery(serviceQuery(id))
-  return service ? <MetricsTab key={id} service={service} org={org} /> : null
+export function MetricsPage(): ReactElement {
+  const { service, org } = useService()
+  return <MetricsTab key={service.id} service={service} org={org} />
 }

@@ -60,9 +60,9 @@ export function credentialTitle(key: string): string {
   return label.charAt(0).toUpperCase() + label.slice(1)
 }
 
-/** User names first, then secrets, as users type them. Machine-only keys (type, provider) are omitted. */
+/** The connection string, then the parts as users type them. Machine-only keys (type, provider) are omitted. */
 export function credentialOrder(keys: string[]): string[] {
-  const first = ['username', 'user', 'password', 'database', 'uri', 'jdbc-url', 'host', 'port']
+  const first = ['uri', 'username', 'user', 'password', 'database', 'host', 'port', 'jdbc-url']
   const place = (key: string) => (first.includes(key) ? first.indexOf(key) : first.length)
   return keys
     .filter((key) => key !== 'type' && key !== 'provider')

@@ -1,4 +1,4 @@
-/** The three summary facts of a service: requested, in progress and current state. */
+/** The size and the health of a service, in words. */
 
 import type { Service, VerdictName } from '../../../api/types'
 import { inLocalTime, moment } from '../../../lib/format'
@@ -11,10 +11,7 @@ function one(title: string): string {
 }
 
 /** "Standard, 3 brokers": the plan and the size. */
-export function desiredText(service: Pick<Service, 'desired' | 'scaling' | 'package' | 'update' | 'server_version'>): {
-  big: string
-  small: string
-} {
+export function sizeSummary(service: Pick<Service, 'desired' | 'scaling'>): string {
   const plan = service.desired.plan
     ? service.desired.plan.charAt(0).toUpperCase() + service.desired.plan.slice(1)
     : serviceTexts.customValues
@@ -22,11 +19,7 @@ export function desiredText(service: Pick<Service, 'desired' | 'scaling' | 'pack
     const n = service.desired.replicas[part.component] ?? part.replicas
     return `${n} ${n === 1 ? one(part.title.toLowerCase()) : part.title.toLowerCase()}`
   })
-  const update = service.update ? `. ${serviceTexts.updateAvailable(service.update.version)}` : ''
-  const version = service.server_version
-    ? serviceTexts.versions(service.server_version, service.desired.version)
-    : service.desired.version
-  return { big: [plan, ...sizes].join(', '), small: `${service.package.title} ${version}${update}` }
+  return [plan, ...sizes].join(', ')
 }
 
 /** Health for display; if the cluster is unreachable, the verdict is shown as last known. */

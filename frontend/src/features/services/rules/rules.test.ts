@@ -1,13 +1,12 @@
-import type { Connection, Operation, PlanResult, Pod, Scaling, ServiceObjects } from '../../../api/types'
+import type { Connection, PlanResult, Pod, Scaling, ServiceObjects } from '../../../api/types'
 import { isMask, redactMasks, withoutMasks } from '../../../lib/form/masks'
 import { choices, limitSentence, sizes } from '../../../lib/scaling'
-import { operationVerbs, sharedTexts } from '../../../lib/texts'
+import { sharedTexts } from '../../../lib/texts'
 import { changeRequest, draftOf, rebaseDraft } from './change'
 import { credentialOrder, credentialTitle, endpointLines, snippets, webAddress } from './connect'
-import { desiredText, healthView } from './facts'
+import { healthView, sizeSummary } from './facts'
 import { summarizePlan } from './plan-summary'
-import { currentActivity, recentLine } from './recent'
-import { changeTexts, credentialTexts, pastTexts, serviceTexts } from './texts'
+import { changeTexts, credentialTexts, serviceTexts } from './texts'
 import { groups, spreadText } from './topology'
 
 const now = Date.parse('2026-11-21T14:20:00')
@@ -25,27 +24,16 @@ const scaling = (over: Partial<Scaling> = {}): Scaling => ({
 })
 
 describe('desired state', () => {
-  test('shows the plan, the size and an available update', () => {
-    const service = {
-      desired: { version: '2.4.0', plan: 'standard', generation: 1, replicas: { broker: 3 } },
-      scaling: [scaling()],
-      package: { name: 'kafka', provider: 'anywhere', title: 'Kafka', icon_url: '', provider_name: 'Anywhere' },
-      update: { version: '2.4.1' },
-      server_version: '4.3.1',
-    }
-    expect(desiredText(service)).toEqual({
-      big: 'Standard, 3 brokers',
-      small: `Kafka ${serviceTexts.versions('4.3.1', '2.4.0')}. ${serviceTexts.updateAvailable('2.4.1')}`,
-    })
-    expect(desiredText({ ...service, server_version: '', update: null }).small).toBe('Kafka 2.4.0')
-    expect(
-      desiredText({ ...service, desired: { ...service.desired, plan: '', replicas: { broker: 1 } }, update: null }).big,
-    ).toBe(`${serviceTexts.customValues}, 1 broker`)
-    const copies = { ...service, scaling: [scaling({ title: 'Copies of each version' })], update: null }
-    expect(desiredText(copies).big).toBe('Standard, 3 copies of each version')
-    expect(desiredText({ ...copies, desired: { ...service.desired, replicas: { broker: 1 } } }).big).toBe(
-      'Standard, 1 copy of each version',
+  test('shows the plan and the size', () => {
+    const desired = { version: '2.4.0', plan: 'standard', generation: 1, replicas: { broker: 3 } }
+    const one = { ...desired, replicas: { broker: 1 } }
+    const copies = [scaling({ title: 'Copies of each version' })]
+    expect(sizeSummary({ desired, scaling: [scaling()] })).toBe('Standard, 3 brokers')
+    expect(sizeSummary({ desired: { ...one, plan: '' }, scaling: [scaling()] })).toBe(
+      `${serviceTexts.customValues}, 1 broker`,
     )
+    expect(sizeSummary({ desired, scaling: copies })).toBe('Standard, 3 copies of each version')
+    expect(sizeSummary({ desired: one, scaling: copies })).toBe('Standard, 1 copy of each version')
   })
 })
 
@@ -318,9 +306,9 @@ describe('connect', () => {
   })
   test('credentials are labelled and listed in the order of entry', () => {
     expect(credentialOrder(['uri', 'type', 'password', 'ca.crt', 'username', 'provider'])).toEqual([
+      'uri',
       'username',
       'password',
-      'uri',
       'ca.crt',
     ])
     expect(['uri', 'ca.crt', 'replication_password'].map(credentialTitle)).toEqual([
@@ -385,23 +373,4 @@ describe('secrets in values', () => {
       version: '1.1.0',
     })
   })
-})
-
-test('recent operations are described in the past tense', () => {
-  const operation = (kind: string, state: Operation['state'], title?: string) =>
-    ({ kind, state, error: title ? { title } : null }) as Operation
-  expect(recentLine(operation('scale', 'succeeded'))).toMatchObject({ text: pastTexts.scale, icon: 'scale' })
-  expect(recentLine(operation('install', 'failed', 'No node has room'))).toMatchObject({
-    text: serviceTexts.failed(operationVerbs.install.noun),
-    detail: 'No node has room',
-  })
-  expect(currentActivity(operation('change', 'failed', 'Quota used up'))).toEqual({
-    big: serviceTexts.idle,
-    small: serviceTexts.last(serviceTexts.failed(operationVerbs.change.noun), 'Quota used up'),
-  })
-  expect(currentActivity(operation('change', 'running'))).toEqual({
-    big: serviceTexts.inProgress(operationVerbs.change.noun),
-    small: '',
-  })
-  expect(currentActivity(null)).toEqual({ big: serviceTexts.idle, small: '' })
 })

@@ -34,7 +34,6 @@ export const serviceTexts = {
   requests: (sums: string[]) => `Requests ${sums.join(', ')}`,
   updateAvailable: (version: string) => `Package ${version} is available`,
   customValues: 'Custom values',
-  versions: (server: string, version: string) => `${server}, package ${version}`,
   onNode: (node: string) => `node ${node}`,
   noNode: 'not scheduled yet',
   restarts: (restarts: number) => count(restarts, 'restart'),
@@ -51,11 +50,6 @@ export const serviceTexts = {
   outside: 'from outside',
   foundAutomatically: 'found automatically',
   usedBy: 'Used by',
-  failed: (noun: string) => `${noun} failed`,
-  inProgress: (noun: string) => `${noun} in progress`,
-  idle: 'Nothing',
-  last: (what: string, detail: string) =>
-    `Last: ${what.charAt(0).toLowerCase()}${what.slice(1)}${detail ? `, ${detail}` : ''}`,
   upToDate: 'up to date',
   behind: (amount: string) => `${amount} behind`,
   follows: (service: string, channel: string) => `${service} follows ${channel || 'the newest version'}.`,
@@ -66,8 +60,12 @@ export const serviceTexts = {
   localAccess: 'On your machine',
   worksInside: 'inside the cluster',
   selected: (services: number) => `${count(services, 'service')} selected`,
-  requested: 'requested',
-  installed: 'installed',
+  requested: 'Requested',
+  installed: 'Installed',
+  rulesNeedMetrics: (rules: number) =>
+    `${count(rules, 'rule')} ${pluralize(rules, 'is', 'are')} not evaluated while the metrics of the service are off.`,
+  noRecentEvents: 'Nothing of note in the last 7 days.',
+  noMonitoring: 'Plots need monitoring on this cluster.',
 }
 
 /** What a plan does to an object. */
@@ -91,12 +89,19 @@ export const credentialTexts: Record<string, string> = {
   'jdbc-url': 'JDBC URL',
 }
 
-/** Labels for succeeded operations, by kind. */
-export const pastTexts: Record<string, string> = {
-  install: 'Installed',
-  change: 'Changed',
-  rollback: 'Rolled back',
-  scale: 'Scaled',
-  uninstall: 'Uninstalled',
-  retry: 'Retried',
+export const protectionTexts = {
+  noBackups: 'No backups',
+  backupsOff: 'If its volumes are lost, so is the data.',
+  backupsNotOffered: 'Its package offers none that the portal can take.',
+  noVolumes: 'It has no volumes to back up.',
+  noneTaken: 'Only on demand, and none is on record.',
+  lastBackup: (ago: string, limits: string) => `The last one was taken ${ago}. ${limits || 'There is no schedule.'}`,
+  failoverNotDeclared: 'This version of its package does not say.',
+  noChannel: 'No channel receives its alerts, so nobody is notified.',
+  muted: 'Nobody is notified until the mute ends.',
+  rulesNeedMonitoring: 'The alert rules of its package need monitoring.',
+  channels: (channels: number) => `Sent to ${count(channels, 'channel')}.`,
+  manualUpdates: (available?: string) =>
+    available ? `${serviceTexts.updateAvailable(available)}.` : 'You install new versions yourself.',
+  automaticUpdates: (window: string) => `When the publisher rolls one out${window && `: ${window}`}.`,
 }

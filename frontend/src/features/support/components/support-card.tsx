@@ -1,8 +1,9 @@
-/** On a service's page: requesting provider support, the messages, and the access log. */
+/** In a service's settings: requesting provider support, the messages, and the access log. */
 import { useQuery } from '@tanstack/react-query'
 import { type ReactElement, useState } from 'react'
 import type { SupportRequest } from '../../../api/types'
 import { Button } from '../../../components/button'
+import { SkeletonCard } from '../../../components/states'
 import { Moment, TimeAgo } from '../../../components/time'
 import { count } from '../../../lib/format'
 import { useMayChange } from '../../../lib/session'
@@ -28,11 +29,7 @@ function Views({ request }: { request: SupportRequest }): ReactElement {
   )
 }
 
-export function SupportCard({
-  service,
-}: {
-  service: { id: string; name: string; provider: string }
-}): ReactElement | null {
+export function SupportCard({ service }: { service: { id: string; name: string; provider: string } }): ReactElement {
   const mayChange = useMayChange()
   const [isOpen, setIsOpen] = useState(false)
   const query = serviceSupportQuery(service.id)
@@ -40,18 +37,18 @@ export function SupportCard({
   const newest = data?.[0]
   const { end } = useSupport(service.id)
   const send = useMessage({ id: newest?.id ?? '' }, query.queryKey)
-  if (isPending || (!newest && !mayChange)) return null
+  if (isPending) return <SkeletonCard lines={2} />
   return (
     <section className="card" aria-labelledby="support">
       <header>
         <h2 id="support">Support</h2>
         {mayChange &&
           (newest?.is_open ? (
-            <Button small busy={end.isPending} onClick={() => end.mutate(newest.id)}>
+            <Button small className="end" busy={end.isPending} onClick={() => end.mutate(newest.id)}>
               End
             </Button>
           ) : (
-            <Button small onClick={() => setIsOpen(true)}>
+            <Button small className="end" onClick={() => setIsOpen(true)}>
               Ask for support
             </Button>
           ))}
@@ -73,7 +70,10 @@ export function SupportCard({
             <Views request={newest} />
           </>
         ) : (
-          <p className="dim">Show this service to {service.provider}, who publishes the package, for a limited time.</p>
+          <p className="dim">
+            Show this service to {service.provider}, who publishes the package, for a limited time.
+            {!mayChange && ' Owners and members can ask for support.'}
+          </p>
         )}
       </div>
       {isOpen && (

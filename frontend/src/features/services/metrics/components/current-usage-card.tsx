@@ -1,5 +1,5 @@
 /** A service's current usage; available without monitoring. */
-import type { ReactElement, ReactNode } from 'react'
+import type { ReactElement } from 'react'
 import type { MetricsNow } from '../../../../api/types'
 import { Meter } from '../../../../components/meter'
 import { usageLines, volumeWarningRatio } from '../rules/usage'
@@ -27,12 +27,11 @@ export function UsageMeters({ now }: { now: MetricsNow }): ReactElement {
   )
 }
 
-export function CurrentUsageCard({ now, children }: { now: MetricsNow; children?: ReactNode }): ReactElement {
+export function CurrentUsageCard({ now }: { now: MetricsNow }): ReactElement {
   return (
     <section className="card" aria-labelledby="usage">
       <header>
         <h2 id="usage">Current usage</h2>
-        {children}
       </header>
       <div className="pad">
         <UsageMeters now={now} />

@@ -52,7 +52,7 @@ function Mark({ mark, org, service }: { mark: MetricMark; org: string; service: 
           </Link>
         ) : (
           <Link
-            to="/o/$org/services/$id/timeline"
+            to="/o/$org/services/$id/activity"
             params={{ org, id: service }}
             search={{ at: new Date(mark.time * 1000).toISOString() }}
           >

@@ -19,6 +19,8 @@ export interface SharedPanelProps {
   palette: Palette
   cursor: SharedCursor
   acts: PlotActions
+  /** Only the title, the current value and a low plot. */
+  isSmall?: boolean
 }
 
 /** A plot's scale; it only grows while the range length stays the same. */
@@ -39,7 +41,7 @@ function Body({
   common: SharedPanelProps
   sentenceId: string
 }): ReactElement {
-  const { times, ends, marks, palette, cursor, acts } = common
+  const { times, ends, marks, palette, cursor, acts, isSmall } = common
   const lines = useMemo(() => linesOf(panel), [panel])
   const scale = useScale(lines, panel.unit, Math.round(ends[1] - ends[0]))
   const newest = summaryOf(panel)?.at ?? times.length - 1
@@ -51,15 +53,18 @@ function Body({
         drawn={{ kind: panel.kind, unit: panel.unit, lines, times, ends, scale, marks, palette }}
         cursor={cursor}
         acts={acts}
+        height={isSmall ? 96 : undefined}
       />
-      <Legend
-        lines={lines}
-        unit={panel.unit}
-        times={times}
-        newest={newest}
-        cursor={cursor}
-        isFar={(line) => isOffScale(line, lines)}
-      />
+      {!isSmall && (
+        <Legend
+          lines={lines}
+          unit={panel.unit}
+          times={times}
+          newest={newest}
+          cursor={cursor}
+          isFar={(line) => isOffScale(line, lines)}
+        />
+      )}
     </>
   )
 }
@@ -78,7 +83,7 @@ export function Panel({ panel, common }: { panel: MetricPanel; common: SharedPan
   const [isTable, setTable] = useState(false)
   const id = useId()
   const summary = useMemo(() => summaryOf(panel), [panel])
-  const { times } = common
+  const { times, isSmall } = common
   return (
     <section className="card plot panel" aria-labelledby={id}>
       <div className="top-line">
@@ -86,15 +91,20 @@ export function Panel({ panel, common }: { panel: MetricPanel; common: SharedPan
         {summary && (
           <span className="now" aria-hidden="true">
             {formatValue(summary.now, panel.unit)}
-            {summary.label && <small> {summary.label}</small>}
+            {summary.label && !isSmall && <small> {summary.label}</small>}
           </span>
         )}
       </div>
-      {panel.help && <p className="small dim">{panel.help}</p>}
+      {panel.help && !isSmall && <p className="small dim">{panel.help}</p>}
       {!summary && <p className="no-values dim">{panel.problem || 'No data in this time range.'}</p>}
       {summary && isTable && <PanelTable panel={panel} times={times} />}
       {summary && !isTable && <Body panel={panel} common={common} sentenceId={`${id}-summary`} />}
-      {summary && (
+      {summary && isSmall && (
+        <div className="vh">
+          <Summary id={`${id}-summary`} parts={sentence(summary, panel, times, Date.now())} />
+        </div>
+      )}
+      {summary && !isSmall && (
         <div className="row apart small dim panel-foot">
           <Summary id={`${id}-summary`} parts={sentence(summary, panel, times, Date.now())} />
           <button type="button" className="link-btn nowrap" aria-describedby={id} onClick={() => setTable(!isTable)}>

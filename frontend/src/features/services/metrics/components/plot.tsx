@@ -7,7 +7,6 @@ import { type SharedCursor, useCursorAt } from '../../../../lib/cursor'
 import { columns, type PlotState, plotOptions } from '../plot-options'
 import { markAt, screenReaderText } from '../rules/summary'
 
-const height = 140
 /** The hit radius of a mark, in pixels. */
 const reach = 8
 const keyMoves: Record<string, (at: number, last: number) => number> = {
@@ -30,7 +29,7 @@ export interface PlotActions {
 }
 
 /** A panel's uPlot instance: recreated when the lines change, otherwise only updated with new data. */
-function useUPlot(drawn: PlotState, cursor: SharedCursor, acts: PlotActions) {
+function useUPlot(drawn: PlotState, cursor: SharedCursor, acts: PlotActions, height: number) {
   const host = useRef<HTMLDivElement>(null)
   const plot = useRef<uPlot | null>(null)
   const latest = useRef({ drawn, acts })
@@ -93,14 +92,16 @@ export function Plot({
   drawn,
   cursor,
   acts,
+  height = 140,
 }: {
   title: string
   describedBy: string
   drawn: PlotState
   cursor: SharedCursor
   acts: PlotActions
+  height?: number
 }): ReactElement {
-  const { host, plot } = useUPlot(drawn, cursor, acts)
+  const { host, plot } = useUPlot(drawn, cursor, acts, height)
   const at = useCursorAt(cursor)
   const { times, lines, marks } = drawn
   const last = times.length - 1
@@ -126,6 +127,7 @@ export function Plot({
     <div
       ref={host}
       className="plot-area"
+      style={{ height }}
       role="slider"
       tabIndex={0}
       aria-label={`${title}, by time`}

@@ -1,5 +1,9 @@
-/** The polling interval of the metrics page. */
+/** Whether there are plots, and the polling interval of the metrics page. */
+import type { Metrics } from '../../../../api/types'
 import type { TimeSpan } from '../../../../lib/time-span'
+
+export const hasPlots = ({ state, panels }: Metrics): boolean =>
+  (state === 'ready' || state === 'simulated') && panels.length > 0
 
 /** The polling interval in milliseconds; a range in the past does not change. */
 export function pollInterval(view: TimeSpan, state: string | undefined, step: number | undefined): number | false {

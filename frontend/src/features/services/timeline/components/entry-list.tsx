@@ -21,7 +21,12 @@ const shapes: Record<EntryKind, IconName> = {
   log: 'terminal',
 }
 
-function Title({ entry, org }: { entry: TimelineEntry; org: string }): ReactElement {
+export function EntryIcon({ entry }: { entry: TimelineEntry }): ReactElement {
+  const verdict = entry.verdict ?? severityVerdict[entry.severity]
+  return verdict ? <VerdictIcon verdict={verdict} label={verdict} /> : <Icon name={shapes[entry.kind]} />
+}
+
+export function EntryTitle({ entry, org }: { entry: TimelineEntry; org: string }): ReactElement {
   if (entry.operation) {
     return (
       <Link to="/o/$org/operations/$id" params={{ org, id: entry.operation }}>
@@ -59,7 +64,6 @@ function Row({
   isSelected: boolean
   onMoment: (at: number) => void
 }): ReactElement {
-  const verdict = entry.verdict ?? severityVerdict[entry.severity]
   return (
     <li className={isSelected ? 'selected' : undefined}>
       <button
@@ -71,9 +75,9 @@ function Row({
       >
         <Instant at={entry.at} />
       </button>
-      {verdict ? <VerdictIcon verdict={verdict} label={verdict} /> : <Icon name={shapes[entry.kind]} />}
+      <EntryIcon entry={entry} />
       <div className="break">
-        <Title entry={entry} org={org} />
+        <EntryTitle entry={entry} org={org} />
         {entry.count > 1 && entry.kind !== 'log' && (
           <>
             {' '}

@@ -1,21 +1,22 @@
 /** The revisions of a service; a rollback shows its plan first. */
 import { useQuery } from '@tanstack/react-query'
-import { Link, useParams } from '@tanstack/react-router'
+import { Link } from '@tanstack/react-router'
 import { type ReactElement, useState } from 'react'
-import type { Revision } from '../../api/types'
-import { Button } from '../../components/button'
-import { Empty, QueryView, SkeletonCard } from '../../components/states'
-import { TableHead } from '../../components/table-head'
-import { TimeAgo } from '../../components/time'
-import { Verdict } from '../../components/verdict'
-import { useBaseGeneration } from '../../lib/base-generation'
-import { useFollow } from '../../lib/follow'
-import { kindLabel } from '../../lib/operations'
-import { useMayChange } from '../../lib/session'
-import { serviceQuery } from '../../lib/subjects'
-import { historyQuery } from './api/get-history'
-import { useRollbackService } from './api/rollback-service'
-import { PlanDialog } from './components/plan-dialog'
+import type { Revision, Service } from '../../../api/types'
+import { Button } from '../../../components/button'
+import { Empty, QueryView, SkeletonCard } from '../../../components/states'
+import { TableHead } from '../../../components/table-head'
+import { TimeAgo } from '../../../components/time'
+import { Verdict } from '../../../components/verdict'
+import { useBaseGeneration } from '../../../lib/base-generation'
+import { useFollow } from '../../../lib/follow'
+import { kindLabel } from '../../../lib/operations'
+import { useMayChange } from '../../../lib/session'
+import { historyQuery } from '../api/get-history'
+import { useRollbackService } from '../api/rollback-service'
+import { PlanDialog } from './plan-dialog'
+
+const newest = 4
 
 const statuses = {
   current: { verdict: 'healthy', word: 'Current' },
@@ -82,23 +83,31 @@ function Row({
   )
 }
 
-export function HistoryPage(): ReactElement {
-  const { org, id } = useParams({ from: '/app/o/$org/services/$id' })
+export function RevisionsCard({ service, org }: { service: Service; org: string }): ReactElement {
+  const { id } = service
+  const [isWhole, setWhole] = useState(false)
   const query = useQuery(historyQuery(id))
   const mayChange = useMayChange()
   const follow = useFollow(org)
   const rollback = useRollbackService(id)
   const [chosen, setChosen] = useState<number | null>(null)
-  const { data: service } = useQuery(serviceQuery(id))
-  const [seen, setSeen] = useBaseGeneration(chosen !== null, service?.desired.generation ?? 0)
+  const [seen, setSeen] = useBaseGeneration(chosen !== null, service.desired.generation)
   return (
     <>
-      {!mayChange && <p className="small dim">Owners and members of this organization can roll back.</p>}
-      <section className="card" aria-label="Revisions">
+      <section className="card" aria-labelledby="revisions">
+        <header>
+          <h2 id="revisions">Revisions</h2>
+          {!mayChange && <span className="small dim">Owners and members of this organization can roll back.</span>}
+          {query.data && query.data.length > newest && (
+            <button type="button" className="link-btn small end" onClick={() => setWhole(!isWhole)}>
+              {isWhole ? `Show the newest ${newest}` : `Show all ${query.data.length} revisions`}
+            </button>
+          )}
+        </header>
         <QueryView
           query={query}
-          what="the history"
-          skeleton={<SkeletonCard lines={5} />}
+          what="the revisions"
+          skeleton={<SkeletonCard lines={2} />}
           isEmpty={(revisions) => revisions.length === 0}
           empty={<Empty title="No revision yet">Each install, change, scale and rollback creates a revision.</Empty>}
         >
@@ -106,7 +115,7 @@ export function HistoryPage(): ReactElement {
             <table className="flat">
               <TableHead columns={['Revision', 'State', 'Version', 'When', 'Operation']} />
               <tbody>
-                {revisions.map((revision) => (
+                {(isWhole ? revisions : revisions.slice(0, newest)).map((revision) => (
                   <Row
                     key={revision.revision}
                     revision={revision}

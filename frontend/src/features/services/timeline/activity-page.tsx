@@ -1,15 +1,16 @@
-/** The timeline of a service: what happened, on one time axis and as a list, with a link to each moment. */
+/** A service's activity: its revisions, and what happened on one time axis and as a list. */
 import './timeline.css'
 import { keepPreviousData, useQuery } from '@tanstack/react-query'
-import { useNavigate, useParams, useRouter, useSearch } from '@tanstack/react-router'
-import { type ReactElement, useMemo, useState } from 'react'
+import { useNavigate, useRouter, useSearch } from '@tanstack/react-router'
+import { Fragment, type ReactElement, useMemo, useState } from 'react'
 import type { Timeline } from '../../../api/types'
 import { CopyButton } from '../../../components/copy-button'
 import { RangeChoice } from '../../../components/range-choice'
 import { QueryView, SkeletonCard } from '../../../components/states'
-import { serviceQuery } from '../../../lib/subjects'
 import { selectedSpan, spanQuery } from '../../../lib/time-span'
 import { timelineQuery } from '../api/get-timeline'
+import { RevisionsCard } from '../components/revisions-card'
+import { useService } from '../use-service'
 import { EntryList } from './components/entry-list'
 import { Lanes } from './components/lanes'
 import { MomentCard } from './components/moment-card'
@@ -38,7 +39,7 @@ function Limits({ timeline, logs }: { timeline: Timeline; logs: string }): React
 }
 
 function TimelineTab({ id, org, created }: { id: string; org: string; created: string }): ReactElement {
-  const search = useSearch({ from: '/app/o/$org/services/$id/timeline' })
+  const search = useSearch({ from: '/app/o/$org/services/$id/activity' })
   const navigate = useNavigate()
   const router = useRouter()
   const [isFree, setFree] = useState(false)
@@ -134,8 +135,12 @@ const Waiting = (): ReactElement => (
   </>
 )
 
-export function TimelinePage(): ReactElement | null {
-  const { org, id } = useParams({ from: '/app/o/$org/services/$id/timeline' })
-  const { data: service } = useQuery(serviceQuery(id))
-  return service ? <TimelineTab key={id} id={id} org={org} created={service.created_at} /> : null
+export function ActivityPage(): ReactElement {
+  const { service, org } = useService()
+  return (
+    <Fragment key={service.id}>
+      <RevisionsCard service={service} org={org} />
+      <TimelineTab id={service.id} org={org} created={service.created_at} />
+    </Fragment>
+  )
 }

@@ -7,7 +7,7 @@ import { service } from '../../../test/service'
 import { timelineTexts } from './rules/texts'
 import { kinds } from './rules/view'
 
-const address = '/o/tern/services/s1/timeline'
+const address = '/o/tern/services/s1/activity'
 const minute = 60_000
 const end = Math.floor(Date.now() / minute) * minute
 const at = (minutes: number) => new Date(end - minutes * minute).toISOString()
@@ -55,7 +55,7 @@ const logs: Timeline = {
 }
 
 beforeAll(async () => {
-  await Promise.all([import('./timeline-page'), import('../service-layout')])
+  await Promise.all([import('./activity-page'), import('../service-layout')])
 }, 60_000)
 
 const answerWith = (found: Timeline) =>

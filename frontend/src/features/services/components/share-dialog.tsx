@@ -1,16 +1,11 @@
 /** Shares a service under a domain: prompts for it, shows the plan, then applies the change. */
 
 import { useQuery } from '@tanstack/react-query'
-import { useNavigate, useSearch } from '@tanstack/react-router'
 import { type FormEvent, type ReactElement, useId, useState } from 'react'
 import type { DomainRequest, Gateways, Service, ServiceDomain } from '../../../api/types'
 import { Button } from '../../../components/button'
 import { Dialog } from '../../../components/dialog'
 import { Field } from '../../../components/field'
-import { Icon } from '../../../components/icon'
-import { useBaseGeneration } from '../../../lib/base-generation'
-import { useFollow } from '../../../lib/follow'
-import { useChangeService } from '../api/change-service'
 import { connectionQuery } from '../api/get-connection'
 import { gatewaysQuery } from '../api/get-gateways'
 import { issuersQuery } from '../api/get-issuers'
@@ -23,8 +18,8 @@ import {
   sharingErrors,
 } from '../rules/sharing'
 import { serviceTexts } from '../rules/texts'
+import { ChangeDialog } from './change-dialog'
 import { DnsRecords } from './dns-records'
-import { PlanDialog } from './plan-dialog'
 
 function Certificate({
   service,
@@ -185,44 +180,30 @@ function ShareForm({
   )
 }
 
-export function ShareButton({ service, org }: { service: Service; org: string }): ReactElement | null {
+export function ShareDialog({
+  service,
+  org,
+  onClose,
+}: {
+  service: Service
+  org: string
+  onClose: () => void
+}): ReactElement | null {
   const { data } = useQuery(connectionQuery(service.id))
-  const navigate = useNavigate()
-  const opened = useSearch({ from: '/app/o/$org/services/$id' }).do === 'share'
-  const setOpened = (open: boolean) =>
-    void navigate({ to: '.', search: (others) => ({ ...others, do: open ? 'share' : undefined }), replace: !open })
   const [requested, setRequested] = useState<DomainRequest | null>()
-  const [seen, setSeen] = useBaseGeneration(opened, service.desired.generation)
-  const follow = useFollow(org)
-  const change = useChangeService(service.id)
   if (!data?.domain) return null
-  const close = () => {
-    setOpened(false)
-    setRequested(undefined)
-    change.reset()
-  }
-  const request = !opened || requested === undefined ? null : { domain: requested, merge: true }
+  const request = requested === undefined ? null : { domain: requested, merge: true }
   return (
     <>
-      <Button onClick={() => setOpened(true)}>
-        <Icon name="external" />
-        Share the address
-      </Button>
-      {opened && !request && <ShareForm service={service} domain={data.domain} onAsk={setRequested} onClose={close} />}
-      <PlanDialog
+      {!request && <ShareForm service={service} domain={data.domain} onAsk={setRequested} onClose={onClose} />}
+      <ChangeDialog
+        service={service}
+        org={org}
         title={requested ? `Share ${service.name} at ${requested.host}` : `Stop sharing ${service.name}`}
-        service={service.id}
-        request={request}
-        seen={seen}
         verb={requested ? 'Share' : 'Stop sharing'}
-        busy={change.isPending}
-        problem={change.error}
-        onTop={(generation) => {
-          change.reset()
-          setSeen(generation)
-        }}
-        onClose={close}
-        onApply={() => request && follow(change.mutateAsync({ request, seen }))}
+        request={request}
+        isEditing
+        onClose={onClose}
       />
     </>
   )

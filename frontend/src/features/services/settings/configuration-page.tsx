@@ -1,35 +1,32 @@
-/** Values: the user's values, the effective values, and the form to change them. */
+/** Configuration: the user's values, the effective values, and the form to change them. */
 import { useQuery } from '@tanstack/react-query'
-import { useNavigate, useParams, useSearch } from '@tanstack/react-router'
 import { lazy, type ReactElement, Suspense } from 'react'
-import { Button, ButtonLink } from '../../components/button'
-import { CodeBlock } from '../../components/code-block'
-import { Icon } from '../../components/icon'
-import { QueryView, SkeletonCard } from '../../components/states'
-import type { Schema } from '../../lib/form/fields'
-import { redactMasks } from '../../lib/form/masks'
-import { toYaml } from '../../lib/form/yaml'
-import { serviceValuesQuery } from '../../lib/service-values'
-import { useMayChange } from '../../lib/session'
-import { serviceQuery } from '../../lib/subjects'
-import { customValues } from './rules/custom-values'
+import { Button, ButtonLink } from '../../../components/button'
+import { CodeBlock } from '../../../components/code-block'
+import { Icon } from '../../../components/icon'
+import { QueryView, SkeletonCard } from '../../../components/states'
+import type { Schema } from '../../../lib/form/fields'
+import { redactMasks } from '../../../lib/form/masks'
+import { toYaml } from '../../../lib/form/yaml'
+import { serviceValuesQuery } from '../../../lib/service-values'
+import { useMayChange } from '../../../lib/session'
+import { customValues } from '../rules/custom-values'
+import { useDialog } from '../use-dialog'
+import { useService } from '../use-service'
 
 /** The form is large, so it is lazy-loaded. */
-const ChangeForm = lazy(() => import('./components/change-form').then((module) => ({ default: module.ChangeForm })))
+const ChangeForm = lazy(() => import('../components/change-form').then((module) => ({ default: module.ChangeForm })))
 
-export function ValuesPage(): ReactElement | null {
-  const { org, id } = useParams({ from: '/app/o/$org/services/$id' })
-  const { do: doing } = useSearch({ from: '/app/o/$org/services/$id' })
-  const navigate = useNavigate()
+export function ConfigurationPage(): ReactElement {
+  const { service, org } = useService()
+  const { id } = service
+  const { opened, close } = useDialog()
   const mayChange = useMayChange()
-  const { data: service } = useQuery(serviceQuery(id))
   const query = useQuery(serviceValuesQuery(id))
-  if (!service) return null
-  const close = () => void navigate({ to: '/o/$org/services/$id/values', params: { org, id }, search: {} })
   return (
     <QueryView query={query} what="the values" skeleton={<SkeletonCard lines={8} />}>
       {(values) => {
-        if (doing === 'change' && mayChange && service.state === 'present')
+        if (opened.do === 'change' && mayChange && service.state === 'present')
           return (
             <Suspense fallback={<SkeletonCard lines={8} />}>
               <ChangeForm service={service} now={values} org={org} onCancel={close} />
@@ -48,7 +45,12 @@ export function ValuesPage(): ReactElement | null {
                 {service.state === 'present' &&
                   (mayChange ? (
                     <span className="end">
-                      <ButtonLink small to="/o/$org/services/$id/values" params={{ org, id }} search={{ do: 'change' }}>
+                      <ButtonLink
+                        small
+                        to="/o/$org/services/$id/settings/configuration"
+                        params={{ org, id }}
+                        search={{ do: 'change' }}
+                      >
                         <Icon name="edit" />
                         Change
                       </ButtonLink>

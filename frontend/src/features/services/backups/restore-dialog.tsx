@@ -1,0 +1,87 @@
+/** Restores a service's backups as a new service, at the latest state or at a point in time. */
+import { type FormEvent, type ReactElement, useState } from 'react'
+import { asProblem } from '../../../api/client'
+import type { Backups, Service } from '../../../api/types'
+import { Dialog, FormFooter } from '../../../components/dialog'
+import { Field } from '../../../components/field'
+import { ProblemPanel } from '../../../components/problem-panel'
+import { useFollow } from '../../../lib/follow'
+import { setPath } from '../../../lib/form/values'
+import { twoDigits } from '../../../lib/format'
+import { toLocalField } from '../../../lib/mutes'
+import { useRestoreAsNew } from '../api/protection'
+import { timeText } from '../timeline/rules/view'
+import { backupTexts } from './rules/texts'
+
+const withSeconds = (ms: number) => `${toLocalField(ms)}:${twoDigits(new Date(ms).getSeconds())}`
+
+export function RestoreDialog({
+  service,
+  org,
+  restore,
+  at,
+  onClose,
+}: {
+  service: Service
+  org: string
+  restore: NonNullable<Backups['restore']>
+  /** The time of the chosen backup; empty for the latest state. */
+  at: string
+  onClose: () => void
+}): ReactElement {
+  const [name, setName] = useState(`${service.name}-restored`)
+  const [isLatest, setLatest] = useState(at === '')
+  const [time, setTime] = useState(() => withSeconds(at ? Date.parse(at) : Date.now()))
+  const install = useRestoreAsNew(service, org)
+  const follow = useFollow(org)
+  const problem = install.error ? asProblem(install.error) : null
+  const submit = (event: FormEvent) => {
+    event.preventDefault()
+    const values = isLatest ? restore.values : setPath(restore.values, restore.time, timeText(Date.parse(time)))
+    follow(install.mutateAsync({ name: name.trim(), values }))
+  }
+  return (
+    <Dialog title={`Restore ${service.name}`} opened onClose={onClose} size="36rem">
+      <form className="stack" onSubmit={submit}>
+        <p className="dim">{backupTexts.untouched(service.name)}</p>
+        <Field
+          label="Name of the new service"
+          required
+          spellCheck={false}
+          value={name}
+          errors={problem?.fields.name}
+          onChange={(event) => setName(event.target.value)}
+        />
+        {restore.time && (
+          <fieldset className="stack" style={{ '--gap': 'var(--aw-2)' }}>
+            <legend className="vh">What to restore</legend>
+            <label className="row">
+              <input type="radio" name="state" checked={isLatest} onChange={() => setLatest(true)} />
+              <span>The latest state</span>
+            </label>
+            <label className="row">
+              <input type="radio" name="state" checked={!isLatest} onChange={() => setLatest(false)} />
+              <span>A point in time</span>
+            </label>
+          </fieldset>
+        )}
+        {!isLatest && (
+          <Field
+            label="Time"
+            type="datetime-local"
+            step={1}
+            required
+            max={withSeconds(Date.now())}
+            value={time}
+            help={backupTexts.needsLaterWrite}
+            onChange={(event) => setTime(event.target.value)}
+          />
+        )}
+        {problem && !problem.fields.name ? <ProblemPanel problem={problem} alert /> : null}
+        <FormFooter busy={install.isPending} onCancel={onClose}>
+          Restore
+        </FormFooter>
+      </form>
+    </Dialog>
+  )
+}

@@ -1,0 +1,125 @@
+/** The buttons in a service's header: Open, Connect and the menu of actions. */
+import { useQuery } from '@tanstack/react-query'
+import { useLocation, useNavigate } from '@tanstack/react-router'
+import type { ReactElement } from 'react'
+import type { Service } from '../../../api/types'
+import { Button, ButtonLink } from '../../../components/button'
+import { Icon } from '../../../components/icon'
+import { Menu, type MenuItem } from '../../../components/menu'
+import { OpenButton } from '../../../components/open-button'
+import { isActive } from '../../../lib/operations'
+import { referenceOf } from '../../../lib/packages'
+import { pagesQuery } from '../../../lib/service-pages'
+import { isNotInstalled, needsRetry } from '../../../lib/services'
+import { useMayChange } from '../../../lib/session'
+import { historyQuery } from '../api/get-history'
+import { proceduresQuery } from '../api/procedures'
+import { protectionQuery } from '../api/protection'
+import { useDialog } from '../use-dialog'
+
+function ActionsMenu({ service, org }: { service: Service; org: string }): ReactElement {
+  const procedures = useQuery(proceduresQuery(service.id)).data?.results ?? []
+  const backups = useQuery(protectionQuery(service.id)).data?.backups
+  const { data: revisions } = useQuery({ ...historyQuery(service.id), enabled: service.desired.generation > 1 })
+  const navigate = useNavigate()
+  const { open } = useDialog()
+  const params = { org, id: service.id }
+  const refused = useMayChange() ? undefined : 'Owners and members can do this'
+  const busy = isActive(service.operation) ? 'Another operation is in progress' : undefined
+  const isInstalled = !isNotInstalled(service)
+  const items: (MenuItem | false)[] = [
+    needsRetry(service) && { label: 'Retry', icon: 'restart', onSelect: () => open({ do: 'retry' }) },
+    isInstalled && { label: 'Restart', icon: 'restart', disabled: busy, onSelect: () => open({ do: 'restart' }) },
+    service.scaling.length > 0 && {
+      label: 'Scale',
+      icon: 'scale',
+      onSelect: () => void navigate({ to: '/o/$org/services/$id/settings/plan', params }),
+    },
+    backups?.state === 'off' && {
+      label: 'Turn on backups',
+      icon: 'shield',
+      onSelect: () => void navigate({ to: '/o/$org/services/$id/backups', params, search: { do: 'backups' } }),
+    },
+    ...procedures.map(({ name, title }): MenuItem | false =>
+      name === 'restore' && backups?.restore
+        ? {
+            label: 'Restore',
+            icon: 'play',
+            onSelect: () => void navigate({ to: '/o/$org/services/$id/backups', params }),
+          }
+        : isInstalled && { label: title, icon: 'play', disabled: busy, onSelect: () => open({ run: name }) },
+    ),
+    service.update !== null && {
+      label: `Upgrade to ${service.update.version}`,
+      icon: 'up',
+      onSelect: () =>
+        void navigate({ to: '/o/$org/services/$id/settings/configuration', params, search: { do: 'change' } }),
+    },
+    (revisions ?? []).some((one) => one.status !== 'current' && one.can_roll_back) && {
+      label: 'Roll back',
+      icon: 'back',
+      onSelect: () => void navigate({ to: '/o/$org/services/$id/activity', params }),
+    },
+    { label: 'Mute alerts', icon: 'bell', onSelect: () => open({ do: 'mute' }) },
+  ]
+  return (
+    <Menu
+      label="Actions"
+      items={items.flatMap((item) => (item ? [{ ...item, disabled: refused ?? item.disabled }] : []))}
+    >
+      <Button>
+        Actions <Icon name="down" />
+      </Button>
+    </Menu>
+  )
+}
+
+export function ServiceActions({
+  service,
+  org,
+  canConnect,
+}: {
+  service: Service
+  org: string
+  canConnect: boolean
+}): ReactElement | null {
+  const { data: pages } = useQuery({ ...pagesQuery(service.id), enabled: service.state === 'present' })
+  const tab = useLocation({ select: (location) => location.pathname.split(service.id)[1] ?? '' })
+  const mayChange = useMayChange()
+  if (service.state === 'uninstalled') {
+    return mayChange ? (
+      <ButtonLink
+        variant="main"
+        to="/o/$org/catalogue/$package/install"
+        params={{ org, package: referenceOf(service.package) }}
+        search={{
+          plan: service.plan || undefined,
+          cluster: service.cluster.id,
+          name: service.name,
+          namespace: service.namespace,
+          from: service.id,
+        }}
+      >
+        <Icon name="plus" />
+        Install again
+      </ButtonLink>
+    ) : null
+  }
+  const opens = Boolean(pages?.results.length && !pages.refusal)
+  return (
+    <>
+      {pages && <OpenButton pages={pages} />}
+      {canConnect && !opens && !tab.startsWith('/connect') && (
+        <ButtonLink
+          variant={/^\/(settings|backups)/.test(tab) ? 'plain' : 'main'}
+          to="/o/$org/services/$id/connect"
+          params={{ org, id: service.id }}
+        >
+          <Icon name="link" />
+          Connect
+        </ButtonLink>
+      )}
+      <ActionsMenu service={service} org={org} />
+    </>
+  )
+}

@@ -1,0 +1,69 @@
+/** A service's settings: the list of sections, and those that are a single card. */
+import { Outlet, useLocation } from '@tanstack/react-router'
+import type { ReactElement } from 'react'
+import { Button } from '../../../components/button'
+import { SettingsLayout } from '../../../components/settings-layout'
+import { useMayChange } from '../../../lib/session'
+import { SupportCard } from '../../support'
+import { UpdatesCard } from '../components/updates-card'
+import { useDialog } from '../use-dialog'
+import { useService } from '../use-service'
+
+const sections = [
+  { label: 'General', to: '/o/$org/services/$id/settings', outlasts: true },
+  { label: 'Plan and storage', to: '/o/$org/services/$id/settings/plan', outlasts: false },
+  { label: 'Configuration', to: '/o/$org/services/$id/settings/configuration', outlasts: true },
+  { label: 'Automation', to: '/o/$org/services/$id/settings/automation', outlasts: false },
+  { label: 'Networking', to: '/o/$org/services/$id/settings/networking', outlasts: false },
+  { label: 'Support', to: '/o/$org/services/$id/settings/support', outlasts: false },
+  { label: 'Danger zone', to: '/o/$org/services/$id/settings/danger-zone', outlasts: false },
+] as const
+
+/** An uninstalled service keeps only the sections that outlast it. */
+export function SettingsPage(): ReactElement {
+  const { service, org } = useService()
+  const path = useLocation({ select: ({ pathname }) => pathname })
+  const isChanging = useDialog().opened.do === 'change' && path.endsWith('/configuration')
+  const isPresent = service.state === 'present'
+  // The form and its YAML need the whole width.
+  if (useMayChange() && isPresent && isChanging) return <Outlet />
+  const shown = sections.filter(({ outlasts }) => isPresent || outlasts)
+  const hasSection = isPresent || shown.some(({ to }) => path.endsWith(to.slice(to.lastIndexOf('/'))))
+  return (
+    <SettingsLayout
+      label="Service settings"
+      sections={shown.map(({ label, to }) => ({ label, link: { to, params: { org, id: service.id } } }))}
+    >
+      {hasSection ? <Outlet /> : <p className="dim">This section applies only to an installed service.</p>}
+    </SettingsLayout>
+  )
+}
+
+export function AutomationPage(): ReactElement {
+  return <UpdatesCard {...useService()} />
+}
+
+export function SupportPage(): ReactElement {
+  const { service } = useService()
+  return <SupportCard service={{ id: service.id, name: service.name, provider: service.package.provider_name }} />
+}
+
+export function DangerZonePage(): ReactElement {
+  const { service } = useService()
+  const { open } = useDialog()
+  const mayChange = useMayChange()
+  return (
+    <section className="card" aria-labelledby="uninstall">
+      <header>
+        <h2 id="uninstall">Uninstall {service.name}</h2>
+        <Button small variant="danger" className="end" disabled={!mayChange} onClick={() => open({ do: 'uninstall' })}>
+          Uninstall
+        </Button>
+      </header>
+      <p className="pad dim">
+        It stops and is removed from {service.cluster.name}. Its volumes are kept unless you choose to delete them.
+        {!mayChange && ' Owners and members can do this.'}
+      </p>
+    </section>
+  )
+}

@@ -1,0 +1,10 @@
+"""URL routes of the API for protection and backups."""
+
+from django.urls import path
+
+from services.protection.api import views
+
+urlpatterns = [
+    path("services/<uuid:id>/protection/", views.ServiceProtection.as_view()),
+    path("services/<uuid:id>/backups/", views.ServiceBackups.as_view()),
+]

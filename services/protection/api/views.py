@@ -1,0 +1,93 @@
+"""The API endpoints for a service's protection and its backups."""
+
+from __future__ import annotations
+
+from uuid import UUID
+
+from drf_spectacular.utils import extend_schema
+from rest_framework import serializers
+from rest_framework.response import Response
+
+from anywhere.lib.api.serializers import Out
+from anywhere.lib.api.views import ApiRequest, ApiView
+from services.core import access
+from services.protection import live, selectors
+
+
+class BackupPathsOut(Out):
+    """The paths of the values that control the backups; empty where the package has no such value."""
+
+    enabled = serializers.CharField()
+    destination = serializers.CharField()
+    schedule = serializers.CharField(allow_blank=True)
+    keep = serializers.CharField(allow_blank=True)
+
+
+class RestoreOut(Out):
+    """How to restore: install the same package, version and plan in the same namespace, with these values."""
+
+    values = serializers.DictField()
+    time = serializers.CharField(allow_blank=True, help_text="The path of the value for a point in time, if any.")
+
+
+class BackupsOut(Out):
+    """Whether and how a service is backed up. The procedure `backup` takes a backup on demand."""
+
+    state = serializers.ChoiceField(choices=["scheduled", "on_demand", "off"])
+    summary = serializers.CharField(allow_blank=True, help_text="What the procedure `backup` does.")
+    last_at = serializers.DateTimeField(allow_null=True, help_text="The last backup taken through the portal.")
+    paths = BackupPathsOut(allow_null=True)
+    destination = serializers.CharField(allow_blank=True, help_text="The binding Secret of the object store.")
+    schedule = serializers.CharField(allow_blank=True, help_text="A cron schedule in UTC.")
+    keep = serializers.IntegerField(allow_null=True)
+    restore = RestoreOut(allow_null=True, help_text="Null when only the procedure `restore` can restore, or nothing.")
+
+
+class FailoverOut(Out):
+    """What happens when a server is lost. `can_scale`: more replicas improve it."""
+
+    state = serializers.ChoiceField(choices=["automatic", "manual", "none"])
+    summary = serializers.CharField()
+    can_scale = serializers.BooleanField()
+
+
+class ProtectionOut(Out):
+    """How a service is protected. Null stands for what its package does not offer or declare."""
+
+    backups = BackupsOut(allow_null=True)
+    failover = FailoverOut(allow_null=True)
+    has_volumes = serializers.BooleanField()
+    alert_channels = serializers.IntegerField(help_text="How many channels receive its critical alerts.")
+
+
+class BackupOut(Out):
+    """One backup."""
+
+    at = serializers.DateTimeField()
+    detail = serializers.CharField(allow_blank=True)
+
+
+class BackupListOut(Out):
+    """Backups, newest first. Unless `is_complete`, they are only those that were taken through the portal."""
+
+    results = BackupOut(many=True)
+    is_complete = serializers.BooleanField()
+    problem = serializers.CharField(allow_blank=True, help_text="Why the object store could not be asked.")
+
+
+class ServiceProtection(ApiView):
+    """The protection of a service."""
+
+    @extend_schema(operation_id="services_protection", responses=ProtectionOut)
+    def get(self, request: ApiRequest, id: UUID) -> Response:
+        """Return the state of its backups and failover, and how many channels receive its alerts."""
+        return self.show(ProtectionOut, selectors.protection(access.get_service(request.user, id)))
+
+
+class ServiceBackups(ApiView):
+    """The backups of a service."""
+
+    @extend_schema(operation_id="services_backups", responses=BackupListOut)
+    def get(self, request: ApiRequest, id: UUID) -> Response:
+        """Return its backups, read live from its object store where the package can list them."""
+        return self.show(BackupListOut, live.read_backups(access.get_service(request.user, id)))

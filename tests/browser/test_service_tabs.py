@@ -1,0 +1,98 @@
+"""Tests of a service's tabs in the browser: from Home to a restored backup, and the URLs that lead to a service."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Callable
+from typing import Any
+
+import pytest
+from playwright.sync_api import Page, expect
+
+from tests.support.browser import Seat, open_tab
+from tests.support.wording import area_text
+
+
+@pytest.fixture(scope="module")
+def org(api: Any) -> str:
+    """Return an organization used only by these tests."""
+    return str(api.organization("tabs"))
+
+
+@pytest.fixture(scope="module")
+def service(api: Any, org: str) -> str:
+    """Return the id of a default database, on a cluster that has an object store."""
+    cluster = api.practice(org, "stage")
+    started = [api.install(org, "postgresql", "orders", cluster), api.install(org, "object-store", "files", cluster)]
+    database, store = [api.finished(operation) for operation in started]
+    assert (database["state"], store["state"]) == ("succeeded", "succeeded")
+    return str(database["subject"]["id"])
+
+
+def followed(page: Page, api: Any) -> Any:
+    """Wait for the operation that the page has moved on to, and return it."""
+    page.wait_for_url("**/operations/*")
+    operation = api.finished({"id": page.url.rpartition("/")[2], "kind": "the operation"})
+    assert operation["state"] == "succeeded", operation["error"]
+    return operation
+
+
+def test_a_database_is_backed_up_and_restored_without_typing_a_value(
+    sit: Callable[..., Seat], api: Any, org: str, service: str
+) -> None:
+    seat = sit()
+    page = seat.open(f"/o/{org}")
+    page.get_by_role("main").get_by_role("link", name="orders", exact=True).first.click()
+    backups = page.get_by_role("region", name="Protection").get_by_role("group", name="Backups")
+    expect(backups).to_contain_text(area_text("services", "protectionTexts.noBackups"))
+    backups.get_by_role("link", name="Turn on backups").click()
+    expect(page.get_by_label("Object store")).to_have_value("files-binding.files")
+    page.get_by_label("Time (UTC)").fill("02:30")
+    assert seat.violations("light") == []
+    page.get_by_role("button", name="Continue").click()
+    page.get_by_role("dialog").get_by_role("button", name="Turn on backups").click()
+    followed(page, api)
+
+    page.get_by_role("link", name="Open the service").click()
+    expect(backups).to_contain_text("02:30 UTC")
+    open_tab(page, "Backups")
+    page.get_by_role("button", name="Back up now").click()
+    page.get_by_role("dialog").get_by_role("button", name="Back up now").click()
+    followed(page, api)
+
+    seat.open(f"/o/{org}/services/{service}/backups")
+    page.get_by_role("row").get_by_role("button", name="Restore").click()
+    assert seat.violations("dark") == []
+    page.get_by_role("dialog").get_by_role("button", name="Restore").click()
+    restored = followed(page, api)["subject"]
+    values = api.call("GET", f"services/{restored['id']}/values/")["values"]
+    [taken] = api.call("GET", f"services/{service}/backups/")["results"]
+    assert restored["name"] == "orders-restored"
+    assert values["restore"] == {"prefix": "orders/orders", "time": f"{taken['at'][:19]}Z"}
+    assert values["bindings"] == {"objectStore": "files-binding.files"}
+    assert seat.faults() == []
+
+
+@pytest.mark.parametrize(("former", "present"), [
+    ("{id}/timeline?range=6h&kind=operation", "/activity?range=6h&kind=operation"),
+    ("{id}/events", "/activity"),
+    ("{id}/history", "/activity"),
+    ("{id}/values?do=change", "/settings/configuration?do=change"),
+    ("{id}#scale", "/settings/plan"),
+    ("orders", ""),
+    ("orders/values?do=change", "/settings/configuration?do=change"),
+])  # fmt: skip
+def test_former_urls_and_names_lead_to_the_page(
+    sit: Callable[..., Seat], org: str, service: str, former: str, present: str
+) -> None:
+    page = sit().open(f"/o/{org}/services/{former.format(id=service)}")
+    expect(page).to_have_url(re.compile(re.escape(f"/o/{org}/services/{service}{present}") + "$"))
+    expect(page.get_by_role("heading", level=1)).to_have_text("orders")
+
+
+def test_no_tab_is_off_screen_on_a_phone(sit: Callable[..., Seat], org: str, service: str) -> None:
+    page = sit(width=360).open(f"/o/{org}/services/{service}")
+    tabs = page.get_by_role("navigation", name="Service", exact=True).get_by_role("link")
+    expect(tabs).to_have_count(8)
+    for tab in tabs.all():
+        expect(tab).to_be_in_viewport(ratio=1)
