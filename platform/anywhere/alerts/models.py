@@ -75,6 +75,8 @@ class Alert(Row):
     affected_count = models.PositiveIntegerField(default=0)
     # while it covers other causes: the distinct [{severity, package, labels}] of this alert and of those causes
     routes = models.JSONField(default=list, db_default=Value([], models.JSONField()), blank=True)
+    # the services that its message named and that it has covered since: {id: severity}; see rules/covering.py
+    named = models.JSONField(default=dict, db_default=Value({}, models.JSONField()), blank=True)
     started_at = models.DateTimeField()
     resolved_at = models.DateTimeField(null=True, blank=True)
     changed_at = models.DateTimeField()

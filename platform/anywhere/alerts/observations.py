@@ -30,10 +30,10 @@ class Observation:
     """The current state of one cause. `key` identifies the cause in its organization.
 
     A healthy observation (`is_failing` False) needs only organization and key. `covered_by` are the keys of wider
-    causes: while a wider cause fails, this cause opens no alert of its own. Its service is listed in the wider alert,
-    which is then also routed by this cause's severity, package and labels. With `is_failing` None, only `covered_by` is
-    known. `page` is the path of the page about the cause, if that is not the page of its service or cluster; `link` is
-    an HTTP URL outside the portal.
+    causes, whose alert can replace this one's (rules/covering.py). While one fails, it lists this cause's service and
+    is also routed by this cause's severity, package and labels. With `is_failing` None, only `covered_by` is known.
+    `page` is the path of the page about the cause, if that is not the page of its service or cluster; `link` is an HTTP
+    URL outside the portal.
     """
 
     organization: UUID

@@ -12,13 +12,13 @@ from django.utils import timezone
 
 from anywhere.accounts.models import Organization
 from anywhere.alerts.models import Alert, AlertState, Channel, Evaluation, Mute, Notice, NoticeEntry, Severity
+from anywhere.alerts.rules.covering import AFTER_RECOVERY
 from anywhere.alerts.rules.matching import AlertFilter, Route, matches
 
 MAX_NOTICES = 100  # per alert
 LATE = timedelta(seconds=30)
 PACKAGE = "package"  # the source of alerts whose rules come from packages
 AROUND = timedelta(minutes=30)
-COVER_AFTER_RECOVERY = timedelta(minutes=3)  # a wider cause still covers others for this long after it has recovered
 
 
 def alerts(
@@ -33,13 +33,14 @@ def alerts(
     given = {"state__in": [state] if state else [], "severity__in": severity}
     given |= {"cluster_id__in": cluster, "service_id__in": service}
     rows = rows.filter(**{name: values for name, values in given.items() if values})
-    return rows.select_related("acknowledged_by").defer("routes")
+    return rows.select_related("acknowledged_by").defer("routes", "named")
 
 
 def covering_alerts(now: datetime) -> QuerySet[Alert]:
     """Return the alerts of all organizations that can cover others: they fail, or did until a moment ago."""
-    failing = Q(state=AlertState.OPEN) | Q(state=AlertState.PENDING, is_failing=True)
-    return Alert.objects.filter(failing | Q(resolved_at__gt=now - COVER_AFTER_RECOVERY))
+    recent = now - AFTER_RECOVERY
+    unresolved = Q(state=AlertState.OPEN, is_failing_since__gt=recent) | Q(is_failing=True) & Q(resolved_at=None)
+    return Alert.objects.filter(unresolved | Q(resolved_at__gt=recent))
 
 
 def open_counts(organization: Organization) -> dict[str, int]:

@@ -13,6 +13,7 @@ from anywhere.clusters.connection import PORTAL
 from anywhere.clusters.models import Cluster, ClusterState, Credential
 
 FRESH = timedelta(seconds=25)  # an inventory counts once: two must agree before a node alert is sent
+READ_AGAIN = timedelta(seconds=15)  # early enough for the next run of the task that reads inventories
 ENDS_SOON, ENDS_NOW = timedelta(days=7), timedelta(days=1)
 NODE_PREFIX = "node:"
 PREFIXES = ("cluster:", NODE_PREFIX, "credential:")
@@ -57,8 +58,8 @@ def clusters(known: Known, now: datetime) -> Iterator[Observation]:
 
 
 def refresh_inventories_soon(ids: Sequence[UUID | str], now: datetime) -> None:
-    """Schedule an early read of the inventories of these clusters, unless they are fresh."""
-    due = Cluster.objects.filter(pk__in=ids, inventory_at__lt=now - FRESH, inventory_due_at__gt=now + FRESH)
+    """Schedule an early read of the inventories of these clusters, unless they were just read."""
+    due = Cluster.objects.filter(pk__in=ids, inventory_at__lt=now - READ_AGAIN, inventory_due_at__gt=now + FRESH)
     due.update(inventory_due_at=now)
 
 

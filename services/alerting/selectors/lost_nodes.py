@@ -3,17 +3,17 @@
 from __future__ import annotations
 
 from collections.abc import Collection, Mapping
-from datetime import datetime, timedelta
+from datetime import datetime
 from typing import Any
 from uuid import UUID
 
+from anywhere.alerts.rules.lifecycle import LASTING
 from anywhere.alerts.selectors import covering_alerts
 from anywhere.clusters.models import Cluster
 from anywhere.clusters.observations import FRESH, NODE_PREFIX, cluster_key, node_key, refresh_inventories_soon
 from services.core.models import Service
 
 NODE_LOST = "pod.node_lost"
-NODE_KNOWN_AFTER = timedelta(minutes=2)  # how long to wait for an inventory that names the lost node
 COLUMNS = ("id", "cluster_id", "health_code", "health_since")
 Row = Mapping[str, Any]
 
@@ -63,4 +63,4 @@ def _waits_for_inventory(row: Row, explained: Collection[UUID], now: datetime) -
     """Return whether a lost node explains the failure, but no alert of its cluster names one yet."""
     if row["health_code"] != NODE_LOST or row["cluster_id"] in explained:
         return False
-    return row["health_since"] is not None and now - row["health_since"] <= NODE_KNOWN_AFTER
+    return row["health_since"] is not None and now - row["health_since"] < LASTING

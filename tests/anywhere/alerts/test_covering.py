@@ -167,3 +167,25 @@ def test_an_inventory_that_is_too_old_to_make_the_node_alert_does_not_end_the_wa
     world.wait(seconds=10)
     run(world)
     assert list(Alert.objects.values_list("code", "affected_count")) == [(NODE, 2)]
+
+
+def test_a_flapping_cluster_does_not_cover_a_node_that_is_lost_later(world, cluster):
+    for reachable in (False, True, False, True):
+        Cluster.objects.update(reachable=reachable, reachable_since=world.now)
+        run(world, 20, is_ready=True)
+    place(world, cluster, "db")
+    run(world, 120)
+    assert ("opened", NODE) in received(Channel.objects.get())
+    assert Alert.objects.get(code=CLUSTER).is_unsteady
+    assert [one["name"] for one in Alert.objects.get(code=NODE).affected] == ["db"]
+
+
+@pytest.mark.parametrize("at_first", ["healthy", "degraded"])
+def test_a_failure_that_the_message_of_its_node_did_not_name_gets_its_own_when_it_lasts(world, cluster, at_first):
+    service = place(world, cluster, "db", at_first)
+    run(world)
+    world.see(service, "failed", code="container.exited")
+    run(world, 80)
+    assert received(Channel.objects.get()) == ONCE[:1]
+    run(world, 40)
+    assert received(Channel.objects.get()) == [("opened", NODE), ("opened", "container.exited")]

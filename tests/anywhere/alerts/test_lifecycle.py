@@ -37,7 +37,7 @@ def told(seen: dict[int, bool], until: int) -> list[tuple[int, str]]:
             {0: True, 100: False, 200: True, 300: False},
             [(30, "opened"), (130, "resolved"), (230, "opened"), (300, "unsteady"), (1200, "resolved")],
         ),
-        ({0: True, 10: False, 20: True, 30: False, 40: True}, [(30, "unsteady"), (940, "opened")]),
+        ({0: True, 10: False, 20: True, 30: False, 40: True}, [(30, "unsteady"), (140, "opened")]),
         (
             {second: second % 200 == 0 for second in range(0, 4000, 100)},
             [(30, "opened"), (130, "resolved"), (230, "opened"), (300, "unsteady"), (4800, "resolved")],

@@ -8,6 +8,7 @@ from __future__ import annotations
 import json
 from collections import defaultdict
 from collections.abc import Collection, Iterable, Mapping, Sequence
+from dataclasses import replace
 from datetime import UTC, datetime, timedelta
 from typing import Any
 from uuid import UUID
@@ -21,6 +22,7 @@ from anywhere.alerts.models import REROUTED, Alert, AlertState, Evaluation, Even
 from anywhere.alerts.observations import Observation
 from anywhere.alerts.operations import outbox
 from anywhere.alerts.rules import lifecycle
+from anywhere.alerts.rules.covering import WiderCause, covers
 from anywhere.alerts.rules.lifecycle import Lifecycle
 from anywhere.alerts.rules.matching import Route
 from anywhere.lib import redact
@@ -65,24 +67,26 @@ def _begin(now: datetime) -> datetime | None:
 def report(seen: Iterable[Observation], now: datetime) -> None:
     """Update the alerts from the current observations. Alerts without an observation stay unchanged."""
     by_key = {(one.organization, one.key): one for one in seen}
-    covering = _covering(by_key, now)
+    wider_causes = _wider_causes(by_key, now)
     covered: dict[Key, list[Observation]] = defaultdict(list)
-    own: dict[Key, Observation] = {}
+    own: dict[Key, timedelta] = {}  # the causes with an alert of their own, and how long they must last to open it
     for key, one in by_key.items():
-        wider = next((cause for cause in one.covered_by if (one.organization, cause) in covering), None)
-        if wider is None or one.is_failing is False:
-            own |= {key: one} if one.is_failing is not None else {}
-        elif one.service is not None:
-            covered[one.organization, wider].append(one)
+        keys = [(one.organization, cause) for cause in one.covered_by if one.is_failing is not False]
+        near = {cause: wider_causes[cause] for cause in keys if cause in wider_causes}
+        failing = next((cause for cause, wider in near.items() if wider.is_failing), None)
+        if failing and one.service:
+            covered[failing].append(one)
+        if one.is_failing is not None and not any(_covers(wider, one, now) for wider in near.values()):
+            own[key] = lifecycle.LASTING if near else lifecycle.MIN_DURATION
     rows = _rows(own, now)
     new, changed = [], []
-    for key, one in own.items():
-        row = rows.get(key)
+    for key, opens_after in own.items():
+        one, row = by_key[key], rows.get(key)
         if row is None and one.is_failing:
-            new.append(_changed(_new(one, now), one, covered[key], now))
+            new.append(_changed(_new(one, now), one, covered[key], now, opens_after))
         elif row is not None:
             before = _content(row)
-            if _content(_changed(row, one, covered[key], now)) != before:
+            if _content(_changed(row, one, covered[key], now, opens_after)) != before:
                 changed.append(row)
     Alert.objects.bulk_create(new, batch_size=500)
     _save(changed, COLUMNS)
@@ -92,7 +96,7 @@ COLUMNS = (
     "state", "severity", "source", "code", "title", "detail", "next", "cluster_id", "cluster_name", "service_id",
     "service_name", "package", "labels", "page", "link", "affected", "affected_count", "started_at", "resolved_at",
     "changed_at", "acknowledged_at", "acknowledged_by", "is_failing", "is_failing_since", "turns", "is_unsteady",
-    "untold", "remind_at", "occurrence", "routes",
+    "untold", "remind_at", "occurrence", "routes", "named",
 )  # fmt: skip
 
 
@@ -107,14 +111,24 @@ def _content(row: Alert) -> list[Any]:
     return [getattr(row, name) for name in COLUMNS if name != "acknowledged_by"]  # implied by acknowledged_at
 
 
-def _covering(by_key: Mapping[Key, Observation], now: datetime) -> set[Key]:
+def _wider_causes(by_key: Mapping[Key, Observation], now: datetime) -> dict[Key, WiderCause]:
     """Return the wider causes that fail now, or did until a moment ago."""
     wanted = {(one.organization, cause) for one in by_key.values() for cause in one.covered_by}
-    if not wanted:
-        return set()
-    rows = selectors.covering_alerts(now).filter(key__in={cause for _, cause in wanted})
-    recent = set(rows.values_list("organization_id", "key"))
-    return wanted & (recent | {key for key, one in by_key.items() if one.is_failing})
+    causes = {}
+    for row in selectors.covering_alerts(now).filter(key__in={cause for _, cause in wanted}).order_by("started_at"):
+        cause = WiderCause(row.is_failing, row.is_failing_since, bool(row.is_open), row.is_unsteady, row.named)
+        causes[row.organization_id, row.key] = cause
+    for key in wanted & by_key.keys():
+        is_failing = bool(by_key[key].is_failing)
+        if key in causes and causes[key].is_failing != is_failing:
+            causes[key] = replace(causes[key], is_failing=is_failing, since=now)
+        elif is_failing:
+            causes.setdefault(key, WiderCause(is_failing, now))
+    return causes
+
+
+def _covers(wider: WiderCause, one: Observation, now: datetime) -> bool:
+    return one.service is not None and covers(wider, str(one.service.id), one.severity, one.since or now, now)
 
 
 def _rows(wanted: Collection[Key], now: datetime) -> dict[Key, Alert]:
@@ -131,7 +145,9 @@ def _new(one: Observation, now: datetime) -> Alert:
     return row
 
 
-def _changed(row: Alert, one: Observation, covered: Sequence[Observation], now: datetime) -> Alert:
+def _changed(
+    row: Alert, one: Observation, covered: Sequence[Observation], now: datetime, opens_after: timedelta
+) -> Alert:
     """Update the alert from the observations of its cause and of the causes it covers, and return it."""
     routes_before = {_identity(route) for route in row.routes}
     if one.is_failing:
@@ -140,17 +156,28 @@ def _changed(row: Alert, one: Observation, covered: Sequence[Observation], now: 
         row.severity = min((route["severity"] for route in row.routes), key=Severity.rank, default=one.severity)
     turns = tuple(datetime.fromtimestamp(turn, UTC) for turn in row.turns)
     before = Lifecycle(row.state, row.is_failing, row.is_failing_since, turns, row.is_unsteady, row.untold)
-    after = lifecycle.observe(before, bool(one.is_failing), now)
+    after = lifecycle.observe(before, bool(one.is_failing), now, one.since, opens_after)
     row.is_failing, row.is_failing_since, row.is_unsteady = after.is_failing, after.since, after.is_unsteady
     row.turns, row.untold = [turn.timestamp() for turn in after.turns], after.unsent_event
     if after.state != before.state:
         _enter(row, after, now)
+    if one.is_failing:
+        row.named = _named(row, covered)
     if row.state == AlertState.OPEN and row.untold in ("", REROUTED):
         if _is_worse(row.severity, row.told_severity):
             row.untold = Event.WORSE
         elif any(_identity(route) not in routes_before for route in row.routes):
             row.untold = REROUTED
     return row
+
+
+def _named(row: Alert, covered: Sequence[Observation]) -> dict[str, str]:
+    """Return the covered services that the alert's message names; one in an unknown state counts as critical."""
+    if row.state != AlertState.OPEN:
+        return {}
+    causes = [(str(one.service.id), one.severity if one.is_failing else "critical") for one in covered if one.service]
+    worst = dict(sorted(causes, key=lambda cause: -Severity.rank(cause[1])))
+    return worst if row.untold == Event.OPENED else {id_: row.named[id_] for id_ in worst if id_ in row.named}
 
 
 def _routes(wider: Observation, covered: Sequence[Observation], now: datetime) -> list[dict[str, Any]]:
