@@ -14,6 +14,8 @@ from django.db.models.signals import post_migrate
 from hypothesis import HealthCheck, settings
 from whitenoise.base import WhiteNoise
 
+from anywhere.operations import pubsub
+from anywhere.operations.task_queues import QUEUES
 from scripts.slices import slice_of
 
 # the machine may be busy with other tests, so the duration of an example is meaningless
@@ -56,6 +58,12 @@ def pytest_collection_modifyitems(items: list[pytest.Item]) -> None:
         if limits := [seconds for mark, seconds in LIMITS.items() if mark in marks]:
             item.add_marker(pytest.mark.timeout(max(limits)))
     items.sort(key=lambda item: item.path.name == "test_alerts.py")
+
+
+@pytest.fixture
+def empty_queues() -> None:
+    """Delete the messages of earlier tests, which no worker takes."""
+    pubsub.client().delete(*QUEUES)
 
 
 @pytest.fixture(scope="session")

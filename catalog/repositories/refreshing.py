@@ -7,9 +7,13 @@ import random
 import time
 from datetime import timedelta
 
+from django.db.models import Window
+from django.db.models.functions import RowNumber
 from django.utils import timezone
 
 from anywhere.lib.errors import AppError
+from anywhere.operations import shares
+from anywhere.operations.task_queues import REPOSITORIES
 from catalog.models import Repository
 from catalog.repositories import errors, fetching, importing, sources, verification
 from catalog.repositories.importing import Report
@@ -84,17 +88,21 @@ def _spread(wait: timedelta) -> timedelta:
 def refresh_due() -> int:
     """Refresh the repositories that are due, and return how many were attempted."""
     moment, requested, ends = timezone.now(), 0, time.monotonic() + BUDGET_SECONDS
-    for repository in Repository.objects.filter(due_at__lte=moment).order_by("due_at")[:AT_ONCE]:
+    turn = Window(RowNumber(), partition_by="organization", order_by="due_at")  # organizations take turns
+    due = Repository.objects.filter(due_at__lte=moment).annotate(turn=turn)
+    for repository in due.order_by("turn", "due_at")[:AT_ONCE]:
         if time.monotonic() > ends:
             break
         claimed = Repository.objects.filter(pk=repository.pk, due_at=repository.due_at)
-        if not claimed.update(due_at=moment + CLAIM):
-            continue
-        requested += 1
-        try:
-            refresh(repository)
-        except AppError as fault:
-            logger.warning("repository.not_refreshed", extra={"repository": str(repository.pk), "code": fault.code})
-        except Exception:  # the others are still due
-            logger.exception("repository.not_read", extra={"repository": str(repository.pk)})
+        with shares.thread_of(REPOSITORIES, repository.organization_id) as is_allowed:
+            if not is_allowed or not claimed.update(due_at=moment + CLAIM):
+                continue
+            requested += 1
+            try:
+                refresh(repository)
+            except AppError as fault:
+                extra = {"repository": str(repository.pk), "code": fault.code}
+                logger.warning("repository.not_refreshed", extra=extra)
+            except Exception:  # the others are still due
+                logger.exception("repository.not_read", extra={"repository": str(repository.pk)})
     return requested

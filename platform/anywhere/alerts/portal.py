@@ -9,8 +9,9 @@ from uuid import UUID
 from anywhere.accounts.models import Organization
 from anywhere.alerts.models import Channel, Evaluation
 from anywhere.alerts.observations import Known, Observation, source
-from anywhere.operations import process_heartbeats
+from anywhere.operations import broker, process_heartbeats
 from anywhere.operations.queue import queue
+from anywhere.operations.task_queues import OUTBOUND
 
 CHANNEL_AFTER = timedelta(days=1)
 EVALUATED_WITHIN = timedelta(minutes=2)
@@ -62,10 +63,11 @@ def waiting_queue(organization: UUID, is_failing: bool) -> Observation:
 
 
 def is_healthy(now: datetime) -> bool:
-    """Return whether every process is running, the queue is not stuck and alerts are being evaluated."""
+    """Return whether every process is running, operations start, and alerts are being evaluated and sent."""
     alive = {one.kind for one in process_heartbeats.processes() if one.is_alive}
     evaluated = Evaluation.objects.filter(evaluated_at__gt=now - EVALUATED_WITHIN)
-    return alive.issuperset(PROCESSES) and not queue(now).is_stuck(now) and evaluated.exists()
+    is_stuck = queue(now).is_stuck(now) or OUTBOUND in broker.stuck_queues()
+    return alive.issuperset(PROCESSES) and not is_stuck and evaluated.exists()
 
 
 def _of_administrators() -> Iterable[UUID]:

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import logging
+from functools import partial
 
 from celery import current_app, shared_task
 from django.conf import settings
@@ -10,9 +11,12 @@ from django.utils import timezone
 
 from anywhere.alerts import portal
 from anywhere.alerts.errors import NotDelivered
+from anywhere.alerts.models import Channel
 from anywhere.alerts.operations import evaluate as evaluation
 from anywhere.alerts.operations import outbox
 from anywhere.alerts.senders import requests
+from anywhere.operations import shares
+from anywhere.operations.task_queues import OUTBOUND
 
 logger = logging.getLogger(__name__)
 SEND_TASK = "alerts.send_notices"
@@ -23,7 +27,11 @@ def evaluate() -> None:
     """Evaluate alerts, then enqueue one send task per channel, so that a slow channel does not block the others."""
     evaluation.evaluate()
     for channel in outbox.channels_with_due_notices():
-        current_app.send_task(SEND_TASK, [str(channel)], ignore_result=True, expires=60)
+        _enqueue(str(channel))
+
+
+def _enqueue(channel: str) -> None:
+    current_app.send_task(SEND_TASK, [channel], ignore_result=True, expires=60)
 
 
 @shared_task(name="alerts.send_heartbeat", ignore_result=True, expires=50)
@@ -39,4 +47,7 @@ def send_heartbeat() -> None:
 @shared_task(name=SEND_TASK, ignore_result=True)
 def send_notices(channel: str) -> None:
     """Send the notices that are due to a channel."""
-    outbox.send_due(channel)
+    if organization := Channel.objects.filter(pk=channel).values_list("organization_id", flat=True).first():
+        with shares.thread_of(OUTBOUND, organization, channel, partial(_enqueue, channel)) as is_allowed:
+            if is_allowed:
+                outbox.send_due(channel)

@@ -42,7 +42,7 @@ def commands(at: ListenConfig) -> dict[str, list[str]]:
         "8",
     ]
     proxy = [*granian, "--interface", "asgi", "--host", at.host, "--port", str(at.port), "--loop", "asyncio"]
-    worker = [*celery, "worker", "--pool", "threads", "--concurrency", "16"]
+    worker = [*celery, "worker", "--pool", "threads"]
     gate = [*python, "anywhere.web.gate", "--host", at.host, "--port", str(at.gate_port)]
     schedule = str(at.home / "run" / "beat-schedule")
     return {

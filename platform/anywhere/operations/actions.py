@@ -13,7 +13,7 @@ from django.db.models.functions import Now
 
 from anywhere.accounts.actions import write_audit
 from anywhere.accounts.models import Organization, User
-from anywhere.operations import ended, errors, lease, registry
+from anywhere.operations import ended, errors, lease, registry, task_queues
 from anywhere.operations.errors import superseded_document
 from anywhere.operations.models import ACTIVE, LEASED, Operation, State
 from anywhere.operations.rules.steps import step
@@ -59,7 +59,7 @@ def request(
             if not is_first:
                 _supersede_others(operation, supersede)
         operation.save(force_insert=True)
-    transaction.on_commit(lambda: enqueue(operation.pk))
+    transaction.on_commit(lambda: enqueue(operation.pk, kind))
     return operation
 
 
@@ -132,10 +132,11 @@ def resume(operation_id: UUID) -> None:
         enqueue(operation_id)
 
 
-def enqueue(operation_id: UUID) -> None:
-    """Send the operation to the workers; when the broker is down the sweeper sends it later."""
+def enqueue(operation_id: UUID | str, kind: str = "") -> None:
+    """Send the operation to the queue of its kind; when the broker is down the sweeper sends it later."""
     try:
-        current_app.send_task(RUN_TASK, [str(operation_id)], ignore_result=True)
+        kind = kind or Operation.objects.values_list("kind", flat=True).get(pk=operation_id)
+        current_app.send_task(RUN_TASK, [str(operation_id)], ignore_result=True, queue=task_queues.of_kind(kind).name)
     except Exception as exc:
         logger.warning("operation.not_sent", extra={"operation": str(operation_id), "error": type(exc).__name__})
 

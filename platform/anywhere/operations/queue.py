@@ -8,7 +8,8 @@ from datetime import datetime, timedelta
 from django.db.models import Count, Exists, Min, OuterRef, Q
 from django.db.models.functions import Coalesce
 
-from anywhere.operations.models import ACTIVE, LEASED, READ_ONLY_KINDS, Operation, State
+from anywhere.operations.models import ACTIVE, LEASED, Operation, State
+from anywhere.operations.task_queues import OF_KIND
 
 STUCK_AFTER = timedelta(minutes=5)
 
@@ -38,9 +39,9 @@ def queue(now: datetime) -> Queue:
 
 
 def _oldest_since(now: datetime) -> datetime | None:
-    """Return the earliest due time among queued operations that no other operation on their subject blocks."""
+    """Return the earliest due time in the queue of operations, among those that no other on their subject blocks."""
     others = Operation.objects.filter(subject_type=OuterRef("subject_type"), subject_id=OuterRef("subject_id"))
     due = Operation.objects.filter(Q(next_attempt_at=None) | Q(next_attempt_at__lte=now), state=State.QUEUED)
-    free = due.exclude(kind__in=READ_ONLY_KINDS).exclude(Exists(others.filter(state__in=LEASED)))
+    free = due.exclude(kind__in=list(OF_KIND)).exclude(Exists(others.filter(state__in=LEASED)))
     found: datetime | None = free.aggregate(since=Min(Coalesce("next_attempt_at", "created_at")))["since"]
     return found

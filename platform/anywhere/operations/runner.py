@@ -3,13 +3,14 @@
 from __future__ import annotations
 
 import logging
+from functools import partial
 from typing import Any
 
 from django.db import DatabaseError, InterfaceError
 
 from anywhere.kubernetes.errors import GatewayError, Stopped
 from anywhere.lib.errors import AppError
-from anywhere.operations import access, errors, lease, registry
+from anywhere.operations import access, errors, lease, registry, shares, task_queues
 from anywhere.operations.actions import enqueue, enqueue_dependents, resume, superseded_error
 from anywhere.operations.clock import Clock
 from anywhere.operations.errors import (
@@ -23,7 +24,7 @@ from anywhere.operations.errors import (
 )
 from anywhere.operations.models import ACTIVE, Operation, State
 from anywhere.operations.rules import backoff
-from anywhere.operations.run import Run
+from anywhere.operations.run import Handler, Run
 
 logger = logging.getLogger(__name__)
 RECHECK_SECONDS = 15.0  # how often a suspended operation checks whether the other one has ended
@@ -33,12 +34,19 @@ MAX_UNKNOWN_OUTCOMES = 3  # how often an outcome may stay unknown before it coun
 def run(operation_id: str, clock: Clock | None = None) -> str:
     """Run the operation if its lease is available; return the state it was left in, or "not_owner".
 
+    It stays queued while its organization holds its whole share of this worker.
     The handler waits on `clock`. The lease and the deadline always use real time.
     """
-    kind = Operation.objects.filter(pk=operation_id).values_list("kind", flat=True).first()
-    if kind is None:
+    row = Operation.objects.filter(pk=operation_id).values_list("kind", "organization_id").first()
+    if row is None:
         return "gone"
-    handler = registry.find(kind)
+    kind, organization = row
+    send_again = partial(enqueue, operation_id, kind)
+    with shares.thread_of(task_queues.of_kind(kind), organization, operation_id, send_again) as is_allowed:
+        return _run(operation_id, registry.find(kind), clock) if is_allowed else "queued"
+
+
+def _run(operation_id: str, handler: Handler, clock: Clock | None) -> str:
     operation = lease.acquire(operation_id, lease.owner(), handler.deadline_seconds)
     if operation is None:
         return "not_owner"

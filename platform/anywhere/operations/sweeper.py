@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from datetime import timedelta
 
-from django.db.models import Q
-from django.db.models.functions import Now
+from django.db.models import Q, Window
+from django.db.models.functions import Now, RowNumber
 
 from anywhere.operations import broker, lease
 from anywhere.operations.actions import enqueue
@@ -18,7 +18,8 @@ GRACE = timedelta(seconds=3)  # a message normally arrives sooner than this
 def sweep(limit: int = 200) -> int:
     """Send the due operations to the workers again, and return how many; first correct times after a clock change.
 
-    An operation whose message is still queued in the broker is not sent again.
+    An operation whose message is still queued in the broker is not sent again. Organizations take turns, so that the
+    backlog of one does not use up the limit.
     """
     lease.correct_times_after_clock_change()
     waited = Q(created_at__lt=Now() - GRACE) | Q(created_at__gt=Now() + GRACE)
@@ -27,9 +28,10 @@ def sweep(limit: int = 200) -> int:
     running = Operation.objects.filter(state__in=LEASED).exclude(subject_id=None).values("subject_id")
     waiting = Q(state=State.QUEUED) & ~Q(subject_id__in=running)
     unsent = Operation.objects.filter(due, lost | waiting).exclude(pk__in=broker.queued_ids())
-    found = unsent.order_by("created_at").values_list("pk", flat=True)[:limit]
-    for operation_id in found:
-        enqueue(operation_id)
+    turn = Window(RowNumber(), partition_by=["organization", "kind"], order_by="created_at")
+    found = unsent.annotate(turn=turn).order_by("turn", "created_at").values_list("pk", "kind")[:limit]
+    for operation_id, kind in found:
+        enqueue(operation_id, kind)
     return len(found)
 
 

@@ -1,4 +1,4 @@
-"""GET /healthz (this process answers) and GET /readyz (database, migrations, broker, a worker seen)."""
+"""GET /healthz (this process answers) and GET /readyz (database, migrations, broker, a worker seen, no queue stuck)."""
 
 from __future__ import annotations
 
@@ -19,6 +19,7 @@ from django.http import HttpRequest, JsonResponse
 from django.views.decorators.http import require_safe
 
 from anywhere.lib import redis_client
+from anywhere.operations import broker
 
 logger = logging.getLogger(__name__)
 WORKER_SEEN_WITHIN = 30  # seconds
@@ -78,6 +79,8 @@ def current_checks(now: float) -> dict[str, HealthCheck]:
 def run_checks() -> dict[str, HealthCheck]:
     """Run the checks and return the results by name; skip those that need the database while it is down."""
     checks = {"database": _checked(_database), "broker": _checked(_broker)}
+    if checks["broker"].ok:
+        checks["queues"] = _queues()
     if checks["database"].ok:
         checks["migrations"] = _checked(_migrations)
         checks["worker"] = _checked(_worker)
@@ -103,6 +106,11 @@ def _broker() -> HealthCheck:
         return HealthCheck(False, "REDIS_URL is not set")
     redis_client.client().ping()
     return HealthCheck(True, "answers")
+
+
+def _queues() -> HealthCheck:
+    stuck = ", ".join(queue.title for queue in broker.stuck_queues())
+    return HealthCheck(not stuck, f"stuck: {stuck}" if stuck else "none is stuck")
 
 
 def _migrations() -> HealthCheck:

@@ -42,7 +42,7 @@ class World:
 
 
 @pytest.fixture
-def world(db: None) -> World:
+def world(db: None, empty_queues: None) -> World:
     """Return an organization with a channel."""
     one = World(factories.organization())
     Evaluation.objects.create(pk=1, evaluated_at=one.now, resumed_at=one.now - timedelta(hours=1))

@@ -61,7 +61,7 @@ def test_it_is_ready_and_the_administrator_gets_a_token(portal: Portal) -> None:
     answer = httpx.get(f"{portal.address}/readyz")
     assert answer.status_code == 200
     assert {name for name, check in answer.json()["checks"].items() if check["ok"]} == {
-        "database", "broker", "migrations", "worker",
+        "database", "broker", "migrations", "worker", "queues",
     }  # fmt: skip
     assert portal.client().get("/api/v1/account/").json()["email"] == EMAIL
 

@@ -9,7 +9,6 @@ from datetime import timedelta
 
 import pytest
 import redis
-from celery import current_app
 from django.db.models import F, QuerySet
 from django.db.models.functions import Now
 from django.utils import timezone
@@ -17,7 +16,7 @@ from django.utils import timezone
 from anywhere.accounts.models import AuditEntry, Role
 from anywhere.helm.errors import InvalidChart
 from anywhere.kubernetes.errors import Forbidden, Stopped, Unreachable
-from anywhere.operations import access, actions, lease, pubsub, runner, sweeper
+from anywhere.operations import access, actions, lease, pubsub, runner, sweeper, task_queues
 from anywhere.operations.errors import (
     Cancelled,
     LeaseLost,
@@ -344,7 +343,7 @@ def test_the_sweeper_finds_what_was_never_delivered_and_what_was_lost(kind, cele
 
 def lose_messages() -> None:
     """Drop all queued messages, as if workers had received them and died before starting."""
-    pubsub.client().delete(current_app.conf.task_default_queue)
+    pubsub.client().delete(*task_queues.QUEUES)
 
 
 def test_the_sweeper_does_not_resend_an_operation_whose_message_is_still_queued(kind, celery_sent):

@@ -131,7 +131,7 @@ def test_every_part_runs_and_the_database_is_up_to_date(client: httpx.Client, po
     components = [pod["metadata"]["labels"]["app.kubernetes.io/component"] for pod in pods]
     assert sorted(components) == ["beat", "events", "events", "gate", "gate", "watcher", "web", "web", "worker"]
     assert {name for name, check in client.get("/readyz").json()["checks"].items() if check["ok"]} == {
-        "database", "broker", "migrations", "worker",
+        "database", "broker", "migrations", "worker", "queues",
     }  # fmt: skip
 
 

@@ -16,7 +16,7 @@ from anywhere.accounts.models import Membership, User
 from anywhere.alerts.models import Channel, Notice, NoticeState
 from anywhere.lib.api.serializers import Out
 from anywhere.lib.api.views import ApiRequest, ApiView
-from anywhere.operations import process_heartbeats
+from anywhere.operations import broker, process_heartbeats
 from anywhere.operations.queue import queue
 from anywhere.web.status import database, findings, watched
 from anywhere.web.status.disk import disk_of
@@ -154,8 +154,9 @@ def state_of(now: datetime, user: User) -> dict[str, object]:
         .select_related("organization").defer("secrets_blob").order_by("failing_since")
     )  # fmt: skip
     found = [
-        *findings.of_processes(processes), *findings.of_queue(waiting, now), *findings.of_clusters(clusters),
-        *findings.of_database(sizes), *findings.of_channels(failing), *findings.of_disk(disk),
+        *findings.of_processes(processes), *findings.of_queue(waiting, broker.stuck_queues(), now),
+        *findings.of_clusters(clusters), *findings.of_database(sizes), *findings.of_channels(failing),
+        *findings.of_disk(disk),
     ]  # fmt: skip
     kinds = [
         {"kind": kind, "waiting": waiting.waiting[kind], "running": waiting.running[kind]} for kind in waiting.waiting

@@ -11,6 +11,7 @@ from anywhere.alerts.models import Channel, Severity
 from anywhere.alerts.portal import PROCESSES, RESTART, waiting_queue
 from anywhere.operations.process_heartbeats import Process
 from anywhere.operations.queue import Queue
+from anywhere.operations.task_queues import OPERATIONS, TaskQueue
 from anywhere.web.status.database import Database
 from anywhere.web.status.disk import DiskSpace
 from anywhere.web.status.watched import Watched
@@ -39,11 +40,15 @@ def of_processes(processes: Sequence[Process]) -> Iterator[StatusFinding]:
             yield StatusFinding("processes", Severity.CRITICAL, title, detail, RESTART)
 
 
-def of_queue(queue: Queue, now: datetime) -> Iterator[StatusFinding]:
-    """Yield a finding when operations have been queued for too long."""
-    if queue.is_stuck(now):
-        alert = waiting_queue(NO_ORGANIZATION, is_failing=True)
+def of_queue(queue: Queue, stuck: Sequence[TaskQueue], now: datetime) -> Iterator[StatusFinding]:
+    """Yield a finding when operations, or the tasks of another queue, have waited for too long."""
+    alert = waiting_queue(NO_ORGANIZATION, is_failing=True)
+    if queue.is_stuck(now) or OPERATIONS in stuck:
         yield StatusFinding("queue", Severity.WARNING, alert.title, alert.detail, alert.next)
+    for other in stuck:
+        if other is not OPERATIONS:
+            title = f"The queue for {other.title} is stuck"
+            yield StatusFinding("queue", Severity.WARNING, title, alert.detail, alert.next)
 
 
 def of_clusters(clusters: Sequence[Watched]) -> Iterator[StatusFinding]:

@@ -12,7 +12,7 @@ from anywhere.operations import process_heartbeats
 from anywhere.operations.models import Operation, ProcessHeartbeat
 from tests.support import factories
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("empty_queues")]
 
 
 @pytest.fixture
