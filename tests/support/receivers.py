@@ -24,6 +24,13 @@ class Mailbox:
     refuses: str = ""
     on_mail: Callable[[], None] = lambda: None
 
+    async def handle_RCPT(self, server: Any, session: Any, envelope: Any, address: str, options: Any) -> str:  # noqa: N802
+        """Accept every address but those of the mailbox `gone`."""
+        if address.startswith("gone@"):
+            return "550 no such mailbox"
+        envelope.rcpt_tos.append(address)
+        return "250 OK"
+
     async def handle_DATA(self, server: Any, session: Any, envelope: Any) -> str:  # noqa: N802
         """Accept or reject a message."""
         if self.refuses:

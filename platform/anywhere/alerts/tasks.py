@@ -11,7 +11,7 @@ from django.utils import timezone
 
 from anywhere.alerts import portal
 from anywhere.alerts.errors import NotDelivered
-from anywhere.alerts.models import Channel
+from anywhere.alerts.models import Channel, ChannelKind
 from anywhere.alerts.operations import evaluate as evaluation
 from anywhere.alerts.operations import outbox
 from anywhere.alerts.senders import requests
@@ -30,8 +30,15 @@ def evaluate() -> None:
         _enqueue(str(channel))
 
 
-def _enqueue(channel: str) -> None:
-    current_app.send_task(SEND_TASK, [channel], ignore_result=True, expires=60)
+@shared_task(name="alerts.repeat_open_alerts", ignore_result=True, expires=50)
+def repeat_open_alerts() -> None:
+    """Enqueue a task for each Alertmanager that sends it its open alerts again."""
+    for channel in Channel.objects.filter(kind=ChannelKind.ALERTMANAGER, enabled=True).values_list("pk", flat=True):
+        _enqueue(str(channel), repeat=True)
+
+
+def _enqueue(channel: str, *, repeat: bool = False) -> None:
+    current_app.send_task(SEND_TASK, [channel, repeat], ignore_result=True, expires=60)
 
 
 @shared_task(name="alerts.send_heartbeat", ignore_result=True, expires=50)
@@ -45,9 +52,14 @@ def send_heartbeat() -> None:
 
 
 @shared_task(name=SEND_TASK, ignore_result=True)
-def send_notices(channel: str) -> None:
-    """Send the notices that are due to a channel."""
-    if organization := Channel.objects.filter(pk=channel).values_list("organization_id", flat=True).first():
-        with shares.thread_of(OUTBOUND, organization, channel, partial(_enqueue, channel)) as is_allowed:
-            if is_allowed:
-                outbox.send_due(channel)
+def send_notices(channel: str, repeat: bool = False) -> None:
+    """Send the notices that are due to a channel; with `repeat`, then its open alerts again."""
+    row = Channel.objects.filter(pk=channel, enabled=True).first()
+    if row is None:
+        return
+    send_again = partial(_enqueue, channel, repeat=repeat)
+    with shares.thread_of(OUTBOUND, row.organization_id, f"{channel} {repeat}", send_again) as is_allowed:
+        if is_allowed:
+            outbox.send_due(channel)
+        if is_allowed and repeat:
+            outbox.repeat_open_alerts(row)

@@ -18,6 +18,7 @@ BEAT_SCHEDULE = {
     "refresh-repositories": {"task": "catalog.refresh_due_repositories", "schedule": Every(60.0)},
     "evaluate-alerts": {"task": "alerts.evaluate", "schedule": Every(10.0)},
     "evaluate-alert-rules": {"task": "services.evaluate_alert_rules", "schedule": Every(30.0)},
+    "repeat-open-alerts": {"task": "alerts.repeat_open_alerts", "schedule": Every(60.0)},
     "send-heartbeat": {"task": "alerts.send_heartbeat", "schedule": Every(60.0)},
     "finish-late": {"task": "services.finish_late", "schedule": Every(10.0)},
     "refresh-bindings": {"task": "services.refresh_bindings", "schedule": Every(300.0)},

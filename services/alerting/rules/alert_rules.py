@@ -63,6 +63,8 @@ def of_objects(objects: Iterable[Mapping[str, Any]], place: ServiceScope) -> lis
         while name in found:
             name, number = f"{base} ({number})", number + 1
         labels, notes = _texts(one.get("labels")), _texts(one.get("annotations"))
+        if is_signal(base, labels):
+            continue
         summary = notes.get("summary") or notes.get("message") or notes.get("description") or base
         more = (notes.get("description", ""), notes.get("runbook_url", ""))
         help_ = " ".join(text for text in more if text and text != summary)
@@ -76,6 +78,11 @@ def of_objects(objects: Iterable[Mapping[str, Any]], place: ServiceScope) -> lis
 def severity_of(labels: Mapping[str, str]) -> str:
     """Return the severity for a rule's `severity` label; "warning" for an unknown value."""
     return SEVERITIES.get(labels.get("severity", "").lower(), "warning")
+
+
+def is_signal(name: str, labels: Mapping[str, str]) -> bool:
+    """Return whether an alert reports no fault: it always fires to prove that alerting works, or inhibits others."""
+    return name in ("Watchdog", "DeadMansSwitch") or labels.get("severity", "").lower() == "none"
 
 
 def _alerts(objects: Iterable[Mapping[str, Any]]) -> Iterator[Mapping[str, Any]]:

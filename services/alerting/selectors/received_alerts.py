@@ -13,7 +13,7 @@ from anywhere.alerts.observations import Known, Observation, Subject, source
 from anywhere.alerts.received import ALERTMANAGER, STALE_AFTER
 from anywhere.clusters.models import Cluster, ClusterState
 from anywhere.kubernetes.kinds import ROLLED_OUT
-from services.alerting.rules.alert_rules import severity_of
+from services.alerting.rules.alert_rules import is_signal, severity_of
 from services.core.models import Service, ServiceState
 from services.metrics.rules.members import members_of
 
@@ -28,7 +28,8 @@ def received_alerts(known: Known, now: datetime) -> Iterator[Observation]:
     """Yield an observation for each firing Alertmanager alert, and a recovery for known alerts that stopped firing."""
     firing: dict[UUID, list[ReceivedAlert]] = defaultdict(list)
     for row in ReceivedAlert.objects.filter(heard_at__gte=now - STALE_AFTER):
-        firing[row.organization_id].append(row)
+        if not is_signal(row.labels.get("alertname", ""), row.labels):
+            firing[row.organization_id].append(row)
     there = set()
     for organization, rows in firing.items():
         places = _LabelTargets(organization, [row.labels for row in rows])

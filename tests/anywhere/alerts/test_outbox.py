@@ -15,6 +15,7 @@ from django.db import connection, transaction
 from django.utils import timezone
 
 from anywhere.accounts.models import Membership, Role, User
+from anywhere.alerts import tasks
 from anywhere.alerts.models import Alert, Channel, Notice, NoticeEntry
 from anywhere.alerts.operations import outbox
 from anywhere.alerts.rules.quiet_hours import quiet_until
@@ -288,5 +289,26 @@ def test_alertmanager_alerts_are_resolved_even_if_the_cause_changed(db, hook):
     for request in hook.requests:
         for one in json.loads(request.body):
             labels = frozenset(one["labels"].items())
-            (firing.add if one["endsAt"] > (now + timedelta(days=1)).isoformat() else firing.discard)(labels)
+            (firing.add if one["endsAt"] > (now + timedelta(minutes=30)).isoformat() else firing.discard)(labels)
     assert len(hook.requests) == 3 and not firing
+
+
+def test_an_alertmanager_gets_its_open_alerts_again_with_the_labels_that_it_knows(db, hook):
+    there = {"url": hook.url, "user": ""}
+    channel = factories.channel(factories.organization(), "alertmanager", {"password": ""}, settings=there)
+    now = timezone.now() - timedelta(minutes=20)
+    lasting, over = tell(channel, "cache has failed", "db has failed", severity="warning", now=now)
+    factories.alert(channel.organization, title="not for this channel")
+    send(channel, now)
+    change(lasting, "worse", now, severity="critical")
+    change(over, "resolved", now, state="resolved")
+    send(channel, now)
+    known = [one for request in hook.requests for one in json.loads(request.body)]
+    [firing] = [
+        one for one in known if (one["labels"]["alert"], one["labels"]["severity"]) == (str(lasting.pk), "critical")
+    ]
+    Alert.objects.update(code="not.sent_yet")
+    hook.requests.clear()
+    tasks.send_notices(str(channel.pk), repeat=True)
+    [[again]] = (json.loads(request.body) for request in hook.requests)
+    assert again["endsAt"] > firing["endsAt"] and again == firing | {"endsAt": again["endsAt"]}

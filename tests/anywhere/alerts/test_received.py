@@ -218,3 +218,11 @@ def test_hostile_text_stays_text(world, send):
     for link in ("https://user:secret@host/", "//host/", "http://", "http://[::1", f"http://host/{long}"):
         send(alert(world, link=link))
         assert ReceivedAlert.objects.get(fingerprint="5ef77f1f8a3ecf8d").link == ""
+
+
+def test_an_alert_that_always_fires_on_purpose_is_left_out(world, send):
+    signals = [{"alertname": "Watchdog", "severity": "none"}, {"alertname": "InfoInhibitor", "severity": "none"}]
+    signals += [{"alertname": "DeadMansSwitch"}]
+    send(alert(world), *(alert(world, fingerprint=f"a{number}", **labels) for number, labels in enumerate(signals)))
+    world.wait(minutes=1)
+    assert list(Alert.objects.values_list("code", "state")) == [("DiskFull", "open")]

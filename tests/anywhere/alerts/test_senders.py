@@ -59,7 +59,6 @@ def hook():
 @pytest.fixture
 def mailbox(settings):
     with receivers.mailbox() as one:
-        settings.EMAIL_BACKEND = "django.core.mail.backends.smtp.EmailBackend"
         settings.EMAIL_HOST, settings.EMAIL_PORT = "127.0.0.1", one.port
         yield one
 
@@ -91,6 +90,12 @@ def test_a_rejected_mail_is_retryable_only_for_temporary_errors(mailbox, answer,
     with pytest.raises(NotDelivered, match=answer) as refused:
         send("email", {"to": ["a@example.com"]})
     assert refused.value.retryable is is_passing
+
+
+def test_a_mail_that_one_address_refuses_reaches_the_others_and_is_not_delivered(mailbox):
+    with pytest.raises(NotDelivered, match=r"gone@example.com \(550") as refused:
+        send("email", {"to": ["a@example.com", "gone@example.com"]})
+    assert (len(mailbox.mails), refused.value.retryable, "a@example.com" in refused.value.detail) == (1, False, False)
 
 
 def test_a_webhook_is_signed(hook):
@@ -161,6 +166,12 @@ def test_an_alertmanager_gets_begin_and_end(hook):
     assert hook.requests[0].path == "/api/v2/alerts" and hook.requests[0].headers["authorization"] == "Basic dTpw"
     assert opened[0]["endsAt"] > NOW and opened[0]["labels"] == resolved[-1]["labels"]
     assert {alert["endsAt"] for alert in resolved} == {NOW}
+
+
+def test_the_test_of_an_alertmanager_fires_for_longer_than_its_default_group_interval(hook):
+    send("alertmanager", {"url": hook.url, "user": ""}, entry(messages.TEST))
+    [alert] = json.loads(hook.requests[0].body)
+    assert 5 * 60 < (datetime.fromisoformat(alert["endsAt"]) - datetime.fromisoformat(NOW)).total_seconds() <= 15 * 60
 
 
 @pytest.mark.parametrize(("status", "is_passing"), [(302, False), (404, False), (429, True), (503, True)])

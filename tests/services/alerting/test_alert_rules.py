@@ -219,7 +219,9 @@ def test_rules_of_a_foreign_chart_are_read_from_its_release(world):
     for release in ("cache", "elsewhere"):
         notes = {"meta.helm.sh/release-name": release, "meta.helm.sh/release-namespace": "shop"}
         meta = {"name": release, "namespace": "shop", "annotations": notes}
-        spec = {"groups": [{"name": "a", "rules": [rule, {"record": "x", "expr": "up"}]}]}
+        spec = {
+            "groups": [{"name": "a", "rules": [rule, {**rule, "alert": "Watchdog"}, {"record": "x", "expr": "up"}]}]
+        }
         kind = {"apiVersion": "monitoring.coreos.com/v1", "kind": "PrometheusRule"}
         world.there.put({**kind, "metadata": meta, "spec": spec})
     world.prometheus.series['queue_length{namespace="shop"}'] = [({"queue": "mail"}, 200.0)]

@@ -8,6 +8,7 @@ from __future__ import annotations
 import logging
 from collections import defaultdict
 from collections.abc import Collection, Sequence
+from dataclasses import replace
 from datetime import datetime, timedelta
 from uuid import UUID, uuid4
 
@@ -260,6 +261,31 @@ def _failed(notice: Notice, error: NotDelivered, now: datetime) -> bool:
         Channel.objects.filter(pk=channel.pk).update(last_error=reason, retry_at=None if is_over else now + wait)
         _announce(notice)
     return is_over
+
+
+def repeat_open_alerts(channel: Channel, now: datetime | None = None) -> None:
+    """Send the open alerts again as they were last delivered: an Alertmanager forgets them when it restarts."""
+    now = now or timezone.now()
+    if Notice.objects.filter(channel=channel, state=NoticeState.WAITING, due_at__lte=now).exists():
+        return  # what was delivered last is about to be outdated
+    entries = NoticeEntry.objects.filter(notice__channel=channel, alert__is_open=1, occurrence=F("alert__occurrence"))
+    delivered = entries.filter(notice__state=NoticeState.DELIVERED)
+    sent = Notice.objects.filter(pk__in=delivered.values("notice")).order_by("delivered_at", "created_at")
+    open_ids = {str(alert) for alert in delivered.values_list("alert", flat=True)}
+    last = {
+        entry.alert: replace(entry, event=messages.REMINDER)
+        for message in sent.values_list("message", flat=True)
+        for entry in messages.from_json(message or {}).entries
+        if entry.alert in open_ids
+    }
+    if not last:
+        return
+    organization, at = channel.organization, format_time(now, numeric_offset=True)
+    message = Message(organization.name, _address(organization, "alerts"), tuple(last.values()), at)
+    try:
+        _send(channel, str(uuid4()), message)
+    except NotDelivered as error:
+        logger.warning("alerts.not_repeated", extra={"channel": str(channel.pk), "reason": error.detail})
 
 
 def send_test(channel: Channel) -> None:

@@ -17,9 +17,9 @@ from anywhere.alerts.senders import requests
 from anywhere.alerts.senders.sender import Delivery, Sender, Setting, optional_text_of
 from anywhere.lib.times import format_time, require_time
 
-EXPIRES_AFTER = timedelta(
-    days=30
-)  # the alert expires after this time; without `endsAt` it would expire after five minutes
+# Open alerts are repeated each minute. They expire much later, so that a restart of the portal resolves none.
+EXPIRES_AFTER = timedelta(hours=1)
+TEST_LASTS = timedelta(minutes=10)  # longer than the usual `group_wait` and `group_interval`, or nobody is notified
 SEVERITIES = ("critical", "warning")
 
 
@@ -35,13 +35,13 @@ def _send(delivery: Delivery) -> None:
 
 
 def _alerts(entry: MessageEntry, message: Message, now: datetime) -> list[dict[str, Any]]:
-    is_over = entry.event in (RESOLVED, TEST)
+    lasts = {RESOLVED: timedelta(), TEST: TEST_LASTS}.get(entry.event, EXPIRES_AFTER)
     ended = {(code, severity) for alert, code, severity in message.before if alert == entry.alert}
     if entry.event in (WORSE, RESOLVED):  # even if the earlier messages are no longer stored
         ended |= {(entry.code, severity) for severity in SEVERITIES}
     identity = (entry.code, entry.severity)
     return [_alert(entry, message.organization, *one, now) for one in sorted(ended - {identity})] + [
-        _alert(entry, message.organization, *identity, now if is_over else now + EXPIRES_AFTER)
+        _alert(entry, message.organization, *identity, now + lasts)
     ]
 
 

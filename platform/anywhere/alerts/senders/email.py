@@ -8,6 +8,7 @@ from typing import Any
 from django.conf import settings
 from django.core.exceptions import ValidationError
 from django.core.mail import EmailMultiAlternatives
+from django.core.mail.backends.smtp import EmailBackend
 from django.core.validators import validate_email
 
 from anywhere.alerts.errors import NotDelivered
@@ -32,6 +33,30 @@ def _unavailable() -> str:
     return "" if settings.EMAIL_HOST else "No mail server is set (ANYWHERE_EMAIL_URL)."
 
 
+class _Backend(EmailBackend):
+    """Reports refused recipients. Django discards that result of `sendmail` when one of them was accepted."""
+
+    @property
+    def connection_class(self) -> type[smtplib.SMTP]:
+        """Return the SMTP client, which raises NotDelivered after a partial delivery."""
+        return _StrictSslClient if self.use_ssl else _StrictClient
+
+
+class _StrictClient(smtplib.SMTP):
+    def sendmail(self, *args: Any, **kwargs: Any) -> dict[str, tuple[int, bytes]]:
+        """Send the mail. A partial failure is final: retries would repeat it to the others, and delay later mails."""
+        if refused := super().sendmail(*args, **kwargs):
+            reasons = "; ".join(
+                f"{to} ({code} {text.decode(errors='replace')})" for to, (code, text) in refused.items()
+            )
+            raise NotDelivered(f"The other addresses got the message, but the mail server refused {reasons}.")
+        return {}
+
+
+class _StrictSslClient(_StrictClient, smtplib.SMTP_SSL):
+    pass
+
+
 def _send(delivery: Delivery) -> None:
     if reason := _unavailable():
         raise NotDelivered(reason)
@@ -43,7 +68,7 @@ def _send(delivery: Delivery) -> None:
     )
     mail.attach_alternative(messages.html(message), "text/html")
     try:
-        mail.send()
+        _Backend().send_messages([mail])
     except smtplib.SMTPRecipientsRefused as error:
         refused = next(iter(error.recipients.values()))
         raise _not_delivered(*refused) from None
