@@ -35,7 +35,7 @@ def test_a_list_updates_with_changes_by_other_users(sit: Callable[..., Seat], ap
     expect(page.get_by_role("link", name="cache-one")).to_be_visible(timeout=PATIENT)
     cluster = api.call("GET", f"organizations/{org}/clusters/")["results"][0]["id"]
     api.install(org, "valkey", "cache-new", cluster)
-    expect(page.get_by_role("link", name="cache-new")).to_be_visible(timeout=10_000)
+    expect(page.get_by_role("link", name="cache-new")).to_be_visible()
     expect(page.get_by_role("row", name=re.compile("cache-new"))).to_contain_text(
         verdict_word("healthy"), timeout=PATIENT
     )

@@ -159,6 +159,6 @@ def test_a_package_that_is_clicked_right_after_typing_is_opened(sit: Callable[..
     page.get_by_label("Search the catalogue").fill("kafka")
     page.get_by_role("main").get_by_role("link", name=re.compile("Apache Kafka|^Kafka")).first.click()
     page.wait_for_timeout(2 * SECONDS)  # longer than the search's debounce delay
-    expect(page.get_by_role("link", name="Install Apache Kafka")).to_be_visible(timeout=10 * SECONDS)
+    expect(page.get_by_role("link", name="Install Apache Kafka")).to_be_visible()
     opened = next(number for number, url in enumerate(went) if url.endswith("/catalogue/kafka"))
     assert went[opened + 1 :] == [], "the search does not lead back"

@@ -19,6 +19,7 @@ from anywhere.cli.errors import portal_not_installed
 from anywhere.launcher.paths import ROOT
 from tests.support.command_line import CommandLine
 from tests.support.portal import Portal, free_ports
+from tests.support.waiting import PATIENCE
 
 pytestmark = pytest.mark.slow
 REPOSITORY = f"git+file://{ROOT}"
@@ -119,9 +120,9 @@ def test_a_package_installed_from_git_runs_and_installs_a_service(from_git: Envi
     portal = started(from_git)
     try:
         assert (portal.home / "bin" / "helm").exists()
-        script = re.search(r'src="(/assets/[^"]+\.js)"', httpx.get(portal.address).text)
-        assert script and httpx.get(portal.address + script[1]).status_code == 200
-        assert "practice.unavailable" in httpx.get(f"{portal.address}/docs/errors").text
+        script = re.search(r'src="(/assets/[^"]+\.js)"', httpx.get(portal.address, timeout=PATIENCE).text)
+        assert script and httpx.get(portal.address + script[1], timeout=PATIENCE).status_code == 200
+        assert "practice.unavailable" in httpx.get(f"{portal.address}/docs/errors", timeout=PATIENCE).text
         use(portal, from_git, tmp_path)
     finally:
         stop(portal)
@@ -147,7 +148,10 @@ def test_without_its_package_no_practice_cluster_is_offered(from_git: Environmen
     try:
         assert portal.find("practice") == []
         anywhere = CommandLine(portal, tmp_path, from_git.command)
-        assert httpx.get(f"{portal.address}/api/v1/auth/session/").json()["features"]["practice"] is False
+        assert (
+            httpx.get(f"{portal.address}/api/v1/auth/session/", timeout=PATIENCE).json()["features"]["practice"]
+            is False
+        )
         assert anywhere.json("clusters", "add", "more", "--practice", code=4)["error"]["code"] == "practice.unavailable"
         assert "practice" not in anywhere.json("clusters", "add", "more", code=2)["error"]["detail"]
         anywhere.run("clusters", "remove", "try", "--forget")

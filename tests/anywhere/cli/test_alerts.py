@@ -11,6 +11,7 @@ import pytest
 
 from anywhere.cli.times import own_time_zone
 from tests.support.command_line import CommandLine
+from tests.support.waiting import PATIENCE
 
 
 def test_an_alert_is_listed_acknowledged_and_resolved(aw: CommandLine):
@@ -66,7 +67,9 @@ def test_quiet_hours_are_in_the_time_zone_of_who_sets_them(aw: CommandLine, monk
     config = json.loads(Path(aw.env["ANYWHERE_CONFIG"]).read_text())
     channel = {"name": "Pager", "kind": "pagerduty", "enabled": False, "settings": {"key": "k" * 32}}
     address = f"{aw.portal.address}/api/v1/organizations/{config['organization']}/channels/"
-    assert httpx.post(address, json=channel, headers={"Authorization": f"Bearer {config['token']}"}).is_success
+    assert httpx.post(
+        address, json=channel, headers={"Authorization": f"Bearer {config['token']}"}, timeout=PATIENCE
+    ).is_success
     monkeypatch.setitem(aw.env, "TZ", "XYZ-3")
     aw.run("alerts", "quiet", "Pager", "22:00-07:00", code=2)
     monkeypatch.setitem(aw.env, "TZ", "Asia/Tokyo")

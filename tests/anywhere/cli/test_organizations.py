@@ -9,6 +9,7 @@ from pathlib import Path
 import httpx2 as httpx
 
 from tests.support.command_line import CommandLine
+from tests.support.waiting import PATIENCE
 
 BOB, SECRET = "bob@example.com", "a good first secret"
 
@@ -22,7 +23,9 @@ def sign_in(command: CommandLine) -> str:
 def test_an_invitation_changes_nothing_before_it_is_accepted(aw: CommandLine, tmp_path: Path):
     token = json.loads(Path(aw.env["ANYWHERE_CONFIG"]).read_text())["token"]
     assert aw.json("organizations", "create", "Zoo")["slug"] == "zoo"
-    with httpx.Client(base_url=f"{aw.portal.address}/api/v1/", headers={"Authorization": f"Bearer {token}"}) as api:
+    with httpx.Client(
+        base_url=f"{aw.portal.address}/api/v1/", headers={"Authorization": f"Bearer {token}"}, timeout=PATIENCE
+    ) as api:
         made = api.post("organizations/zoo/members/", json={"email": BOB, "role": "member", "password": SECRET})
         assert made.status_code == 201, made.text
     bob = copy.copy(aw)

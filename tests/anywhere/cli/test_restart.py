@@ -11,6 +11,7 @@ import httpx2 as httpx
 from practice import client as practice
 from tests.anywhere.cli import restarting
 from tests.anywhere.cli.test_publish import connected
+from tests.support.waiting import PATIENCE
 
 
 def test_a_restart_replaces_every_pod_and_a_change_with_larger_volumes_after_it_none(aw, tmp_path):
@@ -24,7 +25,7 @@ def test_a_restart_replaces_every_pod_and_a_change_with_larger_volumes_after_it_
     authority = b64decode(made.kubeconfig["clusters"][0]["cluster"]["certificate-authority-data"]).decode()
     headers = {"Authorization": f"Bearer {made.kubeconfig['users'][0]['user']['token']}"}
     trusted = ssl.create_default_context(cadata=authority)
-    with httpx.Client(base_url=made.server, headers=headers, verify=trusted) as api:
+    with httpx.Client(base_url=made.server, headers=headers, verify=trusted, timeout=PATIENCE) as api:
         restarting.assert_restarted_once(
             aw, "three", lambda: api.get("api/v1/namespaces/three/pods").json()["items"], "--set", "note=b,size=2Gi"
         )

@@ -58,7 +58,7 @@ def test_it_says_once_where_it_is_and_how_to_sign_in(portal: Portal) -> None:
 
 
 def test_it_is_ready_and_the_administrator_gets_a_token(portal: Portal) -> None:
-    answer = httpx.get(f"{portal.address}/readyz")
+    answer = httpx.get(f"{portal.address}/readyz", timeout=PATIENCE)
     assert answer.status_code == 200
     assert {name for name, check in answer.json()["checks"].items() if check["ok"]} == {
         "database", "broker", "migrations", "worker", "queues",

@@ -64,8 +64,10 @@ def viewer(portal: Portal, aw: CommandLine) -> str:
     with portal.client() as owner:
         body = {**VIEWER, "role": "viewer"}
         assert owner.post(f"/api/v1/organizations/{organization}/members/", json=body).is_success
-    token: str = httpx.post(f"{portal.address}/api/v1/auth/tokens/", json=VIEWER).json()["token"]
-    with httpx.Client(base_url=portal.address, headers={"Authorization": f"Bearer {token}"}) as person:
+    token: str = httpx.post(f"{portal.address}/api/v1/auth/tokens/", json=VIEWER, timeout=PATIENCE).json()["token"]
+    with httpx.Client(
+        base_url=portal.address, headers={"Authorization": f"Bearer {token}"}, timeout=PATIENCE
+    ) as person:
         for invitation in person.get("/api/v1/invitations/").json()["results"]:
             person.post(f"/api/v1/invitations/{invitation['id']}/accept/", json={})
     return token

@@ -12,7 +12,7 @@ import pytest
 from tests.support.command_line import CommandLine
 from tests.support.console import ConsolePerson
 from tests.support.portal import Portal
-from tests.support.waiting import wait_for
+from tests.support.waiting import PATIENCE, wait_for
 
 pytestmark = pytest.mark.cluster
 LEFT = "for each in /proc/[0-9]*; do tr '\\0' ' ' <$each/cmdline; echo; done 2>/dev/null | grep -c 'sleep 4[01]99'; :"
@@ -20,7 +20,9 @@ LEFT = "for each in /proc/[0-9]*; do tr '\\0' ' ' <$each/cmdline; echo; done 2>/
 
 def assert_closed(portal: Portal, viewer: str, service: str, console: str) -> None:
     """Assert that a viewer can see the service but cannot open its console."""
-    seen = httpx.get(f"{portal.address}/api/v1/services/{service}/", headers={"Authorization": f"Bearer {viewer}"})
+    seen = httpx.get(
+        f"{portal.address}/api/v1/services/{service}/", headers={"Authorization": f"Bearer {viewer}"}, timeout=PATIENCE
+    )
     assert seen.status_code == 200
     refused = ConsolePerson(portal, viewer, service, console=console).end()
     assert refused["problem"]["code"] == "forbidden"

@@ -14,6 +14,7 @@ from tests.support.browser import chromium, seat, sign_in
 from tests.support.command_line import CommandLine
 from tests.support.definitions import defined, definition
 from tests.support.ingress import gateway
+from tests.support.waiting import PATIENCE
 
 pytestmark = pytest.mark.cluster
 Kubectl = Callable[..., str]
@@ -47,7 +48,7 @@ def test_a_domain_is_checked_shown_clicked_and_answers(aw: CommandLine, api: Api
     address = gateway(kubectl, store)
     shown = aw.wait_for(lambda: (found := aw.json("services", "share", store))["records"] and found)
     assert shown["records"] == [{"type": "A", "name": host, "value": address}]
-    answer = httpx.get(f"http://{address}/", headers={"Host": host})
+    answer = httpx.get(f"http://{address}/", headers={"Host": host}, timeout=PATIENCE)
     assert "AccessDenied" in answer.text, "the store itself answers"
 
     service = aw.json("services", "show", store)

@@ -18,6 +18,7 @@ from tests.cluster.path.chaos import Api
 from tests.support.command_line import CommandLine
 from tests.support.issuer import running_issuer
 from tests.support.portal import Portal
+from tests.support.waiting import PATIENCE
 
 pytestmark = pytest.mark.cluster
 Kubectl = Callable[..., str]
@@ -30,8 +31,10 @@ def buyer(portal: Portal, api: Api, tmp_path: Path, kubeconfig: str) -> CommandL
     slug = f"buyer-{secrets.token_hex(2)}"
     api.call("POST", "organizations/", {"name": slug, "slug": slug})
     api.call("POST", f"organizations/{slug}/members/", {**BUYER, "role": "owner"})
-    token = httpx.post(f"{portal.address}/api/v1/auth/tokens/", json=BUYER).json()["token"]
-    with httpx.Client(base_url=portal.address, headers={"Authorization": f"Bearer {token}"}) as person:
+    token = httpx.post(f"{portal.address}/api/v1/auth/tokens/", json=BUYER, timeout=PATIENCE).json()["token"]
+    with httpx.Client(
+        base_url=portal.address, headers={"Authorization": f"Bearer {token}"}, timeout=PATIENCE
+    ) as person:
         for invitation in person.get("/api/v1/invitations/").json()["results"]:
             person.post(f"/api/v1/invitations/{invitation['id']}/accept/", json={})
     command = CommandLine(portal, tmp_path)

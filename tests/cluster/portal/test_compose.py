@@ -19,7 +19,7 @@ import pytest
 from tests.charts.chart import find_helm
 from tests.cluster.portal.conftest import finished
 from tests.support.compose import compose_services
-from tests.support.waiting import wait_for
+from tests.support.waiting import PATIENCE, wait_for
 
 pytestmark = [pytest.mark.cluster, pytest.mark.portal]
 PASSWORD = "correct-horse-battery"
@@ -122,7 +122,9 @@ def space(compose: dict[str, dict[str, Any]]) -> Iterator[Space]:
 
 
 def test_the_parts_find_each_other_and_install_a_service(space: Space) -> None:
-    with httpx.Client(base_url=f"http://{space.address('events')}:8000", headers={"Host": "127.0.0.1:8000"}) as http:
+    with httpx.Client(
+        base_url=f"http://{space.address('events')}:8000", headers={"Host": "127.0.0.1:8000"}, timeout=PATIENCE
+    ) as http:
         http.timeout = 60
         wait_for(lambda: http.get("/readyz").status_code == 200, seconds=240, despite=httpx.TransportError)
         login = {"email": "admin@anywhere.local", "password": PASSWORD}
@@ -133,6 +135,6 @@ def test_the_parts_find_each_other_and_install_a_service(space: Space) -> None:
         body = {"package": "valkey", "plan": "small", "name": "cache", "cluster": cluster, "namespace": "cache"}
         finished(http, http.post(f"{home}/services/", json=body).json())
     gate = f"http://{space.address('gate')}:8000"
-    assert httpx.get(f"{gate}/livez").json() == {"status": "ok"}
-    unknown = httpx.get(f"{gate}/agent/00000000-0000-0000-0000-000000000000")
+    assert httpx.get(f"{gate}/livez", timeout=PATIENCE).json() == {"status": "ok"}
+    unknown = httpx.get(f"{gate}/agent/00000000-0000-0000-0000-000000000000", timeout=PATIENCE)
     assert (unknown.status_code, "has an agent" in unknown.text) == (404, True), "it reads the database"
