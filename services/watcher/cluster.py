@@ -27,6 +27,7 @@ from anywhere.kubernetes.errors import (
 from anywhere.kubernetes.health import UNKNOWN, Health
 from anywhere.kubernetes.health.startup import is_startup_failure, may_still_start
 from anywhere.kubernetes.health_inputs import Kept
+from anywhere.kubernetes.objects import number_at, text_at
 from anywhere.kubernetes.watch import ClusterStream
 from services.watcher.follow import LONGEST_FORBIDDEN_WAIT, Follower, list_all
 from services.watcher.health_updates import HealthUpdate, ShownHealth, compare, evaluate, failed_install
@@ -223,6 +224,9 @@ class ClusterWatch:
                 self.on_deleted(*key)
         if not namespace or namespace == self.namespace:
             self.synced.add(kind)
+            if kind not in self.cache.listed:
+                self.cache.listed.add(kind)
+                self.cache.dirty |= set(self.cache.services)
         self.forbidden.discard(kind)
         self.changed.set()
 
@@ -358,8 +362,11 @@ def _first_error(group: ExceptionGroup) -> GatewayError:
 
 def _references(objects: list[dict[str, Any]], namespace: str) -> tuple[Reference, ...]:
     found = []
+    autoscaled = {text_at(obj, "spec", "scaleTargetRef", "name") for obj in objects}
     for obj in objects:
         meta = obj.get("metadata") or {}
         place = str(meta.get("namespace") or namespace)
-        found.append(Reference(str(obj.get("apiVersion")), str(obj.get("kind")), place, str(meta.get("name"))))
+        kind, name = str(obj.get("kind")), str(meta.get("name"))
+        replicas = number_at(obj, "spec", "replicas") if kind in kinds.SCALABLE and name not in autoscaled else 0
+        found.append(Reference(str(obj.get("apiVersion")), kind, place, name, replicas))
     return tuple(found)

@@ -10,7 +10,7 @@ from datetime import datetime
 from typing import Any
 from uuid import UUID
 
-from anywhere.kubernetes.health import DEGRADED, FAILED, HEALTHY, PROGRESSING, UNKNOWN, Health
+from anywhere.kubernetes.health import DEGRADED, FAILED, HEALTHY, PROGRESSING, SUSPENDED, UNKNOWN, Health
 from anywhere.kubernetes.health.pods import just_restarted
 from anywhere.kubernetes.kinds import POD_KINDS
 from anywhere.kubernetes.release_health import objects_seen, service_health
@@ -134,6 +134,12 @@ def _observe(
     was_crashing = shown.verdict in (FAILED, DEGRADED) and shown.code.startswith("container.")
     if was_crashing and health.verdict == PROGRESSING and any(just_restarted(pod, now) for pod in found.pods):
         health = Health(shown.verdict, shown.code, shown.reason)  # until it stays up; else restarts look like starts
+    if found.shrunk and status == "deployed" and health.verdict in (HEALTHY, SUSPENDED):
+        reference, replicas = found.shrunk[0]
+        reason = (
+            f"{reference.kind} {reference.name} was scaled from {reference.replicas} to {replicas} outside the portal."
+        )
+        health = Health(FAILED if health.code == "workload.no_replicas" else DEGRADED, "workload.scaled_down", reason)
     has_pods = found.pods or any(obj["kind"] in POD_KINDS for obj in found.objects)
     if health == Health(HEALTHY) and not missing and not has_pods:
         health = _health_without_workloads(is_applied)

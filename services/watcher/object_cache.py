@@ -28,6 +28,7 @@ class Reference:
     kind: str
     namespace: str
     name: str
+    replicas: int = 0  # what a workload asks for; 0 also when it leaves that to an autoscaler
 
     @property
     def key(self) -> Key:
@@ -73,6 +74,7 @@ class ObjectCache:
     services: dict[UUID, WatchedService] = field(default_factory=dict)
     by_release: dict[tuple[str, str], UUID] = field(default_factory=dict)
     namespaces: set[str] = field(default_factory=set)
+    listed: set[str] = field(default_factory=set)  # the kinds that were read completely at least once
     dirty: set[UUID] = field(default_factory=set)  # services to evaluate again
 
     # services
@@ -257,12 +259,15 @@ class ObjectCache:
         """Return all live objects that belong to a service."""
         manifest = self.manifests[service]
         found = CachedObjects()
+        namespace = self.services[service].namespace
         waiting: list[Key] = []
         for reference in manifest.references:
             obj = self.objects.get(reference.key)
             if obj is not None:
                 found.objects.append(obj)
-            elif _is_expected(reference):
+                if pod_count(obj) < reference.replicas:
+                    found.shrunk.append((reference, pod_count(obj)))
+            elif self._is_expected(reference, namespace):
                 found.missing.append(reference)
             else:
                 found.others.append(reference)
@@ -271,7 +276,6 @@ class ObjectCache:
             obj = self.objects.get(key)
             if obj is not None:
                 (found.pods if key[0] == "Pod" else found.objects).append(obj)
-        namespace = self.services[service].namespace
         listed = {obj["metadata"]["name"] for obj in found.objects if obj["kind"] == "PersistentVolumeClaim"}
         names = {name for pod in found.pods for name in mounted_claims(pod)} | set(self._template_claims(found.objects))
         for name in sorted(names - listed):
@@ -282,6 +286,13 @@ class ObjectCache:
             about = (obj["kind"], obj["metadata"].get("namespace", ""), obj["metadata"]["name"])
             found.events += self.events.get(about, {}).values()
         return found
+
+    def _is_expected(self, reference: Reference, namespace: str) -> bool:
+        """Return whether an object's absence from the cache means it is missing: the watcher would have seen it."""
+        row = kinds.find(reference.api_version, reference.kind)
+        if row is None or row.health is None:
+            return False
+        return (row.watched and row.awaited) or (reference.kind in self.listed and reference.key[1] == namespace)
 
     def _descendants(self, keys: list[Key]) -> list[Key]:
         found: list[Key] = []
@@ -303,12 +314,6 @@ class ObjectCache:
                         yield f"{text_at(template, 'metadata', 'name')}-{obj['metadata']['name']}-{number}"
 
 
-def _is_expected(reference: Reference) -> bool:
-    """Return whether an object's absence from the cache means it is missing: its kind is watched and awaited."""
-    row = kinds.find(reference.api_version, reference.kind)
-    return row is not None and row.watched and row.awaited
-
-
 def _is_unchanged(old: Kept, new: Kept) -> bool:
     """Return whether a new version of an object changes no cached field; some are rewritten every few seconds."""
     versions = ({**obj, "metadata": {**obj["metadata"], "resourceVersion": ""}} for obj in (old, new))
@@ -325,3 +330,4 @@ class CachedObjects:
     events: list[Kept] = field(default_factory=list)
     missing: list[Reference] = field(default_factory=list)
     others: list[Reference] = field(default_factory=list)
+    shrunk: list[tuple[Reference, int]] = field(default_factory=list)  # with fewer replicas than they ask for

@@ -5,6 +5,7 @@ from __future__ import annotations
 import json
 import logging
 from collections.abc import Mapping, Sequence
+from dataclasses import astuple
 from typing import Any
 from uuid import UUID
 
@@ -34,7 +35,7 @@ class ReleaseCache:
                 if raw:
                     try:
                         data = json.loads(raw)
-                        references = tuple(Reference(*entry) for entry in data["refs"])
+                        references = tuple(Reference(*entry) for entry in data["objects"])
                         found[service] = (Manifest(data["revision"], data["version"], references), data["digest"])
                     except (ValueError, KeyError, TypeError):
                         continue
@@ -56,8 +57,8 @@ class ReleaseCache:
         try:
             with self.client.pipeline(transaction=False) as pipe:
                 for service, (manifest, digest) in entries.items():
-                    references = [[r.api_version, r.kind, r.namespace, r.name] for r in manifest.references]
-                    data = {"revision": manifest.revision, "version": manifest.resource_version, "refs": references}
+                    references = [astuple(reference) for reference in manifest.references]
+                    data = {"revision": manifest.revision, "version": manifest.resource_version, "objects": references}
                     pipe.set(_key(service), json.dumps(data | {"digest": digest}), ex=KEEP_SECONDS)
                 pipe.execute()
         except redis.RedisError as error:

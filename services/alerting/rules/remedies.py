@@ -13,6 +13,7 @@ REMEDIES = {
     "release.missing": "Somebody removed the release from the cluster. Retry to install it again.",
     "objects.missing": "Somebody deleted parts of the service. Retry to create them again.",
     "storage": "Check the service's volumes and the cluster's storage classes.",
+    "workload.scaled_down": "Scale it back up, or set that size in the portal if it is intended.",
 }
 OTHER = "Open the service: its logs and events tell more."
 

@@ -8,6 +8,11 @@ from collections.abc import Callable
 from pathlib import Path
 from typing import Any
 
+import pytest
+
+from anywhere.clusters.connection import access_of
+from anywhere.clusters.gateways import connect
+from anywhere.kubernetes.gateway import Ref
 from anywhere.operations.models import ProcessHeartbeat
 from practice import client
 from services.core.live import connection
@@ -104,6 +109,52 @@ def test_a_workload_deleted_by_hand_is_reported_as_missing(
     until(service, "healthy")
     here.session.call("DELETE", "/apis/apps/v1/namespaces/shop/deployments/shop")
     until(service, "failed", "objects.missing")
+
+
+NAMED = "metadata: {name: shop}\n"
+POD = "{spec: {restartPolicy: Never, containers: [{name: main, image: 'docker.io/library/nginx:1.28'}]}}"
+PARTS = {
+    "/api/v1/namespaces/shop/services": f"apiVersion: v1\nkind: Service\n{NAMED}spec: {{ports: [{{port: 80}}]}}",
+    "/apis/batch/v1/namespaces/shop/cronjobs": f"apiVersion: batch/v1\nkind: CronJob\n{NAMED}"
+    f"spec: {{schedule: '0 0 1 1 *', jobTemplate: {{spec: {{template: {POD}}}}}}}",
+}
+
+
+@pytest.mark.parametrize("path", PARTS)
+def test_another_object_deleted_by_hand_is_reported_until_it_is_back(
+    place: Callable[..., Place], watch: Callable[..., Running], until: Until, tmp_path: Path, path: str
+) -> None:
+    elsewhere = "apiVersion: v1\nkind: Service\nmetadata: {name: far, namespace: default}\nspec: {ports: [{port: 80}]}"
+    chart = write_chart(
+        tmp_path / "charts", "web", {"main.yaml": DEPLOYMENT, "part.yaml": PARTS[path], "far.yaml": elsewhere}
+    )
+    here = place()
+    service = here.install("shop", chart)
+    watch()
+    until(service, "healthy")
+    here.session.call("DELETE", f"{path}/shop")
+    until(service, "degraded", "objects.missing")
+    here.apply(service, chart)
+    until(service, "healthy")
+
+
+def test_fewer_replicas_than_the_release_asks_for_are_unhealthy(
+    place: Callable[..., Place], chart: Path, watch: Callable[..., Running], until: Until
+) -> None:
+    def scale(replicas: int) -> None:
+        with connect(access_of(here.row)) as gateways:
+            gateways.kubernetes.patch(Ref.named("Deployment", "shop", "shop"), {"spec": {"replicas": replicas}})
+
+    here = place()
+    service = here.install("shop", chart, replicas=2)
+    watch()
+    until(service, "healthy")
+    scale(1)
+    until(service, "degraded", "workload.scaled_down")
+    scale(0)
+    until(service, "failed", "workload.scaled_down")
+    here.apply(service, chart, replicas=0)
+    until(service, "suspended")
 
 
 def test_an_unreachable_cluster_is_reported_and_does_not_delay_others(

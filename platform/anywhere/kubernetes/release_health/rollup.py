@@ -56,13 +56,10 @@ def service_health(
     if not objects and gone:
         return Health(FAILED, "objects.missing", f"Nothing of the release is left in the cluster: {join_names(gone)}.")
     found = main_cause(objects, pods, events, claims, now)
-    lost = [
-        f"{entry['kind']} {entry['name']}" for entry in missing if entry["kind"] in (*RUNNERS, "PersistentVolumeClaim")
-    ]
     rolled = _combine(objects, runners, healths, found)
-    if lost and rolled.verdict != FAILED:
+    if gone and rolled.verdict != FAILED:
         verdict = DEGRADED if _is_serving(objects, pods) else FAILED
-        return Health(verdict, "objects.missing", f"{join_names(lost)} {'is' if len(lost) == 1 else 'are'} gone.")
+        return Health(verdict, "objects.missing", f"{join_names(gone)} {'is' if len(gone) == 1 else 'are'} gone.")
     if found is not None and rolled.verdict in (PROGRESSING, DEGRADED, FAILED):
         return _with_cause(
             rolled, found, _is_serving(objects, pods), elapsed(now, progressing_since), progressing_since
