@@ -36,6 +36,7 @@ OF_KIND = {
 # The tasks that wait for another server. All others use only the database, and belong to CONTROL.
 OF_TASK = {
     "alerts.send_notices": OUTBOUND,
+    "alerts.repeat_open_alerts_to": OUTBOUND,
     "alerts.send_heartbeat": OUTBOUND,
     "clusters.renew_due_credentials": OUTBOUND,
     "clusters.refresh_due_inventories": OUTBOUND,

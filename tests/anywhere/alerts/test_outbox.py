@@ -302,13 +302,13 @@ def test_an_alertmanager_gets_its_open_alerts_again_with_the_labels_that_it_know
     send(channel, now)
     change(lasting, "worse", now, severity="critical")
     change(over, "resolved", now, state="resolved")
-    send(channel, now)
+    tasks.send_notices(str(channel.pk))
     known = [one for request in hook.requests for one in json.loads(request.body)]
     [firing] = [
         one for one in known if (one["labels"]["alert"], one["labels"]["severity"]) == (str(lasting.pk), "critical")
     ]
     Alert.objects.update(code="not.sent_yet")
     hook.requests.clear()
-    tasks.send_notices(str(channel.pk), repeat=True)
+    tasks.repeat_open_alerts_to(str(channel.pk))
     [[again]] = (json.loads(request.body) for request in hook.requests)
     assert again["endsAt"] > firing["endsAt"] and again == firing | {"endsAt": again["endsAt"]}
