@@ -26,7 +26,7 @@ export function RangeChoice({ view, choose }: { view: TimeSpan; choose: (view: T
           type="button"
           className="chip num"
           aria-pressed="true"
-          aria-label={`${timeText(from)} to ${timeText(to)}, back to the last ${rangeLabels[range]}`}
+          aria-label={`${timeText(from)} – ${timeText(to)}, back to the last ${rangeLabels[range]}`}
           onClick={() => choose({ range })}
         >
           {timeText(from)} – {timeText(to)}

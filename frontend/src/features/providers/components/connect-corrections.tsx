@@ -190,7 +190,7 @@ export function ConnectCorrections({
       <Button
         small
         aria-expanded={editing === part}
-        aria-label={`${editing === part ? 'Finish changing' : 'Change'} the ${part}`}
+        aria-label={`${editing === part ? 'Done changing' : 'Change'} the ${part}`}
         onClick={() => {
           setEditing(editing === part ? null : part)
         }}

@@ -72,7 +72,7 @@ export function RolloutCard({ rollout, provider }: { rollout: Rollout; provider:
                 {rollout.state === 'paused' ? 'Continue' : 'Pause'}
               </Button>
               {!isLast && (
-                <Button small aria-label={`Offer ${name} to everybody now`} onClick={() => setPending('everybody')}>
+                <Button small aria-label={`Offer to everybody: ${name}`} onClick={() => setPending('everybody')}>
                   Offer to everybody
                 </Button>
               )}
