@@ -55,7 +55,7 @@ def names(api: Any) -> dict[str, str]:
 def click(page: Page, label: str) -> None:
     """Click the only control with this label, which must be in view without scrolling."""
     control = page.get_by_role("menuitem", name=label).or_(page.get_by_role("link", name=label))
-    control = control.or_(page.get_by_role("button", name=label)).and_(page.locator("nav *, header *, [role=menu] *"))
+    control = control.or_(page.get_by_role("button", name=label)).and_(page.locator("nav *, .top *, [role=menu] *"))
     expect(control).to_be_in_viewport(ratio=0.99, timeout=PATIENCE)
     control.click()
 

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest'
 import { sharedTexts } from '../../lib/texts'
 import { violations } from '../../test/axe'
 import { renderAt } from '../../test/render'
-import { answer, listOf, problem, session } from '../../test/server'
+import { answer, listOf, problem, protection, session } from '../../test/server'
 import { homeTexts } from './rules/texts'
 
 const counts = { healthy: 1, progressing: 0, degraded: 0, failed: 1, suspended: 0, unknown: 0 }
@@ -46,7 +46,7 @@ test('the title shows what needs attention, each line its fix, then the services
   renderAt('/o/tern')
   expect(await screen.findByRole('heading', { name: homeTexts.toDo(1) })).toBeInTheDocument()
   expect(screen.getByRole('link', { name: 'Choose a fix' })).toHaveAttribute('href', '/o/tern/operations/o1')
-  const lines = within(screen.getByRole('region', { name: 'By cluster' })).getAllByRole('listitem')
+  const lines = within(await screen.findByRole('region', { name: 'By cluster' })).getAllByRole('listitem')
   expect(lines.map((line) => line.textContent)).toEqual(['prod-eu 12 services', 'prod-usis unreachable0 services'])
   expect(within(lines[0] as HTMLElement).getByRole('link', { name: /Failed/ })).toHaveAttribute(
     'href',
@@ -56,6 +56,21 @@ test('the title shows what needs attention, each line its fix, then the services
   expect(services.getByRole('link', { name: 'clicks' })).toHaveAttribute('href', '/o/tern/services/s1')
   expect(document.title).toBe('Home · Anywhere')
   expect(await violations()).toEqual([])
+})
+
+test.each([
+  ['off', null, 0, ['Set up backups', 'Add a channel']],
+  ['on_demand', null, 1, ['Set up backups']],
+  ['on_demand', '2026-11-01T00:00:00Z', 1, []],
+  ['scheduled', null, 1, []],
+])('with backups %s, the last at %s, and %i channels, the fixes are %j', async (state, last_at, channels, fixes) => {
+  answer('get', 'organizations/tern/overview/', { needs_attention: [], counts, recent: [] })
+  totals([cluster('prod-eu', { healthy: 1 })], [kafka])
+  answer('get', 'services/s1/protection/', { ...protection, backups: { state, last_at }, alert_channels: channels })
+  renderAt('/o/tern')
+  await screen.findByRole('region', { name: 'By cluster' })
+  const links = screen.queryByRole('region', { name: 'Protection gaps' })?.querySelectorAll('a') ?? []
+  expect([...links].map((link) => link.textContent)).toEqual(fixes)
 })
 
 test('it stays short with many clusters', async () => {

@@ -1,4 +1,4 @@
-/** Home: what needs attention, the services, the clusters, recent operations; stays short at any scale. */
+/** Home: what needs attention, the services and their protection gaps, clusters, operations; short at any scale. */
 import { useInfiniteQuery, useQuery } from '@tanstack/react-query'
 import { Link } from '@tanstack/react-router'
 import type { ReactElement } from 'react'
@@ -14,9 +14,11 @@ import { count } from '../../lib/format'
 import { unhealthyFirst } from '../../lib/service-totals'
 import { servicesQuery, totalsQuery } from '../../lib/services'
 import { useMayChange, useOrg } from '../../lib/session'
+import { useGaps } from './api/gaps'
 import { overviewQuery } from './api/overview'
 import { AttentionCard } from './components/attention-card'
 import { FirstSteps } from './components/first-steps'
+import { GapsCard } from './components/gaps-card'
 import { TotalsCard, type TotalsLine } from './components/totals-card'
 import { clusterNote, isNew } from './rules/first'
 import { homeTitle } from './rules/title'
@@ -54,7 +56,14 @@ export function HomePage(): ReactElement {
               <FirstSteps org={org} problems={seen.needs_attention} />
             ) : (
               <QueryView page query={services} what="your services" skeleton={<HomeSkeleton />}>
-                {({ pages }) => <Ready org={org} overview={seen} totals={counted} services={pages[0]?.results ?? []} />}
+                {({ pages }) => (
+                  <Ready
+                    org={org}
+                    overview={seen}
+                    totals={counted}
+                    services={pages[0]?.results.slice(0, mostServices) ?? []}
+                  />
+                )}
               </QueryView>
             )
           }
@@ -76,6 +85,7 @@ function Ready({
   services: ServiceSummary[]
 }): ReactElement {
   const mayChange = useMayChange()
+  const gaps = useGaps(services)
   const title = homeTitle(overview)
   const clusters = unhealthyFirst(totals.clusters).map(
     (each): TotalsLine => ({
@@ -124,7 +134,7 @@ function Ready({
           </Link>
         </header>
         {services.length > 0 ? (
-          <ServiceHealthTable org={org} services={services.slice(0, mostServices)} last="cluster" />
+          <ServiceHealthTable org={org} services={services} last="cluster" />
         ) : (
           <p className="pad dim">
             Nothing is installed yet.{' '}
@@ -135,36 +145,40 @@ function Ready({
           </p>
         )}
       </section>
-      <div className="cols" style={{ '--min': '19rem' }}>
-        <TotalsCard
-          org={org}
-          title="By cluster"
-          lines={clusters}
-          all={
-            <Link to="/o/$org/clusters" params={{ org }}>
-              All clusters
-            </Link>
-          }
-        />
-        <section className="card" aria-labelledby="recent-head">
-          <header>
-            <h2 id="recent-head">Recent operations</h2>
-            <Link className="end small" to="/o/$org/activity/operations" params={{ org }}>
-              All operations
-            </Link>
-          </header>
-          <div className="pad">
-            {overview.recent.length === 0 && (
-              <p className="dim">Installs, changes and checks are listed here with who requested them.</p>
-            )}
-            <ol className="time" aria-label={count(Math.min(recent, overview.recent.length), 'operation')}>
-              {overview.recent.slice(0, recent).map((operation) => (
-                <OperationLine key={operation.id} org={org} operation={operation} />
-              ))}
-            </ol>
-          </div>
-        </section>
-      </div>
+      {gaps && <GapsCard org={org} gaps={gaps} />}
+      {/* These wait for the gaps above them, to avoid layout shift. */}
+      {gaps && (
+        <div className="cols" style={{ '--min': '19rem' }}>
+          <TotalsCard
+            org={org}
+            title="By cluster"
+            lines={clusters}
+            all={
+              <Link to="/o/$org/clusters" params={{ org }}>
+                All clusters
+              </Link>
+            }
+          />
+          <section className="card" aria-labelledby="recent-head">
+            <header>
+              <h2 id="recent-head">Recent operations</h2>
+              <Link className="end small" to="/o/$org/activity/operations" params={{ org }}>
+                All operations
+              </Link>
+            </header>
+            <div className="pad">
+              {overview.recent.length === 0 && (
+                <p className="dim">Installs, changes and checks are listed here with who requested them.</p>
+              )}
+              <ol className="time" aria-label={count(Math.min(recent, overview.recent.length), 'operation')}>
+                {overview.recent.slice(0, recent).map((operation) => (
+                  <OperationLine key={operation.id} org={org} operation={operation} />
+                ))}
+              </ol>
+            </div>
+          </section>
+        </div>
+      )}
     </>
   )
 }

@@ -1,0 +1,22 @@
+/** The protection gaps that a person can close. */
+import type { Protection } from '../../../api/types'
+
+type Named = { id: string; name: string }
+
+export interface Gaps {
+  /** Services whose package can take backups, but which have none. */
+  backups: Named[]
+  /** Services whose alerts no channel gets. */
+  alerts: Named[]
+}
+
+function lacksBackups({ backups }: Protection): boolean {
+  return backups?.state === 'off' || (backups?.state === 'on_demand' && !backups.last_at)
+}
+
+/** `protections` are in the order of `services`; undefined where one is not known. */
+export function gapsOf(services: Named[], protections: (Protection | undefined)[]): Gaps {
+  const lacking = (lacks: (protection: Protection) => boolean) =>
+    services.filter((_, i) => protections[i] && lacks(protections[i]))
+  return { backups: lacking(lacksBackups), alerts: lacking((protection) => protection.alert_channels === 0) }
+}

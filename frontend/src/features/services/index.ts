@@ -1,0 +1,2 @@
+/** What other features use of services. */
+export { protectionQuery } from './api/protection'
