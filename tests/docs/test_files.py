@@ -6,7 +6,7 @@ import pytest
 
 from tests.docs.pages import CODE, PAGES, ROOT, name, prose
 
-FOLDERS = "platform|catalog|metering|rollouts|services|support|tests|frontend|helm-charts|scripts|docs"
+FOLDERS = "platform|catalog|services|tests|frontend|helm-charts|scripts|docs"
 PATH = re.compile(rf"^(?:{FOLDERS})/[\w./<>*-]*$")
 SUFFIX = re.compile(r"\.[a-z]+$")
 FOR_CONTRIBUTORS = {"CONTRIBUTING.md", "docs/architecture.md", "docs/how-to/develop.md"}  # these name folders, too
@@ -28,11 +28,18 @@ def test_every_file_is_there(page):
     assert [path for path in paths(page) if not is_there(path)] == []
 
 
-def test_each_example_of_a_change_names_its_files():
-    examples = prose(ROOT / "CONTRIBUTING.md").partition("## Where a change goes")[2].partition("\n## ")[0]
-    rows = [line for line in examples.splitlines() if line.startswith("| ") and not line.startswith("| change |")]
-    assert len(rows) >= 10
-    assert [row for row in rows if not any(PATH.match(code) for code in CODE.findall(row))] == []
+def test_the_index_lists_every_page():
+    index = (ROOT / "docs" / "README.md").read_text()
+    pages = {page.relative_to(ROOT / "docs").as_posix() for page in (ROOT / "docs").rglob("*.md")} - {"README.md"}
+    assert {page for page in pages if f"]({page})" not in index} == set()
+
+
+def test_the_architecture_names_every_feature():
+    folders = (
+        (ROOT / "docs" / "architecture.md").read_text().partition("\nservices/\n")[2].partition("\nhelm-charts/")[0]
+    )
+    features = {path.parent.name for path in (ROOT / "services").glob("*/__init__.py")}
+    assert {line.split()[0] for line in folders.splitlines()} == features
 
 
 def test_a_missing_file_is_found():
