@@ -12695,8 +12695,11 @@ components:
         email:
           type: string
           format: email
+          readOnly: true
         name:
           type: string
+          description: Return the member's name; empty until an invited person accepts.
+          readOnly: true
         role:
           $ref: '#/components/schemas/RoleEnum'
         state:

@@ -264,7 +264,7 @@ def build() -> World:
     names = {
         "org": acme.slug,
         "member": str(acme.memberships.create(user=other, role=10).pk),
-        "invitation": str(acme.invitations.create(user=people["invited"], role=10).pk),
+        "invitation": str(acme.invitations.create(email=people["invited"].email, role=10).pk),
         "cluster": str(factories.cluster(acme).pk),
         "join": str(joins.ask(acme, people["owner"], name="expected")[0].pk),
         "practice": str(factories.cluster(acme, is_practice=True, practice_id=uuid4().hex).pk),

@@ -4173,8 +4173,9 @@ export interface components {
             /** Format: uuid */
             id: string;
             /** Format: email */
-            email: string;
-            name: string;
+            readonly email: string;
+            /** @description Return the member's name; empty until an invited person accepts. */
+            readonly name: string;
             role: components["schemas"]["RoleEnum"];
             readonly state: components["schemas"]["MemberStateEnum"];
             /** Format: date-time */

@@ -130,6 +130,18 @@ def already_invited() -> AlreadyInvited:
     return AlreadyInvited.of_field("email", "This person is invited already, and can accept under Invitations.")
 
 
+class TooManyInvitations(ConflictFault):
+    """The organization has reached the maximum number of pending invitations."""
+
+    code = "member.too_many_invitations"
+    title = "There are too many invitations"
+
+
+def too_many_invitations(most: int) -> TooManyInvitations:
+    """Return the error for exceeding the limit of pending invitations."""
+    return TooManyInvitations(f"An organization has at most {most} pending invitations. Withdraw some first.")
+
+
 class UnknownPerson(UserFault):
     """There is no account for this e-mail address."""
 
@@ -139,6 +151,4 @@ class UnknownPerson(UserFault):
 
 def unknown_person() -> UnknownPerson:
     """Return the error for an e-mail address without an account."""
-    return UnknownPerson.of_field(
-        "email", "This address has no account. An administrator of the portal can create one under Settings, Members."
-    )
+    return UnknownPerson.of_field("email", "This address has no account. Give an initial password to create one.")

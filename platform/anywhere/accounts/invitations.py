@@ -9,30 +9,35 @@ from anywhere.accounts.access import found
 from anywhere.accounts.actions import new_person, write_audit
 from anywhere.accounts.models import Invitation, Membership, Organization, Role, User
 
+MAX_INVITATIONS = 500  # pending in one organization
+
 
 def invite(
     organization: Organization, actor: User, email: str, role: Role, *, name: str = "", password: str = ""
 ) -> Invitation | Membership:
-    """Invite a person who has an account and return the invitation; they become a member when they accept it.
+    """Invite an address and return the invitation; its owner becomes a member by accepting it.
 
-    A portal administrator may create the account in the same step by giving its initial password: the new person is
-    then a member at once. Raise UnknownPerson, AlreadyMember, AlreadyInvited or WeakPassword.
+    Only a portal administrator learns that the address has no account (UnknownPerson), and creates one by giving its
+    initial password: the new person is then a member at once. Raise AlreadyMember, AlreadyInvited, TooManyInvitations
+    or WeakPassword.
     """
     address = email.strip().lower()
     with transaction.atomic():
-        user = User.objects.filter(email=address, is_active=True).first()
-        if user is None:
-            if not (actor.is_staff and password):
+        if actor.is_staff and not User.objects.filter(email=address).exists():
+            if not password:
                 raise errors.unknown_person()
+            organization.invitations.filter(email=address).delete()
             joined = Membership.objects.create(
                 organization=organization, user=new_person(address, name, password), role=role
             )
             write_audit(organization, actor, "member.add", ("member", joined.pk, address), {"role": role.label})
             return joined
-        if Membership.objects.filter(organization=organization, user=user).exists():
+        if Membership.objects.filter(organization=organization, user__email=address).exists():
             raise errors.already_member()
+        if organization.invitations.count() >= MAX_INVITATIONS:
+            raise errors.too_many_invitations(MAX_INVITATIONS)
         invitation, is_new = Invitation.objects.get_or_create(
-            organization=organization, user=user, defaults={"role": role, "invited_by": actor}
+            organization=organization, email=address, defaults={"role": role, "invited_by": actor}
         )
         if not is_new:
             raise errors.already_invited()
@@ -40,9 +45,8 @@ def invite(
     return invitation
 
 
-def accept(invitation: Invitation) -> Membership:
+def accept(invitation: Invitation, person: User) -> Membership:
     """Accept the invitation and return the membership; raise NotFoundFault if it was withdrawn meanwhile."""
-    person = invitation.user
     with transaction.atomic():
         found(Invitation.objects.select_for_update().filter(pk=invitation.pk))
         membership, _ = Membership.objects.get_or_create(
@@ -56,9 +60,9 @@ def accept(invitation: Invitation) -> Membership:
     return membership
 
 
-def decline(invitation: Invitation) -> None:
+def decline(invitation: Invitation, person: User) -> None:
     """Delete the invitation that the person declined."""
-    _end(invitation, invitation.user, "member.decline")
+    _end(invitation, person, "member.decline")
 
 
 def withdraw(invitation: Invitation, actor: User) -> None:
@@ -68,7 +72,7 @@ def withdraw(invitation: Invitation, actor: User) -> None:
 
 def _end(invitation: Invitation, actor: User, action: str) -> None:
     with transaction.atomic():
-        write_audit(invitation.organization, actor, action, ("member", invitation.pk, invitation.user.email))
+        write_audit(invitation.organization, actor, action, ("member", invitation.pk, invitation.email))
         invitation.delete()
 
 
@@ -77,7 +81,7 @@ def change_offered_role(invitation: Invitation, actor: User, role: Role) -> Invi
     before, invitation.role = Role(invitation.role).label, role
     with transaction.atomic():
         invitation.save(update_fields=["role"])
-        subject = ("member", invitation.pk, invitation.user.email)
+        subject = ("member", invitation.pk, invitation.email)
         detail = {"before": before, "role": role.label}
         write_audit(invitation.organization, actor, "member.change_role", subject, detail)
     return invitation

@@ -91,21 +91,21 @@ class Membership(Row):
 
 
 class Invitation(Row):
-    """An offer of a role in an organization, which only the invited person can accept.
+    """An offer of a role in an organization, which only the account with this address can accept, once it exists.
 
     The resulting membership has the same id. An invitation that was declined or withdrawn is deleted.
     """
 
     organization = models.ForeignKey(Organization, on_delete=models.CASCADE, related_name="invitations")
-    user = models.ForeignKey(User, on_delete=models.CASCADE, related_name="invitations")
+    email = models.EmailField(db_default="", db_index=True)
     role = models.PositiveSmallIntegerField(choices=Role.choices, default=Role.MEMBER)
     invited_by = models.ForeignKey(User, null=True, on_delete=models.SET_NULL, related_name="+")
 
     class Meta:
-        constraints = [models.UniqueConstraint(fields=["organization", "user"], name="invitation_once")]
+        constraints = [models.UniqueConstraint(fields=["organization", "email"], name="invitation_address_once")]
 
     def __str__(self) -> str:
-        return f"{self.user_id} to {self.organization_id}"
+        return f"{self.email} to {self.organization_id}"
 
 
 class ApiToken(Row):

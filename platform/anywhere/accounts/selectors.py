@@ -20,9 +20,9 @@ def last_used(user: User) -> str | None:
 
 def invitations_for(user: User) -> QuerySet[Invitation]:
     """Return the invitations that the person can accept or decline."""
-    return Invitation.objects.filter(user=user).select_related("organization", "user", "invited_by")
+    return Invitation.objects.filter(email=user.email).select_related("organization", "invited_by")
 
 
 def invitations_of(organization: Organization) -> QuerySet[Invitation]:
     """Return the open invitations of an organization."""
-    return Invitation.objects.filter(organization=organization).select_related("organization", "user", "invited_by")
+    return Invitation.objects.filter(organization=organization).select_related("organization", "invited_by")

@@ -5,6 +5,8 @@ from __future__ import annotations
 from datetime import timedelta
 
 import pytest
+from django.db import connection
+from django.db.migrations.executor import MigrationExecutor
 from django.db.models import F
 
 from anywhere.accounts.models import Invitation, Membership
@@ -44,6 +46,36 @@ def test_an_invited_person_is_no_member_yet(alice, bob, invited):
     assert [row["slug"] for row in me.get("/api/v1/organizations/").json()["results"]] == ["zoo"]
     assert me.get("/api/v1/account/").json()["invitations"] == 1
     assert [row["email"] for row in factories.client(alice).get(f"{ACME}members/").json()["results"]] == [alice.email]
+
+
+def test_the_answer_does_not_tell_whether_an_address_has_an_account(alice, invited):
+    factories.user("carol@example.com", name="Carol")
+    client = factories.client(alice)
+    known, unknown = (
+        client.post(f"{ACME}members/", {"email": email, "role": "member"})
+        for email in ("carol@example.com", "dan@example.com")
+    )
+    assert (known.status_code, unknown.status_code) == (201, 201)
+    assert {**known.json(), "id": "", "email": ""} == {**unknown.json(), "id": "", "email": ""}
+    assert "Carol" not in client.get(f"{ACME}members/{known.json()['id']}/").text
+
+
+def test_an_account_that_is_created_later_finds_its_invitation(alice, invited):
+    made = factories.client(alice).post(f"{ACME}members/", {"email": "Dan@Example.com", "role": "viewer"}).json()
+    assert (
+        factories.client(factories.user("dan@example.com")).post(f"{MINE}{made['id']}/accept/").json()["role"]
+        == "viewer"
+    )
+
+
+@pytest.mark.django_db(transaction=True)
+def test_an_invitation_of_the_previous_version_can_be_accepted(bob, invited):
+    newest = MigrationExecutor(connection).loader.graph.leaf_nodes("accounts")
+    try:
+        MigrationExecutor(connection).migrate([("accounts", "0005_time_zone")])
+    finally:
+        MigrationExecutor(connection).migrate(newest)
+    assert factories.client(bob).post(f"{MINE}{invited['id']}/accept/").status_code == 200
 
 
 def test_accepting_an_invitation_grants_the_offered_role(alice, bob, invited):

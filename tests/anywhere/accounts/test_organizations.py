@@ -99,13 +99,16 @@ def test_an_owner_adds_changes_and_removes_a_member(acme, alice):
 
 def test_an_unknown_person_is_added_only_by_an_administrator_with_a_first_password(acme, alice):
     body = {"email": "new@example.com", "role": "viewer", "password": "a good first secret"}
-    refused = factories.client(alice).post(f"{ACME}members/", body)
-    assert (refused.status_code, refused.json()["code"]) == (400, "member.unknown_person")
+    assert factories.client(alice).post(f"{ACME}members/", body).json()["state"] == "invited"
+    assert not User.objects.filter(email="new@example.com").exists()
     alice.is_staff = True
     alice.save()
+    refused = factories.client(alice).post(f"{ACME}members/", {"email": "new@example.com", "role": "viewer"})
+    assert (refused.status_code, refused.json()["code"]) == (400, "member.unknown_person")
     made = factories.client(alice).post(f"{ACME}members/", body)
     assert (made.status_code, made.json()["state"]) == (201, "member")
     assert User.objects.get(email="new@example.com").check_password("a good first secret")
+    assert not acme.invitations.exists()
 
 
 def test_the_last_owner_can_neither_leave_nor_step_down(acme, alice):

@@ -50,12 +50,21 @@ class MemberOut(Out):
     """A member of an organization, or an invited person who has not answered yet."""
 
     id = serializers.UUIDField()
-    email = serializers.EmailField(source="user.email")
-    name = serializers.CharField(source="user.name")
+    email = serializers.SerializerMethodField()
+    name = serializers.SerializerMethodField()
     role = RoleField()
     state = serializers.SerializerMethodField()
     joined_at = serializers.SerializerMethodField()
     link = serializers.SerializerMethodField()
+
+    @extend_schema_field(serializers.EmailField())
+    def get_email(self, row: Membership | Invitation) -> str:
+        """Return the person's address."""
+        return row.email if isinstance(row, Invitation) else row.user.email
+
+    def get_name(self, row: Membership | Invitation) -> str:
+        """Return the member's name; empty until an invited person accepts."""
+        return "" if isinstance(row, Invitation) else row.user.name
 
     @extend_schema_field(serializers.ChoiceField(choices=["member", "invited"]))
     def get_state(self, row: Membership | Invitation) -> str:
@@ -90,7 +99,7 @@ class InvitationOut(Out):
 
     id = serializers.UUIDField()
     organization = OrganizationNameOut()
-    email = serializers.EmailField(source="user.email")
+    email = serializers.EmailField()
     role = RoleField()
     invited_by = serializers.SerializerMethodField()
     invited_at = serializers.DateTimeField(source="created_at")

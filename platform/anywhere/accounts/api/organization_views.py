@@ -103,7 +103,7 @@ class Member(ApiView):
     def delete(self, request: ApiRequest, org: str, id: UUID) -> Response:
         """Remove the person, or withdraw the invitation; everybody may remove themselves."""
         member = self._member(request, org, id, "view")
-        if member.user_id != request.user.pk:
+        if (member.email if isinstance(member, Invitation) else member.user.email) != request.user.email:
             access.check(access.role_of(request.user, member.organization), "own")
         if isinstance(member, Invitation):
             invitations.withdraw(member, request.user)
@@ -151,7 +151,7 @@ class AcceptInvitation(ApiView):
         """Become a member; return the organization with the person's role."""
         invitation = access.found(invitations_for(request.user).filter(pk=id))
         self.read(EmptyIn)
-        return self.show(OwnOrganizationOut, invitations.accept(invitation))
+        return self.show(OwnOrganizationOut, invitations.accept(invitation, request.user))
 
 
 class DeclineInvitation(ApiView):
@@ -162,7 +162,7 @@ class DeclineInvitation(ApiView):
         """Delete the invitation; the person does not become a member."""
         invitation = access.found(invitations_for(request.user).filter(pk=id))
         self.read(EmptyIn)
-        invitations.decline(invitation)
+        invitations.decline(invitation, request.user)
         return Response(status=204)
 
 

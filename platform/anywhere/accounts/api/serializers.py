@@ -8,7 +8,7 @@ from drf_spectacular.utils import extend_schema_field
 from rest_framework import serializers
 
 from anywhere.accounts.models import ApiToken, Role, User
-from anywhere.accounts.selectors import last_used
+from anywhere.accounts.selectors import invitations_for, last_used
 from anywhere.lib.api.clock_fields import TimeZoneField
 from anywhere.lib.api.serializers import In, Out
 
@@ -64,7 +64,7 @@ class MeOut(Out):
 
     def get_invitations(self, user: User) -> int:
         """Return the number of pending invitations."""
-        return user.invitations.count()
+        return invitations_for(user).count()
 
 
 class FeaturesOut(Out):
