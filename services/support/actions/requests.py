@@ -46,6 +46,8 @@ def write(request: SupportRequest, user: User, text: str, *, is_from_provider: b
     if not request.is_open(timezone.now()):
         raise errors.request_ended()
     with transaction.atomic():
+        side = {"provider": request.provider.slug, "from_provider": is_from_provider}
+        write_audit(request.organization, user, "service.support_message", request.service, side)
         _announce(request)
         return SupportMessage.objects.create(request=request, author=user, is_from_provider=is_from_provider, text=text)
 
