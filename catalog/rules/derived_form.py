@@ -207,7 +207,7 @@ def _choose(schema: dict[str, Any], values: Mapping[str, Any], subcharts: Collec
     order = 100
     for wanted in _WANTED:
         matching = [keys for keys in paths if _is_wanted(keys, wanted, find(values, ".".join(keys)))]
-        for keys in sorted(matching, key=lambda keys: (len(keys), paths.index(keys)))[:MAX_OF_A_KIND]:
+        for keys in sorted(matching, key=len)[:MAX_OF_A_KIND]:
             node = node_at(schema, keys)
             if "x-form" in node:
                 continue

@@ -6,6 +6,7 @@ import re
 
 from catalog.rules.ranges import is_in_range
 
+LONGEST = 200  # characters of a constraint that is parsed
 _PRE_RELEASE = re.compile(r"(?<=[\dx*])[-+][0-9A-Za-z.-]+")
 _HYPHEN_RANGE = re.compile(r"(\S+)\s+-\s+(\S+)")
 _WILDCARDS = re.compile(r"(\.[xX*])+")
@@ -14,6 +15,8 @@ _NAMED = re.compile(r"(?<![\d.])1\.(\d{1,3})(?:\.(\d{1,4}))?")
 
 def is_allowed(version: str, constraint: str) -> bool:
     """Return whether a constraint allows the version; True if it cannot be parsed, leaving the decision to Helm."""
+    if len(constraint) > LONGEST:
+        return True
     plain = _HYPHEN_RANGE.sub(r">=\1 <=\2", _WILDCARDS.sub("", _PRE_RELEASE.sub("", constraint)))
     try:
         return is_in_range(version.removeprefix("v"), plain or "*")

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections import Counter
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, field
 from typing import Any
@@ -53,8 +54,7 @@ def _refused(detail: str) -> ArchiveRefused:
 
 
 def _check_unique_names(what: str, entries: Sequence[Mapping[str, Any]]) -> None:
-    names = [entry["name"] for entry in entries]
-    twice = sorted({name for name in names if names.count(name) > 1})
+    twice = sorted(name for name, count in Counter(entry["name"] for entry in entries).items() if count > 1)
     if twice:
         raise _refused(f"Two {what} are called {twice[0]}. Rename one of them.")
 

@@ -12,7 +12,9 @@ from django.conf import settings
 from anywhere.helm import private_dirs, process
 
 SECONDS = 20.0
-_ARMOR = re.compile(r"-----BEGIN PGP PUBLIC KEY BLOCK-----\s*\n(.*?)-----END PGP PUBLIC KEY BLOCK-----", re.DOTALL)
+_ARMOR = re.compile(
+    r"-----BEGIN PGP PUBLIC KEY BLOCK-----((?:(?!-----BEGIN ).)*?)-----END PGP PUBLIC KEY BLOCK-----", re.S
+)
 _FILE = re.compile(r"[\w.+-]{1,200}\.tgz\Z")
 
 

@@ -20,7 +20,7 @@ from anywhere.clusters.errors import KubeconfigRefused
 
 MIN_RSA_BITS = 2048
 MAX_CA_CERTIFICATES = 50
-_BLOCK = re.compile(r"-----BEGIN ([A-Z0-9 ]+)-----\s.*?-----END \1-----", re.S)
+_BLOCK = re.compile(r"-----BEGIN ([A-Z0-9 ]+)-----\s(?:(?!-----BEGIN ).)*?-----END \1-----", re.S)
 
 
 @dataclass(frozen=True)

@@ -45,6 +45,14 @@ def test_a_large_flat_document_is_read_quickly():
     assert time.thread_time() - started < 3
 
 
+def test_a_repeated_key_among_many_is_refused_quickly():
+    text = "{" + "".join(f'"k{number}": 1, ' for number in range(100_000)) + '"last": 1, "last": 2}'
+    started = time.thread_time()
+    with pytest.raises(BadJson, match="last"):
+        loads(text)
+    assert time.thread_time() - started < 3
+
+
 def test_an_empty_body_is_an_empty_object_and_other_encodings_are_refused():
     parser = StrictJSONParser()
     assert parser.parse(io.BytesIO(b" \n")) == {}

@@ -1,0 +1,194 @@
+"""The parsers that we wrote, for the fuzz tests and the benchmark of their growth."""
+
+from __future__ import annotations
+
+import io
+from collections.abc import Callable
+from contextlib import suppress
+from dataclasses import dataclass
+from datetime import UTC, datetime
+
+from anywhere.clusters.rules import certificates, kubeconfig, log_link
+from anywhere.helm import provenance
+from anywhere.lib import addresses, helm_set, helm_yaml, outgoing, quantities, redact, text_files, times
+from anywhere.lib.api import parsers
+from anywhere.lib.errors import AppError
+from catalog.rules import (
+    config_files,
+    icon,
+    index,
+    kube_versions,
+    pattern,
+    promql,
+    ranges,
+    readme,
+    release_notes,
+    value_comments,
+    values,
+    versions,
+)
+from services.alerting.rules import annotations
+from services.core.rules import admission
+from services.logs.rules import cursor, levels
+
+
+@dataclass(frozen=True)
+class Parser:
+    """`sample` is an ordinary input; `tokens` are parts of its grammar, where § stands for a changing number."""
+
+    read: Callable[[str], object]
+    sample: str
+    tokens: tuple[str, ...]
+    refusals: tuple[type[Exception], ...] = ()
+
+    def run(self, text: str) -> None:
+        """Parse a text; only an exception that the parser does not declare gets out."""
+        with suppress(*self.refusals):
+            self.read(text)
+
+
+def _comments(text: str) -> object:
+    helm_yaml.load_values(text, warnings=[])
+    return value_comments.comments(text)
+
+
+YAML = ("k§: 1\n", "k: 1\n", "- a\n", "  ", "\n", "[", "{", "&a§ ", "*a ", "<<: ", "---\n", "!!", '"', "? ", "1_")
+INDEX = "apiVersion: v1\nentries:\n  web:\n  - name: web\n    version: 1.0.0\n    urls:\n    - web-1.0.0.tgz\n"
+ENTRIES = ("  p§:\n  - name: p\n    version: 1.0.§\n", "  - version: 1.0.§\n", *YAML)
+KUBECONFIG = (
+    "apiVersion: v1\nkind: Config\ncurrent-context: c\nclusters:\n- name: c\n  cluster: {server: 'https://a.example'}\n"
+    "users:\n- name: u\n  user: {token: abc}\ncontexts:\n- name: c\n  context: {cluster: c, user: u}\n"
+)
+URL = ("https://", "a.", "/", ":", "@", "[", "]", "%", "?", "1", "::", "é")
+RANGE = (">=1.§", " ", ",", "||", " - ", "^", "~", ".", "x", "1", "-0", "<")
+NOW = datetime(2030, 1, 1, tzinfo=UTC)
+
+PARSERS = {
+    "JSON body": Parser(
+        parsers.loads,
+        '{"a": [1, "b"], "c": 1, "c": 2}',
+        ('"k§": 1, ', '"k": 1, ', "[", '{"a":', "1", "\\", '"'),
+        (parsers.BadJson,),
+    ),
+    "values file": Parser(
+        lambda text: helm_yaml.load_values(text, warnings=[]),
+        "a: &a {b: 1}\nc: [*a, 0x1f]\n",
+        YAML,
+        (helm_yaml.BadYaml,),
+    ),
+    "comments of values": Parser(
+        _comments,
+        "# -- The size\nsize: 1\nimage:\n  ## @param image.tag Its tag\n  tag: a # inline\n",
+        ("# \n", "#", "@param ", "-- ", *YAML),
+        (helm_yaml.BadYaml,),
+    ),
+    "--set": Parser(
+        lambda text: helm_set.put({}, text),
+        "a.b[0]=1,c={x,y}",
+        ("k§=1,", "a.", "[0]", "[", "\\", "{", ",", "=", "1"),
+        (helm_set.BadSet,),
+    ),
+    "--set-json": Parser(
+        lambda text: helm_set.put_json({}, text),
+        'a.b=[1],c={"d":2}',
+        ("k§=1,", "a.", "[", "{", '"', ",", "=", " ", "1"),
+        (helm_set.BadSet,),
+    ),
+    "path of a value": Parser(values.keys_of, "a.b\\.c", (".", "\\", "a")),
+    "kubeconfig": Parser(
+        kubeconfig.read, KUBECONFIG, ("- name: c§\n  context: {cluster: c, user: u}\n", *YAML), (AppError,)
+    ),
+    "certificates": Parser(
+        lambda text: certificates.read_authority(text, "ca", NOW),
+        "-----BEGIN CERTIFICATE-----\nAAAA\n-----END CERTIFICATE-----\n",
+        ("-----BEGIN CERTIFICATE-----\n", "-----BEGIN ", "-", "A", "\n"),
+        (AppError,),
+    ),
+    "PGP keys": Parser(
+        provenance.keyring_of,
+        "-----BEGIN PGP PUBLIC KEY BLOCK-----\n\nmQAA\n=AAAA\n-----END PGP PUBLIC KEY BLOCK-----\n",
+        ("-----BEGIN PGP PUBLIC KEY BLOCK-----\n", "a: b\n", "A", "=", "\n", " "),
+        (ValueError,),
+    ),
+    "index, streamed": Parser(
+        lambda text: list(index.entries(io.BytesIO(text.encode()).read)),
+        INDEX,
+        ENTRIES,
+        (index.UnexpectedLayout, index.Unreadable),
+    ),
+    "index, whole": Parser(lambda text: list(index.read_whole(text.encode())), INDEX, ENTRIES, (index.Unreadable,)),
+    "version": Parser(versions.is_version, "v1.2.3-rc.1+b5", ("1", ".", "-", "+", "a", "0", ".1")),
+    "kubeVersion": Parser(lambda text: kube_versions.nearest_allowed("1.33.0", text), ">=1.25.0-0 <1.30 || ^2", RANGE),
+    "range of versions": Parser(lambda text: ranges.is_in_range("17.2", text), ">=17 <18 || 19", RANGE, (ValueError,)),
+    "README": Parser(
+        readme.html,
+        "A *b* [c](https://d.example)\n\n| a |\n|---|\n| b |\n",
+        ("*a", "[", "](", "> ", "- ", "`", "<!--", "<", "|", "\n", " "),
+    ),
+    "changelog": Parser(
+        lambda text: release_notes.of_chart({"version": "1.2.3"}, text),
+        "## [1.2.3] - 2030-01-01\n- a\n## 1.2.2\n",
+        ("#", " ", "\n", "1.", "[", "- a\n"),
+    ),
+    "icon": Parser(
+        icon.safe,
+        '<svg xmlns="http://www.w3.org/2000/svg"><path d="M0 0"/></svg>',
+        ("<g>", "<", " ", "on", "url(", "<!--", "&", '"'),
+    ),
+    "configuration file": Parser(
+        config_files.entries, "[security]\nuser = admin ; me\n", ("k§ = 1\n", "[", " ", "=", "a", '"', ";", "\n")
+    ),
+    "pattern of a field": Parser(
+        pattern.describe_pattern, "^[a-z0-9-]{1,20}$", ("[", "a-z", "\\", "{", "1", "(", "-", "]")
+    ),
+    "PromQL": Parser(
+        lambda text: promql.check(promql.confine(text, "n"), "n"),
+        'sum(rate(up{job="a"}[5m])) by (pod) > 0',
+        ("(", "up + ", "up or ", "-", '"', "{", "`", "[5m]", "\\", " offset 1m"),
+        (promql.ExpressionRefused,),
+    ),
+    "annotation of an alert": Parser(
+        lambda text: annotations.render(text, {"pod": "a"}, 0.5),
+        '{{ $labels.pod }} {{ $value | printf "%.2f" }}',
+        ("{{", "}}", "{{ $value }}", " ", "|", "| humanize ", '"', "%", "9", "printf ", "("),
+    ),
+    "quantity": Parser(quantities.exact, "1.5Gi", ("9", "e", ".", "E9", "m", "-"), (ValueError,)),
+    "time": Parser(times.parse_time, "2030-01-31T08:00:00.123456789Z", ("9", ".", ":", "+", "-", "T")),
+    "text file": Parser(
+        lambda text: text_files.decode(text.encode()),
+        "a: 1\r\n",
+        ("\0", "a\0", "\ufeff", "é", "\r"),
+        (text_files.NotText,),
+    ),
+    "server address": Parser(addresses.parse_server, "https://a.example:6443/k8s", URL, (AppError,)),
+    "outgoing address": Parser(outgoing.parse, "https://a.example:8443/b?c=d", URL, (AppError,)),
+    "link to a log store": Parser(log_link.problem_of, "https://a.example/?q={namespace}", ("{", "}", "{pod}", *URL)),
+    "redaction": Parser(
+        lambda text: redact.text(text, ("marked",)),
+        "password=abc https://u:p@a.example Bearer abcdefghij",
+        (
+            "password",
+            "token: ",
+            " ",
+            "://",
+            "a:",
+            "@",
+            "eyJ",
+            "bearer ",
+            "-----BEGIN ",
+            "PRIVATE KEY-----",
+            "\x1b[",
+            "1;",
+            "%41",
+        ),
+    ),
+    "level of a log line": Parser(
+        levels.level_of, '2030-01-31 08:00:00 [WARN] {"level":"info"}', ("level", "=", " ", "[", '"', "1", "{", "a.")
+    ),
+    "cursor of a log": Parser(cursor.parse_cursor, "1700000000.abcdef01-1700000000-2", (".", "-", "9", "a", "~", "_")),
+    "denial of a cluster": Parser(
+        admission.denied_permission,
+        'User "u" cannot create resource "pods" in API group "" in the namespace "n"',
+        ("cannot ", 'cannot get resource "', '"', "a", " "),
+    ),
+}
