@@ -67,7 +67,7 @@ bench: tools ## Measure Anywhere beside its peers
 schema: tools ## Write the API's description, the browser app's types from it, and the lists of errors and commands
 	$(SETTINGS) $(PY) manage.py spectacular --file docs/reference/openapi.yaml --validate
 	$(PY) -m anywhere.lib.api.reference
-	$(PY) -m typer --app app anywhere.cli.__main__ utils docs --name anywhere --title Commands --output docs/reference/commands.md
+	$(PY) -m anywhere.cli.reference >docs/reference/commands.md
 	@if [ -f frontend/package.json ]; then cd frontend && npm run --silent api --if-present; fi
 
 lock: ## Pin the Python packages again (needs uv)

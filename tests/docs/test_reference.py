@@ -2,11 +2,10 @@
 
 import ast
 import re
-import subprocess
-import sys
 
 import yaml
 
+from anywhere.cli import reference as commands
 from tests.api.cases import ADMINISTRATOR, CASES, CHANGE, OWN
 from tests.docs.pages import ROOT
 
@@ -20,7 +19,7 @@ OF_THE_TESTS = {"ANYWHERE_TEST_DATABASE", "ANYWHERE_SUPERVISED"}  # not set by u
 
 def nodes():
     """Return every AST node of the source."""
-    for folder in ("platform", "catalog", "metering", "rollouts", "services", "support"):
+    for folder in ("platform", "catalog", "services"):
         for path in sorted((ROOT / folder).rglob("*.py")):
             yield from ast.walk(ast.parse(path.read_text()))
 
@@ -86,10 +85,7 @@ def test_roles_are_those_that_the_api_asks_for():
 
 def test_the_list_of_commands_is_that_of_the_command():
     """When this fails, run `make schema`."""
-    typer = [sys.executable, "-m", "typer", "--app", "app", "anywhere.cli.__main__", "utils", "docs"]
-    titles = ["--name", "anywhere", "--title", "Commands"]
-    answer = subprocess.run([*typer, *titles], capture_output=True, text=True, check=True)
-    assert answer.stdout.strip() == (REFERENCE / "commands.md").read_text().strip()
+    assert commands.markdown() == (REFERENCE / "commands.md").read_text()
 
 
 def test_the_commands_speak_of_connecting_a_cluster_as_the_glossary_does():

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import sys
+from itertools import islice
 from typing import Annotated
 
 import typer
@@ -11,8 +12,11 @@ from typer.core import TyperGroup
 from anywhere import __version__
 from anywhere.cli import (
     alerts,
+    api,
+    audit,
     auth,
     catalog,
+    channels,
     clusters,
     config,
     connect,
@@ -32,8 +36,10 @@ from anywhere.cli import (
     services,
     stacks,
     status,
+    support,
     terminal,
     timeline,
+    tokens,
     up,
     usage,
     volumes,
@@ -50,6 +56,8 @@ app.command("up")(up.up)
 app.command("login")(auth.login)
 app.command("logout")(auth.logout)
 app.command("account")(auth.account)
+app.command("api")(api.api)
+app.command("audit")(audit.audit)
 app.command("install")(install.install)
 app.command("logs")(logs.logs)
 app.command("connect")(connect.connect)
@@ -71,6 +79,9 @@ app.add_typer(services.app, name="services")
 app.add_typer(stacks.app, name="stacks")
 app.add_typer(volumes.app, name="volumes")
 app.add_typer(alerts.app, name="alerts")
+alerts.app.add_typer(channels.app, name="channels")
+app.add_typer(support.app, name="support")
+app.add_typer(tokens.app, name="tokens")
 app.add_typer(helm_releases.app, name="releases")
 app.add_typer(operations.app, name="operations")
 app.add_typer(organizations.app, name="organizations")
@@ -98,12 +109,28 @@ def common(
     output.options.org, output.options.server = org, server
 
 
+def global_options_first(words: list[str]) -> list[str]:
+    """Return the words with --org and --server before the command; `login` has a --server of its own."""
+    first: list[str] = []
+    rest: list[str] = []
+    remaining = iter(words)
+    for word in remaining:
+        if word == "--":
+            rest += [word, *remaining]
+        elif word.partition("=")[0] in (("--org",) if rest[:1] == ["login"] else ("--org", "--server")):
+            value = [] if "=" in word else list(islice(remaining, 1))
+            (first if value or "=" in word else rest).extend([word, *value])
+        else:
+            rest.append(word)
+    return [*first, *rest]
+
+
 def main() -> None:
     """Run the command; turn every error into a message and an exit code."""
     terminal.prepare()
     given, client = connect.split_arguments(sys.argv[1:])
-    arguments = [a for a in given if a != "--json"]
-    output.options.json = len(arguments) != len(given)
+    output.options.json = "--json" in given
+    arguments = global_options_first([word for word in given if word != "--json"])
     try:
         code = app(args=[*arguments, *client], standalone_mode=False)
         sys.exit(code if isinstance(code, int) else 0)

@@ -10,7 +10,7 @@ from urllib.parse import urlencode
 import typer
 from rich.text import Text
 
-from anywhere.cli import errors, output
+from anywhere.cli import channels, errors, output
 from anywhere.cli.auth import connected, fill_time_zone
 from anywhere.cli.client import Client
 from anywhere.cli.completion import clusters, services
@@ -170,18 +170,6 @@ def unmute(
     output.result(None, "Messages are sent again.")
 
 
-@app.command("channels")
-def channels() -> None:
-    """List the channels that messages go to, with their quiet hours."""
-    client = connected()
-    found = client.pages(f"{client.org}channels/")
-    if output.options.json:
-        output.document(found)
-        return
-    rows = [(c["name"], c["kind"], "yes" if c["enabled"] else "no", _quiet_hours(c)) for c in found]
-    output.table(("NAME", "KIND", "ENABLED", "QUIET HOURS"), rows, "No channels.")
-
-
 @app.command("quiet")
 def quiet(
     channel: Annotated[str, typer.Argument(help="The channel, by its name or id.")],
@@ -194,12 +182,9 @@ def quiet(
     client = connected()
     if wanted and not (time_zone or person) and not fill_time_zone(client, client.get("account/")):
         raise errors.time_zone_unknown()
-    known = client.pages(f"{client.org}channels/")
-    found = next((one for one in known if channel in (one["name"], one["id"])), None)
-    if found is None:
-        raise errors.not_found("channel", channel, f"There are: {', '.join(one['name'] for one in known) or 'none'}.")
+    found = channels.find(client, channel)
     changed = client.save("PATCH", f"channels/{found['id']}/", {"quiet_hours": wanted})
-    output.result(changed, f"Quiet hours of {changed['name']}: {_quiet_hours(changed)}")
+    output.result(changed, f"Quiet hours of {changed['name']}: {channels.quiet_hours(changed)}")
 
 
 def _parse_quiet_hours(hours: str, time_zone: str, person: str) -> dict[str, str]:
@@ -211,12 +196,3 @@ def _parse_quiet_hours(hours: str, time_zone: str, person: str) -> dict[str, str
         raise typer.BadParameter("Specify --time-zone or --person, not both.")
     whose = {"time_zone": time_zone} if time_zone else {"person": person} if person else {}
     return {"from": given[1], "to": given[2], **whose}
-
-
-def _quiet_hours(channel: dict[str, Any]) -> str:
-    """Return the quiet hours of a channel with their time zone."""
-    hours = channel["quiet_hours"]
-    if not hours:
-        return "none"
-    whose = f", for {hours['person']}" if "person" in hours else ""
-    return f"{hours['from']}-{hours['to']} ({hours['time_zone']}{whose})"

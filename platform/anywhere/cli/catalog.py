@@ -91,7 +91,7 @@ def show(package: PackageName, version: Annotated[str, typer.Option(help="An old
     if output.options.json:
         output.document(found)
         return
-    output.out.print(f"[bold]{found['title']}[/bold] {found['version']}  {found['license'] or ''}")
+    output.out.print(Text.assemble((found["title"], "bold"), f" {found['version']}  {found['license'] or ''}"))
     output.out.print(found["summary"])
     rows = [
         (p["name"] + (" *" if p.get("recommended") else ""), _request(p, "cpu"), _request(p, "memory"),

@@ -39,6 +39,11 @@ def reference_of(package: dict[str, Any]) -> str:
     return f"{slug}/{package['name']}" if slug else package["name"]
 
 
+def _key_for(method: str) -> dict[str, str]:
+    """Return the header that makes a POST or PATCH safe to repeat."""
+    return {"Idempotency-Key": str(uuid.uuid4())} if method in ("POST", "PATCH") else {}
+
+
 class Client:
     """A signed-in connection to one server and one organization."""
 
@@ -102,6 +107,13 @@ class Client:
 
         return self.edit(method, path, unless_changed)
 
+    def send(self, method: str, path: str, body: Any, headers: dict[str, str]) -> httpx.Response:
+        """Return a response of any media type as it is; raise CliError for a problem."""
+        answer = self._send(method, path, body, None, {**_key_for(method), **headers})
+        if not answer.is_success:
+            self._read(answer)
+        return answer
+
     def _fetching(self, ask: Callable[[], Any]) -> Any:
         try:
             return ask()
@@ -112,7 +124,7 @@ class Client:
         return ask()
 
     def _call(self, method: str, path: str, body: Any, params: dict[str, Any] | None, etag: str | None) -> Any:
-        headers = {"Idempotency-Key": str(uuid.uuid4())} if method in ("POST", "PATCH") else {}
+        headers = _key_for(method)
         if etag:
             headers["If-Match"] = etag
         return self._read(self._send(method, path, body, params, headers))
@@ -172,8 +184,11 @@ class Client:
 
     def pages(self, path: str, **params: Any) -> list[Any]:
         """Return the results of all pages."""
+        return self.following(self.get(path, limit=200, **params))
+
+    def following(self, answer: Any) -> list[Any]:
+        """Return the results of a page and of all pages after it."""
         found: list[Any] = []
-        answer = self.get(path, limit=200, **params)
         while True:
             found += answer["results"]
             if not answer.get("next"):
@@ -198,6 +213,16 @@ class Client:
             if name in (cluster["name"], cluster["id"]):
                 return cluster
         raise errors.not_found("cluster", name)
+
+    def named(self, noun: str, path: str, name: str, key: str = "name") -> Any:
+        """Return the one entry of a list with this id, or this text as its `key`."""
+        rows = self.pages(path)
+        found = [row for row in rows if name in (row[key], row["id"])]
+        if not found:
+            raise errors.not_found(noun, name, f"There are: {', '.join(row[key] for row in rows) or 'none'}.")
+        if len(found) > 1:
+            raise errors.ambiguous(noun, [row["id"] for row in found], "Name it by its id.")
+        return found[0]
 
     def only_cluster(self) -> Any:
         """Return the organization's only cluster."""

@@ -109,7 +109,8 @@ def show(name: ClusterName) -> None:
 def _print(cluster: dict[str, Any]) -> None:
     inventory = cluster["inventory"] or {}
     kind = " (practice)" if cluster["is_practice"] else ""
-    output.out.print(f"[bold]{cluster['name']}[/bold]{kind}  {_reach(cluster)}  {inventory.get('version', '')}")
+    facts = f"{kind}  {_reach(cluster)}  {inventory.get('version', '')}"
+    output.out.print(Text.assemble((cluster["name"], "bold"), facts))
     access = cluster["access"]
     output.out.print(f"Access: {access['mode']}" + (f" {access['namespace']}" if access["mode"] == "namespace" else ""))
     if lifetime := _lifetime(cluster.get("credential") or {}):
@@ -217,4 +218,4 @@ def remove(
     """Remove a cluster from the portal; nothing on it is uninstalled."""
     client = connected()
     operation = client.call("DELETE", f"clusters/{client.cluster(name)['id']}/", {"forget": forget} if forget else None)
-    return output.follow(client, operation, wait, timeout)
+    return output.follow(client, operation, wait, timeout, f"{name} is removed.")

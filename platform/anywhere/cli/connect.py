@@ -39,7 +39,8 @@ def split_arguments(arguments: Sequence[str]) -> tuple[list[str], list[str]]:
         return given, rest
     if "--exec" in given[given.index("connect") :]:
         place = given.index("--exec", given.index("connect"))
-        given, rest = given[:place], ["--exec", "--", *given[place + 1 :]]
+        client = given[place + 1 :]
+        given, rest = given[:place], ["--exec", "--", *(client[1:] if client[:1] == ["--"] else client)]
     if "--forward" in given:
         place = given.index("--forward")
         has_port = given[place + 1 : place + 2] and given[place + 1].isdigit()

@@ -81,18 +81,8 @@ def takes_plan_size(client: Client, service: dict[str, Any], body: dict[str, Any
 
 def plan(client: Client, address: str, body: dict[str, Any], timeout: float) -> int:
     """Print the plan of a change to the service or stack at `address`; return REFUSED if it would be refused."""
-    question = client.post(f"{address}plan/", body)
-    quiet, output.options.json = output.options.json, True  # show the result, not the progress
-    try:
-        operation = output.watch(client, question, timeout)
-    finally:
-        output.options.json = quiet
-    if operation["state"] != "succeeded":
-        if quiet:
-            output.document(operation)
-        return output.ended(operation)
-    found = operation["result"]
-    if quiet:
+    found = output.answer(client, client.post(f"{address}plan/", body), timeout)
+    if output.options.json:
         output.document(found)
     else:
         _print(found)
@@ -107,7 +97,8 @@ def _print(found: dict[str, Any]) -> None:
         output.out.print(Text(f"{what}: {quoted(value['before'])} → {quoted(value['after'])}{default}"))
     for one in found["changes"]:
         reference = one["object"]
-        output.out.print(f"[bold]{one['action']} {reference['kind']} {reference['name']}[/bold]  {one['effect']}")
+        title = f"{one['action']} {reference['kind']} {reference['name']}"
+        output.out.print(Text.assemble((title, "bold"), f"  {one['effect']}"))
         if one["diff"]:
             output.out.print(Text(one["diff"], "dim"))
     for warning in found.get("warnings", []):

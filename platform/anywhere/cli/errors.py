@@ -194,6 +194,11 @@ def procedure_not_found(service: str, procedure: str, known: Iterable[str]) -> C
     return CliError("There is no such procedure", detail, NOT_FOUND)
 
 
+def no_support_request(service: str) -> CliError:
+    """Return the error for a service whose provider was never asked."""
+    return CliError(f"{service} has no support request", f"Ask: anywhere support ask {service} MESSAGE", NOT_FOUND)
+
+
 def no_pages(service: str) -> CliError:
     """Return the error for a service without a web page."""
     detail = f"Its package declares no HTTP port. Try: anywhere services connect {service}"

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import sys
 from enum import StrEnum
 from typing import Annotated
 
@@ -44,8 +43,7 @@ def export(
     if output.options.json:
         output.document(found)
         return
-    sys.stdout.write(found["text"])
-    output.flush()
+    output.file(found["text"])
     for command in found["commands"]:
         output.err.print(Text(f"# {command['title']}", "dim"), Text(f"\n{command['text']}"), soft_wrap=True, sep="")
     for note in found["notes"]:

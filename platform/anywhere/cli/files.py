@@ -3,11 +3,14 @@
 from __future__ import annotations
 
 import codecs
+import json
 import sys
+from contextlib import suppress
 from pathlib import Path
+from typing import Any
 
 from anywhere.cli import errors
-from anywhere.lib import text_files
+from anywhere.lib import helm_yaml, text_files
 
 
 def exists(name: str) -> bool:
@@ -27,6 +30,18 @@ def read(name: str, title: str, *, keep_utf8_mark: bool = False) -> str:
     except OSError as error:
         raise errors.unreadable(title, name, error.strerror or error) from None
     except text_files.NotText as error:
+        raise errors.unreadable(title, "standard input" if name == "-" else name, error) from None
+
+
+def read_map(name: str, title: str) -> dict[str, Any]:
+    """Return the map in a YAML or JSON file; raise CliError with `title` if it has none."""
+    text = read(name, title)
+    with suppress(ValueError, RecursionError):  # JSON has escapes that YAML lacks
+        if isinstance(found := json.loads(text), dict):
+            return found
+    try:
+        return helm_yaml.load_values(text)
+    except helm_yaml.BadYaml as error:
         raise errors.unreadable(title, "standard input" if name == "-" else name, error) from None
 
 

@@ -179,7 +179,7 @@ class Forwarder:
         """Print a text, once: programs retry repeatedly."""
         if text not in self._printed:
             self._printed.add(text)
-            output.err.print(text, markup=False, soft_wrap=True)
+            output.err.print(text, soft_wrap=True)
 
 
 async def _send(reader: asyncio.StreamReader, there: aiohttp.ClientWebSocketResponse) -> None:

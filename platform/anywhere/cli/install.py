@@ -19,6 +19,8 @@ Wait = Annotated[bool, typer.Option("--wait", help="Wait until it is ready, and 
 WaitForEnd = Annotated[bool, typer.Option("--wait", help="Wait until it is done, and show the progress.")]
 Timeout = Annotated[float, typer.Option(help="Seconds to wait at most.")]
 HookTimeout = Annotated[int, typer.Option(help="Seconds that each hook may run; 0 uses the package's timeout.")]
+CHECKED = ("name", "plan", "version", "namespace", "without", "values")  # the choices that preflight takes
+LEVELS = {"error": "red", "warning": "yellow"}
 
 
 def install(
@@ -42,6 +44,7 @@ def install(
     without: Annotated[list[str] | None, typer.Option(help="A member of a stack to leave out.")] = None,
     hook_timeout: HookTimeout = 0,
     label: Annotated[list[str] | None, typer.Option(help="A label of the service, as name=value. Repeatable.")] = None,
+    dry_run: Annotated[bool, typer.Option("--dry-run", help="Only check whether it fits the cluster.")] = False,
     wait: Wait = False,
     timeout: Timeout = 900,
 ) -> int:
@@ -71,6 +74,9 @@ def install(
         "hook_seconds": hook_timeout, "labels": labels.read(label or ()),
     }  # fmt: skip
     body |= {key: value for key, value in chosen.items() if value}
+    if dry_run:
+        checked = {key: body[key] for key in CHECKED if key in body}
+        return _preflight(client, {**checked, "package": package, "clusters": [where["id"]]}, timeout)
     address = {"package": "services/", "stack": "stacks/"}[what]
     operation = client.post(client.org + address, body)
     code = output.follow(client, operation, wait, timeout)
@@ -78,6 +84,17 @@ def install(
         with suppress(errors.CliError):  # it is installed, also when the portal does not answer now
             _print_installed(client, address, operation["subject"]["id"])
     return code
+
+
+def _preflight(client: Client, body: dict[str, Any], timeout: float) -> int:
+    """Print what the checks before an install find on a cluster; return REFUSED if it would be refused."""
+    (found,) = output.answer(client, client.post(f"{client.org}preflight/", body), timeout)["clusters"]
+    fits = found["verdict"] != "no"
+    output.result(found, f"{body['name']} {'fits' if fits else 'does not fit'} on {found['cluster']['name']}.")
+    for finding in [] if output.options.json else found["findings"]:
+        text = " ".join(filter(None, (f"{finding['title']}.", finding.get("detail"), finding.get("fix"))))
+        output.out.print(Text(text, LEVELS.get(finding["level"], "dim")), soft_wrap=True)
+    return errors.DONE if fits else errors.REFUSED
 
 
 def _warn_if_deprecated(package: dict[str, Any], version: str) -> None:

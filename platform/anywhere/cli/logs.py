@@ -11,7 +11,7 @@ from typing import Annotated, Any
 
 import typer
 
-from anywhere.cli import errors, output
+from anywhere.cli import errors, output, terminal
 from anywhere.cli.auth import connected
 from anywhere.cli.completion import Namespace, ServiceName
 from anywhere.cli.errors import DONE, INTERRUPTED, CliError
@@ -91,7 +91,7 @@ def _print(lines: Iterable[dict[str, str]]) -> None:
     if output.options.json:
         shown = [json.dumps(line) for line in lines]
     else:
-        shown = [f"{_prefix(line['pod'], line['container'])} {line['text']}" for line in lines]
+        shown = [f"{_prefix(line['pod'], line['container'])} {terminal.harmless(line['text'])}" for line in lines]
     sys.stdout.write("".join(f"{line}\n" for line in shown))
     sys.stdout.flush()
 
@@ -121,4 +121,4 @@ def _print_remarks(remarks: list[str], printed: set[str]) -> None:
     for remark in remarks:
         if remark not in printed:
             printed.add(remark)
-            output.err.print(remark, markup=False, soft_wrap=True)
+            output.err.print(remark, soft_wrap=True)

@@ -30,18 +30,43 @@ def create(name: str) -> None:
 @app.command("people")
 def people() -> None:
     """List the people of the organization, and who is invited."""
-    client = connected()
-    members = client.pages(f"{client.org}members/")
-    invited = [{**one, "name": "", "state": "invited"} for one in client.pages(f"{client.org}invitations/")]
-    _table([*members, *invited], ("email", "name", "role", "state"), "There are no members.")
+    _table(_people(connected()), ("email", "name", "role", "state"), "There are no members.")
 
 
 @app.command("invite")
 def invite(email: str, role: Role = "member") -> None:
-    """Invite a person who has an account; they are a member once they accept."""
+    """Invite a person by their address; they are a member once they accept."""
     client = connected()
     made = client.post(f"{client.org}members/", {"email": email, "role": role})
     output.result(made, f"{email} is invited. They accept at {made['link']} or with: anywhere organizations accept")
+
+
+@app.command("role")
+def change_role(email: str, role: Annotated[str, typer.Argument(help="viewer, member or owner.")]) -> None:
+    """Change the role of a member, or of somebody who is invited."""
+    client = connected()
+    changed = client.save("PATCH", _member_address(client, email), {"role": role})
+    output.result(changed, f"{changed['email']} has the role {changed['role']}.")
+
+
+@app.command("remove")
+def remove(email: str) -> None:
+    """Remove a member, or withdraw an invitation."""
+    client = connected()
+    client.call("DELETE", _member_address(client, email))
+    output.result(None, f"{email} is not in the organization any more.")
+
+
+def _people(client: Client) -> list[dict[str, Any]]:
+    invited = [{**one, "name": "", "state": "invited"} for one in client.pages(f"{client.org}invitations/")]
+    return [*client.pages(f"{client.org}members/"), *invited]
+
+
+def _member_address(client: Client, email: str) -> str:
+    found = next((one for one in _people(client) if one["email"] == email.strip().lower()), None)
+    if found is None:
+        raise errors.not_found("member", email, "List them: anywhere organizations people")
+    return f"{client.org}members/{found['id']}/"
 
 
 @app.command("invitations")

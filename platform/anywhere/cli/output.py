@@ -6,13 +6,14 @@ import json
 import os
 import sys
 import time
-from collections.abc import Iterable, Sequence
+from collections.abc import Callable, Iterable, Sequence
 from contextlib import contextmanager, suppress
 from dataclasses import dataclass
 from datetime import UTC, datetime, timedelta
 from typing import Any
 
-from rich.console import Console, Group
+import typer
+from rich.console import Group
 from rich.live import Live
 from rich.measure import Measurement
 from rich.table import Table
@@ -21,12 +22,13 @@ from rich.text import Text
 from anywhere.cli import errors, terminal
 from anywhere.cli.client import FINAL, Client
 from anywhere.cli.errors import DONE, FAILED, INTERRUPTED
+from anywhere.cli.terminal import TextConsole
 from anywhere.lib.times import parse_time
 
 FETCH_SECONDS = 300
 ONE_LINE = 100_000  # width without a terminal: piped output is read line by line
-out = Console(highlight=False, width=None if sys.stdout.isatty() else ONE_LINE)
-err = Console(stderr=True, highlight=False, width=None if sys.stderr.isatty() else ONE_LINE)
+out = TextConsole(width=None if sys.stdout.isatty() else ONE_LINE)
+err = TextConsole(stderr=True, width=None if sys.stderr.isatty() else ONE_LINE)
 
 MARKS = {
     "done": ("✓", "green"), "running": ("●", "cyan"), "failed": ("✗", "red"), "cancelled": ("■", "yellow"),
@@ -52,7 +54,14 @@ options = GlobalOptions()
 
 def document(data: Any) -> None:
     """Print JSON, escaping non-ASCII characters when standard output is not Unicode."""
-    sys.stdout.write(json.dumps(data, indent=2, ensure_ascii=not terminal.knows_all_characters()) + "\n")
+    text = json.dumps(data, indent=2, ensure_ascii=not terminal.knows_all_characters())
+    sys.stdout.write(terminal.CONTROLS.sub(lambda found: f"\\u{ord(found[0]):04x}", text) + "\n")
+
+
+def file(text: str) -> None:
+    """Print the content of a file: unchanged into a pipe or a file, without control characters on a terminal."""
+    sys.stdout.write(terminal.harmless(text) if sys.stdout.isatty() else text)
+    flush()
 
 
 def flush() -> None:
@@ -65,7 +74,7 @@ def result(data: Any, sentence: str) -> None:
     if options.json:
         document(data)
     else:
-        out.print(sentence, soft_wrap=True, markup=False)
+        out.print(sentence, soft_wrap=True)
 
 
 def table(columns: Sequence[str], rows: Iterable[Sequence[Any]], empty: str) -> None:
@@ -78,12 +87,26 @@ def table(columns: Sequence[str], rows: Iterable[Sequence[Any]], empty: str) -> 
     for number, column in enumerate(columns):
         shown.add_column(column, overflow="fold", no_wrap=number == 0)  # the first one is what people copy
     for row in rows:
-        shown.add_row(*[cell if isinstance(cell, Text) else Text("" if cell is None else str(cell)) for cell in row])
+        shown.add_row(*map(_cell, row))
     if out.is_terminal:
         out.print(shown)
         return
     width = Measurement.get(out, out.options.update(max_width=100_000), shown).maximum
-    Console(highlight=False, width=width).print(shown)  # when piped, one row per line, for grep and awk
+    TextConsole(width=width).print(shown)  # when piped, one row per line, for grep and awk
+
+
+def _cell(value: Any) -> Text:
+    """Return a table's cell; control characters are replaced here, where that counts towards the column's width."""
+    style = value.style if isinstance(value, Text) else ""
+    return Text(terminal.harmless("" if value is None else str(value)), style)
+
+
+def listing(found: Sequence[Any], columns: Sequence[str], row: Callable[[Any], Sequence[Any]], empty: str) -> None:
+    """Print a list as a table with one `row` for each entry, or as it is with --json."""
+    if options.json:
+        document(found)
+    else:
+        table(columns, map(row, found), empty)
 
 
 RETRIES = {
@@ -281,6 +304,20 @@ def fetch(client: Client, missing: dict[str, Any]) -> None:
         raise errors.of_problem(422, operation["error"] or {"title": operation["state"]})
 
 
+def answer(client: Client, question: dict[str, Any], timeout: float) -> dict[str, Any]:
+    """Return the result of a read-only operation without showing its progress; exit when it fails."""
+    was_json, options.json = options.json, True
+    try:
+        operation = watch(client, question, timeout)
+    finally:
+        options.json = was_json
+    if operation["state"] != "succeeded":
+        if options.json:
+            document(operation)
+        raise typer.Exit(ended(operation))
+    return dict(operation["result"])
+
+
 def watch_latest(client: Client, operation: dict[str, Any], timeout: float) -> dict[str, Any]:
     """Watch an operation and any that supersede it; return the last one once it has ended."""
     until = time.monotonic() + timeout
@@ -301,8 +338,8 @@ def _is_undone(requested: dict[str, Any], operation: dict[str, Any]) -> bool:
     return "uninstall" in operation["kind"] and "uninstall" not in requested["kind"]
 
 
-def follow(client: Client, operation: dict[str, Any], wait: bool, timeout: float) -> int:
-    """Print an operation as accepted, or with `wait` until it ends; return the exit code."""
+def follow(client: Client, operation: dict[str, Any], wait: bool, timeout: float, done: str = "") -> int:
+    """Print an operation as accepted, or with `wait` until it ends and `done` if it succeeds; return the exit code."""
     requested = operation
     if wait:
         operation = watch_latest(client, operation, timeout)
@@ -317,6 +354,8 @@ def follow(client: Client, operation: dict[str, Any], wait: bool, timeout: float
         document(operation)
         return DONE if not wait or operation["state"] == "succeeded" else FAILED
     if wait:
+        if done and operation["state"] == "succeeded":
+            err.print(done, soft_wrap=True)
         return ended(operation)
     out.print(Text(headline(operation)))
     out.print(f"Watch it: anywhere operations watch {operation['id']}")

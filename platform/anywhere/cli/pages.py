@@ -34,7 +34,7 @@ def open_page(
     if output.options.json:
         output.document(opened)
         return
-    output.out.print(opened["url"], soft_wrap=True, markup=False)
+    output.out.print(opened["url"], soft_wrap=True)
     if browser and _has_browser():
         webbrowser.open(opened["url"])
 

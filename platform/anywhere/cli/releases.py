@@ -95,14 +95,22 @@ def notes(
 
 def follow(
     name: ServiceName,
-    channel: Annotated[str, typer.Argument(help="The channel, such as stable; leave it out to unsubscribe.")] = "",
+    channel: Annotated[str | None, typer.Argument(help="The channel, such as stable; without it, show.")] = None,
+    stop: Annotated[bool, typer.Option("--stop", help="Unsubscribe: offer the newest version.")] = False,
     cluster: ClusterOfService = "",
     namespace: Namespace = "",
 ) -> None:
     """Subscribe a service to a channel, whose versions it is then offered. Nothing is upgraded automatically."""
+    if channel and stop:
+        raise typer.BadParameter("Specify a channel or --stop, not both.")
     client = connected()
     service = client.service(name, cluster, namespace)
-    found = client.save("POST", f"services/{service['id']}/channel/", {"channel": channel})
+    address = f"services/{service['id']}/channel/"
+    if channel is None and not stop:
+        found = client.get(address)
+        output.result(found, f"{name} follows {found['channel'] or 'the newest version'}.")
+        return
+    found = client.save("POST", address, {"channel": channel or ""})
     if output.options.json:
         output.document(found)
         return

@@ -108,10 +108,10 @@ def show(name: Name) -> None:
         output.document(found)
         return
     write = output.out.print
-    write(f"{found['name']}  {found['url']}", markup=False, soft_wrap=True)
+    write(f"{found['name']}  {found['url']}", soft_wrap=True)
     if found["mirror"]:
-        write(f"Read through its mirror {found['mirror']}", markup=False, soft_wrap=True)
-    write(f"For {'everybody' if found['everybody'] else found['organization']}. {_state(found)}.", markup=False)
+        write(f"Read through its mirror {found['mirror']}", soft_wrap=True)
+    write(f"For {'everybody' if found['everybody'] else found['organization']}. {_state(found)}.")
     if found["refreshed_at"]:
         write(f"Refreshed {output.age(found['refreshed_at'])} ago.")
     if found["error"]:
@@ -202,7 +202,7 @@ def _print_report(report: dict[str, Any]) -> None:
         if count:
             write(f"  {label.format(count)}")
     for refusal in report["refusals"][:10]:
-        write(f"    {refusal['package']} {refusal['version']}: {refusal['detail']}", markup=False, soft_wrap=True)
+        write(f"    {refusal['package']} {refusal['version']}: {refusal['detail']}", soft_wrap=True)
     if report["kept"]:
-        write(report["kept"], markup=False, soft_wrap=True)
-        write("  anywhere repositories refresh NAME --accept-removals", markup=False)
+        write(report["kept"], soft_wrap=True)
+        write("  anywhere repositories refresh NAME --accept-removals")

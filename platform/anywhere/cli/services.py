@@ -8,7 +8,7 @@ from typing import Annotated, Any
 import typer
 from rich.text import Text
 
-from anywhere.cli import binds, edits, errors, exports, labels, output, releases, removal, sharing, updates
+from anywhere.cli import binds, edits, errors, exports, labels, output, releases, removal, sharing, terminal, updates
 from anywhere.cli.auth import connected
 from anywhere.cli.binds import Binds
 from anywhere.cli.client import reference_of
@@ -16,6 +16,7 @@ from anywhere.cli.completion import Namespace, ServiceName, clusters
 from anywhere.cli.errors import DONE
 from anywhere.cli.install import HookTimeout, Timeout, Wait, WaitForEnd
 from anywhere.cli.values import Files, Jsons, SetFiles, Sets, Strings, ValueOptions
+from anywhere.lib import helm_yaml
 
 app = typer.Typer(no_args_is_help=True, help="Manage services.")
 app.command("bindable")(binds.bindable)
@@ -67,9 +68,8 @@ def show(name: ServiceName, cluster: Cluster = "", namespace: Namespace = "") ->
         output.document(service)
         return
     server = f"{service['package']['title']} {service['server_version']}".strip()
-    output.out.print(
-        f"[bold]{service['name']}[/bold]  {server} on {service['cluster']['name']}, namespace {service['namespace']}"
-    )
+    place = f"{service['cluster']['name']}, namespace {service['namespace']}"
+    output.out.print(Text.assemble((service["name"], "bold"), f"  {server} on {place}"))
     desired, operation = service["desired"], service["operation"]
     output.out.print(f"Desired        package {desired['version']}, plan {desired['plan'] or 'none'}")
     doing = f"{output.operation_title(operation)} {operation['state']}" if operation else "nothing"
@@ -93,6 +93,22 @@ def _costs(costs: list[dict[str, Any]]) -> str:
         parts.setdefault(cost["unit"], []).append(f"{times}{cost['each']}")
     names = {"cpu": "CPU", "gpu": "GPU"}
     return ", ".join(f"{' + '.join(each)} {names.get(unit, unit)}" for unit, each in parts.items())
+
+
+@app.command("values")
+def values(
+    name: ServiceName,
+    merged: Annotated[bool, typer.Option("--all", help="With the values of the chart and the plan.")] = False,
+    cluster: Cluster = "",
+    namespace: Namespace = "",
+) -> None:
+    """Print the values that were set for a service, as YAML; secrets are masked."""
+    client = connected()
+    found = client.get(f"services/{client.service(name, cluster, namespace)['id']}/values/")
+    if output.options.json:
+        output.document(found)
+    else:
+        output.file(found["merged_yaml"] if merged else helm_yaml.to_yaml(found["values"]))
 
 
 @app.command("change")
@@ -279,7 +295,7 @@ def _ask(chosen: dict[str, Any]) -> None:
     if output.options.json or not sys.stdin.isatty():
         raise errors.confirmation_needed(chosen["title"], chosen["danger"])
     output.err.print(Text(chosen["danger"], "yellow"))
-    if not typer.confirm(f"{chosen['title']}?", err=True):
+    if not typer.confirm(terminal.harmless(f"{chosen['title']}?"), err=True):
         raise errors.not_confirmed()
 
 
@@ -356,4 +372,5 @@ def uninstall(
     body = {"delete_data": delete_data, "confirm": confirm} if delete_data else {}
     body |= {"force": True} if force else {}
     body |= {"forget": True} if forget else {}
-    return output.follow(client, client.act(service, "uninstall", body), wait, timeout)
+    done = f"{service['name']} is {'removed from the portal' if forget else 'uninstalled'}."
+    return output.follow(client, client.act(service, "uninstall", body), wait, timeout, done)

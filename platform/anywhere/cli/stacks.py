@@ -50,7 +50,7 @@ def show(name: StackName, cluster: Cluster = "", namespace: Namespace = "") -> N
         output.document(stack)
         return
     title = f"{stack['package']['title']} on {stack['cluster']['name']}, namespace {stack['namespace']}"
-    output.out.print(f"[bold]{stack['name']}[/bold]  {title}")
+    output.out.print(Text.assemble((stack["name"], "bold"), f"  {title}"))
     output.out.print(f"Desired        plan {stack['plan']}")
     operation = stack["operation"]
     output.out.print(f"Operation      {operation['kind'] + ' ' + operation['state'] if operation else 'nothing'}")
@@ -150,4 +150,4 @@ def uninstall(
         return DONE
     body = {"delete_data": delete_data, "confirm": confirm} if delete_data else {}
     operation = client.post(f"stacks/{stack['id']}/uninstall/", body, seen=stack.get("generation"))
-    return output.follow(client, operation, wait, timeout)
+    return output.follow(client, operation, wait, timeout, f"{stack['name']} is uninstalled.")

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import sys
 from typing import Annotated, Any
 
 import typer
@@ -29,7 +28,7 @@ def usage(
     client = connected()
     address = f"providers/{provider}/usage/" if provider else f"{client.org}usage/"
     if as_csv and not output.options.json:
-        sys.stdout.write(client.get(f"{address}export/", month=month).replace("\r\n", "\n"))
+        output.file(client.get(f"{address}export/", month=month).replace("\r\n", "\n"))
         return
     found = client.get(address, month=month)
     if output.options.json:

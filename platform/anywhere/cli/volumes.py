@@ -44,7 +44,7 @@ def delete(
     client = connected()
     volume = _volume(client, name, cluster)
     operation = client.post(f"volumes/{volume['id']}/delete/", {"confirm": confirm})
-    return output.follow(client, operation, wait, timeout)
+    return output.follow(client, operation, wait, timeout, f"{name} is deleted.")
 
 
 def _volume(client: Client, name: str, cluster: str) -> Any:

@@ -436,6 +436,7 @@ ANYTHING = {
         ("clusters simulate web image_pull", {"fail": "image_pull"}),
         ("clusters simulate web none", {"fail": None}),
         ("services follow web edge", {"channel": "edge"}),
+        ("services follow web --stop", {"channel": ""}),
         ("services label web team=shop", {"labels": {"team": "shop"}}),
         ("services updates web --automatic", {"automatic": True, "window": HOURS}),
         ("services updates web --window=", {"automatic": True, "window": None}),

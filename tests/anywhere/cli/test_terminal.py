@@ -1,14 +1,17 @@
-"""Tests of CLI output on terminals that cannot encode every character."""
+"""Tests of CLI output on terminals: it never controls them, and needs no full Unicode support."""
 
 from __future__ import annotations
 
 import json
 import os
+import re
 import subprocess
 import sys
 
 import pytest
+from rich.text import Text
 
+from anywhere.cli import logs, output
 from anywhere.launcher.paths import ROOT
 
 PRINT = """
@@ -30,10 +33,10 @@ output.document({"name": "café 東京"})
 def test_characters_fall_back_to_similar_ones_and_json_keeps_them(encoding, row, name):
     env = {**os.environ, "PYTHONPATH": str(ROOT / "platform"), "PYTHONIOENCODING": encoding}
     ended = subprocess.run([sys.executable, "-c", PRINT], env=env, capture_output=True, timeout=60, check=True)
-    output = ended.stdout.decode(encoding)
-    assert row.split() == output.splitlines()[1].split()
-    assert f'"name": "{name}"' in output
-    assert json.loads(output[output.index("{") :]) == {"name": "café 東京"}
+    printed = ended.stdout.decode(encoding)
+    assert row.split() == printed.splitlines()[1].split()
+    assert f'"name": "{name}"' in printed
+    assert json.loads(printed[printed.index("{") :]) == {"name": "café 東京"}
 
 
 def test_long_lines_are_not_wrapped_where_there_is_no_terminal():
@@ -44,3 +47,37 @@ def test_long_lines_are_not_wrapped_where_there_is_no_terminal():
         [sys.executable, "-c", program], env=env, capture_output=True, text=True, timeout=60, check=True
     )
     assert (ended.stdout, ended.stderr) == (f"{line}\n", f"{line}\n")
+
+
+HOSTILE = "a\x1b]0;title\x07b\x1b[2Jc\x9b31md\u202ee [bold]f[/g] :smile:"
+
+
+@pytest.mark.parametrize(
+    "statement",
+    [
+        "output.out.print(text)",
+        "output.err.print(Text(text, 'bold'))",
+        "output.table(('NAME',), [(text,)], '')",
+        "output.result(None, text)",
+        "output.problem({'title': text, 'detail': text, 'next': [{'title': text}]})",
+        "output.document({'name': text})",
+        "logs._print([{'pod': 'web-0', 'container': 'web', 'text': text}])",
+    ],
+)
+def test_the_text_of_others_stays_text(statement, capsys):
+    exec(statement, {"output": output, "logs": logs, "Text": Text, "text": HOSTILE})
+    printed = "".join(capsys.readouterr())
+    assert not set(printed) & set("\x1b\x07\x9b\u202e")
+    assert "e [bold]f[/g] :smile:" in printed
+
+
+def test_json_keeps_control_characters_as_escapes(capsys):
+    output.document({"name": HOSTILE})
+    assert json.loads(capsys.readouterr().out) == {"name": HOSTILE}
+
+
+def test_commands_print_only_through_the_output_module():
+    """The others write what is no text of the portal: a container's terminal, a download, cleaned log lines."""
+    writes = re.compile(r"\bConsole\(|typer\.(echo|secho)|(?<![.\w])print\(|sys\.std(out|err)(\.buffer)?\.write")
+    found = {path.stem for path in (ROOT / "platform/anywhere/cli").glob("*.py") if writes.search(path.read_text())}
+    assert found == {"output", "__main__", "api", "console", "logs", "reference"}
