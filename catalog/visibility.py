@@ -33,11 +33,11 @@ class Visibility:
     def of_organizations(cls, organizations: Collection[UUID]) -> Visibility:
         """Load the visibility of organizations."""
         rows = Provider.objects.filter(Q(organization__in=organizations) | Q(slug=PORTAL))
-        providers = list(rows.values_list("pk", "organization", "is_repository", named=True))
+        providers = list(rows.values_list("pk", "organization", "is_repository"))
         shares = PackageShare.objects.filter(organization__in=organizations, package__is_offered=True)
         return cls(
-            providers=frozenset(row.pk for row in providers if row.organization in organizations),
-            nearest=frozenset(row.pk for row in providers if not row.is_repository),
+            providers=frozenset(pk for pk, organization, _ in providers if organization in organizations),
+            nearest=frozenset(pk for pk, _, is_repository in providers if not is_repository),
             granted=frozenset(installs.packages(organizations).union(shares.values_list("package"))),
         )
 

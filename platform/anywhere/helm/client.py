@@ -119,15 +119,9 @@ class HelmClient:
         return bool(self.access.via) and not is_near
 
     def _cache(self) -> Path:
-        """Return the cache directory for this cluster's discovery documents, shared by all Helm runs.
-
-        Helm caches them twice: as responses with an ETag, and as one file per API group, which every install and
-        upgrade rewrites but never reads. A plain file in place of that directory prevents those writes.
-        """
-        path = Path(settings.RUN_DIR) / "discovery" / f"{self.access.server_digest}-answers"
-        if not (path / "discovery").exists():
-            path.mkdir(parents=True, exist_ok=True, mode=0o700)
-            (path / "discovery").touch()
+        """Return the cache directory for this cluster's discovery documents, shared by all Helm runs."""
+        path = Path(settings.RUN_DIR) / "discovery" / self.access.server_digest
+        path.mkdir(parents=True, exist_ok=True, mode=0o700)
         return path
 
     def _kubeconfig(self) -> Object:
