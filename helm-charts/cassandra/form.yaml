@@ -18,7 +18,7 @@ properties:
     title: Racks
     description: "1: all servers in one rack. 3: each zone is a rack with one replica of every row; requires three zones and Kubernetes 1.35 or later."
     enum: [1, 3]
-    form: {group: Basics, level: advanced, immutable: true}
+    form: {group: Basics, level: advanced, immutable: true, showIf: {path: replicas, above: 2}, keepIfSet: true}
   datacenter:
     type: string
     title: Datacenter

@@ -52,21 +52,21 @@ properties:
             description: "Empty: the default branch."
             pattern: ^$|^[A-Za-z0-9_][A-Za-z0-9._/-]*$
             words: the name of a branch or tag, or a commit, such as main
-            form: {group: Basics}
+            form: {group: Basics, showIf: {path: source.git.url, not: ""}}
           depth:
             type: integer
             title: Clone depth
             description: "Number of commits to fetch. 0: all."
             minimum: 0
             maximum: 100000
-            form: {group: Basics, level: advanced}
+            form: {group: Basics, level: advanced, showIf: {path: source.git.url, not: ""}}
           secret:
             type: string
             title: Repository credentials
             description: A Secret with the keys username and password.
             pattern: ^$|^[a-z0-9]([a-z0-9.-]{0,251}[a-z0-9])?$
             words: "a Kubernetes object name: lowercase letters, digits, hyphens and dots, such as my-object"
-            form: {group: Basics, widget: secretRef, level: advanced}
+            form: {group: Basics, widget: secretRef, level: advanced, showIf: {path: source.git.url, not: ""}, keepIfSet: true}
       archive:
         type: object
         title: Archive
@@ -84,7 +84,7 @@ properties:
             description: Compressed size; the unpacked files may be five times as large. A larger archive is rejected.
             minimum: 1
             maximum: 100000
-            form: {group: Basics, level: advanced, unit: MB}
+            form: {group: Basics, level: advanced, unit: MB, showIf: {path: source.archive.url, not: ""}}
   bindings:
     type: object
     title: Bound services
@@ -144,14 +144,14 @@ properties:
         type: boolean
         title: Include connected kernels
         description: "False: a kernel keeps running while its notebook is open in a browser."
-        form: {group: Size, level: advanced}
+        form: {group: Size, level: advanced, showIf: {path: idle.kernelSeconds, above: 0}}
       terminalSeconds:
         type: integer
         title: Stop idle terminals
         description: "0: never."
         minimum: 0
         maximum: 2592000
-        form: {group: Size, level: advanced, unit: seconds}
+        form: {group: Size, level: advanced, unit: seconds, showIf: {path: terminals, equals: true}}
       checkSeconds:
         type: integer
         title: Check interval

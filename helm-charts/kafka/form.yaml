@@ -18,7 +18,7 @@ properties:
     title: Dedicated controllers
     description: "0: the brokers, 1 or 3 of them, also act as controllers. 3 or 5: that many additional controller-only pods, for 3 or more brokers."
     enum: [0, 3, 5]
-    form: {group: Basics}
+    form: {group: Basics, showIf: {path: replicas, above: 2}, keepIfSet: true}
   auth:
     type: object
     title: Access
@@ -90,13 +90,13 @@ properties:
       resources:
         use: resources
         properties:
-          cpu: {title: Controller CPU, form: {level: advanced, showIf: {path: controllers, equals: 3}}}
-          memory: {title: Controller memory, description: "Request and limit of each controller. At least 448Mi.", form: {level: advanced, showIf: {path: controllers, equals: 3}}}
+          cpu: {title: Controller CPU, form: {level: advanced, showIf: {path: controllers, above: 0}}}
+          memory: {title: Controller memory, description: "Request and limit of each controller. At least 448Mi.", form: {level: advanced, showIf: {path: controllers, above: 0}}}
           cpuLimit: {title: Controller CPU limit, form: null}
       persistence:
         use: persistence
         properties:
-          size: {title: Controller volume size, form: {level: advanced, showIf: {path: controllers, equals: 3}}}
+          size: {title: Controller volume size, form: {level: advanced, showIf: {path: controllers, above: 0}}}
           storageClass: {title: Controller storage class, form: null}
   persistence: {use: persistence}
   topics:

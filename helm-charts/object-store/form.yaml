@@ -79,7 +79,7 @@ properties:
     description: 1 without volume servers.
     minimum: 1
     maximum: 20
-    form: {group: Basics}
+    form: {group: Basics, showIf: {path: volume.replicas, above: 0}, keepIfSet: true}
   volume:
     type: object
     title: Volume servers
@@ -95,27 +95,27 @@ properties:
         use: resources
         title: Volume server resources
         properties:
-          cpu: {title: Volume server CPU}
-          memory: {title: Volume server memory, description: "Request and limit of each. At least 192Mi."}
-          cpuLimit: {title: Volume server CPU limit}
+          cpu: {title: Volume server CPU, form: {showIf: {path: volume.replicas, above: 0}}}
+          memory: {title: Volume server memory, description: "Request and limit of each. At least 192Mi.", form: {showIf: {path: volume.replicas, above: 0}}}
+          cpuLimit: {title: Volume server CPU limit, form: {showIf: {path: volume.replicas, above: 0}}}
       persistence:
         use: persistence
         title: Volume server storage
         properties:
-          size: {title: Volume size per volume server}
-          storageClass: {title: Volume server storage class}
+          size: {title: Volume size per volume server, form: {showIf: {path: volume.replicas, above: 0}}}
+          storageClass: {title: Volume server storage class, form: {showIf: {path: volume.replicas, above: 0}}}
   copies:
     type: integer
     title: Copies per object
     description: Each on a different volume server. With 2 copies and three servers, one server may be lost.
     enum: [1, 2, 3]
-    form: {group: Basics, immutable: true}
+    form: {group: Basics, immutable: true, showIf: {path: volume.replicas, above: 0}, keepIfSet: true}
   apart:
     type: string
     title: Replica placement
     description: "servers: on different servers. zones: in different zones, which needs Kubernetes 1.35 and a zone for each copy."
     enum: [servers, zones]
-    form: {group: Storage, level: advanced, immutable: true}
+    form: {group: Storage, level: advanced, immutable: true, showIf: {path: copies, above: 1}, keepIfSet: true}
   filer:
     type: object
     title: Filer
@@ -125,14 +125,14 @@ properties:
         title: Filers
         description: "They store the object metadata: 1 with volume servers, 0 without."
         enum: [0, 1]
-        form: {group: Advanced}
+        form: {group: Advanced, showIf: {path: volume.replicas, above: 0}, keepIfSet: true}
       resources:
         use: resources
         title: Filer resources
         properties:
-          cpu: {title: Filer CPU, form: {level: advanced}}
-          memory: {title: Filer memory, description: "Request and limit. At least 192Mi.", form: {level: advanced}}
-          cpuLimit: {title: Filer CPU limit}
+          cpu: {title: Filer CPU, form: {level: advanced, showIf: {path: volume.replicas, above: 0}}}
+          memory: {title: Filer memory, description: "Request and limit. At least 192Mi.", form: {level: advanced, showIf: {path: volume.replicas, above: 0}}}
+          cpuLimit: {title: Filer CPU limit, form: {showIf: {path: volume.replicas, above: 0}}}
   master:
     type: object
     title: Masters
@@ -142,20 +142,20 @@ properties:
         title: Masters
         description: "They track where objects are stored: 3 with volume servers, 0 without. One may be lost."
         enum: [0, 1, 3]
-        form: {group: Advanced}
+        form: {group: Advanced, showIf: {path: volume.replicas, above: 0}, keepIfSet: true}
       resources:
         use: resources
         title: Master resources
         properties:
-          cpu: {title: Master CPU, form: {level: advanced}}
-          memory: {title: Master memory, description: "Request and limit of each. At least 96Mi.", form: {level: advanced}}
-          cpuLimit: {title: Master CPU limit}
+          cpu: {title: Master CPU, form: {level: advanced, showIf: {path: volume.replicas, above: 0}}}
+          memory: {title: Master memory, description: "Request and limit of each. At least 96Mi.", form: {level: advanced, showIf: {path: volume.replicas, above: 0}}}
+          cpuLimit: {title: Master CPU limit, form: {showIf: {path: volume.replicas, above: 0}}}
       persistence:
         use: persistence
         title: Master storage
         properties:
-          size: {title: Master volume size, form: {level: advanced}}
-          storageClass: {title: Master storage class, form: {level: advanced}}
+          size: {title: Master volume size, form: {level: advanced, showIf: {path: volume.replicas, above: 0}}}
+          storageClass: {title: Master storage class, form: {level: advanced, showIf: {path: volume.replicas, above: 0}}}
   resources:
     use: resources
     properties:

@@ -25,7 +25,7 @@ properties:
     description: "The ordinal of the server that accepts writes. Changing it switches over without losing acknowledged commits."
     minimum: 0
     maximum: 9
-    form: {group: Basics, level: advanced}
+    form: {group: Basics, level: advanced, showIf: {path: replicas, above: 1}, keepIfSet: true}
   synchronous:
     type: object
     title: Synchronous replication
@@ -36,7 +36,7 @@ properties:
         description: "How many replicas must have a commit on disk before it is acknowledged. 0: none, and losing the primary may lose the latest commits. With 1 of two replicas, one may be unavailable."
         minimum: 0
         maximum: 9
-        form: {group: Basics, level: advanced}
+        form: {group: Basics, level: advanced, showIf: {path: replicas, above: 1}, keepIfSet: true}
   auth:
     type: object
     title: Access
@@ -194,14 +194,14 @@ properties:
         description: "A backup folder in the bound object store, such as NAMESPACE/NAME. Read only at the first start. Empty: an empty database."
         pattern: ^$|^[A-Za-z0-9][A-Za-z0-9._-]*(/[A-Za-z0-9][A-Za-z0-9._-]*)*$
         words: a folder of the bucket without a slash at either end, such as backups/orders
-        form: {group: Storage, level: advanced}
+        form: {group: Storage, level: advanced, installOnly: true, keepIfSet: true}
       time:
         type: string
         title: Recovery target time
         description: "Such as 2026-11-27 04:30:00+00. Empty: the end of the archived WAL."
         pattern: ^$|^20[0-9]{2}-[01][0-9]-[0-3][0-9][ T][0-2][0-9]:[0-5][0-9](:[0-5][0-9](\.[0-9]{1,6})?)?(Z|[+-][01][0-9](:?[0-5][0-9])?)$
         words: "a timestamp with its time zone, such as 2026-03-01T12:30:00Z"
-        form: {group: Storage, level: advanced}
+        form: {group: Storage, level: advanced, installOnly: true, showIf: {path: restore.prefix, not: ""}, keepIfSet: true}
   metrics:
     use: metrics
     properties:

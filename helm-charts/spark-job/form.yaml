@@ -29,7 +29,7 @@ properties:
         description: The class of the jar that has the main method.
         pattern: ^$|^[A-Za-z_][A-Za-z0-9_$]*(\.[A-Za-z_][A-Za-z0-9_$]*)*$
         words: the name of a class, such as org.example.Report
-        form: {group: Basics, level: advanced}
+        form: {group: Basics, level: advanced, showIf: {path: main.file, not: ""}, keepIfSet: true}
   arguments:
     type: array
     title: Arguments
@@ -134,7 +134,7 @@ properties:
         form: {group: Advanced, showIf: {path: connectors.source, equals: download}}
   history:
     type: object
-    title: Clone depth
+    title: History
     properties:
       folder:
         type: string

@@ -144,20 +144,21 @@ properties:
         maximum: 256
         form:
           group: Advanced
+          showIf: {path: cluster.enabled, equals: false}
       replicasToWrite:
         type: integer
         title: Minimum replicas to write
         description: A primary with fewer connected replicas rejects writes, so an isolated primary accepts none. For three or more servers.
         minimum: 0
         maximum: 5
-        form: {group: Advanced}
+        form: {group: Advanced, showIf: {path: replicas, above: 1}}
       downAfter:
         type: integer
         title: Down after
         description: A server that does not respond for this long is considered down, and the sentinels elect another primary.
         minimum: 1000
         maximum: 120000
-        form: {group: Advanced, unit: milliseconds}
+        form: {group: Advanced, unit: milliseconds, showIf: {path: replicas, above: 1}}
       extra:
         type: object
         title: Additional settings
@@ -197,7 +198,7 @@ properties:
         description: They route clients to the primary. For three or more servers.
         minimum: 1
         maximum: 10
-        form: {group: Size, level: advanced}
+        form: {group: Size, level: advanced, showIf: [{path: replicas, above: 1}, {path: cluster.enabled, equals: false}]}
       resources: {use: resources, title: Proxy resources, properties: {cpu: {form: null}, memory: {form: null}, cpuLimit: {form: null}}}
       image: {use: otherImage, title: Proxy image}
   persistence:

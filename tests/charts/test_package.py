@@ -226,8 +226,9 @@ def test_form_fields_have_a_unique_order_and_known_groups_and_widgets(chart: Cha
         form = node["x-form"]
         assert form["group"] in GROUPS and form["level"] in {"basic", "advanced"}, path
         assert form.get("widget") is None or form["widget"] in WIDGETS, path
-        if "showIf" in form:
-            assert form["showIf"]["path"] in dict(leaves(chart.schema)), path
+        for condition in conditions(form.get("showIf")):
+            assert condition["path"] in dict(leaves(chart.schema)), path
+            assert condition.keys() - {"path"} in ({"equals"}, {"above"}, {"not"}), path
         if form.get("widget") == "password":
             assert node["writeOnly"] is True and node["default"] == "", path
 

@@ -34,7 +34,7 @@ export interface SchemaFormProps {
   bindable?: Bindable[] | null
   clusterName?: string | null
   mode?: 'install' | 'change'
-  /** Whether the service is installed, which locks immutable fields. */
+  /** Whether the service is installed, which locks immutable fields and hides those of the install. */
   isInstalled?: boolean
   /** Paths that another control of the page sets, such as the replica count set by a plan. */
   hiddenPaths?: string[]
@@ -207,7 +207,9 @@ export function SchemaForm(props: SchemaFormProps): ReactElement {
     return [...visibleFields, ...others.filter((field) => paths.has(field.path))]
   }, [schema, secretPaths, hiddenPaths, others, foundPaths])
   const merged = useMemo(() => mergeValues(base, values), [base, values])
-  const shownPaths = JSON.stringify(all.flatMap((field) => (isShown(field, merged, all) ? [field.path] : [])))
+  const shownPaths = JSON.stringify(
+    all.flatMap((field) => (isShown(field, merged, all, isInstalled) ? [field.path] : [])),
+  )
   const shown = useMemo(() => {
     const paths = new Set<string>(JSON.parse(shownPaths))
     return all.filter((field) => paths.has(field.path))

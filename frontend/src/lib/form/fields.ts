@@ -15,6 +15,13 @@ export type Widget =
   | 'secretRef'
   | 'bindingRef'
   | 'code'
+/** A test of another value: it is `above` a number, is `not` a value, or else `equals` one (of several). */
+interface Condition {
+  path: string
+  equals?: Json
+  not?: Json
+  above?: number
+}
 export interface XForm {
   order: number
   group: string
@@ -22,7 +29,12 @@ export interface XForm {
   level: 'basic' | 'advanced'
   unit?: string
   step?: number
-  showIf?: { path: string; equals: Json }
+  /** All must hold. */
+  showIf?: Condition[]
+  /** Read only at the install, so not shown afterwards. */
+  installOnly?: boolean
+  /** Shown even where it does not apply, while its value is not the default: the chart would refuse that value. */
+  keepIfSet?: boolean
   immutable: boolean
   generate?: string
   /** For a bindingRef: the binding type it accepts. */
@@ -64,11 +76,9 @@ export function titleFromKey(key: string): string {
   return words.charAt(0).toUpperCase() + words.slice(1)
 }
 
+const isCondition = (value: unknown): value is Condition => isSchema(value) && typeof value.path === 'string'
+
 function toXForm(raw: Schema): XForm {
-  const showIf =
-    isSchema(raw.showIf) && typeof raw.showIf.path === 'string'
-      ? { path: raw.showIf.path, equals: (raw.showIf.equals ?? true) as Json }
-      : undefined
   return {
     order: typeof raw.order === 'number' ? raw.order : 1000,
     group: typeof raw.group === 'string' ? raw.group : 'Advanced',
@@ -76,7 +86,9 @@ function toXForm(raw: Schema): XForm {
     level: raw.level === 'advanced' ? 'advanced' : 'basic',
     unit: typeof raw.unit === 'string' ? raw.unit : undefined,
     step: typeof raw.step === 'number' ? raw.step : undefined,
-    showIf,
+    showIf: [raw.showIf].flat().filter(isCondition),
+    installOnly: raw.installOnly === true,
+    keepIfSet: raw.keepIfSet === true,
     immutable: raw.immutable === true,
     generate: typeof raw.generate === 'string' ? raw.generate : undefined,
     accepts: typeof raw.accepts === 'string' ? raw.accepts : undefined,
@@ -146,16 +158,23 @@ export function fieldsOf(root: Schema, secrets: string[] = []): FormField[] {
 export const takesBindings = (root: Schema): boolean =>
   fieldsOf(root).some((field) => field.form.widget === 'bindingRef')
 
+function holds({ path, equals, not, above }: Condition, values: Values): boolean {
+  const actual = getPath(values, path)
+  if (above !== undefined) return typeof actual === 'number' && actual > above
+  if (not !== undefined) return !sameJson(not, actual)
+  return [equals ?? true].flat().some((each) => sameJson(each, actual))
+}
+
 /** True when the field is shown with these values; a field whose condition is hidden is hidden too. */
-export function isShown(field: FormField, values: Values, fields: FormField[] = []): boolean {
-  const condition = field.form.showIf
-  if (!condition) return true
-  const parent = fields.find((each) => each.path === condition.path)
-  if (parent && parent !== field && !isShown(parent, values, fields)) return false
-  const actual = getPath(values, condition.path)
-  return Array.isArray(condition.equals)
-    ? condition.equals.some((each) => sameJson(each, actual))
-    : sameJson(condition.equals, actual)
+export function isShown(field: FormField, values: Values, fields: FormField[] = [], isInstalled = false): boolean {
+  const { showIf = [], installOnly, keepIfSet } = field.form
+  if (keepIfSet && !sameJson(getPath(values, field.path), field.schema.default as Json | undefined)) return true
+  if (installOnly && isInstalled) return false
+  const others = fields.filter((each) => each !== field)
+  return showIf.every((condition) => {
+    const parent = others.find((each) => each.path === condition.path)
+    return holds(condition, values) && (!parent || isShown(parent, values, others, isInstalled))
+  })
 }
 
 export interface FormGroup {

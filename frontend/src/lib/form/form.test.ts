@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest'
-import type { Values } from '../../api/types'
+import postgresql from '../../../../helm-charts/postgresql/values.schema.json'
+import type { Json, Values } from '../../api/types'
 import { diffLines } from './diff-lines'
 import { fieldsOf, groupSummary, groupsOf, isShown, titleFromKey } from './fields'
 import { hideSecrets, redactPaths, showSecrets, withoutSecrets } from './masks'
@@ -125,6 +126,33 @@ describe('fields', () => {
     const nodePort = fields.find((field) => field.path === 'service.nodePort')
     expect(nodePort && isShown(nodePort, defaults, fields)).toBe(false)
     expect(nodePort && isShown(nodePort, setPath(defaults, 'service.type', 'NodePort'), fields)).toBe(true)
+  })
+  describe('of the PostgreSQL package', () => {
+    const all = fieldsOf(postgresql)
+    const own = all.reduce<Values>((values, field) => setPath(values, field.path, field.schema.default as Json), {})
+    const conditional = ['primary', 'synchronous.replicas', 'restore.prefix', 'restore.time']
+    test.each<[string, Values, boolean, string[]]>([
+      ['one new server', { replicas: 1 }, false, ['restore.prefix']],
+      ['one running server', { replicas: 1 }, true, []],
+      ['three running servers', { replicas: 3 }, true, ['primary', 'synchronous.replicas']],
+      ['one server with a value that the chart refuses', { replicas: 1, primary: 2 }, true, ['primary']],
+      ['a restore', { replicas: 1, restore: { prefix: 'shop/db' } }, false, ['restore.prefix', 'restore.time']],
+    ])('only those that apply to %s are shown', (_, values, isInstalled, expected) => {
+      const shown = all.filter((field) => isShown(field, mergeValues(own, values), all, isInstalled))
+      expect(shown.map((field) => field.path).filter((path) => conditional.includes(path))).toEqual(expected)
+    })
+  })
+  test('all conditions of a list must hold, and fields that depend on each other do not loop', () => {
+    const showIf = [
+      { path: 'b', above: 1 },
+      { path: 'c', equals: false },
+    ]
+    const both = fieldsOf({
+      properties: { a: { 'x-form': { showIf } }, b: { 'x-form': { showIf: { path: 'a', not: '' } } } },
+    })
+    const shown = (values: Values) => both.filter((field) => isShown(field, values, both)).map((field) => field.path)
+    expect(shown({ a: 'x', b: 2, c: false })).toEqual(['a', 'b'])
+    expect(shown({ a: 'x', b: 2, c: true })).toEqual([])
   })
   test('a collapsed group summarizes its values and counts the changed ones', () => {
     const storage = groupsOf(fields).find((group) => group.name === 'Storage')
