@@ -13,6 +13,7 @@ from catalog import installs, references
 from catalog.charts import cache
 from catalog.models import ListedVersion, Package, PackageKind, Provider, Version, VersionState
 from catalog.rules import versions as order
+from catalog.rules.definition import version_paths
 from catalog.rules.stack import Member, PackageFacts, bound_members, install_order, plan_of
 from catalog.rules.values import overlay
 
@@ -151,6 +152,7 @@ def form(version: Version) -> dict[str, Any]:
         "values_yaml": version.values_yaml,
         "plans": [{"name": plan["name"], "values": plan["values"]} for plan in version.plans],
         "secrets": version.secret_paths,
+        "version_paths": version_paths(version.definition),
     }
 
 
@@ -173,6 +175,7 @@ def _form_of_stack(version: Version) -> dict[str, Any]:
         "values_yaml": "",
         "plans": plans,
         "secrets": [f"{m['name']}.{path}" for m, v in known if v for path in v.secret_paths],
+        "version_paths": [],
     }
 
 

@@ -91,15 +91,19 @@ class RefusedVersionOut(Out):
 class RepositoryReportOut(Out):
     """The result of the last successful refresh."""
 
-    packages = serializers.IntegerField(default=0)
-    versions = serializers.IntegerField(default=0)
-    added = serializers.IntegerField(default=0, help_text="Versions that were new.")
-    changed = serializers.IntegerField(default=0, help_text="Versions whose archive has changed.")
-    gone = serializers.IntegerField(default=0, help_text="Versions that the repository does not have any more.")
-    libraries = serializers.IntegerField(default=0, help_text="Library charts, which are not shown.")
-    refused = serializers.IntegerField(default=0)
-    refusals = RefusedVersionOut(many=True, default=())
-    kept = serializers.CharField(default="", allow_blank=True, help_text="Why the previous list was kept.")
+    packages = serializers.IntegerField(default=0, read_only=True)
+    versions = serializers.IntegerField(default=0, read_only=True)
+    added = serializers.IntegerField(default=0, read_only=True, help_text="Versions that were new.")
+    changed = serializers.IntegerField(default=0, read_only=True, help_text="Versions whose archive has changed.")
+    gone = serializers.IntegerField(
+        default=0, read_only=True, help_text="Versions that the repository does not have any more."
+    )
+    libraries = serializers.IntegerField(default=0, read_only=True, help_text="Library charts, which are not shown.")
+    refused = serializers.IntegerField(default=0, read_only=True)
+    refusals = RefusedVersionOut(many=True, default=(), read_only=True)
+    kept = serializers.CharField(
+        default="", read_only=True, allow_blank=True, help_text="Why the previous list was kept."
+    )
 
 
 class RepositoryErrorOut(Out):

@@ -17,6 +17,7 @@ from catalog import references, selectors
 from catalog.models import Listing, Package, PackageKind, Version, VersionState
 from catalog.references import icon_url
 from catalog.rules import derive, readme
+from catalog.rules.management import BACKUP_KINDS, FAILOVER_MODES, management_of
 from catalog.rules.release_notes import MAX_CHARACTERS
 from catalog.search import facets
 
@@ -252,6 +253,18 @@ class PackageMemberOut(CardMemberOut):
         return _icon(member["package"])
 
 
+class ManagementOut(Out):
+    """What a package takes care of."""
+
+    backups = serializers.ChoiceField(
+        choices=BACKUP_KINDS,
+        help_text="`scheduled` and `on_demand`: to an object store. `procedure`: as its procedure `backup` says.",
+    )
+    failover = serializers.ChoiceField(choices=FAILOVER_MODES, help_text="The best mode that a plan has.")
+    failover_plans = serializers.ListField(child=serializers.CharField(), help_text="The plans that have it.")
+    has_alert_rules = serializers.BooleanField()
+
+
 class PackageOut(PackageCardOut):
     """The details of a package, for one version."""
 
@@ -262,6 +275,7 @@ class PackageOut(PackageCardOut):
     successor = serializers.SerializerMethodField()
     versions = serializers.SerializerMethodField()
     readme_html = serializers.SerializerMethodField()
+    management = serializers.SerializerMethodField()
     creates = serializers.SerializerMethodField()
     requires = serializers.SerializerMethodField()
     plans = serializers.SerializerMethodField()
@@ -315,6 +329,13 @@ class PackageOut(PackageCardOut):
     def get_creates(self, package: Package) -> Any:
         """Return what the package creates, in plain words."""
         return self._from_definition(package, "creates", [])
+
+    @extend_schema_field(ManagementOut)
+    def get_management(self, package: Package) -> Any:
+        """Return what the package takes care of; for a stack, see its members."""
+        version = self.version_of(package)
+        plans = version.plans if package.kind == PackageKind.PACKAGE else []
+        return ManagementOut(management_of(version.definition, version.values, plans)).data
 
     @extend_schema_field(serializers.DictField())
     def get_requires(self, package: Package) -> Any:
@@ -376,6 +397,9 @@ class FormOut(Out):
     values_yaml = serializers.CharField()
     plans = FormPlanOut(many=True)
     secrets = serializers.ListField(child=serializers.CharField())
+    version_paths = serializers.ListField(
+        child=serializers.CharField(), help_text="The values that choose the version of the server."
+    )
 
 
 class ProviderOut(Out):

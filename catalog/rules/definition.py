@@ -26,6 +26,7 @@ CATEGORIES = {
     "other": "Other",
 }
 NAME = re.compile(r"^[a-z0-9]([a-z0-9-]{0,51}[a-z0-9])?$")
+VERSION_RULES = frozenset({"same-major", "no-downgrade", "no-skip-major"})
 _MISSING = object()
 NAMING_VALUES = (
     "scaling", "guards", "volumes", "upgrades", "costs", "procedures", "consoles", "clients", "endpoints", "pages",
@@ -209,6 +210,13 @@ def _range_problems(definition: Mapping[str, Any]) -> Iterator[str]:
                 is_in_range("1.0.0", wanted)
             except ValueError:
                 yield f"upgrades has {wanted!r}, which is not a version range."
+
+
+def version_paths(definition: Mapping[str, Any]) -> list[str]:
+    """Return the paths of the values that choose the server's version: those of `upgrades` and of version guards."""
+    paths = [entry["path"] for entry in definition.get("upgrades") or []]
+    paths += [guard["path"] for guard in definition.get("guards") or [] if guard["rule"] in VERSION_RULES]
+    return list(dict.fromkeys(paths))
 
 
 def has_value(path: str, values: Mapping[str, Any], schema: Mapping[str, Any]) -> bool:

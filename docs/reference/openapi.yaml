@@ -9784,6 +9784,71 @@ components:
       required:
       - text
       additionalProperties: false
+    Attention:
+      type: object
+      description: An item that needs attention.
+      properties:
+        kind:
+          type: string
+        title:
+          type: string
+        detail:
+          type: string
+        since:
+          type: string
+          format: date-time
+          nullable: true
+        action:
+          $ref: '#/components/schemas/AttentionAction'
+        service:
+          $ref: '#/components/schemas/AttentionSubject'
+        stack:
+          $ref: '#/components/schemas/AttentionSubject'
+        cluster:
+          $ref: '#/components/schemas/AttentionSubject'
+        operation:
+          $ref: '#/components/schemas/AttentionOperation'
+      required:
+      - action
+      - detail
+      - kind
+      - since
+      - title
+    AttentionAction:
+      type: object
+      description: The page that helps with an item.
+      properties:
+        label:
+          type: string
+        href:
+          type: string
+      required:
+      - href
+      - label
+    AttentionOperation:
+      type: object
+      description: The operation that failed.
+      properties:
+        id:
+          type: string
+          format: uuid
+        kind:
+          type: string
+      required:
+      - id
+      - kind
+    AttentionSubject:
+      type: object
+      description: The service, stack or cluster that an item is about.
+      properties:
+        id:
+          type: string
+          format: uuid
+        name:
+          type: string
+      required:
+      - id
+      - name
     Audit:
       type: object
       description: 'An entry of the audit trail: who did what to which object, and
@@ -9950,6 +10015,13 @@ components:
       - schedule
       - state
       - summary
+    BackupsEnum:
+      enum:
+      - scheduled
+      - on_demand
+      - procedure
+      - none
+      type: string
     BackupsStateEnum:
       enum:
       - scheduled
@@ -10295,7 +10367,12 @@ components:
           type: boolean
         settings:
           type: object
-          additionalProperties: {}
+          additionalProperties:
+            oneOf:
+            - type: string
+            - type: array
+              items:
+                type: string
           description: Return the settings; a secret is "" unless this request generated
             it.
           readOnly: true
@@ -10326,9 +10403,8 @@ components:
           additionalProperties:
             type: string
         quiet_hours:
-          type: object
-          additionalProperties:
-            type: string
+          allOf:
+          - $ref: '#/components/schemas/QuietHours'
           nullable: true
         failing_since:
           type: string
@@ -10772,7 +10848,8 @@ components:
             type: string
         credentials:
           type: object
-          additionalProperties: {}
+          additionalProperties:
+            type: string
           nullable: true
         snippets:
           type: array
@@ -11419,6 +11496,34 @@ components:
       - manual
       - none
       type: string
+    FailureCause:
+      type: object
+      description: 'A cause of failed operations: `count` in the last 30 days, `before`
+        in the 30 days before them.'
+      properties:
+        cause_code:
+          type: string
+        title:
+          type: string
+        last_at:
+          type: string
+          format: date-time
+        count:
+          type: integer
+        before:
+          type: integer
+        examples:
+          type: array
+          items:
+            type: string
+            format: uuid
+      required:
+      - before
+      - cause_code
+      - count
+      - examples
+      - last_at
+      - title
     Features:
       type: object
       description: What this portal allows.
@@ -11571,12 +11676,18 @@ components:
           type: array
           items:
             type: string
+        version_paths:
+          type: array
+          items:
+            type: string
+          description: The values that choose the version of the server.
       required:
       - plans
       - schema
       - secrets
       - values
       - values_yaml
+      - version_paths
     FormPlan:
       type: object
       description: A plan in a form.
@@ -11760,6 +11871,29 @@ components:
       - since
       - stale
       - verdict
+    HealthCounts:
+      type: object
+      description: The number of services for every verdict.
+      properties:
+        healthy:
+          type: integer
+        progressing:
+          type: integer
+        degraded:
+          type: integer
+        failed:
+          type: integer
+        suspended:
+          type: integer
+        unknown:
+          type: integer
+      required:
+      - degraded
+      - failed
+      - healthy
+      - progressing
+      - suspended
+      - unknown
     HealthSummary:
       type: object
       description: A summary of the observed health.
@@ -12611,6 +12745,31 @@ components:
       - containers
       - id
       - lines
+    Management:
+      type: object
+      description: What a package takes care of.
+      properties:
+        backups:
+          allOf:
+          - $ref: '#/components/schemas/BackupsEnum'
+          description: '`scheduled` and `on_demand`: to an object store. `procedure`:
+            as its procedure `backup` says.'
+        failover:
+          allOf:
+          - $ref: '#/components/schemas/FailoverStateEnum'
+          description: The best mode that a plan has.
+        failover_plans:
+          type: array
+          items:
+            type: string
+          description: The plans that have it.
+        has_alert_rules:
+          type: boolean
+      required:
+      - backups
+      - failover
+      - failover_plans
+      - has_alert_rules
     Mark:
       type: object
       description: An operation or a change of health in the plotted time range.
@@ -13383,23 +13542,117 @@ components:
         workloads:
           type: array
           items:
-            type: object
-            additionalProperties: {}
+            $ref: '#/components/schemas/ObservedWorkload'
         claims:
           type: array
           items:
-            type: object
-            additionalProperties: {}
+            $ref: '#/components/schemas/ObservedClaim'
         others:
           type: array
           items:
-            type: object
-            additionalProperties: {}
+            $ref: '#/components/schemas/ObservedObject'
       required:
       - claims
       - observed_at
       - others
       - workloads
+    ObservedClaim:
+      type: object
+      description: A volume claim.
+      properties:
+        name:
+          type: string
+        phase:
+          type: string
+        size:
+          type: string
+        storage_class:
+          type: string
+      required:
+      - name
+      - phase
+      - size
+      - storage_class
+    ObservedObject:
+      type: object
+      description: An object that is neither a workload nor a claim.
+      properties:
+        kind:
+          type: string
+        name:
+          type: string
+      required:
+      - kind
+      - name
+    ObservedPod:
+      type: object
+      description: A pod; `reason` and `message` are empty while it is healthy.
+      properties:
+        name:
+          type: string
+        phase:
+          type: string
+        ready:
+          type: boolean
+        node:
+          type: string
+        zone:
+          type: string
+        restarts:
+          type: integer
+        reason:
+          type: string
+        message:
+          type: string
+        started_at:
+          type: string
+          format: date-time
+          nullable: true
+      required:
+      - message
+      - name
+      - node
+      - phase
+      - ready
+      - reason
+      - restarts
+      - started_at
+      - zone
+    ObservedWorkload:
+      type: object
+      description: A workload with its pods; the pods of no workload are listed under
+        an empty name.
+      properties:
+        kind:
+          type: string
+        name:
+          type: string
+        component:
+          type: string
+        title:
+          type: string
+        ready:
+          type: integer
+        desired:
+          type: integer
+        verdict:
+          $ref: '#/components/schemas/VerdictEnum'
+        reason:
+          type: string
+        pods:
+          type: array
+          items:
+            $ref: '#/components/schemas/ObservedPod'
+      required:
+      - component
+      - desired
+      - kind
+      - name
+      - pods
+      - ready
+      - reason
+      - title
+      - verdict
     OpenAlerts:
       type: object
       description: How many alerts are open.
@@ -13830,12 +14083,9 @@ components:
         needs_attention:
           type: array
           items:
-            type: object
-            additionalProperties: {}
+            $ref: '#/components/schemas/Attention'
         counts:
-          type: object
-          additionalProperties:
-            type: integer
+          $ref: '#/components/schemas/HealthCounts'
         open_alerts:
           $ref: '#/components/schemas/OpenAlerts'
         recent:
@@ -13938,6 +14188,10 @@ components:
           type: string
           description: Return the README as sanitized HTML.
           readOnly: true
+        management:
+          allOf:
+          - $ref: '#/components/schemas/Management'
+          readOnly: true
         creates:
           type: array
           items:
@@ -13988,6 +14242,7 @@ components:
       - links
       - listing
       - maintainer
+      - management
       - members
       - name
       - notes
@@ -14259,6 +14514,17 @@ components:
       - next
       - previous
       - results
+    PackageTitle:
+      type: object
+      description: The name and the title of a package.
+      properties:
+        name:
+          type: string
+        title:
+          type: string
+      required:
+      - name
+      - title
     PackageTotal:
       type: object
       description: The services of a package.
@@ -15023,8 +15289,7 @@ components:
       description: A package as its provider sees it.
       properties:
         package:
-          type: object
-          additionalProperties: {}
+          $ref: '#/components/schemas/PackageTitle'
         listing:
           $ref: '#/components/schemas/ListingEnum'
         message:
@@ -15035,13 +15300,11 @@ components:
         versions:
           type: array
           items:
-            type: object
-            additionalProperties: {}
+            $ref: '#/components/schemas/VersionInstalls'
         failed_operations:
           type: array
           items:
-            type: object
-            additionalProperties: {}
+            $ref: '#/components/schemas/FailureCause'
       required:
       - failed_operations
       - installs
@@ -15291,6 +15554,22 @@ components:
       - kind
       - running
       - waiting
+    QuietHours:
+      type: object
+      description: Hours when only critical messages are sent; `person` is the member
+        whose time zone they follow.
+      properties:
+        from:
+          type: string
+        to:
+          type: string
+        time_zone:
+          type: string
+        person:
+          type: string
+      required:
+      - from
+      - to
     QuietHoursRequest:
       type: object
       description: 'Hours when only critical messages are sent: in the time zone of
@@ -15356,7 +15635,7 @@ components:
       description: One alert in the message of an Alertmanager.
       properties:
         status:
-          $ref: '#/components/schemas/StatusEnum'
+          $ref: '#/components/schemas/ReceivedAlertStatusEnum'
         fingerprint:
           type: string
           minLength: 1
@@ -15379,6 +15658,11 @@ components:
       - fingerprint
       - startsAt
       - status
+    ReceivedAlertStatusEnum:
+      enum:
+      - firing
+      - resolved
+      type: string
     ReceivedAlertsRequest:
       type: object
       description: The payload of an Alertmanager webhook, version 4. Other fields
@@ -15809,38 +16093,57 @@ components:
       properties:
         packages:
           type: integer
+          readOnly: true
           default: 0
         versions:
           type: integer
+          readOnly: true
           default: 0
         added:
           type: integer
+          readOnly: true
           default: 0
           description: Versions that were new.
         changed:
           type: integer
+          readOnly: true
           default: 0
           description: Versions whose archive has changed.
         gone:
           type: integer
+          readOnly: true
           default: 0
           description: Versions that the repository does not have any more.
         libraries:
           type: integer
+          readOnly: true
           default: 0
           description: Library charts, which are not shown.
         refused:
           type: integer
+          readOnly: true
           default: 0
         refusals:
           type: array
           items:
             $ref: '#/components/schemas/RefusedVersion'
+          readOnly: true
           default: []
         kept:
           type: string
+          readOnly: true
           default: ''
           description: Why the previous list was kept.
+      required:
+      - added
+      - changed
+      - gone
+      - kept
+      - libraries
+      - packages
+      - refusals
+      - refused
+      - versions
     RepositoryRequest:
       type: object
       description: A repository to be added.
@@ -15992,7 +16295,7 @@ components:
         plan:
           type: string
         status:
-          type: string
+          $ref: '#/components/schemas/RevisionStatusEnum'
         operation_id:
           type: string
           format: uuid
@@ -16037,6 +16340,12 @@ components:
       - next
       - previous
       - results
+    RevisionStatusEnum:
+      enum:
+      - current
+      - superseded
+      - failed
+      type: string
     RoleEnum:
       enum:
       - viewer
@@ -17419,11 +17728,6 @@ components:
       - cancelled
       - expired
       type: string
-    StatusEnum:
-      enum:
-      - firing
-      - resolved
-      type: string
     Step:
       type: object
       description: One named step.
@@ -18306,6 +18610,20 @@ components:
       - reason
       - state
       - successor
+      - version
+    VersionInstalls:
+      type: object
+      description: The installs of a version, and their health.
+      properties:
+        version:
+          type: string
+        installs:
+          type: integer
+        health:
+          $ref: '#/components/schemas/HealthCounts'
+      required:
+      - health
+      - installs
       - version
     VersionStateEnum:
       enum:

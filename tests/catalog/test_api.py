@@ -114,6 +114,12 @@ def test_a_package_shows_the_version_asked_for(client, alice):
     assert "<script" not in older["readme_html"]
     assert older["plans"][0]["requests"]["pods"] == 2
     assert older["installs"] == 0
+    assert older["management"] == {
+        "backups": "none",
+        "failover": "none",
+        "failover_plans": [],
+        "has_alert_rules": False,
+    }
     assert client.get(f"{PACKAGES}web/?version=9.9.9").status_code == 404
     assert client.get(f"{PACKAGES}nothing/").status_code == 404
 
@@ -129,6 +135,7 @@ def test_the_form_has_schema_defaults_plans_and_secret_places(client):
     assert form["values_yaml"].startswith("# How many pods")
     assert form["plans"] == [{"name": "default", "values": {}}]
     assert form["secrets"] == ["auth.password"]
+    assert form["version_paths"] == []
     assert form["schema"]["properties"]["replicaCount"]["default"] == 2
 
 

@@ -3044,6 +3044,36 @@ export interface components {
             /** @default false */
             shows_logs?: boolean;
         };
+        /** @description An item that needs attention. */
+        Attention: {
+            kind: string;
+            title: string;
+            detail: string;
+            /** Format: date-time */
+            since: string | null;
+            action: components["schemas"]["AttentionAction"];
+            service?: components["schemas"]["AttentionSubject"];
+            stack?: components["schemas"]["AttentionSubject"];
+            cluster?: components["schemas"]["AttentionSubject"];
+            operation?: components["schemas"]["AttentionOperation"];
+        };
+        /** @description The page that helps with an item. */
+        AttentionAction: {
+            label: string;
+            href: string;
+        };
+        /** @description The operation that failed. */
+        AttentionOperation: {
+            /** Format: uuid */
+            id: string;
+            kind: string;
+        };
+        /** @description The service, stack or cluster that an item is about. */
+        AttentionSubject: {
+            /** Format: uuid */
+            id: string;
+            name: string;
+        };
         /** @description An entry of the audit trail: who did what to which object, and when. */
         Audit: {
             /** Format: uuid */
@@ -3116,6 +3146,8 @@ export interface components {
             /** @description Null when only the procedure `restore` can restore, or nothing. */
             restore: components["schemas"]["Restore"] | null;
         };
+        /** @enum {string} */
+        BackupsEnum: "scheduled" | "on_demand" | "procedure" | "none";
         /** @enum {string} */
         BackupsStateEnum: "scheduled" | "on_demand" | "off";
         /** @description A badge with the number of matching packages that have it. */
@@ -3247,7 +3279,7 @@ export interface components {
             enabled: boolean;
             /** @description Return the settings; a secret is "" unless this request generated it. */
             readonly settings: {
-                [key: string]: unknown;
+                [key: string]: string | string[];
             };
             readonly secrets_set: string[];
             /** @description Return an opaque string that changes whenever the secrets change. */
@@ -3258,9 +3290,7 @@ export interface components {
             labels: {
                 [key: string]: string;
             };
-            quiet_hours: {
-                [key: string]: string;
-            } | null;
+            quiet_hours: components["schemas"]["QuietHours"] | null;
             /** Format: date-time */
             failing_since: string | null;
             last_error: string;
@@ -3419,7 +3449,7 @@ export interface components {
                 [key: string]: string;
             };
             credentials: {
-                [key: string]: unknown;
+                [key: string]: string;
             } | null;
             snippets: components["schemas"]["Snippet"][];
             port_forward: string;
@@ -3677,6 +3707,16 @@ export interface components {
         };
         /** @enum {string} */
         FailoverStateEnum: "automatic" | "manual" | "none";
+        /** @description A cause of failed operations: `count` in the last 30 days, `before` in the 30 days before them. */
+        FailureCause: {
+            cause_code: string;
+            title: string;
+            /** Format: date-time */
+            last_at: string;
+            count: number;
+            before: number;
+            examples: string[];
+        };
         /** @description What this portal allows. */
         Features: {
             loopback_clusters: boolean;
@@ -3741,6 +3781,8 @@ export interface components {
             values_yaml: string;
             plans: components["schemas"]["FormPlan"][];
             secrets: string[];
+            /** @description The values that choose the version of the server. */
+            version_paths: string[];
         };
         /** @description A plan in a form. */
         FormPlan: {
@@ -3812,6 +3854,15 @@ export interface components {
             /** Format: date-time */
             observed_at: string | null;
             stale: boolean;
+        };
+        /** @description The number of services for every verdict. */
+        HealthCounts: {
+            healthy: number;
+            progressing: number;
+            degraded: number;
+            failed: number;
+            suspended: number;
+            unknown: number;
         };
         /** @description A summary of the observed health. */
         HealthSummary: {
@@ -4139,6 +4190,16 @@ export interface components {
             containers: components["schemas"]["LogContainer"][];
             id: string;
         };
+        /** @description What a package takes care of. */
+        Management: {
+            /** @description `scheduled` and `on_demand`: to an object store. `procedure`: as its procedure `backup` says. */
+            backups: components["schemas"]["BackupsEnum"];
+            /** @description The best mode that a plan has. */
+            failover: components["schemas"]["FailoverStateEnum"];
+            /** @description The plans that have it. */
+            failover_plans: string[];
+            has_alert_rules: boolean;
+        };
         /** @description An operation or a change of health in the plotted time range. */
         Mark: {
             /** @description In seconds since 1970. */
@@ -4440,15 +4501,46 @@ export interface components {
         Objects: {
             /** Format: date-time */
             observed_at: string | null;
-            workloads: {
-                [key: string]: unknown;
-            }[];
-            claims: {
-                [key: string]: unknown;
-            }[];
-            others: {
-                [key: string]: unknown;
-            }[];
+            workloads: components["schemas"]["ObservedWorkload"][];
+            claims: components["schemas"]["ObservedClaim"][];
+            others: components["schemas"]["ObservedObject"][];
+        };
+        /** @description A volume claim. */
+        ObservedClaim: {
+            name: string;
+            phase: string;
+            size: string;
+            storage_class: string;
+        };
+        /** @description An object that is neither a workload nor a claim. */
+        ObservedObject: {
+            kind: string;
+            name: string;
+        };
+        /** @description A pod; `reason` and `message` are empty while it is healthy. */
+        ObservedPod: {
+            name: string;
+            phase: string;
+            ready: boolean;
+            node: string;
+            zone: string;
+            restarts: number;
+            reason: string;
+            message: string;
+            /** Format: date-time */
+            started_at: string | null;
+        };
+        /** @description A workload with its pods; the pods of no workload are listed under an empty name. */
+        ObservedWorkload: {
+            kind: string;
+            name: string;
+            component: string;
+            title: string;
+            ready: number;
+            desired: number;
+            verdict: components["schemas"]["VerdictEnum"];
+            reason: string;
+            pods: components["schemas"]["ObservedPod"][];
         };
         /** @description How many alerts are open. */
         OpenAlerts: {
@@ -4613,12 +4705,8 @@ export interface components {
         };
         /** @description The home page: items that need attention, service and alert counts, and recent operations. */
         Overview: {
-            needs_attention: {
-                [key: string]: unknown;
-            }[];
-            counts: {
-                [key: string]: number;
-            };
+            needs_attention: components["schemas"]["Attention"][];
+            counts: components["schemas"]["HealthCounts"];
             open_alerts: components["schemas"]["OpenAlerts"];
             recent: components["schemas"]["Operation"][];
         };
@@ -4658,6 +4746,7 @@ export interface components {
             readonly versions: components["schemas"]["Version"][];
             /** @description Return the README as sanitized HTML. */
             readonly readme_html: string;
+            readonly management: components["schemas"]["Management"];
             readonly creates: string[];
             readonly requires: {
                 [key: string]: unknown;
@@ -4761,6 +4850,11 @@ export interface components {
             previous: string | null;
             /** @description The maximum number of rows per page. */
             limit: number;
+        };
+        /** @description The name and the title of a package. */
+        PackageTitle: {
+            name: string;
+            title: string;
         };
         /** @description The services of a package. */
         PackageTotal: {
@@ -5070,19 +5164,13 @@ export interface components {
         };
         /** @description A package as its provider sees it. */
         ProviderPackage: {
-            package: {
-                [key: string]: unknown;
-            };
+            package: components["schemas"]["PackageTitle"];
             listing: components["schemas"]["ListingEnum"];
             /** @description Why an administrator of the portal does not list it for everybody. */
             message: string;
             installs: number;
-            versions: {
-                [key: string]: unknown;
-            }[];
-            failed_operations: {
-                [key: string]: unknown;
-            }[];
+            versions: components["schemas"]["VersionInstalls"][];
+            failed_operations: components["schemas"]["FailureCause"][];
         };
         /** @description A page of ProviderPackageOut. */
         ProviderPackagePage: {
@@ -5187,6 +5275,13 @@ export interface components {
             waiting: number;
             running: number;
         };
+        /** @description Hours when only critical messages are sent; `person` is the member whose time zone they follow. */
+        QuietHours: {
+            from: string;
+            to: string;
+            time_zone?: string;
+            person?: string;
+        };
         /** @description Hours when only critical messages are sent: in the time zone of `person`, else `time_zone`, else your own. */
         QuietHoursRequest: {
             from: string;
@@ -5215,7 +5310,7 @@ export interface components {
         };
         /** @description One alert in the message of an Alertmanager. */
         ReceivedAlertRequest: {
-            status: components["schemas"]["StatusEnum"];
+            status: components["schemas"]["ReceivedAlertStatusEnum"];
             fingerprint: string;
             labels?: {
                 [key: string]: string;
@@ -5228,6 +5323,8 @@ export interface components {
             /** @default  */
             generatorURL?: string;
         };
+        /** @enum {string} */
+        ReceivedAlertStatusEnum: "firing" | "resolved";
         /** @description The payload of an Alertmanager webhook, version 4. Other fields are ignored. */
         ReceivedAlertsRequest: {
             alerts: components["schemas"]["ReceivedAlertRequest"][];
@@ -5402,38 +5499,38 @@ export interface components {
         /** @description The result of the last successful refresh. */
         RepositoryReport: {
             /** @default 0 */
-            packages?: number;
+            readonly packages: number;
             /** @default 0 */
-            versions?: number;
+            readonly versions: number;
             /**
              * @description Versions that were new.
              * @default 0
              */
-            added?: number;
+            readonly added: number;
             /**
              * @description Versions whose archive has changed.
              * @default 0
              */
-            changed?: number;
+            readonly changed: number;
             /**
              * @description Versions that the repository does not have any more.
              * @default 0
              */
-            gone?: number;
+            readonly gone: number;
             /**
              * @description Library charts, which are not shown.
              * @default 0
              */
-            libraries?: number;
+            readonly libraries: number;
             /** @default 0 */
-            refused?: number;
+            readonly refused: number;
             /** @default [] */
-            refusals?: components["schemas"]["RefusedVersion"][];
+            readonly refusals: components["schemas"]["RefusedVersion"][];
             /**
              * @description Why the previous list was kept.
              * @default
              */
-            kept?: string;
+            readonly kept: string;
         };
         /** @description A repository to be added. */
         RepositoryRequest: {
@@ -5500,7 +5597,7 @@ export interface components {
             /** @description Return the version of the server itself; `version` is that of its package. Empty when it is not known. */
             readonly server_version: string;
             plan: string;
-            status: string;
+            status: components["schemas"]["RevisionStatusEnum"];
             /** Format: uuid */
             operation_id: string | null;
             summary: string;
@@ -5515,6 +5612,8 @@ export interface components {
             /** @description The maximum number of rows per page. */
             limit: number;
         };
+        /** @enum {string} */
+        RevisionStatusEnum: "current" | "superseded" | "failed";
         /** @enum {string} */
         RoleEnum: "viewer" | "member" | "owner";
         /** @description A new role. */
@@ -6024,8 +6123,6 @@ export interface components {
         };
         /** @enum {string} */
         State822Enum: "waiting" | "joined" | "cancelled" | "expired";
-        /** @enum {string} */
-        StatusEnum: "firing" | "resolved";
         /** @description One named step. */
         Step: {
             name: string;
@@ -6397,6 +6494,12 @@ export interface components {
             /** @description The version or package to use in its place. */
             successor: string;
             readonly channels: string[];
+        };
+        /** @description The installs of a version, and their health. */
+        VersionInstalls: {
+            version: string;
+            installs: number;
+            health: components["schemas"]["HealthCounts"];
         };
         /** @enum {string} */
         VersionStateEnum: "draft" | "checked" | "listed" | "deprecated" | "withdrawn";

@@ -13,12 +13,6 @@ export type Role = Schemas['RoleEnum']
 export type VerdictName = Schemas['VerdictEnum']
 export type OperationState = Schemas['OperationStateEnum']
 
-export interface Page<T> {
-  results: T[]
-  next: string | null
-  previous: string | null
-}
-
 /** An API error response: application/problem+json. */
 export type ProblemDetails = Omit<Schemas['Problem'], 'type'> & { type?: string }
 
@@ -30,8 +24,8 @@ export type Organization = Schemas['Organization']
 export type Member = Schemas['Member']
 export type Invitation = Schemas['Invitation']
 export type Listing = Schemas['Listing']
-export type Repository = Schemas['Repository'] & { report: RepositoryReport }
-export type RepositoryReport = Required<Schemas['RepositoryReport']>
+export type Repository = Schemas['Repository']
+export type RepositoryReport = Schemas['RepositoryReport']
 export type Suggestion = Schemas['Suggestion']
 export type AuditEntry = Schemas['Audit']
 
@@ -54,9 +48,6 @@ export interface Amounts {
   gpu?: number
   storage?: number
 }
-export type ClusterNode = Schemas['Node']
-export type StorageClass = Schemas['StorageClass']
-export type IngressClass = Schemas['IngressClass']
 export type ClusterInventory = Schemas['Inventory']
 export type Cluster = Schemas['Cluster']
 export type FoundRelease = Schemas['FoundRelease']
@@ -87,7 +78,6 @@ export interface PreflightResult {
 export type Stack = Schemas['Stack']
 export type StackMember = Schemas['StackMember']
 export type PackageMember = Schemas['PackageMember']
-export type Health = Schemas['Health']
 export type Scaling = Schemas['Scaling']
 export type Cost = Schemas['Cost']
 export type Procedure = Schemas['Procedure']
@@ -117,15 +107,13 @@ export type ServiceValues = Schemas['Values']
 export type Endpoint = Schemas['Endpoint']
 export type ServiceDomain = Schemas['Domain']
 export type DomainRequest = Schemas['DomainRequest']
-export type Issuers = Schemas['Issuers']
 export type Gateways = Schemas['Gateways']
 export type ServiceExport = Schemas['Export']
-export type Connection = Omit<Schemas['Connect'], 'credentials'> & { credentials: Record<string, string> | null }
+export type Connection = Schemas['Connect']
 export type LogLine = Schemas['LogLine']
 export type LogContainer = Schemas['LogContainer']
 export type LogMessage = Schemas['LogMessage']
 export type Consoles = Schemas['Consoles']
-export type Forwarding = Schemas['Forwarding']
 export type ServicePages = Schemas['Pages']
 export type Metrics = Schemas['Metrics']
 export type MetricPanel = Schemas['Panel']
@@ -140,54 +128,11 @@ export type Usage = Schemas['Amounts']
 export type VolumeUsage = Schemas['VolumeUse']
 export type Monitoring = Schemas['Monitoring']
 export type PrometheusEndpoint = Monitoring['found'][number]
-export type Revision = Omit<Schemas['Revision'], 'status'> & {
-  status: 'current' | 'superseded' | 'failed'
-  reason?: string | null
-}
-export interface Pod {
-  name: string
-  phase: string
-  ready: boolean
-  node: string
-  zone: string
-  restarts: number
-  reason: string
-  message: string
-  started_at: string | null
-}
-export interface ServiceObjects {
-  observed_at: string | null
-  workloads: {
-    kind: string
-    name: string
-    component: string
-    title: string
-    ready: number
-    desired: number
-    verdict: VerdictName
-    reason: string
-    pods: Pod[]
-  }[]
-  claims: { name: string; phase: string; size: string; storage_class: string }[]
-  others: { kind: string; name: string }[]
-}
-export interface Attention {
-  kind: string
-  title: string
-  detail: string
-  since: string | null
-  service?: { id: string; name: string } | null
-  cluster?: { id: string; name: string } | null
-  operation?: string | null
-  action: { label: string; href: string }
-}
-export interface Overview {
-  needs_attention: Attention[]
-  open_alerts?: Schemas['OpenAlerts']
-  counts: Record<VerdictName, number>
-  recent: Operation[]
-}
-export type ReleaseNotes = Schemas['ReleaseNotes']
+export type Revision = Schemas['Revision']
+export type Pod = Schemas['ObservedPod']
+export type ServiceObjects = Schemas['Objects']
+export type Attention = Schemas['Attention']
+export type Overview = Schemas['Overview']
 export type Upload = Schemas['Upload']
 /** A publisher's corrections to a chart, as sent to the API. */
 export type Corrections = Schemas['CorrectionsRequest']
@@ -198,9 +143,6 @@ export type Corrected = Omit<Schemas['Corrections'], 'corrections' | 'form'> & {
   form: PackageForm
 }
 export type PackageVersion = Schemas['Version']
-export type ReleaseChannel = Schemas['ReleaseChannel']
-export type PackageShare = Schemas['PackageShare']
-export type ProviderInstall = Schemas['ProviderInstall']
 export type Adoption = Schemas['Adoption']
 export type TrustedJob = Schemas['TrustedJob']
 export type Rollout = Schemas['Rollout']
@@ -209,28 +151,11 @@ export type Updates = Schemas['Updates']
 export type UpdateWindow = Schemas['UpdateWindow']
 export type SupportRequest = Schemas['SupportRequest']
 export type ShownService = Schemas['ShownService']
-export type LogPage = Schemas['Logs']
 export type MonthUsage = Schemas['MonthUsage']
 export type ProviderMonthUsage = Schemas['ProviderMonthUsage']
 export type Price = Schemas['Price']
 export type PriceDraft = Schemas['SetPriceRequest']
-export type Provider = Pick<Schemas['Provider'], 'slug' | 'name' | 'organization'>
-export interface ProviderPackage {
-  package: { name: string; title: string; icon_url?: string }
-  listing?: Listing['listing']
-  /** Why an administrator declined the public listing. */
-  message?: string
-  versions: { version: string; installs: number; health: Partial<Record<VerdictName, number>> }[]
-  installs: number
-  failed_operations: {
-    cause_code: string
-    title: string
-    count: number
-    before?: number
-    last_at: string
-    examples: string[]
-  }[]
-}
+export type ProviderPackage = Schemas['ProviderPackage']
 
 export type Severity = Schemas['AlertSeverityEnum']
 /** A notification about an alert on one channel. */
@@ -238,12 +163,8 @@ export type Notice = Schemas['Notice']
 export type Alert = Schemas['Alert']
 export type AlertRule = Schemas['AlertRule']
 export type AlertRules = Schemas['AlertRules']
-export type AlertDetail = Schemas['AlertDetail']
 export type Mute = Schemas['Mute']
 export type ChannelKindName = Schemas['ChannelKindEnum']
 export type ChannelKind = Schemas['ChannelKind']
 export type QuietHours = Schemas['QuietHoursRequest']
-export type Channel = Omit<Schemas['Channel'], 'settings' | 'quiet_hours'> & {
-  settings: Record<string, string | string[]>
-  quiet_hours: QuietHours | null
-}
+export type Channel = Schemas['Channel']

@@ -21,7 +21,7 @@ export const providerPackagesQuery = (provider: string) =>
           query: { limit: 200, cursor },
           signal,
         })
-        found.push(...(page.results as unknown as ProviderPackage[]))
+        found.push(...page.results)
         cursor = nextCursor(page)
       }
       return found

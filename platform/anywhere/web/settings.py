@@ -160,6 +160,7 @@ SPECTACULAR_SETTINGS = {
         "AlertSeverityEnum": "anywhere.alerts.models.Severity",
         "AlertStateEnum": ["open", "resolved"],
         "ChannelKindEnum": "anywhere.alerts.models.ChannelKind",
+        "FailoverStateEnum": "catalog.rules.management.FAILOVER_MODES",
         "NoticeStateEnum": "anywhere.alerts.models.NoticeState",
         "OperationStateEnum": "anywhere.operations.models.State",
         "PackageKindEnum": "catalog.models.PackageKind",

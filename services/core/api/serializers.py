@@ -558,7 +558,7 @@ class ConnectOut(Out):
     endpoints = EndpointOut(many=True)
     credential_keys = serializers.ListField(child=serializers.CharField())
     public = serializers.DictField(child=serializers.CharField())
-    credentials = serializers.DictField(allow_null=True)
+    credentials = serializers.DictField(child=serializers.CharField(), allow_null=True)
     snippets = SnippetOut(many=True)
     port_forward = serializers.CharField(allow_blank=True)
     domain = DomainOut(allow_null=True, help_text="null where the package cannot be shared under a domain.")
@@ -601,7 +601,7 @@ class RevisionOut(Out):
     version = serializers.CharField(source="version.version")
     server_version = serializers.SerializerMethodField()
     plan = serializers.CharField()
-    status = serializers.CharField()
+    status = serializers.ChoiceField(choices=["current", "superseded", "failed"])
     operation_id = serializers.UUIDField(allow_null=True)
     summary = serializers.CharField(allow_blank=True)
     can_roll_back = serializers.SerializerMethodField()
@@ -620,13 +620,57 @@ class RevisionOut(Out):
         return bool(revision.status == "superseded")
 
 
+class ObservedPodOut(Out):
+    """A pod; `reason` and `message` are empty while it is healthy."""
+
+    name = serializers.CharField()
+    phase = serializers.CharField(allow_blank=True)
+    ready = serializers.BooleanField()
+    node = serializers.CharField(allow_blank=True)
+    zone = serializers.CharField(allow_blank=True)
+    restarts = serializers.IntegerField()
+    reason = serializers.CharField(allow_blank=True)
+    message = serializers.CharField(allow_blank=True)
+    started_at = serializers.DateTimeField(allow_null=True)
+
+
+class ObservedWorkloadOut(Out):
+    """A workload with its pods; the pods of no workload are listed under an empty name."""
+
+    kind = serializers.CharField()
+    name = serializers.CharField(allow_blank=True)
+    component = serializers.CharField(allow_blank=True)
+    title = serializers.CharField(allow_blank=True)
+    ready = serializers.IntegerField()
+    desired = serializers.IntegerField()
+    verdict = serializers.ChoiceField(choices=Verdict.choices)
+    reason = serializers.CharField(allow_blank=True)
+    pods = ObservedPodOut(many=True)
+
+
+class ObservedClaimOut(Out):
+    """A volume claim."""
+
+    name = serializers.CharField()
+    phase = serializers.CharField()
+    size = serializers.CharField(allow_blank=True)
+    storage_class = serializers.CharField(allow_blank=True)
+
+
+class ObservedObjectOut(Out):
+    """An object that is neither a workload nor a claim."""
+
+    kind = serializers.CharField()
+    name = serializers.CharField()
+
+
 class ObjectsOut(Out):
     """The workloads, pods and volumes of a service as last observed."""
 
     observed_at = serializers.DateTimeField(allow_null=True)
-    workloads = serializers.ListField(child=serializers.DictField())
-    claims = serializers.ListField(child=serializers.DictField())
-    others = serializers.ListField(child=serializers.DictField())
+    workloads = ObservedWorkloadOut(many=True)
+    claims = ObservedClaimOut(many=True)
+    others = ObservedObjectOut(many=True)
 
 
 class ProcedureOut(Out):
@@ -678,21 +722,90 @@ class OpenAlertsOut(Out):
     warning = serializers.IntegerField()
 
 
+class HealthCountsOut(Out):
+    """The number of services for every verdict."""
+
+    def get_fields(self) -> Any:
+        """Return one field for each verdict."""
+        return {verdict: serializers.IntegerField() for verdict in Verdict.values}
+
+
+class AttentionSubjectOut(Out):
+    """The service, stack or cluster that an item is about."""
+
+    id = serializers.UUIDField()
+    name = serializers.CharField()
+
+
+class AttentionOperationOut(Out):
+    """The operation that failed."""
+
+    id = serializers.UUIDField()
+    kind = serializers.CharField()
+
+
+class AttentionActionOut(Out):
+    """The page that helps with an item."""
+
+    label = serializers.CharField()  # type: ignore[assignment]
+    href = serializers.CharField()
+
+
+class AttentionOut(Out):
+    """An item that needs attention."""
+
+    kind = serializers.CharField()
+    title = serializers.CharField()
+    detail = serializers.CharField(allow_blank=True)
+    since = serializers.DateTimeField(allow_null=True)
+    action = AttentionActionOut()
+    service = AttentionSubjectOut(required=False)
+    stack = AttentionSubjectOut(required=False)
+    cluster = AttentionSubjectOut(required=False)
+    operation = AttentionOperationOut(required=False)
+
+
 class OverviewOut(Out):
     """The home page: items that need attention, service and alert counts, and recent operations."""
 
-    needs_attention = serializers.ListField(child=serializers.DictField())
-    counts = serializers.DictField(child=serializers.IntegerField())
+    needs_attention = AttentionOut(many=True)
+    counts = HealthCountsOut()
     open_alerts = OpenAlertsOut()
     recent = OperationOut(many=True)
+
+
+class PackageTitleOut(Out):
+    """The name and the title of a package."""
+
+    name = serializers.CharField()
+    title = serializers.CharField()
+
+
+class VersionInstallsOut(Out):
+    """The installs of a version, and their health."""
+
+    version = serializers.CharField()
+    installs = serializers.IntegerField()
+    health = HealthCountsOut()
+
+
+class FailureCauseOut(Out):
+    """A cause of failed operations: `count` in the last 30 days, `before` in the 30 days before them."""
+
+    cause_code = serializers.CharField()
+    title = serializers.CharField()
+    last_at = serializers.DateTimeField()
+    count = serializers.IntegerField()
+    before = serializers.IntegerField()
+    examples = serializers.ListField(child=serializers.UUIDField())
 
 
 class ProviderPackageOut(Out):
     """A package as its provider sees it."""
 
-    package = serializers.DictField()
+    package = PackageTitleOut()
     listing = serializers.ChoiceField(choices=Listing.choices)
     message = serializers.CharField(help_text="Why an administrator of the portal does not list it for everybody.")
     installs = serializers.IntegerField()
-    versions = serializers.ListField(child=serializers.DictField())
-    failed_operations = serializers.ListField(child=serializers.DictField())
+    versions = VersionInstallsOut(many=True)
+    failed_operations = FailureCauseOut(many=True)

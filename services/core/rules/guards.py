@@ -11,9 +11,9 @@ from dataclasses import dataclass
 from typing import Any
 
 from anywhere.lib import quantities
+from catalog.rules.definition import VERSION_RULES
 from catalog.rules.values import find, holds
 
-VERSION_RULES = frozenset({"same-major", "no-downgrade", "no-skip-major"})
 _MISSING = object()
 
 

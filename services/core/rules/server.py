@@ -6,8 +6,8 @@ import re
 from collections.abc import Mapping, Sequence
 from typing import Any
 
+from catalog.rules.definition import version_paths
 from catalog.rules.values import find
-from services.core.rules.guards import VERSION_RULES
 
 _VERSION = re.compile(r"v?[0-9]+([.-][0-9A-Za-z.+-]*)?")
 
@@ -15,11 +15,9 @@ _VERSION = re.compile(r"v?[0-9]+([.-][0-9A-Za-z.+-]*)?")
 def server_version(definition: Mapping[str, Any], layers: Sequence[Mapping[str, Any]], otherwise: str) -> str:
     """Return the server version set in the values, if the package declares a path for it; else the chart's own.
 
-    `layers` are the values, highest precedence first. A version guard or an `upgrades` entry declares the path.
+    `layers` are the values, highest precedence first.
     """
-    paths = [entry["path"] for entry in definition.get("upgrades") or []]
-    paths += [guard["path"] for guard in definition.get("guards") or [] if guard["rule"] in VERSION_RULES]
-    for path in dict.fromkeys(paths):
+    for path in version_paths(definition):
         chosen = next((found for layer in layers if (found := find(layer, path)) is not None), None)
         if _VERSION.fullmatch(str(chosen or "")):
             return str(chosen)

@@ -10,6 +10,7 @@ import { errorsAt } from '../../lib/form/validate'
 import { VerdictIcon } from '../icon'
 import { type SchemaFormState, useSchemaForm } from './context'
 import { Control } from './control'
+import { Help } from './help'
 
 function before(value: Json | undefined, field: FormField): string {
   if (value === undefined || value === null || value === '') return 'empty'
@@ -31,7 +32,7 @@ export function SchemaField({ name, formData }: Pick<FieldProps, 'name' | 'formD
   const id = `value-${name}`
   const errors = errorsAt(form.errors, path)
   const locked = form.isInstalled && field.form.immutable
-  const help = locked ? `${field.description} It cannot be changed after installation.`.trim() : field.description
+  const help = locked ? `It cannot be changed after installation. ${field.description}`.trim() : field.description
   const changed = form.isChanged(path)
   const shape = `${typeOf(field.schema) === 'boolean' ? ' bool' : ''}${isWide(field) ? ' wide' : ''}`
   return (
@@ -54,7 +55,7 @@ export function SchemaField({ name, formData }: Pick<FieldProps, 'name' | 'formD
         invalid={errors.length > 0}
       />
       <span className="help" id={`${id}-help`}>
-        {errors.length > 0 ? errors.join(' ') : help}
+        {errors.length > 0 ? errors.join(' ') : help && <Help text={help} />}
         {errors.length === 0 && lacksPassword(field, form) && (
           <>
             {' '}

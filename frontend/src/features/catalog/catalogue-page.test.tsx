@@ -58,6 +58,8 @@ test('the cluster in the URL is carried over to the install link', async () => {
     versions: [],
     readme_html: '',
     creates: [],
+    scaling: [],
+    management: { backups: 'none', failover: 'none', failover_plans: [], has_alert_rules: false },
     requires: {},
     links: [],
     maintainer: '',
@@ -153,4 +155,11 @@ test('badges filter the list, and more is loaded on demand', async () => {
   expect(screen.getByRole('heading', { name: 'PostgreSQL' })).toBeInTheDocument()
   await user.click(screen.getByRole('link', { name: 'Signed 1' }))
   await waitFor(() => expect(calls.at(-1)?.url.searchParams.getAll('badge')).toEqual(['signed']))
+})
+
+test('a card names the version of the software, and that of the package in small print', async () => {
+  answer('get', 'catalog/packages/', { ...listOf([{ ...cards[0], app_version: '18.6' }]), facets, did_you_mean: null })
+  renderAt('/o/tern/catalogue')
+  const heading = await screen.findByRole('heading', { name: 'PostgreSQL 18.6' })
+  expect(heading.nextElementSibling).toHaveTextContent('Anywhere · package 1.0.0')
 })

@@ -1,4 +1,4 @@
-/** The catalogue: search as you type, categories, sorting; sections by category when there is no search. */
+/** The catalogue: search as you type, categories, sorting; one grid of cards. */
 import { useDebouncedValue } from '@mantine/hooks'
 import { useInfiniteQuery } from '@tanstack/react-query'
 import { Link, useNavigate, useRouter, useSearch } from '@tanstack/react-router'
@@ -14,10 +14,7 @@ import { packagesQuery } from './api/packages'
 import { Card } from './components/card'
 import { FilterChips, Filters } from './components/filters'
 import type { CatalogueSearch } from './rules/search'
-import { sectionsOf } from './rules/sections'
 
-/** Fewer packages than this are shown in one section. */
-const manyPackages = 8
 const from = '/app/o/$org/catalogue'
 const orders: { sort: CatalogueSearch['sort']; label: string }[] = [
   { sort: undefined, label: 'Best match' },
@@ -90,8 +87,6 @@ export function CataloguePage(): ReactElement {
   const [q] = useDebouncedValue(text.trim(), 150)
   const packages = useInfiniteQuery(packagesQuery(search))
 
-  const isNarrowed = Boolean(search.q || search.name || search.category || search.badge)
-
   const { current: path } = useRef(history.location.pathname)
   const searchFor = useEffectEvent((typed: string) => {
     if (history.location.pathname !== path) return // a package was clicked meanwhile, and its page is loading
@@ -115,8 +110,7 @@ export function CataloguePage(): ReactElement {
         lead={
           search.name
             ? 'Packages with the same name. Your organizations’ and curated packages come first.'
-            : 'Managed services, ready for your clusters. ' +
-              'Each card says what it is for; the package page says where it fits.'
+            : 'Managed services, ready for your clusters.'
         }
         crumbs={
           search.name
@@ -186,26 +180,11 @@ export function CataloguePage(): ReactElement {
                   Shown for <em>{list.did_you_mean}</em>, the closest match to <em>{search.q}</em>.
                 </p>
               )}
-              {isNarrowed || packages.hasNextPage || list.results.length <= manyPackages ? (
-                <div className="shelf">
-                  {list.results.map((item) => (
-                    <Card key={referenceOf(item)} org={org} item={item} cluster={search.cluster} />
-                  ))}
-                </div>
-              ) : (
-                sectionsOf(list).map((shelf) => (
-                  <section key={shelf.name}>
-                    <div className="sec-head">
-                      <h2>{shelf.title}</h2>
-                    </div>
-                    <div className="shelf">
-                      {shelf.packages.map((item) => (
-                        <Card key={referenceOf(item)} org={org} item={item} cluster={search.cluster} below={3} />
-                      ))}
-                    </div>
-                  </section>
-                ))
-              )}
+              <div className="shelf">
+                {list.results.map((item) => (
+                  <Card key={referenceOf(item)} org={org} item={item} cluster={search.cluster} />
+                ))}
+              </div>
               {packages.hasNextPage && (
                 <div>
                   <Button busy={packages.isFetchingNextPage} onClick={() => void packages.fetchNextPage()}>

@@ -94,6 +94,7 @@ const form = {
     service: { type: 'ClusterIP', nodePort: 0 },
   },
   values_yaml: '',
+  version_paths: [],
   plans: [
     { name: 'small', values: {} },
     { name: 'standard', values: { persistence: { size: '50Gi' } } },
@@ -837,6 +838,7 @@ function stackPortal() {
     },
     values: { kafka: { replicas: 1, auth: { password: '' } }, cache: {}, spark: {} },
     values_yaml: '',
+    version_paths: [],
     plans: [{ name: 'small', values: {} }],
     secrets: ['kafka.auth.password'],
   })
@@ -965,4 +967,20 @@ test('the binding picker lists the services of the cluster that provide the requ
   await user.click(await installButton())
   await waitFor(() => expect(installs).toHaveLength(1))
   expect(installs[0]?.body).toMatchObject({ values: { bindings: { objectStore: 'orders-store-binding.shop-files' } } })
+})
+
+test('the page names the version of the software that the values choose', async () => {
+  portal()
+  const serverVersion = { type: 'string', title: 'Server version', 'x-form': { order: 1, group: 'Basics' } }
+  answer('get', 'catalog/packages/postgresql/versions/1.0.0/form/', {
+    ...form,
+    schema: { type: 'object', properties: { serverVersion } },
+    values: { serverVersion: '18.6' },
+    version_paths: ['serverVersion'],
+  })
+  const { user } = renderAt('/o/tern/catalogue/postgresql/install')
+  expect((await screen.findByText('PostgreSQL 18.6')).parentElement).toHaveTextContent('package 1.0.0')
+  await user.tripleClick(await screen.findByLabelText('Server version'))
+  await user.paste('17.12')
+  expect(await screen.findByText('PostgreSQL 17.12')).toBeInTheDocument()
 })

@@ -10,17 +10,20 @@ import { ProblemPanel } from '../../components/problem-panel'
 import { Loading, Skeleton, SkeletonCard } from '../../components/states'
 import { Tile } from '../../components/tile'
 import { withoutMasks } from '../../lib/form/masks'
+import { mergeValues } from '../../lib/form/values'
 import { count, requestsText } from '../../lib/format'
 import { packageFormQuery, packageQuery, referenceOf } from '../../lib/packages'
 import { pricesQuery } from '../../lib/prices'
 import { serviceValuesQuery } from '../../lib/service-values'
 import { useMayChange, useOrg } from '../../lib/session'
+import { packageVersionText, softwareName } from '../../lib/software'
 import { CheckCard } from './components/check-card'
 import { ClusterBlock } from './components/cluster-block'
 import { HooksSection } from './components/hooks-section'
 import { MembersBlock } from './components/members-block'
 import { NameBlock } from './components/name-block'
 import { PlanBlock } from './components/plan-block'
+import { chosenServerVersion } from './rules/choice'
 import { installTexts } from './rules/texts'
 import { useDraft } from './use-draft'
 import { useInstallForm } from './use-install-form'
@@ -121,7 +124,20 @@ function Ready(props: Parameters<typeof useInstallForm>[0]): ReactElement {
             link: { to: '/o/$org/catalogue/$package', params: { org, package: referenceOf(item) } },
           },
         ]}
-      />
+      >
+        {item.kind === 'package' && (
+          <p>
+            <b>
+              {softwareName(
+                item.title,
+                chosenServerVersion(form, mergeValues(state.base, state.values)) ??
+                  item.versions.find((each) => each.version === version)?.app_version,
+              )}
+            </b>{' '}
+            <small className="dim">{packageVersionText(version)}</small>
+          </p>
+        )}
+      </PageHead>
       {state.problem ? <ProblemPanel problem={state.problem} alert /> : null}
       <form
         id="install"

@@ -4,7 +4,7 @@ import { sharedTexts } from '../../lib/texts'
 import { violations } from '../../test/axe'
 import { renderAt } from '../../test/render'
 import { answer, problem } from '../../test/server'
-import { packageTexts } from './rules/texts'
+import { managementTexts, packageTexts } from './rules/texts'
 
 const item = {
   kind: 'package',
@@ -15,6 +15,8 @@ const item = {
   category: 'streaming',
   icon_url: '',
   version: '1.0.0',
+  app_version: '4.3.1',
+  management: { backups: 'none', failover: 'automatic', failover_plans: ['small'], has_alert_rules: true },
   license: 'Apache-2.0',
   installs: 0,
   provider: { slug: 'anywhere', name: 'Anywhere' },
@@ -77,8 +79,12 @@ test('it says what it is, its plans, what it creates and needs, and where it fit
     202,
   )
   renderAt('/o/tern/catalogue/kafka')
-  expect(await screen.findByRole('heading', { level: 1, name: 'Kafka' })).toBeInTheDocument()
-  expect(screen.getByText('1 StatefulSet with a volume')).toBeInTheDocument()
+  expect(await screen.findByRole('heading', { level: 1, name: 'Kafka 4.3.1' })).toBeInTheDocument()
+  expect(screen.getByText('package 1.0.0')).toBeInTheDocument()
+  const managed = screen.getByRole('region', { name: managementTexts.title })
+  expect(managed).toHaveTextContent(`Backups. ${managementTexts.backups.none}`)
+  expect(managed).toHaveTextContent(`Failover. ${managementTexts.failover.automatic('Small')}`)
+  expect(screen.getByText('1 StatefulSet with a volume')).not.toBeVisible()
   expect(screen.getByText('0.25 cores')).toBeInTheDocument()
   expect(screen.getByText('For trying.')).toBeInTheDocument()
   expect(screen.getByText(packageTexts.license('Apache-2.0'))).toBeInTheDocument()

@@ -1,4 +1,4 @@
-/** A package: description, plans side by side, the resources it creates, and its requirements. */
+/** A package: its purpose, its plans and what it manages; then its requirements and what it creates. */
 import { useQuery } from '@tanstack/react-query'
 import { Link, useParams, useSearch } from '@tanstack/react-router'
 import { type ReactElement, useState } from 'react'
@@ -16,7 +16,9 @@ import { amounts } from '../../lib/format'
 import { useIsMaintainer } from '../../lib/is-maintainer'
 import { packageQuery, referenceOf } from '../../lib/packages'
 import { useMayChange, useOrg } from '../../lib/session'
+import { packageVersionText, softwareName } from '../../lib/software'
 import { FitCard } from './components/fit-card'
+import { ManagementCard } from './components/management-card'
 import { Members } from './components/members'
 import { needsOf } from './rules/needs'
 import { packageTexts } from './rules/texts'
@@ -169,11 +171,10 @@ function Ready({ org, item }: { org: string; item: Package }): ReactElement {
   const isMaintainer = useIsMaintainer(org, item.provider.slug)
   // Pass the preselected cluster on to the install page.
   const { cluster } = useSearch({ from: '/app/o/$org/catalogue/$package' })
-  const current = item.versions.find((each) => each.version === item.version)
   return (
     <>
       <PageHead
-        title={item.title}
+        title={item.kind === 'stack' ? item.title : softwareName(item.title, item.app_version)}
         lead={item.summary}
         crumbs={[{ label: 'Catalogue', link: { to: '/o/$org/catalogue', params: { org }, search: { cluster } } }]}
         tile={<Tile name={item.name} title={item.title} iconUrl={item.icon_url} category={item.category} size="lg" />}
@@ -197,9 +198,7 @@ function Ready({ org, item }: { org: string; item: Package }): ReactElement {
           <span>{item.provider.name}</span>
           <span>·</span>
           <span>
-            {item.kind === 'stack'
-              ? packageTexts.stackOf(item.members.length)
-              : `${item.title} ${current?.app_version}`}
+            {item.kind === 'stack' ? packageTexts.stackOf(item.members.length) : packageVersionText(item.version)}
           </span>
           {item.license && (
             <>
@@ -224,26 +223,9 @@ function Ready({ org, item }: { org: string; item: Package }): ReactElement {
       {item.state === 'deprecated' && <Deprecated org={org} item={item} cluster={cluster} />}
       <div className="split">
         <div className="stack" style={{ '--gap': 'var(--aw-5)' }}>
-          {item.kind === 'stack' ? (
-            <Members org={org} item={item} />
-          ) : (
-            <section className="card">
-              <header>
-                <h2>What it creates in your cluster</h2>
-              </header>
-              <div className="pad">
-                <ul className="ticks">
-                  {item.creates.map((each) => (
-                    <li key={each}>
-                      <Icon name="check" />
-                      <span>{each}</span>
-                    </li>
-                  ))}
-                </ul>
-              </div>
-            </section>
-          )}
+          {item.kind === 'stack' && <Members org={org} item={item} />}
           <Plans item={item} />
+          {item.kind === 'package' && <ManagementCard item={item} />}
           <Versions item={item} />
         </div>
         <aside className="stack sticky" aria-label="Where it fits and what it requires">
@@ -300,6 +282,21 @@ function Ready({ org, item }: { org: string; item: Package }): ReactElement {
           )}
         </aside>
       </div>
+      {item.kind === 'package' && item.creates.length > 0 && (
+        <details className="card">
+          <summary className="pad">
+            <Icon name="right" className="chev" />
+            <h2>What it creates in your cluster</h2>
+          </summary>
+          <div className="pad prose">
+            <ul>
+              {item.creates.map((each) => (
+                <li key={each}>{each}</li>
+              ))}
+            </ul>
+          </div>
+        </details>
+      )}
       {item.readme_html && (
         <details className="card">
           <summary className="pad">

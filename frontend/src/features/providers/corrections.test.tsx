@@ -69,6 +69,7 @@ const seen = {
     schema,
     values: { user: 'admin', tag: '1.27', size: '8Gi', debug: 0 },
     values_yaml: '',
+    version_paths: [],
     plans: [],
     secrets: [],
   },

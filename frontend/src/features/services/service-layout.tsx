@@ -16,6 +16,7 @@ import { Verdict } from '../../components/verdict'
 import { isActive, operationTitle } from '../../lib/operations'
 import { absenceText } from '../../lib/services'
 import { useMayChange } from '../../lib/session'
+import { packageVersionText, softwareName } from '../../lib/software'
 import { serviceQuery } from '../../lib/subjects'
 import { connectionQuery } from './api/get-connection'
 import { proceduresQuery } from './api/procedures'
@@ -105,7 +106,7 @@ function Head({ service, org, canConnect }: { service: Service; org: string; can
       acts={<ServiceActions service={service} org={org} canConnect={canConnect} />}
       lead={
         <>
-          {service.package.title} {service.server_version} on{' '}
+          {softwareName(service.package.title, service.server_version)} on{' '}
           <Link to="/o/$org/clusters/$id" params={{ org, id: service.cluster.id }}>
             {service.cluster.name}
           </Link>
@@ -115,7 +116,7 @@ function Head({ service, org, canConnect }: { service: Service; org: string; can
               <span className="tag">practice</span>
             </>
           )}{' '}
-          · {sizeSummary(service)}
+          · {sizeSummary(service)} · <small>{packageVersionText(service.version)}</small>
           {service.stack && (
             <>
               {' '}

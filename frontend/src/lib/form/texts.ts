@@ -36,5 +36,7 @@ export const formTexts = {
     return `This ${formatList(parts)}.`
   },
   defaults: 'package defaults',
+  more: 'More',
+  less: 'Less',
   hasErrors: 'has errors',
 }

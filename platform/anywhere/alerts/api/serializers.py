@@ -216,6 +216,15 @@ class ChannelChangeIn(ChannelFields):
         return fields
 
 
+class QuietHoursOut(Out):
+    """Hours when only critical messages are sent; `person` is the member whose time zone they follow."""
+
+    def get_fields(self) -> Any:
+        """Return the fields; `from` is a Python keyword, so they are declared here."""
+        optional = {name: serializers.CharField(required=False) for name in ("time_zone", "person")}
+        return {"from": serializers.CharField(), "to": serializers.CharField(), **optional}
+
+
 class ChannelOut(Out):
     """A channel. Secrets are not shown: `secrets_set` lists the names of the secrets that are set."""
 
@@ -230,12 +239,12 @@ class ChannelOut(Out):
     clusters = serializers.ListField(child=serializers.UUIDField())
     packages = serializers.ListField(child=serializers.CharField())
     labels = serializers.DictField(child=serializers.CharField())
-    quiet_hours = serializers.DictField(child=serializers.CharField(), allow_null=True, source="current_quiet_hours")
+    quiet_hours = QuietHoursOut(allow_null=True, source="current_quiet_hours")
     failing_since = serializers.DateTimeField(allow_null=True)
     last_error = serializers.CharField()
     last_delivered_at = serializers.DateTimeField(allow_null=True)
 
-    def get_settings(self, row: Channel) -> dict[str, Any]:
+    def get_settings(self, row: Channel) -> dict[str, str | list[str]]:
         """Return the settings; a secret is "" unless this request generated it."""
         hidden = dict.fromkeys(self.get_secrets_set(row), "")
         return hidden | row.settings | getattr(row, "made_secrets", {})

@@ -8,8 +8,7 @@ export const channelsQuery = (org: string) =>
   queryOptions({
     queryKey: ['org', org, 'channels'],
     queryFn: async ({ signal }) =>
-      (await api.get('/organizations/{org}/channels/', { path: { org }, query: { limit: 200 }, signal }))
-        .results as unknown as Channel[],
+      (await api.get('/organizations/{org}/channels/', { path: { org }, query: { limit: 200 }, signal })).results,
   })
 
 export const channelKindsQuery = (org: string) =>

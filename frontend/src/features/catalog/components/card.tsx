@@ -6,23 +6,22 @@ import { Badges } from '../../../components/badges'
 import { Tile } from '../../../components/tile'
 import { count } from '../../../lib/format'
 import { referenceOf } from '../../../lib/packages'
+import { packageVersionText, softwareName } from '../../../lib/software'
 import { catalogTexts } from '../rules/texts'
 
 export function Card({
   org,
   item,
   cluster,
-  below = 2,
 }: {
   org: string
   item: PackageCard
   cluster: string | undefined
-  below?: 2 | 3
 }): ReactElement {
   const publishers = item.publishers ?? 1
   return publishers > 1 ? (
     <Link className="card pkg" to="/o/$org/catalogue" params={{ org }} search={{ name: item.name, cluster }}>
-      <Facts item={item} below={below} from={`${publishers} publishers`} />
+      <Facts item={item} from={`${publishers} publishers`} />
     </Link>
   ) : (
     <Link
@@ -33,25 +32,32 @@ export function Card({
     >
       <Facts
         item={item}
-        below={below}
-        from={`${item.kind === 'stack' ? 'Stack' : item.version} · ${item.provider.name}`}
+        softwareVersion={item.kind === 'stack' ? '' : item.app_version}
+        from={`${item.provider.name} · ${item.kind === 'stack' ? 'stack' : packageVersionText(item.version)}`}
       />
     </Link>
   )
 }
 
-function Facts({ item, below, from }: { item: PackageCard; below: 2 | 3; from: string }): ReactElement {
-  const Heading = below === 3 ? 'h3' : 'h2'
+function Facts({
+  item,
+  softwareVersion,
+  from,
+}: {
+  item: PackageCard
+  softwareVersion?: string
+  from: string
+}): ReactElement {
   return (
     <>
       <div className="who">
         <Tile name={item.name} title={item.title} iconUrl={item.icon_url} category={item.category} />
         <span className="t">
-          <Heading>{item.title}</Heading>
+          <h2>{softwareName(item.title, softwareVersion)}</h2>
           <small>{from}</small>
         </span>
       </div>
-      <p>{item.summary}</p>
+      <p title={item.summary}>{item.summary}</p>
       <footer>
         <Badges of={item.badges} />
         {item.successor && <span>{catalogTexts.successor(item.successor)}</span>}
@@ -63,8 +69,7 @@ function Facts({ item, below, from }: { item: PackageCard; below: 2 | 3; from: s
             ))}
           </span>
         )}
-        {item.plans.length > 0 && <span>{count(item.plans.length, 'plan')}</span>}
-        {item.license && <span>{item.license}</span>}
+        {item.kind === 'package' && item.license && <span>{item.license}</span>}
         {item.installs > 0 && <span>{count(item.installs, 'install')}</span>}
       </footer>
     </>

@@ -3,6 +3,5 @@ import { count } from '../../../lib/format'
 
 export const catalogTexts = {
   successor: (successor: string) => `Use ${successor}`,
-  others: 'Others',
   members: (members: number) => count(members, 'service'),
 }

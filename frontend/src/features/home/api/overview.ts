@@ -1,11 +1,9 @@
 /** Items that need attention, service counts by verdict, and recent operations. */
 import { queryOptions } from '@tanstack/react-query'
 import { api } from '../../../api/client'
-import type { Overview } from '../../../api/types'
 
 export const overviewQuery = (org: string) =>
   queryOptions({
     queryKey: ['org', org, 'overview'],
-    queryFn: ({ signal }) =>
-      api.get('/organizations/{org}/overview/', { path: { org }, signal }) as unknown as Promise<Overview>,
+    queryFn: ({ signal }) => api.get('/organizations/{org}/overview/', { path: { org }, signal }),
   })

@@ -63,7 +63,7 @@ export function AttentionCard({ items }: { items: Attention[] }): ReactElement {
         <span className="faint small">most severe first</span>
       </header>
       {shown.map((item, i) => (
-        <Line key={`${item.kind}-${item.operation ?? item.service?.id ?? item.cluster?.id ?? i}`} item={item} />
+        <Line key={`${item.kind}-${item.operation?.id ?? item.service?.id ?? item.cluster?.id ?? i}`} item={item} />
       ))}
       {items.length > shown.length && (
         <div className="act">

@@ -1,6 +1,7 @@
-/** Selection of the default plan and cluster. */
+/** Selection of the default plan and cluster, and the chosen version. */
 
-import type { PreflightResult } from '../../../api/types'
+import type { PackageForm, PreflightResult, Values } from '../../../api/types'
+import { getPath } from '../../../lib/form/values'
 import { valuesRefusal } from '../../../lib/preflight'
 import { installTexts } from './texts'
 
@@ -41,6 +42,11 @@ export function clusterRefusal(picked: string | null, clusters: Checked[]): stri
   if (!chosen) return installTexts.clusterGone
   const why = chosen.findings.find((each) => each.level === 'error')?.title.replace(/\.$/, '')
   return installTexts.doesNotFit(chosen.cluster.name, why)
+}
+
+/** The server's version in these values; undefined if the package offers no choice, or it is no version. */
+export function chosenServerVersion(form: Pick<PackageForm, 'version_paths'>, merged: Values): string | undefined {
+  return form.version_paths.map((path) => String(getPath(merged, path) ?? '')).find((text) => /^v?\d/.test(text))
 }
 
 /** The requested plan if it exists, else the recommended one, else the first. */

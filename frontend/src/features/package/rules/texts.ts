@@ -15,3 +15,23 @@ export const packageTexts = {
   fits: 'fits',
   needs: 'Requirements',
 }
+
+export const managementTexts = {
+  title: 'What is managed',
+  backups: {
+    scheduled: 'On a schedule and on demand, to an object store, once you turn them on.',
+    on_demand: 'On demand, to an object store, once you turn them on.',
+    procedure: 'On demand only. Keep a copy outside the cluster yourself.',
+    none: 'The package takes none.',
+  },
+  failover: {
+    automatic: (plans: string) => `Automatic with ${plans}.`,
+    manual: (plans: string) => `Not automatic. With ${plans}, you switch over to a replica.`,
+    none: () => 'The package declares none.',
+  },
+  scaling: (components: string) => `${components}: you choose how many.`,
+  noScaling: 'The package declares none.',
+  ownAlerts: 'When it is unhealthy and, on a cluster with monitoring, by the package’s own rules.',
+  healthAlerts: 'When it is unhealthy.',
+  updates: 'New versions are offered with a preview, or installed automatically if you choose.',
+}

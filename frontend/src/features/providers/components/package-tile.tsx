@@ -9,10 +9,7 @@ export function PackageTile({ provider, entry }: { provider: string; entry: Prov
     <Tile
       name={entry.package.name}
       title={entry.package.title}
-      iconUrl={
-        entry.package.icon_url ??
-        apiUrl('/providers/{provider}/packages/{name}/icon/', { path: { provider, name: entry.package.name } })
-      }
+      iconUrl={apiUrl('/providers/{provider}/packages/{name}/icon/', { path: { provider, name: entry.package.name } })}
     />
   )
 }

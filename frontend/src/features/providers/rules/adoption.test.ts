@@ -2,13 +2,16 @@ import type { ProviderPackage } from '../../../api/types'
 import { adoptionText, healthCounts, healthyShare, versionBars, weekColumns } from './adoption'
 import { providerTexts } from './texts'
 
+const none = { healthy: 0, progressing: 0, degraded: 0, failed: 0, suspended: 0, unknown: 0 }
 const entry: ProviderPackage = {
+  listing: 'public',
+  message: '',
   package: { name: 'kafka', title: 'Kafka' },
   installs: 3,
   failed_operations: [],
   versions: [
-    { version: '2.4.1', installs: 2, health: { healthy: 1, failed: 1 } },
-    { version: '2.4.0', installs: 1, health: { healthy: 1 } },
+    { version: '2.4.1', installs: 2, health: { ...none, healthy: 1, failed: 1 } },
+    { version: '2.4.0', installs: 1, health: { ...none, healthy: 1 } },
   ],
 }
 test('bars are relative to the most used version', () => {

@@ -9,8 +9,7 @@ export const repositoriesQuery = (org: string) =>
   queryOptions({
     queryKey: ['org', org, 'repositories'],
     queryFn: async ({ signal }) =>
-      (await api.get('/organizations/{org}/repositories/', { path: { org }, query: { limit: 200 }, signal }))
-        .results as Repository[],
+      (await api.get('/organizations/{org}/repositories/', { path: { org }, query: { limit: 200 }, signal })).results,
   })
 
 export const suggestionsQuery = queryOptions({

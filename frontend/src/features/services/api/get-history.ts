@@ -1,11 +1,10 @@
 /** The revisions of a service, newest first. */
 import { queryOptions } from '@tanstack/react-query'
 import { api } from '../../../api/client'
-import type { Revision } from '../../../api/types'
 
 export const historyQuery = (service: string) =>
   queryOptions({
     queryKey: ['service', service, 'history'],
     queryFn: async ({ signal }) =>
-      (await api.get('/services/{id}/history/', { path: { id: service }, signal })).results as Revision[],
+      (await api.get('/services/{id}/history/', { path: { id: service }, signal })).results,
   })

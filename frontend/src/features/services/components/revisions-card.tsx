@@ -76,7 +76,7 @@ function Row({
           </Button>
         )}
         {revision.status !== 'current' && !revision.can_roll_back && (
-          <span className="small dim wrap">{revision.reason ?? 'Cannot roll back to this revision'}</span>
+          <span className="small dim wrap">Cannot roll back to this revision</span>
         )}
       </td>
     </tr>

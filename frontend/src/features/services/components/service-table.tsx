@@ -10,6 +10,7 @@ import { Verdict } from '../../../components/verdict'
 import { isActive, operationTitle } from '../../../lib/operations'
 import { nextSort, type Sort, type sorts } from '../../../lib/service-filters'
 import { absenceText } from '../../../lib/services'
+import { softwareName } from '../../../lib/software'
 import { sharedTexts } from '../../../lib/texts'
 import { serviceTexts } from '../rules/texts'
 import { LabelTags } from './label-tags'
@@ -100,7 +101,7 @@ export function ServiceTable({ org, services, sort, onSort, selection }: Service
           <Column by="cluster" {...order}>
             Cluster
           </Column>
-          <th>Version</th>
+          <th>Package version</th>
           <th>Plan</th>
           <th className="right">Replicas</th>
           <th className="act-cell">
@@ -129,7 +130,7 @@ export function ServiceTable({ org, services, sort, onSort, selection }: Service
                     {service.name}
                   </Link>
                   <small>
-                    {service.package.title}
+                    {softwareName(service.package.title, service.server_version)}
                     {service.namespace !== service.name && <> in {service.namespace}</>}
                     {service.stack && (
                       <>
@@ -161,12 +162,11 @@ export function ServiceTable({ org, services, sort, onSort, selection }: Service
               )}
             </td>
             <td className="num wide-only">
-              {service.server_version || service.version}
-              {service.server_version && <small className="dim block-line">package {service.version}</small>}
+              <small className="dim">{service.version}</small>
               {service.update && (
                 <>
                   {' '}
-                  <span className="tag brand">package {service.update.version} is available</span>
+                  <span className="tag brand">{service.update.version} is available</span>
                 </>
               )}
             </td>

@@ -1,0 +1,46 @@
+"""What a package takes care of, as its definition declares it."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass
+from typing import Any
+
+from catalog.rules.values import holds, overlay
+
+BACKUP_KINDS = ("scheduled", "on_demand", "procedure", "none")
+FAILOVER_MODES = ("automatic", "manual", "none")  # the best first
+
+
+@dataclass(frozen=True)
+class Management:
+    """`failover` is the best mode that a plan has, and `failover_plans` names the plans that have it."""
+
+    backups: str
+    failover: str
+    failover_plans: list[str]
+    has_alert_rules: bool
+
+
+def management_of(
+    definition: Mapping[str, Any], values: Mapping[str, Any], plans: Sequence[Mapping[str, Any]]
+) -> Management:
+    """Return what the package manages; `values` are its defaults."""
+    modes = {plan["name"]: _failover(definition, overlay([values, plan["values"]])) for plan in plans}
+    best = min(modes.values(), key=FAILOVER_MODES.index, default="none")
+    return Management(
+        backups=_backups(definition),
+        failover=best,
+        failover_plans=[name for name, mode in modes.items() if mode == best != "none"],
+        has_alert_rules="alerts" in (definition.get("monitoring") or {}),
+    )
+
+
+def _backups(definition: Mapping[str, Any]) -> str:
+    if declared := definition.get("backups"):
+        return "scheduled" if "schedule" in declared else "on_demand"
+    return "procedure" if any(entry["name"] == "backup" for entry in definition.get("procedures") or []) else "none"
+
+
+def _failover(definition: Mapping[str, Any], values: Mapping[str, Any]) -> str:
+    return next((str(entry["mode"]) for entry in definition.get("failover") or [] if holds(entry, values)), "none")

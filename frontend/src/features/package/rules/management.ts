@@ -1,0 +1,31 @@
+/** What a package manages, one line for each concern. */
+import type { Package } from '../../../api/types'
+import { formatList } from '../../../lib/format'
+import { managementTexts as texts } from './texts'
+
+export interface Concern {
+  name: string
+  text: string
+  isManaged: boolean
+}
+
+export function concernsOf({
+  management,
+  plans,
+  scaling,
+}: Pick<Package, 'management' | 'plans' | 'scaling'>): Concern[] {
+  const { backups, failover, failover_plans, has_alert_rules } = management
+  const withFailover = plans.filter((plan) => failover_plans.includes(plan.name)).map((plan) => plan.title)
+  const scalable = [...new Set(scaling.map((part) => part.title))]
+  return [
+    { name: 'Backups', text: texts.backups[backups], isManaged: backups !== 'none' },
+    { name: 'Failover', text: texts.failover[failover](formatList(withFailover)), isManaged: failover === 'automatic' },
+    {
+      name: 'Scaling',
+      text: scalable.length > 0 ? texts.scaling(formatList(scalable)) : texts.noScaling,
+      isManaged: scalable.length > 0,
+    },
+    { name: 'Alerts', text: has_alert_rules ? texts.ownAlerts : texts.healthAlerts, isManaged: true },
+    { name: 'Updates', text: texts.updates, isManaged: true },
+  ]
+}

@@ -1,0 +1,34 @@
+"""What the bundled packages say that they manage."""
+
+from pathlib import Path
+
+import pytest
+import yaml
+
+from catalog.rules.definition import version_paths
+from catalog.rules.management import Management, management_of
+
+CHARTS = Path(__file__).resolve().parents[3] / "helm-charts"
+
+
+def read(chart: str, file: str) -> dict:
+    return yaml.safe_load((CHARTS / chart / file).read_text()) or {}
+
+
+@pytest.mark.parametrize(
+    ("chart", "expected"),
+    [
+        ("postgresql", Management("scheduled", "manual", ["standard", "large"], has_alert_rules=True)),
+        ("kafka", Management("none", "automatic", ["standard", "large"], has_alert_rules=True)),
+        ("cassandra", Management("procedure", "automatic", ["standard", "large", "zones"], has_alert_rules=True)),
+        ("jupyter", Management("on_demand", "none", [], has_alert_rules=True)),
+    ],
+)
+def test_failover_is_claimed_only_for_the_plans_that_have_it(chart: str, expected: Management) -> None:
+    definition = read(chart, "package.yaml")
+    plans = [{"name": plan["name"], "values": read(chart, plan["values"])} for plan in definition["plans"]]
+    assert management_of(definition, read(chart, "values.yaml"), plans) == expected
+
+
+def test_the_value_that_chooses_the_server_version_is_named_once() -> None:
+    assert version_paths(read("postgresql", "package.yaml")) == ["serverVersion"]
