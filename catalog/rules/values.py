@@ -272,7 +272,7 @@ def insert_secrets(values: Mapping[str, Any], secrets: Mapping[str, Any]) -> Val
 def move_secrets(secrets: Mapping[str, Any], before: Mapping[str, Any], after: Mapping[str, Any]) -> dict[str, Any]:
     """Return the secrets with their paths updated for reordered lists; list items are matched by `name`.
 
-    The secret of an entry that is gone is left out. Lists without names keep the order they had.
+    The secret of an entry that is gone is left out. An entry without a name is matched by its content, or its place.
     """
     found: dict[str, Any] = {}
     for path, secret in secrets.items():
@@ -288,15 +288,28 @@ def _new_place(keys: Sequence[str], before: Any, after: Any) -> list[str] | None
         if isinstance(before, list) and not isinstance(after, list):
             return None
         if isinstance(before, list) and key.isdigit() and int(key) < len(before):
-            name = before[int(key)].get("name") if isinstance(before[int(key)], Mapping) else None
-            names = [entry.get("name") if isinstance(entry, Mapping) else None for entry in after]
-            if name is not None and name not in names:
+            number = _new_number(int(key), before, after)
+            if number is None:
                 return None
-            place.append(key if name is None else str(names.index(name)))
+            place.append(str(number))
         else:
             place.append(key)
         before, after = _part(before, key), _part(after, place[-1])
     return place
+
+
+def _new_number(number: int, before: Sequence[Any], after: Sequence[Any]) -> int | None:
+    """Return where a list entry is now: found by its name, or else by its content; None if it is gone or in doubt."""
+    entry = before[number]
+    name = entry.get("name") if isinstance(entry, Mapping) else None
+
+    def is_twin(other: Any) -> bool:
+        return bool(other == entry if name is None else isinstance(other, Mapping) and other.get("name") == name)
+
+    old, new = ([place for place, other in enumerate(entries) if is_twin(other)] for entries in (before, after))
+    if len(old) == len(new) or (name is not None and len(old) == 1 and new):
+        return new[old.index(number)]
+    return number if name is None and (len(before) == len(after) or MASK not in str(entry)) else None
 
 
 def _part(values: Any, key: str) -> Any:

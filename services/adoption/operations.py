@@ -28,7 +28,7 @@ from anywhere.helm.gateway import DEPLOYED
 from anywhere.kubernetes.gateway import Object
 from anywhere.operations.registry import handler
 from anywhere.operations.run import Run
-from catalog.rules.values import put
+from catalog.rules.values import insert_secrets, put
 from services.adoption import charts, errors, rules
 from services.core.actions import service_choices
 from services.core.actions.service_choices import Choice
@@ -37,6 +37,7 @@ from services.core.models import ReleaseState, Service
 from services.core.operations import binding, desired_release, ownership, plan, recovery, rendering
 from services.core.operations.apply_desired_state import save_revision
 from services.core.operations.live_objects import read_live_objects
+from services.core.rules import found_secrets
 from services.core.selectors import effective_values, free_names
 
 STEPS = (("read", "Read the release"), ("chart", "Find the chart"), ("own", "Adopt the release"))
@@ -105,7 +106,7 @@ def _choice(run: Run, cluster: Cluster, chart: StoredChart, values: Mapping[str,
     choice = service_choices.validated_choice(
         version, chosen, rules.with_defaults_over_plan(values, layer, version.values)
     )
-    run.secrets |= {str(secret) for secret in choice.secrets.values() if secret}
+    run.secrets |= found_secrets.texts_of(choice.secrets.values())
     return choice
 
 
@@ -131,8 +132,8 @@ def _reproducing(
     rendered = render(choice)
     for path, number in list(islice(rules.large_integers(choice.values), MAX_TRIALS)):
         try:
-            values = put(choice.values, path, str(number))
-            trial = service_choices.validated_choice(choice.version, choice.plan, values, choice.secrets)
+            values = put(insert_secrets(choice.values, choice.secrets), path, str(number))
+            trial = service_choices.validated_choice(choice.version, choice.plan, values)
             objects = render(trial)
         except (InvalidValues, InvalidChart):
             continue
@@ -152,11 +153,15 @@ def _save(
         return existing
     service = Service(
         id=run.input["service"], organization=cluster.organization, cluster=cluster, package=choice.version.package,
-        version=choice.version, name=release.name, namespace=release.namespace, plan=choice.plan, values=choice.values,
+        version=choice.version, name=release.name, namespace=release.namespace, plan=choice.plan,
         requested_by=run.operation.requested_by, release=ReleaseState.MARKED, applied_generation=1,
         release_revision=release.revision,
     )  # fmt: skip
-    service.secrets = choice.secrets
+    objects = [*storage.manifest_of(record), *storage.hooks_of(record)]
+    found = effective_values.secrets_among(choice.version, choice.values, objects)
+    service.values, service.secrets = found_secrets.moved(choice.values, choice.secrets, found)
+    service.rendered_secrets = sorted(found_secrets.in_objects(objects))
+    run.secrets |= service.secret_texts
     service.binding = binding.read(service, gateways, storage.manifest_of(record), release.revision)
     with transaction.atomic(), run.fenced():
         free_names.lock_namespace(cluster, release.namespace)

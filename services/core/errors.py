@@ -109,6 +109,12 @@ class InvalidValues(UserFault):
     http_status = 422
 
 
+def mask_without_secret(paths: Sequence[str]) -> InvalidValues:
+    """Return the error of masks that were edited, or moved to where no secret is stored."""
+    message = "The dots stand for a hidden value, which cannot be edited, moved or copied. Enter the whole value."
+    return InvalidValues(f"{paths[0]}: {message}", fields={path: [message] for path in paths})
+
+
 def secret_not_text(paths: Sequence[str]) -> InvalidValues:
     """Return the error of secrets that YAML read as numbers or the like."""
     detail = (

@@ -12,6 +12,7 @@ from anywhere.lib.encryption import Sealed, SealedField
 from anywhere.lib.models import Row
 from anywhere.operations.models import Operation
 from catalog.models import Package, ReleaseChannel, Version
+from services.core.rules import found_secrets
 
 
 class Verdict(models.TextChoices):
@@ -123,6 +124,7 @@ class Service(Row):
     applied_generation = models.PositiveIntegerField(default=0)
     release_revision = models.PositiveIntegerField(default=0)
     operation = models.ForeignKey(Operation, null=True, on_delete=models.SET_NULL, related_name="+")
+    rendered_secrets_blob = SealedField()  # the texts in the release's Secrets; null until they were read
     # health: the observed state, written only by the watcher
     verdict = models.CharField(max_length=12, choices=Verdict.choices, default=Verdict.UNKNOWN)
     reason = models.CharField(max_length=500, blank=True)
@@ -143,6 +145,7 @@ class Service(Row):
     data_kept = models.JSONField(default=list)
 
     secrets = Sealed("secrets_blob")
+    rendered_secrets = Sealed("rendered_secrets_blob")
 
     class Meta:
         constraints = [
@@ -165,6 +168,11 @@ class Service(Row):
     def is_installed(self) -> bool:
         """Return whether Helm was ever asked to install it and it was not uninstalled since."""
         return is_installed(self.state, self.release, self.applied_generation)
+
+    @property
+    def secret_texts(self) -> set[str]:
+        """Return the texts to mask in whatever the service or its cluster says."""
+        return found_secrets.texts_of((self.secrets or {}).values()) | set(self.rendered_secrets or ())
 
 
 class Volume(Row):

@@ -7,7 +7,7 @@ import logging
 from celery import shared_task
 
 from services.core.actions import stack_requests
-from services.core.operations import binding_copies, late_success, retention
+from services.core.operations import binding_copies, late_success, retention, stored_secrets
 
 logger = logging.getLogger(__name__)
 
@@ -25,6 +25,12 @@ def finish_late() -> None:
 def refresh_bindings() -> None:
     """Bring the copies of bindings in other namespaces up to date."""
     binding_copies.update_all()
+
+
+@shared_task(name="services.examine_releases", ignore_result=True, expires=30)
+def examine_releases() -> None:
+    """Find the secrets of services that no operation has examined."""
+    stored_secrets.examine_releases()
 
 
 @shared_task(name="services.forget_old_history", ignore_result=True, expires=3000)

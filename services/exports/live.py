@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
+from dataclasses import replace
 
 from django.core.cache import cache
 
@@ -13,6 +14,7 @@ from anywhere.clusters.gateways import Gateways, open_cluster
 from anywhere.helm.errors import InvalidChart
 from anywhere.kubernetes.errors import GatewayError
 from anywhere.kubernetes.gateway import Object
+from anywhere.lib.encryption import version_of
 from catalog.charts.reading import NO_CLUSTER
 from catalog.publishing import served_charts
 from services.core import errors
@@ -23,7 +25,7 @@ from services.core.operations.rendering import may_differ_each_time, offline_opt
 from services.exports.rules import description
 from services.exports.rules.description import Ignored, LeftOut, ReleaseDescription
 
-KEPT_SECONDS = 24 * 3600  # a revision never changes, so the cached result serves all tools
+KEPT_SECONDS = 24 * 3600  # the cached result of a revision serves all tools
 
 
 def describe(service: Service) -> ReleaseDescription:
@@ -37,10 +39,10 @@ def describe(service: Service) -> ReleaseDescription:
     secrets = {path: secret for path, secret in (revision.secrets or {}).items() if secret}
     wanted = _release(service, revision, secrets)
     paths = description.paths_to_omit(wanted.values, secrets)
-    key = f"exports.{__version__}.{revision.pk}"
+    key = f"exports.{__version__}.{revision.pk}.{version_of(revision.secrets_blob)}"
     found = cache.get(key)
     if found is None:
-        found = _find_secrets(service, revision, wanted, {path: secrets.get(path) for path in paths})
+        found = _find_secrets(service, wanted, {path: secrets.get(path) for path in paths})
         cache.set(key, found, KEPT_SECONDS)
     left_out, ignored = found
     return ReleaseDescription(
@@ -55,7 +57,7 @@ def describe(service: Service) -> ReleaseDescription:
 
 
 def _find_secrets(
-    service: Service, revision: Revision, wanted: DesiredRelease, secrets: Mapping[str, str | None]
+    service: Service, wanted: DesiredRelease, secrets: Mapping[str, str | None]
 ) -> tuple[list[LeftOut], list[Ignored] | None]:
     """Return which Secret holds each secret value, and the fields that differ without secrets; names and paths only.
 
@@ -65,10 +67,10 @@ def _find_secrets(
     request = wanted.request()
     if not secrets and not may_differ_each_time(request.chart):
         return [], []
-    applied = _applied(service)
+    applied, exported = _applied(service), replace(wanted, values=description.without(wanted.values, secrets))
     with open_cluster(NO_CLUSTER) as gateways:
         whole = applied or _render(gateways, service, wanted) or []
-        bare = _render(gateways, service, _release(service, revision, {}))  # random values differ too
+        bare = _render(gateways, service, exported)  # random values differ too
         ignored = None if bare is None else description.differences(whole, bare)
         if applied and bare and ignored and any(one.kind != "Secret" for one in ignored):
             derived = description.differences(_render(gateways, service, wanted) or whole, bare)

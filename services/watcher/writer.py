@@ -6,7 +6,7 @@ import json
 import logging
 import os
 import socket
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Callable, Iterable, Mapping, Sequence
 from dataclasses import dataclass, fields, replace
 from datetime import datetime
 from typing import Any, TypeVar
@@ -20,6 +20,7 @@ from anywhere.clusters.models import Cluster
 from anywhere.kubernetes.health.sentences import without_empty_reason
 from anywhere.kubernetes.release_health.event_causes import count_of, seen_at
 from anywhere.lib import redact
+from anywhere.lib.encryption import CannotDecrypt
 from anywhere.operations import changes, process_heartbeats
 from services.core.models import Service, ServiceState, Sighting
 from services.watcher.health_updates import HealthUpdate
@@ -82,6 +83,8 @@ def write_health(updates: Sequence[HealthUpdate]) -> None:
     if not updates:
         return
     close_old_connections()
+    known = _secret_texts(f.service for f in updates)
+    updates = [_masked(f, known[f.service]) for f in updates if f.service in known]
     plain = [f for f in updates if f.objects is None]
     full = [f for f in updates if f.objects is not None]
     columns = "verdict = v.verdict, health_code = v.code, reason = v.reason, health_since = v.since, observed_at = v.at"
@@ -102,11 +105,26 @@ def write_health(updates: Sequence[HealthUpdate]) -> None:
                     template=kinds,
                     page_size=200,
                 )
-        changed = [f for f in updates if f.verdict_changed]
-        known = set(Service.objects.filter(pk__in=[f.service for f in changed]).values_list("pk", flat=True))
-        Sighting.objects.bulk_create([_sighting(f) for f in changed if f.service in known])
+        Sighting.objects.bulk_create([_sighting(f) for f in updates if f.verdict_changed])
     if any(update.is_urgent for update in updates):
         changes.notify_streams()
+
+
+def _secret_texts(services: Iterable[UUID]) -> dict[UUID, set[str]]:
+    """Return the texts to mask for each of the services that still exists."""
+    found: dict[UUID, set[str]] = {}
+    for service in Service.objects.filter(pk__in=set(services)).only("secrets_blob", "rendered_secrets_blob"):
+        try:
+            found[service.pk] = service.secret_texts
+        except CannotDecrypt:  # its health is still needed
+            found[service.pk] = set()
+    return found
+
+
+def _masked(update: HealthUpdate, secrets: set[str]) -> HealthUpdate:
+    return replace(
+        update, reason=redact.messages(update.reason, secrets), objects=redact.messages(update.objects, secrets)
+    )
 
 
 def _sighting(update: HealthUpdate) -> Sighting:
@@ -126,8 +144,8 @@ def write_events(events: Sequence[ServiceEvent]) -> None:
         return
     close_old_connections()
     newest = {(str(one.service), _uid(one.event)): one for one in events}
-    known = set(Service.objects.filter(pk__in={one.service for one in events}).values_list("pk", flat=True))
-    rows = [_event_row(one) for (_, uid), one in newest.items() if uid and one.service in known]
+    known = _secret_texts(one.service for one in events)
+    rows = [_event_row(one, known[one.service]) for (_, uid), one in newest.items() if uid and one.service in known]
     if not rows:
         return
     with transaction.atomic(), connection.cursor() as cursor, connection.wrap_database_errors:
@@ -148,7 +166,7 @@ def _uid(event: Mapping[str, Any]) -> str:
     return str((event.get("metadata") or {}).get("uid") or "")[:100]
 
 
-def _event_row(one: ServiceEvent) -> tuple[Any, ...]:
+def _event_row(one: ServiceEvent, secrets: set[str]) -> tuple[Any, ...]:
     event = one.event
     target = event.get("involvedObject") or {}
     level = "warning" if event.get("type") == "Warning" else "info"
@@ -156,7 +174,8 @@ def _event_row(one: ServiceEvent) -> tuple[Any, ...]:
     return (
         str(uuid4()), str(one.service), one.kind, seen_at(event) or timezone.now(), level,
         redact.text(str(event.get("reason") or ""), limit=100), redact.text(named, limit=200),
-        redact.text(without_empty_reason(str(event.get("message") or "")), limit=1000), count_of(event), _uid(event),
+        redact.text(without_empty_reason(str(event.get("message") or "")), secrets, limit=1000),
+        count_of(event), _uid(event),
     )  # fmt: skip
 
 

@@ -2,7 +2,9 @@
 
 from __future__ import annotations
 
+import base64
 from collections.abc import Mapping
+from contextlib import suppress
 from datetime import datetime
 from typing import Any
 
@@ -81,6 +83,15 @@ def name_of(obj: Raw) -> str:
 def namespace_of(obj: Raw) -> str:
     """Return the namespace."""
     return text_at(obj, "metadata", "namespace")
+
+
+def secret_entries(secret: Raw) -> dict[str, str]:
+    """Return the entries of a Secret that are text, decoded."""
+    found = {}
+    for key, encoded in mapping_at(secret, "data").items():
+        with suppress(ValueError):
+            found[key] = base64.b64decode("".join(str(encoded or "").split()), validate=True).decode()
+    return found | {key: text for key, text in mapping_at(secret, "stringData").items() if isinstance(text, str)}
 
 
 def is_hook(obj: Raw) -> bool:

@@ -7,11 +7,14 @@ import re
 from base64 import b64encode
 from collections.abc import Iterable, Mapping
 from typing import Any, NamedTuple
-from urllib.parse import quote
+from urllib.parse import quote, unquote
 
 MASK = "••••"
 MIN_SECRET_LENGTH = 4
 _NAMES = ("password", "passwd", "secret", "token", "apikey", "api-key", "api_key")
+_IDENTIFIERS = frozenset(
+    ("name", "kind", "namespace", "code", "path", "state", "node", "image", "claims", "addresses", "service", "version")
+)
 
 
 class _Rule(NamedTuple):
@@ -25,6 +28,21 @@ class _Rule(NamedTuple):
 _JWT = r"(?:(?<![A-Za-z0-9_-])|(?<=%[0-9A-Fa-f]{2}))eyJ[A-Za-z0-9_-]{10,}\.[A-Za-z0-9_-]{10,}\.[A-Za-z0-9_-]*"
 _KEY = r"(?s)-----BEGIN [A-Z ]*PRIVATE KEY-----.*?(-----END [A-Z ]*PRIVATE KEY-----|\Z)"
 _NAMED = r"(?i)((?:password|passwd|secret|token|api[-_]?key)[\"']?\s*[:=]\s*[\"']?)([^\s\"',;&}{]+)"
+_URL_PASSWORD = r"(://[^\s/:@]*:)([^\s/\"]+)@"
+_EMBEDDED = tuple(  # in a value or a file, where the last group is the secret
+    re.compile(pattern)
+    for pattern in (
+        _URL_PASSWORD,
+        r"://([A-Za-z0-9_-]{20,})@",  # a token in place of the user
+        r"^[\w.-]+:(\S+)@(?:tcp|unix)\(",  # the address of a MySQL server in Go
+        r"(?:hooks\.slack\.com/services|discord(?:app)?\.com/api/webhooks)/([\w/-]+)",
+        r"\b(?:Bearer|Basic) ((?=[A-Za-z]*[0-9=_.-])[\w.~+/=-]{8,})",
+        r"(?i)(?:password|passwd|pwd|secret|token|(?:api|secret|access)[-_]?key)[\"']?[ \t]*[:=][ \t]*[\"']?"
+        r"(?![$/<{%|>\[]|(?:true|false|null|none)\b)([^\s\"',;&]{4,})",
+        f"({_JWT})",
+        r"(?s)(-----BEGIN [A-Z ]*PRIVATE KEY-----.*)",
+    )
+)
 # Each pattern starts at few positions or reads a bounded length there, so that a long line without spaces is still
 # scanned in linear time.
 _RULES = (
@@ -32,7 +50,7 @@ _RULES = (
     _Rule(("eyj",), re.compile(_JWT), MASK),
     _Rule(("private key",), re.compile(_KEY), MASK),
     _Rule(_NAMES, re.compile(_NAMED), rf"\1{MASK}"),
-    _Rule(("@",), re.compile(r"(://[^\s/:@]+:)[^\s/@]+@"), rf"\1{MASK}@"),
+    _Rule(("@",), re.compile(_URL_PASSWORD), rf"\1{MASK}@"),
     _Rule(("/join/",), re.compile(r"(/join/)[A-Za-z0-9_-]+"), rf"\1{MASK}"),
 )
 _HINTS = tuple((hint, rule) for rule in _RULES for hint in rule.hints)
@@ -49,14 +67,44 @@ def is_secret_name(name: str) -> bool:
 
 def text(value: str, secrets: Iterable[str] = (), limit: int = 8192) -> str:
     """Return the text without the named secrets, what looks like one, and control characters, cut at limit."""
-    known = {form for s in secrets if len(s) >= MIN_SECRET_LENGTH for form in forms(s)}
-    for secret in sorted(known, key=len, reverse=True):
-        value = value.replace(secret, MASK)
+    value = _without(value, _all_forms(secrets))
     for rule in _rules_for(value):
         value = rule.pattern.sub(rule.replacement, value)
     if not value.isprintable():
         value = _CONTROL.sub(" ", value)
     return value if len(value) <= limit else value[: limit - 1] + "…"
+
+
+def _all_forms(secrets: Iterable[str]) -> list[str]:
+    known = {form for s in secrets if len(s) >= MIN_SECRET_LENGTH for form in forms(s)}
+    return sorted(known, key=len, reverse=True)
+
+
+def _without(value: str, known: Iterable[str]) -> str:
+    for secret in known:
+        value = value.replace(secret, MASK)
+    return value
+
+
+def messages(value: Any, secrets: Iterable[str]) -> Any:
+    """Return JSON-like data without the named secrets. Names and codes stay: a password may equal a part of one."""
+    known = _all_forms(secrets)
+
+    def masked(node: Any) -> Any:
+        if isinstance(node, Mapping):
+            return {key: item if key in _IDENTIFIERS else masked(item) for key, item in node.items()}
+        if isinstance(node, list):
+            return [masked(item) for item in node]
+        return _without(node, known) if isinstance(node, str) else node
+
+    return masked(value) if known else value
+
+
+def secrets_in(value: str) -> set[str]:
+    """Return the passwords, tokens and keys that a URL, a connection string or the text of a file holds."""
+    found = {match[match.lastindex or 0] for pattern in _EMBEDDED for match in pattern.finditer(value)}
+    found = {secret for secret in found if not secret.startswith(("${", "$(", "{{", MASK))}
+    return found | {unquote(secret) for secret in found}
 
 
 def is_plain(value: str) -> bool:

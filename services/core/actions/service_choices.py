@@ -13,10 +13,10 @@ from catalog.models import Version
 from catalog.rules.corrections import with_defaults
 from catalog.rules.schema import generated_secrets
 from catalog.rules.validation import messages_by_path, problems
-from catalog.rules.values import find, holds, insert_secrets, move_secrets, put, split_secrets
+from catalog.rules.values import MASK, find, holds, insert_secrets, move_secrets, put, split_secrets
 from services.core import errors
 from services.core.models import ReleaseState, Revision, Service, ServiceState
-from services.core.rules import domains, edits, refusals, sizes
+from services.core.rules import domains, edits, found_secrets, refusals, sizes
 from services.core.rules.edits import Intent
 from services.core.selectors import effective_values, service_details
 
@@ -43,19 +43,31 @@ def validated_choice(
     """Return the validated choice; raise InvalidValues with every invalid field, or UnknownPlan.
 
     `kept` are existing secrets, used unless new ones are given; a masked or empty secret keeps its existing value.
+    Values that are secret by their name or content become secrets, too.
     """
     plan = plan_name(version, plan)
     public, given = split_secrets(values, version.secret_paths)
     if wrong := [path for path, value in given.items() if not isinstance(value, str)]:
         raise errors.secret_not_text(wrong)
-    secrets = {**(kept or {}), **given}
+    unmarked = _unmarked(version, kept or {})
+    marked = {path: secret for path, secret in (kept or {}).items() if path not in unmarked}
+    public, unmarked, broken = found_secrets.after_edit(public, unmarked)
+    if broken:
+        raise errors.mask_without_secret(broken)
+    public, secrets = found_secrets.moved(
+        public, marked | unmarked | given, effective_values.secrets_among(version, public)
+    )
     whole = effective_values.merged(version, plan, insert_secrets(public, secrets))
     found = problems(version.schema, _with_placeholders(version, whole)) if version.schema else []
     if found:
-        messages = messages_by_path(found)
+        messages = redact.messages(messages_by_path(found), found_secrets.texts_of(unmarked.values()))
         first = next(iter(messages.items()))
         raise errors.InvalidValues(f"{first[0]}: {first[1][0]}", fields=messages)
     return Choice(version, plan, public, secrets)
+
+
+def _unmarked(version: Version, secrets: Mapping[str, str]) -> dict[str, str]:
+    return {path: text for path, text in secrets.items() if not found_secrets.is_marked(path, version.secret_paths)}
 
 
 def values_of_new(version: Version, plan: str | None, values: Mapping[str, Any]) -> dict[str, Any]:
@@ -93,7 +105,8 @@ def secrets_of_predecessor(cluster: Cluster, namespace: str, name: str, version:
         namespace=namespace, name=name, package=version.package_id, state=ServiceState.UNINSTALLED,
     )  # fmt: skip
     before = rows.exclude(data_kept=[], release=ReleaseState.NONE).order_by("-created_at").only("secrets_blob").first()
-    return dict((before.secrets if before else None) or {})
+    secrets = (before.secrets if before else None) or {}
+    return {path: text for path, text in secrets.items() if found_secrets.is_marked(path, version.secret_paths)}
 
 
 def check_guards(service: Service, choice: Choice) -> None:
@@ -129,14 +142,14 @@ def choice_after_change(service: Service, body: Mapping[str, Any]) -> Choice:
     plan = body.get("plan") or service.plan
     given = body.get("values")
     kept = dict(service.secrets or {})
-    values = service.values
+    values = shown = insert_secrets(service.values, dict.fromkeys(_unmarked(version, kept), MASK))
     if body.get("merge") and "values" in body:
         values, kept = edits.patched(values, given), _secrets_after_patch(version, kept, given)
     elif given is not None:
         values = dict(given)
     if "domain" in body:
         values = edits.patched(values, _domain_patch(service, body["domain"]))
-    kept = move_secrets(kept, service.values, values)
+    kept = move_secrets(kept, shown, values)
     values = sizes.with_scaled(values, service.values, service.scaled or (), given)
     scaled = sizes.still_scaled(values, service.values, service.scaled or ())
     if body.get("replicas") is not None:
@@ -235,5 +248,5 @@ def changed_fields(service: Service, choice: Choice) -> list[dict[str, Any]]:
     )
     merged = effective_values.merged(choice.version, choice.plan, choice.values)
     after = Intent(choice.version.version, choice.plan, choice.values, merged, choice.secrets)
-    secrets = {str(s) for s in (*before.secrets.values(), *after.secrets.values()) if s}
+    secrets = found_secrets.texts_of([*before.secrets.values(), *after.secrets.values()])
     return [redact.data(change, secrets) for change in edits.changes(before, after)]

@@ -36,7 +36,7 @@ def read_nodes(service: Service) -> list[dict[str, Any]]:
     zones = {n["name"]: n.get("zone") or "" for n in (service.cluster.inventory or {}).get("nodes") or []}
     ends = time.monotonic() + TOTAL_SECONDS
     most = 0 if service.cluster.is_practice else MAX_NODES  # there are no containers to ask
-    secrets = [str(s) for s in (service.secrets or {}).values() if s]
+    secrets = list(service.secret_texts)
     with open_cluster(access_of(service.cluster)) as gateways, ContextPool(MAX_CONNECTIONS) as pool:
         ownership.check_owner(gateways.helm, service)
         found = [

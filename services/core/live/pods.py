@@ -43,8 +43,7 @@ class LogTarget:
     @classmethod
     def of(cls, service: Service) -> LogTarget:
         """Return the target for a service; call this where database access is allowed."""
-        secrets = (service.secrets or {}).values()
-        return cls(service, access_of(service.cluster), tuple(str(secret) for secret in secrets if secret))
+        return cls(service, access_of(service.cluster), tuple(service.secret_texts))
 
 
 class ServicePods:

@@ -17,7 +17,7 @@ from anywhere.helm.gateway import Release
 from anywhere.helm.render import has_subcharts
 from anywhere.kubernetes.errors import Conflict, Stopped
 from anywhere.kubernetes.gateway import Object, Ref
-from anywhere.kubernetes.objects import kind_of, name_of
+from anywhere.kubernetes.objects import is_hook, kind_of, name_of
 from anywhere.operations.errors import Cancelled, OperationFailed
 from anywhere.operations.registry import handler
 from anywhere.operations.run import Run
@@ -33,6 +33,7 @@ from services.core.operations import (
     preflight,
     recovery,
     rollback_offer,
+    stored_secrets,
 )
 from services.core.operations.apply_release import apply_release, helm_request, state_before_apply
 from services.core.operations.broken_pods import restart_broken_pods
@@ -40,7 +41,7 @@ from services.core.operations.desired_release import DesiredRelease
 from services.core.operations.live_objects import read_live_objects
 from services.core.operations.namespaces import new_namespace
 from services.core.operations.settle import settle
-from services.core.rules import preflight_findings
+from services.core.rules import found_secrets, preflight_findings
 
 STEPS = (
     ("preflight", "Run preflight checks"),
@@ -86,6 +87,10 @@ def _apply(run: Run, service: Service) -> None:
             newest = _run_rounds_before_apply(run, service, wanted, gateways, newest, rendered)
             release = apply_release(run, service, wanted, gateways, newest, rendered)
             manifest = gateways.helm.manifest(service.name, service.namespace, release.revision)
+            has_hooks = rendered is None or any(is_hook(obj) and kind_of(obj) == "Secret" for obj in rendered)
+            hooks = gateways.helm.hooks(service.name, service.namespace) if has_hooks else []
+            stored_secrets.save_rendered(service, [*manifest, *hooks])
+            run.secrets |= service.secret_texts
             if updated := binding_copies.update(gateways, service):
                 run.log(f"Updated its binding in {', '.join(updated)}.", step="apply")
             with run.step("settle", defer_end=True):
@@ -167,6 +172,8 @@ def _preflight(
         except InvalidChart as exc:
             refused = Finding("error", exc.code, exc.title, exc.detail)
             raise failures.preflight_failed([refused], run.operation.kind) from exc
+        stored_secrets.hide_values(service, checked.objects)
+        run.secrets |= service.secret_texts | found_secrets.in_objects(checked.objects)
         for finding in checked.findings:
             level = {"error": "error", "warning": "warning"}.get(finding.level, "info")
             run.log(f"{finding.title}: {finding.detail} {finding.fix}", level=level, step="preflight")

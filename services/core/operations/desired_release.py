@@ -20,6 +20,7 @@ from catalog.models import Version
 from catalog.rules.schema import generated_secrets
 from catalog.rules.values import find, insert_secrets, overlay
 from services.core.models import Service
+from services.core.rules import found_secrets
 from services.core.selectors import effective_values
 
 _ALPHABET = string.ascii_letters + string.digits
@@ -74,7 +75,7 @@ def build(
         chart=catalog.chart_path(version),
         values=overlay(above),
         merged=effective_values.merged(version, plan, above[1]),
-        secret_values=tuple(str(s) for s in secrets.values() if s),
+        secret_values=tuple(found_secrets.texts_of(secrets.values())),
         owner=owner,
     )
 
@@ -124,7 +125,7 @@ def locked(service: Service) -> Iterator[None]:
 def ensure_secrets(run: Run, service: Service) -> None:
     """Generate missing secrets once and store them encrypted with the service; the run redacts all secrets."""
     if not generate_missing(service.version, service.plan, service.values, service.secrets or {}):
-        run.secrets |= {str(s) for s in (service.secrets or {}).values() if s}
+        run.secrets |= service.secret_texts
         return
     with locked(service), run.fenced():
         row = Service.objects.get(pk=service.pk)  # a user may just have set a secret
@@ -133,4 +134,4 @@ def ensure_secrets(run: Run, service: Service) -> None:
         service.secrets = {**known, **made}
         if made:
             Service.objects.filter(pk=service.pk).update(secrets_blob=service.secrets_blob)
-    run.secrets |= {str(s) for s in (service.secrets or {}).values() if s}
+    run.secrets |= service.secret_texts

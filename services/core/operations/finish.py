@@ -23,7 +23,7 @@ def finish(run: Run) -> None:
     This operation replaces the failed one as the service's latest operation only on success.
     """
     service = Service.objects.select_related("cluster", "version", "organization").get(pk=str(run.operation.subject_id))
-    run.secrets |= {str(secret) for secret in (service.secrets or {}).values() if secret}
+    run.secrets |= service.secret_texts
     run.left_behind = "Nothing was changed."
     with recovery.requeued_after_outage(run, service.cluster), run.connect(access_of(service.cluster)) as gateways:
         with run.step("settle"):

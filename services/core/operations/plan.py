@@ -38,7 +38,8 @@ from services.core.operations.dry_run import MAX_CONNECTIONS, DryRunNamespace, i
 from services.core.operations.rendering import may_differ_each_time, render
 from services.core.operations.uninstall_scope import applied_objects
 from services.core.operations.volume_expansion import HELM_FIELD_MANAGER, check_storage_classes
-from services.core.rules import admission, changes, demands, domains, preflight, regenerated
+from services.core.rules import admission, changes, demands, domains, edits, found_secrets, preflight, regenerated
+from services.core.selectors import effective_values
 
 UNKNOWN = "What changes in the cluster cannot be shown before the missing permission is granted."
 
@@ -51,6 +52,7 @@ class Comparison:
     refusals: list[dict[str, str]]
     warnings: list[dict[str, str]] = field(default_factory=list)
     is_known: bool = True  # False when the chart cannot be rendered before a permission is granted
+    objects: Sequence[Object] = field(default=(), repr=False)  # as rendered
 
 
 @handler("plan", steps=(("compare", "Compare"),), deadline_seconds=90, is_read_only=True)
@@ -87,11 +89,11 @@ def _with_member(part: Mapping[str, Any], key: str) -> list[dict[str, Any]]:
     return [{**one, "path": f"{member}.{one['path']}".rstrip(".")} if member else one for one in part.get(key, [])]
 
 
-def _compare_part(run: Run, request: Mapping[str, Any]) -> Comparison:
-    """Return what the change does to one service."""
+def _compare_part(run: Run, request: dict[str, Any]) -> Comparison:
+    """Return what the change does to one service; mask the values of the request that reach a Secret."""
     service = Service.objects.select_related("cluster", "version", "package").get(pk=request["service"])
     version = Version.objects.get(pk=request["version"])
-    run.secrets |= {str(s) for s in (*(service.secrets or {}).values(), *request["secrets"].values()) if s}
+    run.secrets |= service.secret_texts | found_secrets.texts_of(request["secrets"].values())
     after = desired_release.build(
         name=service.name, namespace=service.namespace, version=version, plan=request["plan"],
         values=request["values"], secrets=request["secrets"],
@@ -100,7 +102,11 @@ def _compare_part(run: Run, request: Mapping[str, Any]) -> Comparison:
     if refused := service_choices.guard_problems(service, choice):
         return Comparison([], refused)
     with run.connect(access_of(service.cluster)) as gateways:
-        return compare(service, after, gateways)
+        compared = compare(service, after, gateways)
+    found = effective_values.secrets_among(version, request["values"], compared.objects)
+    run.secrets |= found_secrets.in_objects(compared.objects) | found_secrets.texts_of(leaf.value for leaf in found)
+    request["values_changed"] = edits.with_masks(request.get("values_changed", []), [leaf.path for leaf in found])
+    return compared
 
 
 def _refusal(code: str, detail: str, way: str = "", path: str = "") -> dict[str, str]:
@@ -166,7 +172,7 @@ def compare(service: Service, after: DesiredRelease, gateways: Gateways) -> Comp
     }
     if differing:
         warned.append(_refusal("chart.values_remade", regenerated.sentence(differing)))
-    return Comparison(found, answers, warned)
+    return Comparison(found, answers, warned, objects=rendered.objects)
 
 
 def _rendered_again(service: Service, gateways: Gateways, after: DesiredRelease) -> dict[changes.Key, Object]:

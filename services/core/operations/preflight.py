@@ -40,7 +40,7 @@ from services.core.operations import (
 from services.core.operations.desired_release import DesiredRelease
 from services.core.operations.namespaces import NamespaceState
 from services.core.operations.rendering import RenderedRelease, render, render_with_permissions
-from services.core.rules import admission, demands, domains, preflight_findings
+from services.core.rules import admission, demands, domains, found_secrets, preflight_findings
 from services.core.rules import preflight as rules
 from services.core.rules.admission import DryRunResult
 from services.core.rules.connection import binding_secret
@@ -288,7 +288,7 @@ def _desired_release(run: Run, requested: Mapping[str, Any], part: Mapping[str, 
     version = Version.objects.select_related("package").get(pk=part["version"])
     secrets = {**part.get("secrets", {})}
     made = desired_release.generate_missing(version, part["plan"], part["values"], secrets)
-    run.secrets |= {str(s) for s in (*secrets.values(), *made.values())}
+    run.secrets |= found_secrets.texts_of([*secrets.values(), *made.values()])
     return desired_release.build(
         name=part["name"], namespace=requested["namespace"], version=version, plan=part["plan"],
         values=part["values"], secrets={**secrets, **made},

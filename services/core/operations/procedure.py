@@ -21,7 +21,7 @@ def procedure(run: Run) -> None:
     service = Service.objects.select_related("cluster", "version").get(pk=str(run.operation.subject_id))
     if service.state != ServiceState.PRESENT:
         raise service_uninstalled(service.name)
-    run.secrets |= {str(s) for s in (service.secrets or {}).values() if s}
+    run.secrets |= service.secret_texts
     run.left_behind = "Nothing was run."
     with recovery.requeued_after_outage(run, service.cluster), run.connect(access_of(service.cluster)) as gateways:
         run.confirm()

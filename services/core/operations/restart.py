@@ -35,7 +35,7 @@ def restart(run: Run) -> None:
     service = Service.objects.select_related("cluster", "version").get(pk=str(run.operation.subject_id))
     if service.state != ServiceState.PRESENT:
         raise service_uninstalled(service.name)
-    run.secrets |= {str(secret) for secret in (service.secrets or {}).values() if secret}
+    run.secrets |= service.secret_texts
     with recovery.requeued_after_outage(run, service.cluster), run.connect(access_of(service.cluster)) as gateways:
         run.confirm()
         has_release = ownership.check_owner(gateways.helm, service)

@@ -64,7 +64,7 @@ def uninstall(run: Run) -> None:
 def _secrets(service: Service) -> set[str]:
     """Return the secrets to redact; nothing else here needs them, so a lost key does not stop an uninstall."""
     try:
-        return {str(secret) for secret in (service.secrets or {}).values() if secret}
+        return service.secret_texts
     except CannotDecrypt:
         return set()
 
@@ -96,7 +96,7 @@ def _save_uninstalled(
         volumes.remove(service, {volume.name for volume in _saved_volumes(run)} - {volume.name for volume in kept})
         if is_deleted:
             service.volumes.all().delete()
-            Service.objects.filter(pk=service.pk).update(secrets_blob=None)
+            Service.objects.filter(pk=service.pk).update(secrets_blob=None, rendered_secrets_blob=None)
         _close_empty_stack(service)
 
 

@@ -193,7 +193,7 @@ def _remove_row(volume: Volume) -> None:
     service.data_kept = [claim for claim in service.data_kept if claim["name"] != volume.name]
     fields = ["data_kept"]
     if service.state == ServiceState.UNINSTALLED and not service.data_kept:
-        service.secrets_blob = None
-        fields.append("secrets_blob")
+        service.secrets_blob = service.rendered_secrets_blob = None
+        fields += ["secrets_blob", "rendered_secrets_blob"]
     service.save(update_fields=fields)
     volume.delete()

@@ -39,6 +39,7 @@ class Container:
     previous: ContainerRun | None = (
         None  # the run before the last restart; the latest run until the container starts again
     )
+    secret_names: tuple[str, ...] = ()  # the Secrets that its pod uses
 
     @property
     def place(self) -> tuple[str, str]:
@@ -82,6 +83,19 @@ def containers_of(pod: Raw, now: datetime) -> list[Container]:
     return found
 
 
+def _secret_names(pod: Raw) -> tuple[str, ...]:
+    """Return the names of the Secrets in a pod's environment and volumes."""
+    specs = [*mappings_at(pod, "spec", "containers"), *mappings_at(pod, "spec", "initContainers")]
+    volumes = mappings_at(pod, "spec", "volumes")
+    names = [
+        *(text_at(one, "valueFrom", "secretKeyRef", "name") for spec in specs for one in mappings_at(spec, "env")),
+        *(text_at(one, "secretRef", "name") for spec in specs for one in mappings_at(spec, "envFrom")),
+        *(text_at(volume, "secret", "secretName") for volume in volumes),
+        *(text_at(one, "secret", "name") for volume in volumes for one in mappings_at(volume, "projected", "sources")),
+    ]
+    return tuple(sorted(set(names) - {""}))
+
+
 def _crashed_recently(status: Raw, now: datetime) -> bool:
     """Return whether a container recently exited with an error; in a crash loop it runs again only briefly."""
     ended = mapping_at(status, "lastState", "terminated")
@@ -98,6 +112,7 @@ def _container(pod: Raw, name: str, status: Raw, is_failing: bool, cause: str) -
         previous = run  # it restarts immediately, and the node has removed the earlier run
     return Container(
         pod=name_of(pod),
+        secret_names=_secret_names(pod),
         name=name,
         state="running" if running else "ended" if ended else "waiting",
         reason=text_at(status, "state", "waiting", "reason") or text_at(ended, "reason"),

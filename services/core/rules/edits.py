@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import copy
 import json
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import dataclass, field
 from typing import Any
 
@@ -95,6 +95,14 @@ def changes(before: Intent, after: Intent) -> list[dict[str, Any]]:
             was, will = (MASK if intent.secrets.get(path) else None for intent in (before, after))
             found.append(_change("value", path, was, will, will is None))
     return found[:MOST_CHANGES]
+
+
+def with_masks(listed: Iterable[Mapping[str, Any]], paths: Iterable[str]) -> list[dict[str, Any]]:
+    """Return the changes with masks for the values at these paths, and for the lists that hold one."""
+    hidden = {path_of(keys[: count + 1]) for keys in map(keys_of, paths) for count in range(len(keys))}
+    return [
+        {**one, **{side: MASK for side in ("before", "after") if one["path"] in hidden and one[side]}} for one in listed
+    ]
 
 
 def _change(what: str, path: str, before: Any, after: Any, to_default: bool = False) -> dict[str, Any]:

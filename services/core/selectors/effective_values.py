@@ -2,15 +2,15 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from datetime import datetime
 from typing import Any
 
 from anywhere.operations.models import FINAL, Operation
 from catalog.models import Version
-from catalog.rules.values import MASK, merge, put
+from catalog.rules.values import MASK, MASKED, insert_secrets, merge
 from services.core.models import Revision, Service, Verdict
-from services.core.rules import server
+from services.core.rules import found_secrets, server
 
 APPLYING_KINDS = ("install", "change", "scale", "rollback", "retry")  # the operations that apply the desired state
 
@@ -81,17 +81,23 @@ def server_version(version: Version, plan: str, values: Mapping[str, Any]) -> st
     return server.server_version(version.definition, layers, version.app_version)
 
 
+def secrets_among(
+    version: Version, values: Mapping[str, Any], objects: Sequence[Mapping[str, Any]] = ()
+) -> list[found_secrets.Leaf]:
+    """Return the values that are secret although the schema does not mark them."""
+    return found_secrets.in_values(values, version.schema, version.definition, version.values, objects)
+
+
 def masked_values(service: Service) -> dict[str, Any]:
-    """Return the person's values, with a mask where a secret is kept."""
-    shown: Mapping[str, Any] = service.values
-    for path in service.secrets or {}:
-        shown = put(shown, path, {"$secret": True})
-    return dict(shown)
+    """Return the person's values, with a mask where a secret is kept.
+
+    The mask of a secret that the schema does not mark is text: clients know no secret there, and edit it as any value.
+    """
+    marked = service.version.secret_paths
+    masks = {path: dict(MASKED) if found_secrets.is_marked(path, marked) else MASK for path in service.secrets or {}}
+    return insert_secrets(service.values, masks)
 
 
 def masked_merged(service: Service) -> dict[str, Any]:
     """Return the merged values, with a mask where a secret is kept."""
-    shown: Mapping[str, Any] = merged_values(service)
-    for path in service.secrets or {}:
-        shown = put(shown, path, MASK)
-    return dict(shown)
+    return insert_secrets(merged_values(service), dict.fromkeys(service.secrets or {}, MASK))

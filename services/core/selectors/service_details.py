@@ -30,7 +30,8 @@ def with_related(rows: QuerySet[Service]) -> QuerySet[Service]:
         "organization", "cluster", "package__provider", "package__latest", "version", "operation",
         "operation__organization", "operation__requested_by", "requested_by", "stack", "channel__version", "staged",
     ).defer(
-        "objects_seen", "binding", "secrets_blob", "operation__input_blob", "version__readme", "version__icon",
+        "objects_seen", "binding", "secrets_blob", "rendered_secrets_blob",
+        "operation__input_blob", "version__readme", "version__icon",
         "version__schema", "version__values_yaml", "version__published", "package__latest__published",
         "package__latest__readme", "package__latest__icon",
         "package__latest__schema", "package__latest__values", "package__latest__values_yaml",
@@ -44,7 +45,7 @@ def with_measured(rows: QuerySet[Service]) -> QuerySet[Service]:
     """Return the rows with cluster, version and the objects that were seen last."""
     large = (f"version__{name}" for name in LARGE_FIELDS)
     return rows.select_related("organization", "cluster", "version").defer(
-        "binding", "secrets_blob", "cluster__inventory", *large
+        "binding", "secrets_blob", "rendered_secrets_blob", "cluster__inventory", *large
     )
 
 

@@ -2,12 +2,11 @@
 
 from __future__ import annotations
 
-import base64
-import binascii
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, field
 from typing import Any, NamedTuple
 
+from anywhere.kubernetes.objects import secret_entries
 from catalog.rules.chart_source import ChartSource
 from catalog.rules.values import keys_of, path_of, put
 
@@ -99,20 +98,10 @@ def secret_with(objects: Iterable[Object], value: Any) -> tuple[str, str]:
     """Return the name and key of the first Secret that contains this value, ("", "") when none does."""
     for obj in objects:
         if obj.get("kind") == "Secret":
-            for key, text in _data(obj).items():
+            for key, text in secret_entries(obj).items():
                 if text == value:
                     return str(obj["metadata"]["name"]), key
     return "", ""
-
-
-def _data(secret: Object) -> dict[str, Any]:
-    found = dict(secret.get("stringData") or {})
-    for key, text in (secret.get("data") or {}).items():
-        try:
-            found.setdefault(key, base64.b64decode(str(text), validate=True).decode())
-        except (binascii.Error, UnicodeDecodeError):
-            continue
-    return found
 
 
 def differences(with_secrets: Iterable[Object], without_secrets: Iterable[Object]) -> list[Ignored]:

@@ -19,6 +19,7 @@ from anywhere.lib.times import format_time, second_prefix
 from services.core.live.pods import LogTarget, ServicePods
 from services.core.rules.containers import Container, ContainerRun
 from services.logs import errors
+from services.logs.live.pod_secrets import PodSecrets
 from services.logs.live.stalls import Stalled, until_stalled
 from services.logs.rules.cursor import Cursor, Position
 from services.logs.rules.lines import Line, LineFilter, Log, LogSource, split_time
@@ -83,6 +84,7 @@ class LogReader:
         self.most = most  # characters buffered for a reader that is slower than the logs
         self.pods = ServicePods(stream, target.service)
         self._secrets = target.secrets
+        self._pod_secrets = PodSecrets(stream, target.service.namespace)
         self._since = cursor.since if cursor else wanted.since
         self._limit = 0 if cursor else wanted.limit
         self._given = {run: at.copy() for run, at in cursor.positions.items()} if cursor else {}
@@ -203,7 +205,8 @@ class LogReader:
         """Yield the lines of a run that were not read yet."""
         if run.id not in self._logs:
             source = LogSource(one.pod, one.name, run.id)
-            new = Log(source, self._secrets, self._given.get(run.id))
+            secrets = {*self._secrets, *await self._pod_secrets.texts(one.secret_names)}
+            new = Log(source, secrets, self._given.get(run.id))
             new.succeed(log for log in self._logs.values() if log.source[:2] == one.place)
             self._logs[run.id] = new
         log = self._logs[run.id]

@@ -25,7 +25,10 @@ from services.rollouts.rules import progress, shares, windows
 from services.rollouts.rules.outcomes import STOPPED, UpgradeObservation, UpgradeOutcome, assess
 from services.rollouts.rules.progress import NextStep
 
-LARGE = tuple(f"service__{name}" for name in ("values", "secrets_blob", "objects_seen", "binding", "data_kept"))
+LARGE = tuple(
+    f"service__{name}"
+    for name in ("values", "secrets_blob", "rendered_secrets_blob", "objects_seen", "binding", "data_kept")
+)
 
 
 def unfinished() -> list[UUID]:

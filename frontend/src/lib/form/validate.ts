@@ -114,6 +114,10 @@ function message(unit: OutputUnit, schema: Schema): string {
   }
 }
 
+/** Whether the value is the mask of a stored secret, which only the portal can validate. */
+const isHidden = (values: Values, path: string[]): boolean =>
+  path.reduce<unknown>((node, key) => (node as Record<string, unknown> | null | undefined)?.[key], values) === '••••'
+
 /** Every violation by dotted path; empty when the values are valid. */
 export function validateValues(schema: Schema, values: Values): FieldErrors {
   const errors: FieldErrors = {}
@@ -126,12 +130,14 @@ export function validateValues(schema: Schema, values: Values): FieldErrors {
     // An invalid property name is reported once, on its parent.
     if (quiet.has(unit.keyword) || unit.keywordLocation.includes('/propertyNames/')) continue
     const path = pointer(unit.instanceLocation)
+    if (isHidden(values, path)) continue
     if (unit.keyword === 'required') {
       const missing = /required property "([^"]+)"/.exec(unit.error)?.[1]
       add(missing ? [...path, missing] : path, formTexts.missing)
     } else add(path, message(unit, schemaAt(schema, path)))
   }
-  if (!result.valid && Object.keys(errors).length === 0) add([], formTexts.wrongCombination)
+  const hasHidden = result.errors.some((unit) => isHidden(values, pointer(unit.instanceLocation)))
+  if (!result.valid && !hasHidden && Object.keys(errors).length === 0) add([], formTexts.wrongCombination)
   return errors
 }
 

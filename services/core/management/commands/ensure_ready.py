@@ -17,6 +17,7 @@ from anywhere.lib import env
 from anywhere.lib.encryption import CannotDecrypt
 from catalog.publishing.actions import publish_bundled, publish_bundled_stacks
 from services.core.models import Service
+from services.core.operations import stored_secrets
 
 
 def check_keys() -> None:
@@ -65,6 +66,7 @@ class Command(BaseCommand):
             call_command("migrate", interactive=False, verbosity=1, stdout=self.stderr)
         if not env.flag("ANYWHERE_ACCEPT_LOST_KEYS"):
             check_keys()
+        stored_secrets.hide_named_values()
         user, created = ensure_first_administrator(email, password)
         self._publish(charts)
         self.stdout.write(json.dumps({"administrator_created": created, "email": user.email}))

@@ -1,0 +1,83 @@
+"""Which values are secret although no schema says so, and which only look like it."""
+
+import time
+
+import pytest
+
+from catalog.rules.values import MASK, move_secrets
+from services.core.rules.found_secrets import after_edit, in_objects, in_values
+
+
+def paths(values, objects=(), definition=None, schema=None):
+    return [leaf.path for leaf in in_values(values, schema or {}, definition or {"derived": True}, {}, objects)]
+
+
+def secret(**entries):
+    return {"kind": "Secret", "metadata": {"name": "app"}, "stringData": entries}
+
+
+@pytest.mark.parametrize(
+    "name",
+    [
+        "DB_PASS",
+        "PGPASSWORD",
+        "bindpw",
+        "SECRET_KEY_BASE",
+        "AWS_SECRET_ACCESS_KEY",
+        "jwtSecret",
+        "apikey",
+        "SENTRY_DSN",
+    ],
+)
+def test_a_name_makes_a_secret_in_a_map_and_in_a_list(name):
+    assert paths({"a": {name: "swordfish"}, "b": [{"name": name, "value": "swordfish"}]}) == [f"a.{name}", "b.0.value"]
+
+
+@pytest.mark.parametrize(
+    "values",
+    [
+        {"existingSecret": "db", "secretName": "db", "tlsSecret": "db", "imagePullSecrets": ["db"]},
+        {"env": [{"name": "DB_PASSWORD", "valueFrom": {"secretKeyRef": {"name": "db", "key": "password"}}}]},
+        {"env": {"PASSWORD_FILE": "/run/db", "ALLOW_EMPTY_PASSWORD": "yes", "TOKEN": "$(OTHER)", "MAX_TOKEN": 4096}},
+        {"secretKeys": {"adminPasswordKey": "admin"}, "tolerations": [{"key": "gpu", "value": "a100"}]},
+        {"url": "postgres://app@db:5432/app", "other": "postgres://app:${PASSWORD}@db", "file": "token: /run/token"},
+    ],
+)
+def test_references_and_settings_stay_visible(values):
+    assert paths(values) == []
+
+
+def test_names_and_settings_stay_visible_in_a_secret():
+    values = {"user": "shopkeeper", "target": "db.example.org", "level": "warning", "code": "x7-k2-p9-q4"}
+    objects = [secret(user="shopkeeper", host="db.example.org", file="level: warning\ncode: x7-k2-p9-q4")]
+    assert paths(values, objects) == ["code"]
+
+
+def test_a_package_decides_for_the_fields_of_its_schema_and_for_what_the_portal_reads():
+    schema = {"properties": {"token": {}, "extra": {"additionalProperties": {}}}}
+    values = {"token": "abcd", "extra": {"token": "abcd"}, "shared": {"secret": "abcd"}}
+    assert paths(values, definition={"domain": {"secret": "shared.secret"}}, schema=schema) == ["extra.token"]
+
+
+def test_only_the_secret_parts_of_a_secret_are_masked_in_logs():
+    entries = {"username": "postgres", "port": "5432", "password": "abcd", "uri": "amqp://app:p%40ss@queue/"}
+    assert in_objects([secret(**entries, file="a: true\nb: false", other="x7-k2-p9-q4")]) == {
+        "abcd", "p%40ss", "p@ss", "x7-k2-p9-q4",
+    }  # fmt: skip
+
+
+def test_a_secret_that_is_left_out_stays_unless_its_entry_takes_another_value():
+    kept = {"url": "one", "env.0.value": "two", "env.1.value": "three", "gone.token": "four"}
+    values = {"env": [{"name": "A"}, {"name": "B", "valueFrom": {}}], "gone": None}
+    assert after_edit(values, kept) == (values, {"url": "one", "env.0.value": "two"}, [])
+
+
+def test_masks_that_cannot_be_told_apart_keep_no_secret_when_one_is_removed():
+    assert move_secrets({"args.0": "one", "args.1": "two"}, {"args": [MASK, MASK]}, {"args": [MASK]}) == {}
+
+
+@pytest.mark.parametrize("part", ["a", "A", "://a:", "password", "password ", "Bearer a", "eyJ", "/a", "a:", "{{"])
+def test_a_long_value_is_searched_in_linear_time(part):
+    began = time.process_time()
+    paths({"a": part * 100_000}, [secret(a=part * 100_000)])
+    assert time.process_time() - began < 5
