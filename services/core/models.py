@@ -172,7 +172,7 @@ class Service(Row):
     @property
     def secret_texts(self) -> set[str]:
         """Return the texts to mask in whatever the service or its cluster says."""
-        return found_secrets.texts_of((self.secrets or {}).values()) | set(self.rendered_secrets or ())
+        return found_secrets.texts_of([*(self.secrets or {}).values(), *(self.rendered_secrets or ())])
 
 
 class Volume(Row):

@@ -202,12 +202,10 @@ def assert_hidden(app: Service) -> dict[str, str]:
 
 
 def test_no_planted_secret_can_be_read(app, practice, caplog):
-    viewer = person(app.organization, 10)
-    plan = viewer.post(
-        f"/api/v1/services/{app.pk}/plan/", {"values": planted(2) | {"extra": {"NEW": f"{MARK}-new"}}}, format="json"
-    )
+    viewer, values = person(app.organization, 10), put(planted(2), "extra.NEW", f"{MARK}-new")
+    plan = viewer.post(f"/api/v1/services/{app.pk}/plan/", {"values": values}, format="json")
     assert "ConfigMap" in str(finish(Operation.objects.get(pk=plan.json()["id"])).result["changes"])
-    applied(practice, change(app, planted(2) | {"extra": {"NEW": f"{MARK}-new"}}))
+    applied(practice, change(app, values))
     app.refresh_from_db()
     let_the_cluster_tell(app, marks(2))
     practice.make("/api/v1/namespaces/app/secrets", {"metadata": {"name": "own"}, "stringData": {"token": PRINTED}})

@@ -5,7 +5,7 @@ from __future__ import annotations
 import json
 import re
 from base64 import b64encode
-from collections.abc import Iterable, Mapping
+from collections.abc import Callable, Iterable, Mapping
 from typing import Any, NamedTuple
 from urllib.parse import quote, unquote
 
@@ -22,12 +22,43 @@ class _Rule(NamedTuple):
 
     hints: tuple[str, ...]  # in lowercase
     pattern: re.Pattern[str]
-    replacement: str
+    replacement: str | Callable[[re.Match[str]], str]
+
+
+def _after_name(found: re.Match[str]) -> str:
+    """Mask what follows `password=`, but not the rest of a sentence such as "cannot refresh token: expired"."""
+    head, name, _, word = found.groups()
+    if word.lower() in ("null", "true", "false"):
+        return found[0]
+    if head == f"{name}: " and _PLAIN_WORD.fullmatch(word):
+        before = found.string[max(0, found.start() - 80) : found.start()]
+        goes_on = found.string.startswith(" ", found.end()) or word.endswith(":")
+        is_cause = goes_on and name.lower() in ("secret", "token") and _FAILURE.search(before)
+        if is_cause or word.lower().rstrip(".:") in _CAUSES:
+            return found[0]
+    return head + MASK
+
+
+def _after_scheme(found: re.Match[str]) -> str:
+    """Mask the credentials of an Authorization header, but not "basic authentication"."""
+    scheme, word = found.groups()
+    is_word = word.lower().rstrip(".") in _CAUSES or (scheme.lower() == "basic" and _PLAIN_WORD.fullmatch(word))
+    return found[0] if is_word else f"{scheme} {MASK}"
 
 
 _JWT = r"(?:(?<![A-Za-z0-9_-])|(?<=%[0-9A-Fa-f]{2}))eyJ[A-Za-z0-9_-]{10,}\.[A-Za-z0-9_-]{10,}\.[A-Za-z0-9_-]*"
 _KEY = r"(?s)-----BEGIN [A-Z ]*PRIVATE KEY-----.*?(-----END [A-Z ]*PRIVATE KEY-----|\Z)"
-_NAMED = r"(?i)((?:password|passwd|secret|token|api[-_]?key)[\"']?\s*[:=]\s*[\"']?)([^\s\"',;&}{]+)"
+_NAMED = (
+    r"(?i)((password|passwd|secret|token|api[-_]?key)(?:\\?[\"'])?\s*[:=]\s*(?:\\?([\"']))?)"
+    r"((?(3)(?:[^\"'\n]{1,200}?(?=\\?\3)|[^\s\"',;&}{]+)|[^\s\"',;&}{]+))"
+)
+_SCHEME = r"(?i)\b(bearer|basic)\s+([a-z0-9._~+/=-]{8,})"
+_PLAIN_WORD = re.compile(r"[A-Za-z][a-z]{0,19}[.:]?")
+_FAILURE = re.compile(r"(?i)\b(cannot|can't|could not|couldn't|unable|fail\w*|error|invalid|missing)\b.* \Z")
+_CAUSES = frozenset(  # words that say what is the matter with a secret
+    "expired invalid missing required forbidden unauthorized denied revoked malformed incorrect wrong empty unset not "
+    "no none null true false failed error permission authentication authorization credentials".split()
+)
 _URL_PASSWORD = r"(://[^\s/:@]*:)([^\s/\"]+)@"
 _EMBEDDED = tuple(  # in a value or a file, where the last group is the secret
     re.compile(pattern)
@@ -46,10 +77,10 @@ _EMBEDDED = tuple(  # in a value or a file, where the last group is the secret
 # Each pattern starts at few positions or reads a bounded length there, so that a long line without spaces is still
 # scanned in linear time.
 _RULES = (
-    _Rule(("bearer", "basic"), re.compile(r"(?i)\b(bearer|basic)\s+[a-z0-9._~+/=-]{8,}"), rf"\1 {MASK}"),
+    _Rule(("bearer", "basic"), re.compile(_SCHEME), _after_scheme),
     _Rule(("eyj",), re.compile(_JWT), MASK),
     _Rule(("private key",), re.compile(_KEY), MASK),
-    _Rule(_NAMES, re.compile(_NAMED), rf"\1{MASK}"),
+    _Rule(_NAMES, re.compile(_NAMED), _after_name),
     _Rule(("@",), re.compile(_URL_PASSWORD), rf"\1{MASK}@"),
     _Rule(("/join/",), re.compile(r"(/join/)[A-Za-z0-9_-]+"), rf"\1{MASK}"),
 )

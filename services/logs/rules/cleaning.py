@@ -11,7 +11,8 @@ LONGEST_SECRET = 64 * 1024  # characters; a longer secret is masked only line by
 SHORTEST_PART = 8  # minimum length for masking one line of a multi-line secret
 KEY_LINES = 100  # maximum lines of a private key
 
-_COLOUR = re.compile(r"\x1b\[[0-9;:]*m")
+_SEQUENCE = re.compile(r"\x1b(?:\[[0-?]*[ -/]*[@-~]|\][^\x07\x1b]{0,2000}(?:\x07|\x1b\\)|[()][0-9A-B]|[78=>])")
+_LINE_START = re.compile(r"\x1b\[[01]?G")  # as a carriage return
 _UNSAFE = re.compile("[\x00-\x08\x0a-\x1f\x7f-\x9f\u200b-\u200f\u2028-\u202e\u2066-\u2069]")
 _KEY_BEGINS, _KEY_ENDS = re.compile("-----BEGIN [A-Z ]*PRIVATE KEY-----"), "-----END "
 
@@ -39,9 +40,9 @@ class Cleaner:
         return texts
 
     def clean(self, text: str) -> str:
-        """Return the next line without secrets and colours, other control characters made visible."""
+        """Return the next line without secrets and escape sequences, other control characters made visible."""
         if not text.isprintable():
-            text = _UNSAFE.sub(_visible, _COLOUR.sub("", text.removesuffix("\r")))
+            text = _UNSAFE.sub(_visible, _last_drawn(text))
         for form in self._forms:
             text = text.replace(form, redact.MASK)
         if self._key_lines_left:
@@ -51,6 +52,18 @@ class Cleaner:
         if begun is not None and _KEY_ENDS not in text[begun.end() :]:
             self._key_lines_left = KEY_LINES
         return redact.text(text, limit=2 * len(text) + 100)  # a mask may be longer than what it hides
+
+
+def _last_drawn(text: str) -> str:
+    """Return a line without escape sequences; of one that is redrawn, as a progress bar is, only the last state.
+
+    A single carriage return is no sign of that, and must not hide what precedes it.
+    """
+    text = _LINE_START.sub("\r", text).rstrip("\r")
+    states = _SEQUENCE.sub("", text).split("\r")
+    if len(states) > 2 or not states[0] or "\r\x1b[K" in text or "\x1b[2K" in text:
+        return next((state.rstrip("\b") for state in reversed(states) if state.strip(" \b")), "")
+    return "\r".join(states)
 
 
 def _parts(secret: str) -> list[str]:

@@ -17,6 +17,7 @@ LONGEST = 16 * 1024  # per line; the excess is counted but not stored
 _END_SLACK = timedelta(seconds=2)  # the end is reported in whole seconds, and the last line may be written after it
 _REMOVED = "unable to retrieve container logs for "  # what a kubelet sends in place of the log, with status 200
 _TIME = 31  # bytes of the timestamp that the node writes before the text
+_STATES = 3  # kept of a redrawn line: the last ones may only erase it
 _FRACTION = re.compile(r"[^.]*\.(\d+)")
 
 
@@ -49,11 +50,17 @@ class LineCutter:
     def feed(self, chunk: bytes) -> list[tuple[bytes, int]]:
         """Return the lines that end in the chunk, each with the number of its bytes that were left out."""
         first, *more = chunk.split(b"\n")
-        most, available = self.most, self.most - len(self._rest)
-        lines = [(self._rest + first[:available], self._left_out + max(0, len(first) - available))]
-        lines += [(part, 0) if len(part) <= most else (part[:most], len(part) - most) for part in more]
+        lines = [self._fitted(self._rest + first, self._left_out)]
+        lines += [(part, 0) if len(part) <= self.most else self._fitted(part, 0) for part in more]
         self._rest, self._left_out = lines.pop()
         return lines
+
+    def _fitted(self, line: bytes, left_out: int) -> tuple[bytes, int]:
+        """Return a line's beginning and the number of bytes left out; of a line that is redrawn, its last states."""
+        if len(line) > self.most and not left_out and line.count(b"\r") > _STATES:
+            time = line[: line.find(b" ", 0, 2 * _TIME) + 1].partition(b"\r")[0]
+            line = b"\r".join([time, *line.rsplit(b"\r", _STATES)[1:]])
+        return line[: self.most], left_out + max(0, len(line) - self.most)
 
     @property
     def has_rest(self) -> bool:

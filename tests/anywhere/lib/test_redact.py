@@ -24,11 +24,36 @@ PEM = "-----BEGIN RSA PRIVATE KEY-----\nMIIcanary\n-----END RSA PRIVATE KEY-----
         "API_KEY=canary",
         "postgres://app:canary@host/db",
         "client_secret: canary",
+        "redis://:canary@host",
+        "amqp://app:a@canary@host",
+        'password="two canary words" user=ann',
+        r'{"msg":"got {\"token\":\"canary\"}"}',
+        "generated the password: canary",
+        "invalid password: canary for ann",
+        "invalid token: canary",
+        "failed to use token: canary123 at noon",
+        "Authorization: Basic canaryQ2FuYXJ5",
     ],
 )
 def test_secret_patterns_are_redacted(text):
     assert "canary" not in redact.text(text)
     assert redact.MASK in redact.text(text)
+
+
+@pytest.mark.parametrize(
+    "text",
+    [
+        "could not renew token: expired yesterday",
+        "reading secret: forbidden",
+        'failed to get secret: secrets "db" not found',
+        "invalid token: signature is invalid",
+        "password: required",
+        "Basic configuration loaded, bearer authentication is off",
+        '{"token":null,"user":"ann"}',
+    ],
+)
+def test_the_cause_of_an_error_stays_readable(text):
+    assert redact.text(text) == text
 
 
 def test_known_secrets_are_redacted_everywhere():

@@ -86,7 +86,9 @@ def test_invalid_utf_8_is_replaced():
     ("text", "shown"),
     [
         ("\x1b[1;31mred\x1b[0m text", "red text"),
-        ("clear\x1b[2J\x1b]0;title\x07", "clear␛[2J␛]0;title␇"),
+        ("clear\x1b[2J\x1b]0;title\x07\x1b[?25l \x1b\x07", "clear ␛␇"),
+        ("\r 10%\r 20%\r100%\r    \r", "100%"),
+        ("one\x1b[2K\x1b[1Gtwo", "two"),
         ("10%\r20%\r\n", "10%␍20%"),
         ("a\tb", "a\tb"),
         ("x\u202egnp.exe \x9b \x7f", "x\\u202egnp.exe \\u009b \\u007f"),
@@ -110,6 +112,13 @@ def test_no_part_of_a_secret_is_left_where_a_line_is_cut(before):
     secret = "s" * 600 + "-" + "t" * 3000
     (found,) = read(f"{at(1)} {'x' * before}{secret}{'y' * 90_000}\n", secret)
     assert "ss" not in found.text and "tt" not in found.text
+
+
+@pytest.mark.parametrize("size", [7, 4096, 100_000])
+def test_a_long_progress_bar_shows_how_it_ended(size):
+    bar = "".join(f"\r\x1b[Kstep {number} of 3000" for number in range(3001))
+    found = read(f"{at(1)} {bar} no space left\n{at(2)} after it\n", size=size)
+    assert [(one.time, one.text) for one in found] == [(at(1), "step 3000 of 3000 no space left"), (at(2), "after it")]
 
 
 def test_a_secret_of_several_lines_is_masked_line_by_line():
@@ -162,6 +171,18 @@ def test_a_private_key_is_masked_in_chunks_that_look_plain():
         ("panic: runtime error", "error"),
         ("Error: no such file", "error"),
         ("WARN [Consumer] slow", "warning"),
+        ('{"msg":"no ERROR in ' + "x" * 200 + '","level":"info"}', "info"),
+        ('{"level":50,"msg":"INFO missing"}', "error"),
+        ('{"t":{"$date":"2026"},"s":"W","msg":"slow"}', "warning"),
+        ('time=x msg="ERROR with level=error" level=info', "info"),
+        ("I0131 12:00:00.000000       1 main.go:1] ERROR count is 0", "info"),
+        ("2026/01/31 12:00:00 [notice] 7#7: GET /ERROR", "info"),
+        ("2026-01-31T12:00:00Z\twarn\tcache\tERROR rate is high", "warning"),
+        ("2026-01-31T12:00:00Z 0 [Note] [MY-010] error: none", "info"),
+        ("1:M 31 Jan 2026 12:00:00.000 # Memory overcommit must be enabled", "warning"),
+        ("[W 2026-01-31 12:00:00.000 ServerApp] 404", "warning"),
+        ("fail: Microsoft.Hosting[0]", "error"),
+        ("12:00PM WRN slow", "warning"),
         ("TERRORIST INFORMATION", ""),
         ("the information about errors", ""),
         ("", ""),

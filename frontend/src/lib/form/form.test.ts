@@ -435,3 +435,9 @@ describe('secrets in the entries of lists', () => {
     expect(withoutSecrets(values, paths)).toEqual({ users: [{ name: 'ana' }, { name: 'ben' }] })
   })
 })
+
+test('the mask of a stored secret is not validated', () => {
+  const schema = { type: 'object', properties: { url: { type: 'string', pattern: '^postgres://' } } }
+  expect(validateValues(schema, { url: '••••' })).toEqual({})
+  expect(Object.keys(validateValues(schema, { url: 'other' }))).toEqual(['url'])
+})
