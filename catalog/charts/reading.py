@@ -14,7 +14,7 @@ from typing import Any
 
 from anywhere.clusters.gateways import open_cluster
 from anywhere.helm import release_size
-from anywhere.helm.errors import InvalidChart, RefusedByChart
+from anywhere.helm.errors import InvalidChart, PortalBusy, RefusedByChart
 from anywhere.helm.gateway import Explanation, HelmGateway, ReleaseRequest
 from anywhere.helm.render import uses_lookup
 from anywhere.kubernetes.access import ClusterAccess
@@ -199,15 +199,27 @@ def _schema(
     raw = archive.files.get("values.schema.json")
     if raw is None:
         return with_form(derived_form.schema_of(whole)), []
-    try:
-        schema = json.loads(raw)
-        check_schema(schema)
-    except (ValueError, RecursionError) as exc:  # InvalidSchema is a ValueError
-        reason = str(exc) if isinstance(exc, InvalidSchema) else "It is not JSON."
+    if reason := _schema_problem(raw):
         if has_definition:
-            raise ArchiveRefused("chart.schema", f"values.schema.json cannot be used: {reason}") from None
+            raise ArchiveRefused("chart.schema", f"values.schema.json cannot be used: {reason}")
         return with_form(derived_form.schema_of(whole)), [f"values.schema.json is not used: {reason}"]
+    schema = json.loads(raw)
     return (schema if has_definition else with_form(schema)), []
+
+
+def _schema_problem(raw: bytes) -> str:
+    try:
+        check_schema(json.loads(raw))
+    except (ValueError, RecursionError) as exc:  # InvalidSchema is a ValueError
+        return str(exc) if isinstance(exc, InvalidSchema) else "It is not JSON."
+    return ""
+
+
+@lru_cache(1024)
+def why_schema_is_unused(path: Path) -> str:
+    """Return why the values.schema.json of a cached chart is not used; "" if it is, or if there is none."""
+    raw = archives.scan(path.read_bytes()).files.get("values.schema.json")
+    return "" if raw is None else _schema_problem(raw)
 
 
 def _questions(archive: ChartFiles) -> list[dict[str, Any]]:
@@ -245,6 +257,8 @@ def _rendering(path: Path, values: Mapping[str, Any]) -> Iterator[tuple[HelmGate
     try:
         with open_cluster(NO_CLUSTER) as gateways:
             yield gateways.helm, request
+    except PortalBusy:
+        raise
     except GatewayError as exc:
         place = f"{exc.place}: " if isinstance(exc, InvalidChart) and exc.place else ""
         raise InvalidPackage(

@@ -18331,6 +18331,10 @@ components:
           type: boolean
           default: false
           description: Only remove the entry, and leave everything in the cluster.
+        skip_hooks:
+          type: boolean
+          description: 'Run no hook of the chart: what it would save or clean up is
+            not done.'
       additionalProperties: false
     Update:
       type: object

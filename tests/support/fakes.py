@@ -509,7 +509,15 @@ class FakeHelm:
         values = self.cluster.release_values[namespace, name, revision]
         return self._store(name, namespace, objects, values, f"Rollback to {revision}")
 
-    def uninstall(self, name: str, namespace: str, *, keep_history: bool = False, timeout_seconds: int = 120) -> bool:
+    def uninstall(
+        self,
+        name: str,
+        namespace: str,
+        *,
+        keep_history: bool = False,
+        no_hooks: bool = False,
+        timeout_seconds: int = 120,
+    ) -> bool:
         """Delete a release's objects, except those its manifest marks as kept; return whether it existed.
 
         Claims created from volume claim templates are not part of the manifest.

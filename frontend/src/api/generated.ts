@@ -6375,6 +6375,8 @@ export interface components {
              * @default false
              */
             forget?: boolean;
+            /** @description Run no hook of the chart: what it would save or clean up is not done. */
+            skip_hooks?: boolean;
         };
         /** @description A newer version. */
         Update: {

@@ -7,7 +7,7 @@ import { useMe } from './session'
 import { invalidateSubject } from './subjects'
 
 /** The optional remedies for retrying a service. */
-const RETRY_WAYS = ['adopt', 'recreate_jobs', 'skip_hooks'] as const
+const RETRY_WAYS = ['adopt', 'recreate_jobs', 'skip_hooks', 'uninstall_without_hooks'] as const
 export type RetryAction = (typeof RETRY_WAYS)[number]
 
 export function isRetryAction(action: string): action is RetryAction {
@@ -40,6 +40,8 @@ export function useRetry({ subject: { type, id }, generation }: Pick<Operation, 
   const path = { id: id ?? '' }
   return useMutation({
     mutationFn: ({ way, newer, hookTimeout = '' }: RetryChoice) => {
+      if (way === 'uninstall_without_hooks')
+        return api.post('/services/{id}/uninstall/', { path, body: { skip_hooks: true }, seen: newer ?? generation })
       const body = { ...(way && { ways: [way] }), ...hookTimeoutBody(hookTimeout) }
       const send = (seen: number | null) =>
         type === 'stack'

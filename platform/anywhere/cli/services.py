@@ -358,6 +358,9 @@ def uninstall(
     forget: Annotated[
         bool, typer.Option("--forget", help="Only remove the entry; leave everything in the cluster.")
     ] = False,
+    skip_hooks: Annotated[
+        bool, typer.Option("--skip-hooks", help="Run no hook of the chart: what it would save or clean up is not done.")
+    ] = False,
     dry_run: Annotated[bool, typer.Option("--dry-run", help="Only show what would be deleted and kept.")] = False,
     wait: WaitForEnd = False,
     timeout: Timeout = 900,
@@ -372,5 +375,6 @@ def uninstall(
     body = {"delete_data": delete_data, "confirm": confirm} if delete_data else {}
     body |= {"force": True} if force else {}
     body |= {"forget": True} if forget else {}
+    body |= {"skip_hooks": True} if skip_hooks else {}
     done = f"{service['name']} is {'removed from the portal' if forget else 'uninstalled'}."
     return output.follow(client, client.act(service, "uninstall", body), wait, timeout, done)

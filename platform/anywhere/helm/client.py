@@ -268,11 +268,21 @@ class HelmClient:
         run_coroutine(command.rollback(name, int(revision), namespace=namespace, timeout=f"{timeout_seconds}s"))
         return self._existing_release(name, namespace)
 
-    def uninstall(self, name: str, namespace: str, *, keep_history: bool = False, timeout_seconds: int = 120) -> bool:
+    def uninstall(
+        self,
+        name: str,
+        namespace: str,
+        *,
+        keep_history: bool = False,
+        no_hooks: bool = False,
+        timeout_seconds: int = 120,
+    ) -> bool:
         """Return whether there was a release."""
         check_names(name, namespace)
         command = self._command(online=True, seconds=timeout_seconds + SPARE_SECONDS)
-        work = command.uninstall(name, namespace=namespace, keep_history=keep_history, timeout=f"{timeout_seconds}s")
+        work = command.uninstall(
+            name, namespace=namespace, keep_history=keep_history, no_hooks=no_hooks, timeout=f"{timeout_seconds}s"
+        )
         try:
             run_coroutine(work)
         except NotFound as error:

@@ -27,6 +27,16 @@ class ChartTooHeavy(InvalidChart):
     whose = "package"
 
 
+class PortalBusy(GatewayError):
+    """Helm ran out of time before it had used the CPU time that a chart may take."""
+
+    code = "portal.busy"
+    http_status = 503
+    title = "The portal is too busy to render the chart"
+    whose = "ours"
+    retryable = True
+
+
 class InvalidName(GatewayError):
     """The release name, namespace or chart path is not valid for Helm."""
 

@@ -129,7 +129,15 @@ class HelmGateway(Protocol):
         """Return the new revision, a copy of an older one."""
         ...
 
-    def uninstall(self, name: str, namespace: str, *, keep_history: bool = False, timeout_seconds: int = 120) -> bool:
+    def uninstall(
+        self,
+        name: str,
+        namespace: str,
+        *,
+        keep_history: bool = False,
+        no_hooks: bool = False,
+        timeout_seconds: int = 120,
+    ) -> bool:
         """Return True when the release is being removed, False when there was none."""
         ...
 

@@ -15,7 +15,7 @@ from django.conf import settings
 
 from anywhere.helm import process, storage
 from anywhere.helm.command import HelmCommand, run_coroutine
-from anywhere.helm.errors import ChartTooHeavy, InvalidChart, InvalidName
+from anywhere.helm.errors import ChartTooHeavy, InvalidChart, InvalidName, PortalBusy
 from anywhere.helm.gateway import Explanation, ReleaseRequest
 from anywhere.helm.install_order import install_order
 from anywhere.kubernetes.errors import Forbidden, GatewayError, Stopped, TlsFailed, Unauthorized, Unreachable
@@ -127,7 +127,10 @@ def _faults_of_charts(server: bool = False) -> Iterator[None]:
     except GatewayError as error:
         if isinstance(error, Stopped | InvalidChart) or server and isinstance(error, CLUSTER_ERRORS):
             raise
-        if error.code in ("helm.killed", "helm.over_limit", "cluster.timed_out", "cluster.too_large"):
+        if error.code == "cluster.timed_out":  # a chart that keeps Helm working reaches the CPU limit first
+            slow = "The portal's machine is busy" + (", or the cluster answers slowly" if server else "")
+            raise PortalBusy(f"Helm did not render the chart in time. {slow}.") from error
+        if error.code in ("helm.killed", "helm.over_limit", "cluster.too_large"):
             detail = "Rendering this chart exceeds the time or memory limit."
             raise ChartTooHeavy(detail) from error
         raise InvalidChart(error.detail, code=error.code if error.code.startswith("chart.") else None) from error

@@ -48,7 +48,7 @@ class KubernetesClient:
         self.access = access
         self.cancelled = cancelled
         self.transport = Transport(access, cancelled)
-        self.discovery = Discovery(self.transport.key, lambda path, accept: self.request("GET", path, accept=accept))
+        self.discovery = Discovery(lambda path, accept: self.request("GET", path, accept=accept))
 
     def __enter__(self) -> Self:
         return self

@@ -1,16 +1,13 @@
-"""API discovery: the kinds that a cluster serves and their URL paths, cached for some minutes."""
+"""API discovery: the kinds that a cluster serves and their URL paths."""
 
 from __future__ import annotations
 
-import threading
-import time
 from collections.abc import Callable, Mapping
 from typing import Any
 
 from anywhere.kubernetes.errors import GatewayError, NotFound
 from anywhere.kubernetes.kinds import RESOURCES, Resource
 
-KEEP_SECONDS = 600.0
 _AGGREGATED = (
     "application/json;g=apidiscovery.k8s.io;v=v2;as=APIGroupDiscoveryList,"
     "application/json;g=apidiscovery.k8s.io;v=v2beta1;as=APIGroupDiscoveryList,application/json"
@@ -19,15 +16,11 @@ _AGGREGATED = (
 Table = dict[tuple[str, str], Resource]
 Fetch = Callable[[str, str], Any]
 
-_lock = threading.Lock()
-_kept: dict[str, tuple[float, Table]] = {}
-
 
 class Discovery:
     """The kinds of one cluster. `fetch(path, accept)` gives decoded JSON."""
 
-    def __init__(self, key: str, fetch: Fetch) -> None:
-        self.key = key
+    def __init__(self, fetch: Fetch) -> None:
         self.fetch = fetch
         self._groups: dict[str, Table] = {}
 
@@ -53,15 +46,14 @@ class Discovery:
             raise NotFound(f"The cluster does not know {api_version}.", code="cluster.unknown_kind") from exc
 
     def api_versions(self) -> list[str]:
-        """Return "group/version" and "group/version/Kind" of everything the cluster knows, sorted."""
+        """Return "group/version" and "group/version/Kind" of everything the cluster knows, sorted.
+
+        It is read each time: charts render other objects as soon as a kind is added, and Helm has no cache either.
+        """
         table = self._all()
         return sorted({version for version, _ in table} | {f"{version}/{kind}" for version, kind in table})
 
     def _all(self) -> Table:
-        with _lock:
-            kept = _kept.get(self.key)
-        if kept and time.monotonic() - kept[0] < KEEP_SECONDS:
-            return kept[1]
         table: Table = {}
         for root in ("/api", "/apis"):
             answer = self.fetch(root, _AGGREGATED)
@@ -69,11 +61,6 @@ class Discovery:
                 table |= _read_aggregated(answer)
             else:
                 table |= self._by_group(root, answer)
-        with _lock:
-            now = time.monotonic()
-            for key in [key for key, (since, _) in _kept.items() if now - since >= KEEP_SECONDS]:
-                del _kept[key]  # for example, entries of a previous token
-            _kept[self.key] = (now, table)
         return table
 
     def _by_group(self, root: str, answer: Any) -> Table:

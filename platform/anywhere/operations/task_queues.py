@@ -43,6 +43,7 @@ OF_TASK = {
     "clusters.upgrade_agents": OUTBOUND,
     "services.evaluate_alert_rules_of": OUTBOUND,
     "services.refresh_bindings": OUTBOUND,
+    "services.examine_releases": OUTBOUND,
     "catalog.refresh_due_repositories": REPOSITORIES,
 }
 

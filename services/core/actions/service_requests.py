@@ -251,7 +251,14 @@ def request_retry(service: Service, user: User, ways: Sequence[str] = (), hook_s
 
 @transaction.atomic
 def request_uninstall(
-    service: Service, user: User, *, delete_data: bool, confirm: str, force: bool = False, forget: bool = False
+    service: Service,
+    user: User,
+    *,
+    delete_data: bool,
+    confirm: str,
+    force: bool = False,
+    forget: bool = False,
+    skip_hooks: bool = False,
 ) -> Operation:
     """Return the uninstall operation; deleting the data requires the name as confirmation (ConfirmationMissing).
 
@@ -266,7 +273,8 @@ def request_uninstall(
     if forget:
         return start_operation(row, user, "uninstall", "Remove the entry only", {"forget": True})
     summary = "Uninstall and delete the data" if delete_data else "Uninstall"
-    return start_operation(row, user, "uninstall", summary, {"delete_data": delete_data})
+    summary += ", without hooks" if skip_hooks else ""
+    return start_operation(row, user, "uninstall", summary, {"delete_data": delete_data, "skip_hooks": skip_hooks})
 
 
 def request_preflight(

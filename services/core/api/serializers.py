@@ -450,6 +450,9 @@ class UninstallIn(In):
     forget = serializers.BooleanField(
         required=False, default=False, help_text="Only remove the entry, and leave everything in the cluster."
     )
+    skip_hooks = serializers.BooleanField(
+        required=False, help_text="Run no hook of the chart: what it would save or clean up is not done."
+    )
 
 
 class RemovalItemOut(Out):

@@ -355,3 +355,15 @@ class LookupForbidden(InvalidChart):
 def lookup_forbidden(why: str) -> LookupForbidden:
     """Return the error of a chart whose `lookup` the cluster refuses."""
     return LookupForbidden(f"The chart looks up an object that the credential may not read: {why}")
+
+
+def delete_hook_failed(name: str, message: str) -> OperationFailed:
+    """Return the failure of a hook that the chart runs on uninstall, with the way past it."""
+    again = {"action": "uninstall", "title": "Uninstall again", "detail": "Runs the hook once more."}
+    without = {
+        "action": "uninstall_without_hooks", "title": "Uninstall without hooks",
+        "detail": "What the hook would save or clean up is not done, so something may be lost or left behind. "
+        f"Volumes are kept. In a shell: anywhere services uninstall {name} --skip-hooks",
+    }  # fmt: skip
+    title = "A hook of the uninstall failed"
+    return OperationFailed(message, code="helm.hook_failed", title=title, whose="package", next=[again, without])

@@ -35,6 +35,7 @@ from services.core.operations import (
 )
 from services.core.operations.desired_release import DesiredRelease
 from services.core.operations.dry_run import MAX_CONNECTIONS, DryRunNamespace, in_namespace, is_object_error
+from services.core.operations.preflight import value_warnings
 from services.core.operations.rendering import may_differ_each_time, render
 from services.core.operations.uninstall_scope import applied_objects
 from services.core.operations.volume_expansion import HELM_FIELD_MANAGER, check_storage_classes
@@ -163,7 +164,7 @@ def compare(service: Service, after: DesiredRelease, gateways: Gateways) -> Comp
     if any(obj.get("kind") in ("Ingress", "HTTPRoute") for obj in fresh):
         network += domains.findings(after.version.definition, after.merged)
     answers += [_answer(finding) for finding in network if finding.level == "error"]
-    warned += [_answer(finding) for finding in network if finding.level == "warning"]
+    warned += [_answer(finding) for finding in (*network, *value_warnings(after)) if finding.level == "warning"]
     differing = {
         f"{obj.get('kind')} {obj['metadata'].get('name')}": places
         for obj in objects

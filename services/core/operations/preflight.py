@@ -15,14 +15,15 @@ from anywhere.clusters.rules import grants
 from anywhere.clusters.rules.findings import Finding
 from anywhere.clusters.selectors import portal_account
 from anywhere.helm import release_size
-from anywhere.helm.errors import InvalidChart
+from anywhere.helm.errors import InvalidChart, PortalBusy
 from anywhere.helm.gateway import ReleaseRequest
 from anywhere.helm.storage import CLAIM
-from anywhere.kubernetes.errors import Forbidden, GatewayError
+from anywhere.kubernetes.errors import Forbidden, GatewayError, Stopped
 from anywhere.kubernetes.gateway import KubernetesGateway, Object
 from anywhere.lib.log_context import ContextPool
 from anywhere.operations.registry import handler
 from anywhere.operations.run import Run
+from catalog.charts.reading import why_schema_is_unused
 from catalog.models import Version
 from catalog.rules.type_warnings import type_warnings
 from catalog.rules.typos import find_typos
@@ -132,12 +133,20 @@ def _remarks(wanted: DesiredRelease, objects: Sequence[Object], upgrade: bool = 
     """Return the findings of a release that do not depend on its cluster."""
     version = wanted.version
     found = [] if upgrade else domains.findings(version.definition, wanted.merged)
+    if version.definition.get("derived") and (lost := demands.without_volumes(objects)):
+        found.append(preflight_findings.data_not_stored(lost))
+    return [*value_warnings(wanted), *found]
+
+
+def value_warnings(wanted: DesiredRelease) -> list[Finding]:
+    """Return the doubts about values that validation has let pass."""
+    version, found = wanted.version, []
+    if version.definition.get("derived") and (why := why_schema_is_unused(wanted.chart)):
+        found.append(preflight_findings.schema_not_used(why))
     if unusual := list(type_warnings(version.schema, wanted.merged)):
         found.append(preflight_findings.values_unusual(unusual))
     if unknown := find_typos(version.schema, version.values, wanted.values):
         found.append(preflight_findings.values_unknown(unknown))
-    if version.definition.get("derived") and (lost := demands.without_volumes(objects)):
-        found.append(preflight_findings.data_not_stored(lost))
     return found
 
 
@@ -302,6 +311,10 @@ def _cluster_result(run: Run, cluster: Cluster, parts: Parts) -> dict[str, Any]:
         found, requests = _check_cluster(run, cluster, parts)
     except InvalidChart as exc:
         found = [_chart_refused(exc)]
+    except (PortalBusy, Stopped) as exc:
+        if exc.retryable and run.operation.attempt == 1:
+            raise
+        found = [preflight_findings.check_timed_out(exc.detail)]
     except GatewayError as exc:
         found = [preflight_findings.cluster_fault(exc.code, exc.title, exc.detail)]
     finally:

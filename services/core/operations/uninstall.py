@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Iterator, Sequence
 from contextlib import contextmanager
 from typing import Any
@@ -12,16 +13,26 @@ from anywhere.clusters.connection import access_of
 from anywhere.clusters.gateways import Gateways
 from anywhere.clusters.operations import inventory
 from anywhere.helm.storage import CLAIM
+from anywhere.kubernetes.errors import GatewayError
 from anywhere.kubernetes.gateway import Ref
 from anywhere.kubernetes.kinds import POD_KINDS
 from anywhere.lib.encryption import CannotDecrypt
 from anywhere.operations.registry import handler
 from anywhere.operations.run import Run
 from services.core.models import ReleaseState, Service, ServiceState, Stack, StackState, Verdict
-from services.core.operations import binding_copies, desired_release, ownership, recovery, uninstall_scope, volumes
+from services.core.operations import (
+    binding_copies,
+    desired_release,
+    failures,
+    ownership,
+    recovery,
+    uninstall_scope,
+    volumes,
+)
 from services.core.operations.uninstall_scope import ReleaseObject
 
 DELETION_SECONDS = 180
+_HOOK_FAILED = re.compile(r"resource .*not ready|(pre|post)-delete")  # an uninstall waits for nothing but its hooks
 STEPS = (("remove", "Uninstall the release"), ("gone", "Wait for deletion"), ("data", "Keep or delete volumes"))
 
 
@@ -49,7 +60,7 @@ def uninstall(run: Run) -> None:
                 _save_scope(run, gateways, service)
                 uninstall_scope.retain_volumes(gateways, service.name, service.namespace, _saved_volumes(run))
                 ownership.check_owner(gateways.helm, service)
-                gateways.helm.uninstall(service.name, service.namespace)
+                _uninstall_release(run, gateways, service)
         with run.step("gone"):
             _wait_until_deleted(run, gateways, _saved_workloads(run, service), "gone")
             binding_copies.delete_unused(gateways, service, is_leaving=True)
@@ -59,6 +70,15 @@ def uninstall(run: Run) -> None:
     _save_uninstalled(run, service, kept, release=ReleaseState.NONE, is_deleted=is_deleted)
     inventory.read_soon(service.cluster_id)
     run.result = {"data_kept": _volume_rows(kept), "data_deleted": is_deleted or is_lost}
+
+
+def _uninstall_release(run: Run, gateways: Gateways, service: Service) -> None:
+    try:
+        gateways.helm.uninstall(service.name, service.namespace, no_hooks=bool(run.input.get("skip_hooks")))
+    except GatewayError as error:
+        if error.code == "helm.hook_failed" or _HOOK_FAILED.search(error.detail):
+            raise failures.delete_hook_failed(service.name, error.detail) from error
+        raise
 
 
 def _secrets(service: Service) -> set[str]:

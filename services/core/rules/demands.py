@@ -60,7 +60,7 @@ def mounted_secrets(objects: Sequence[Object]) -> set[str]:
 
 
 def without_volumes(objects: Sequence[Object]) -> list[str]:
-    """Return the names of the workloads that lose their data when a pod is replaced.
+    """Return the names of the workloads that may lose data when a pod is replaced.
 
     Those are StatefulSets without a volume claim, and Deployments whose data folder is an emptyDir.
     """
@@ -71,7 +71,8 @@ def without_volumes(objects: Sequence[Object]) -> list[str]:
         pod = kinds.pod_spec(obj) or {}
         mounted = pod.get("volumes") or []
         claims = (obj.get("spec") or {}).get("volumeClaimTemplates")
-        if claims or any("persistentVolumeClaim" in volume for volume in mounted):
+        is_stored = any(volume.keys() & {"persistentVolumeClaim", "hostPath", "nfs"} for volume in mounted)
+        if claims or is_stored or (obj.get("spec") or {}).get("replicas") == 0:
             continue
         if obj["kind"] == "StatefulSet" or _has_ephemeral_data(pod):
             found.append(name_of(obj))

@@ -27,6 +27,11 @@ def cluster_fault(code: str, title: str, detail: str) -> Finding:
     return Finding("error", code, title, detail, _OTHER_CLUSTER, "cluster")
 
 
+def check_timed_out(detail: str) -> Finding:
+    """Return the finding of a check that ran out of time in the portal, which says nothing of chart or cluster."""
+    return Finding("error", "preflight.timed_out", "The check did not finish in time", detail, "Check again.")
+
+
 def cluster_unreachable(reason: str) -> Finding:
     """Return the finding of an unreachable cluster."""
     return cluster_fault("cluster.unreachable", "The cluster cannot be reached", reason)
@@ -368,11 +373,19 @@ def values_unknown(names: Iterable[tuple[str, str]]) -> Finding:
 
 
 def data_not_stored(names: Sequence[str]) -> Finding:
-    """Return the finding of StatefulSets whose data is lost when a pod is replaced."""
+    """Return the finding of workloads that look as if they kept data, but have no volume."""
     return Finding(
-        "warning", "preflight.data_not_stored", "Its data is lost with each restart and upgrade",
-        f"The chart defines no volume for {', '.join(names[:5])}.",
-        "Set a size for its storage, or turn its persistence on, in the values. Then it gets a volume.",
+        "warning", "preflight.data_not_stored", "It may have no place to keep data",
+        f"{', '.join(names[:5])}: no persistent volume. If it stores data, that is lost with each restart and upgrade.",
+        "If it needs to keep data, set a size for its storage, or turn its persistence on, in the values.",
+    )  # fmt: skip
+
+
+def schema_not_used(reason: str) -> Finding:
+    """Return the finding of a chart whose values.schema.json the portal cannot use."""
+    return Finding(
+        "warning", "preflight.schema_not_used", "The values were not validated against the chart's schema", reason,
+        "Check names and types yourself, for example with helm template.",
     )  # fmt: skip
 
 

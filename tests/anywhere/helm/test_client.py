@@ -19,8 +19,10 @@ import yaml
 from anywhere.clusters.gateways import connect
 from anywhere.helm import private_dirs
 from anywhere.helm.client import HelmClient
-from anywhere.helm.errors import InvalidChart
+from anywhere.helm.command import HelmCommand
+from anywhere.helm.errors import InvalidChart, PortalBusy
 from anywhere.helm.gateway import ReleaseRequest
+from anywhere.helm.render import render
 from anywhere.kubernetes.access import ClusterAccess
 from anywhere.kubernetes.errors import Stopped
 from tests.practice.session import Session
@@ -232,6 +234,16 @@ def test_a_render_that_is_killed_each_time_is_the_charts_fault(
     with connect(access) as gateways, pytest.raises(InvalidChart) as caught:
         gateways.helm.template(ReleaseRequest("web", "shop", chart))
     assert caught.value.code == "chart.too_heavy"
+
+
+def test_a_render_that_gets_no_processor_time_is_not_the_charts_fault(places: Path, chart: Path) -> None:
+    (program := places / "waiting-helm").write_text("#!/bin/sh\nexec /bin/sleep 60\n")
+    program.chmod(0o755)
+    command = HelmCommand(str(program), env={}, cwd=places, cancelled=lambda: False)
+    command.seconds = 0.2
+    with pytest.raises(PortalBusy) as caught:
+        render(ReleaseRequest("web", "shop", chart), command, None, (), include_crds=False, is_upgrade=False)
+    assert caught.value.retryable
 
 
 def test_an_upgrade_is_applied_by_the_server_whatever_was_done_before(

@@ -180,3 +180,42 @@ def test_definitions_that_an_administrator_has_updated_need_no_permission(servic
     limited(READ_DEFINITIONS)
     practice.make(DEFINITIONS, yaml.safe_load(GADGETS))
     assert finish(request_upgrade(installed, publish({"crds/gadgets.yaml": GADGETS}, "1.1.0"))).state == "succeeded"
+
+
+def test_a_plan_knows_a_kind_that_was_added_a_moment_ago(service, practice, publish):
+    asks = '{{ .Capabilities.APIVersions.Has "example.com/v1" | quote }}'
+    version = publish({"templates/a.yaml": CONFIG_MAP + asks})
+    installed, operation = request_install(service, version)
+    assert finish(operation).state == "succeeded"
+    assert plan_of(installed, version)["changes"] == []
+    practice.make(DEFINITIONS, yaml.safe_load(GADGETS))
+    assert "+  value: 'true'" in plan_of(installed, version)["changes"][0]["diff"]
+
+
+def test_preflight_and_plan_say_that_a_schema_with_a_remote_reference_is_not_used(service, publish):
+    version = publish({"values.schema.json": '{"$ref": "https://schemas.invalid/values.json"}'})
+    installed, operation = request_install(service, version)
+    assert "schemas.invalid" in finish(operation).events.get(level="warning", message__contains="schema").message
+    assert [one["code"] for one in plan_of(installed, version)["warnings"]] == ["preflight.schema_not_used"]
+
+
+def test_a_service_whose_delete_hook_always_fails_is_uninstalled_without_hooks(service, practice, publish):
+    pod = {
+        "restartPolicy": "Never",
+        "containers": [{"name": "bye", "image": "busybox:1", "command": ["sh", "-c", "exit 4"]}],
+    }
+    hook = {
+        "apiVersion": "batch/v1", "kind": "Job", "spec": {"backoffLimit": 0, "template": {"spec": pod}},
+        "metadata": {"name": "bye", "annotations": {"helm.sh/hook": "pre-delete"}},
+    }  # fmt: skip
+    installed, operation = request_install(service, publish({"templates/hook.yaml": yaml.safe_dump(hook)}))
+    assert finish(operation).state == "succeeded"
+
+    def uninstall(**options: bool) -> Operation:
+        owner = installed.requested_by
+        return finish(service_requests.request_uninstall(installed, owner, delete_data=False, confirm="", **options))
+
+    error = uninstall().error
+    assert [one["action"] for one in error["next"]] == ["uninstall", "uninstall_without_hooks"], error["detail"]
+    assert uninstall(skip_hooks=True).state == "succeeded"
+    assert practice.call("GET", "/api/v1/namespaces/app/configmaps/found").code == 404

@@ -20,6 +20,8 @@ def stateful_set(volumes=(), templates=(), kind="StatefulSet", folder="/tmp", **
         (stateful_set(), ["db"]),
         (stateful_set([{"name": "data", "emptyDir": {}}]), ["db"]),
         (stateful_set([CLAIM]), []),
+        (stateful_set([{"name": "data", "hostPath": {"path": "/data"}}]), []),
+        (stateful_set() | {"spec": stateful_set()["spec"] | {"replicas": 0}}, []),
         (stateful_set(templates=[{"metadata": {"name": "data"}}]), []),
         (stateful_set([{"name": "data", "emptyDir": {}}], kind="Deployment"), []),  # stateless by design
         (stateful_set([{"name": "data", "emptyDir": {}}], kind="Deployment", folder="/data"), ["db"]),
