@@ -87,11 +87,11 @@ def namespace_of(obj: Raw) -> str:
 
 def secret_entries(secret: Raw) -> dict[str, str]:
     """Return the entries of a Secret that are text, decoded."""
-    found = {}
+    found = {key: text for key, text in mapping_at(secret, "stringData").items() if isinstance(text, str)}
     for key, encoded in mapping_at(secret, "data").items():
         with suppress(ValueError):
-            found[key] = base64.b64decode("".join(str(encoded or "").split()), validate=True).decode()
-    return found | {key: text for key, text in mapping_at(secret, "stringData").items() if isinstance(text, str)}
+            found.setdefault(key, base64.b64decode("".join(str(encoded or "").split()), validate=True).decode())
+    return found
 
 
 def is_hook(obj: Raw) -> bool:
