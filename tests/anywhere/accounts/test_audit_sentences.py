@@ -8,7 +8,7 @@ from collections.abc import Iterator
 from dataclasses import dataclass
 from pathlib import Path
 
-from anywhere.launcher.paths import ROOT
+from anywhere.lib.installation import ROOT
 
 SENTENCES = ROOT / "frontend/src/features/activity/rules/sentences.ts"
 

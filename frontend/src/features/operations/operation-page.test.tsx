@@ -466,7 +466,7 @@ test('a failed member is retried with its stack', async () => {
   expect(screen.getByRole('link', { name: 'Uninstall' })).toHaveAttribute('href', '/o/tern/stacks/k1?do=uninstall')
   expect(await screen.findByRole('link', { name: 'Change values' })).toHaveAttribute(
     'href',
-    '/o/tern/services/s-kafka/values?do=change',
+    '/o/tern/services/s-kafka/settings/configuration?do=change',
   )
   await user.click(screen.getByRole('button', { name: 'Retry' }))
   await waitFor(() => expect(path()).toBe('/o/tern/operations/o3'))
