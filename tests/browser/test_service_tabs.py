@@ -46,7 +46,7 @@ def test_a_database_is_backed_up_and_restored_without_typing_a_value(
     backups = page.get_by_role("region", name="Protection").get_by_role("group", name="Backups")
     expect(backups).to_contain_text(area_text("services", "protectionTexts.noBackups"))
     backups.get_by_role("link", name="Turn on backups").click()
-    expect(page.get_by_label("Object store")).to_have_value("files-binding.files")
+    expect(page.get_by_label("Object store", exact=True)).to_have_value("files-binding.files")
     page.get_by_label("Time (UTC)").fill("02:30")
     assert seat.violations("light") == []
     page.get_by_role("button", name="Continue").click()

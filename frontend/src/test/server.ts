@@ -50,6 +50,7 @@ const always = [
   http.get('*/packages/:name/channels/', () => HttpResponse.json(page([]))),
   http.get('*/api/v1/services/:id/protection/', () => HttpResponse.json(protection)),
   http.get('*/api/v1/services/:id/history/', () => HttpResponse.json(page([]))),
+  http.get('*/api/v1/services/:id/alert-rules/', () => HttpResponse.json({ state: 'none', detail: '', rules: [] })),
   http.get('*/api/v1/services/:id/timeline/', () => HttpResponse.json(problem('x', 'No events', ''), { status: 502 })),
   http.get('*/api/v1/services/:id/updates/', () =>
     HttpResponse.json({ automatic: false, window: null, allowed_by: null, problem: '', last: null }),
