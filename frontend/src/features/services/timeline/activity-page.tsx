@@ -8,6 +8,7 @@ import { CopyButton } from '../../../components/copy-button'
 import { RangeChoice } from '../../../components/range-choice'
 import { QueryView, SkeletonCard } from '../../../components/states'
 import { selectedSpan, spanQuery } from '../../../lib/time-span'
+import { historyQuery } from '../api/get-history'
 import { timelineQuery } from '../api/get-timeline'
 import { RevisionsCard } from '../components/revisions-card'
 import { useService } from '../use-service'
@@ -137,10 +138,12 @@ const Waiting = (): ReactElement => (
 
 export function ActivityPage(): ReactElement {
   const { service, org } = useService()
+  // The revisions would push the timeline down when they arrive.
+  const { isFetched } = useQuery(historyQuery(service.id))
   return (
     <Fragment key={service.id}>
       <RevisionsCard service={service} org={org} />
-      <TimelineTab id={service.id} org={org} created={service.created_at} />
+      {isFetched && <TimelineTab id={service.id} org={org} created={service.created_at} />}
     </Fragment>
   )
 }
