@@ -55,8 +55,7 @@ const sentences: Record<string, (detail: Detail) => string> = {
   'service.open_page': (d) => `Opened the web page${part(' ', d.page)} of ${it}`,
   'service.ask_support': (d) =>
     `Shared ${it}${d.logs ? ' and its logs' : ''} with ${d.provider} for ${count(Number(d.hours), 'hour')} of support`,
-  'service.support_message': (d) =>
-    `Wrote ${d.from_provider ? 'for' : 'to'} the support of ${d.provider} about ${it}`,
+  'service.support_message': (d) => `Wrote ${d.from_provider ? 'for' : 'to'} the support of ${d.provider} about ${it}`,
   'service.end_support': () => `Ended the support access to ${it}`,
   'service.support_view': (d) => `Viewed the ${d.what} of ${it} for the support of ${d.provider}`,
   'stack.install': install,
