@@ -62,13 +62,16 @@ def test_a_database_is_backed_up_and_restored_without_typing_a_value(
 
     seat.open(f"/o/{org}/services/{service}/backups")
     page.get_by_role("row").get_by_role("button", name="Restore").click()
+    expect(page.get_by_label("The latest state")).to_be_checked()
+    page.get_by_label("A point in time").check()
+    page.get_by_role("dialog").get_by_label("Time", exact=True).fill("2026-01-31T08:00:01")
     assert seat.violations("dark") == []
     page.get_by_role("dialog").get_by_role("button", name="Restore").click()
     restored = followed(page, api)["subject"]
     values = api.call("GET", f"services/{restored['id']}/values/")["values"]
-    [taken] = api.call("GET", f"services/{service}/backups/")["results"]
+    moment = page.evaluate("new Date('2026-01-31T08:00:01').toISOString()")[:19]
     assert restored["name"] == "orders-restored"
-    assert values["restore"] == {"prefix": "orders/orders", "time": f"{taken['at'][:19]}Z"}
+    assert values["restore"] == {"prefix": "orders/orders", "time": f"{moment}+00:00"}
     assert values["bindings"] == {"objectStore": "files-binding.files"}
     assert seat.faults() == []
 

@@ -11,7 +11,8 @@
 - {name: BACKUP_PREFIX, value: {{ include "postgresql.backupPrefix" . | quote }}}
 - {name: BACKUP_KEEP, value: {{ .Values.backup.keep | quote }}}
 - {name: RESTORE_PREFIX, value: {{ .Values.restore.prefix | quote }}}
-- {name: RESTORE_TIME, value: {{ .Values.restore.time | quote }}}
+{{- /* recovery_target_time takes no Z for UTC */}}
+- {name: RESTORE_TIME, value: {{ .Values.restore.time | replace "Z" "+00" | quote }}}
 {{- end }}
 
 {{/* The sidecar that accesses the object store. It starts before the other containers and stops after them. */}}

@@ -110,7 +110,7 @@ def test_a_row_written_just_after_a_start_is_stored_in_time(kept: Kept) -> None:
 
 
 def test_a_point_in_time_restore_has_earlier_rows_and_no_later_ones(kept: Kept) -> None:
-    then = kept.restored("then", kept.moment)
+    then = kept.restored("then", kept.moment.replace(" ", "T").replace("+00", "Z"))
     found = numbers(then)
     assert set(found) >= set(kept.before)
     later = {number for (number,) in rows(kept.orders, f"SELECT id FROM ledger WHERE at > '{kept.moment}'")}

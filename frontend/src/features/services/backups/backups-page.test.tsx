@@ -20,7 +20,8 @@ const off: Backups = {
 const restore = { values: { from: { folder: 'a/b' } }, time: 'from.time' }
 const on: Backups = { ...off, state: 'scheduled', destination: 'files-binding', restore }
 const store = { service: 'files', package: 'object-store', title: 'Store', type: 's3', secret: 'files-binding' }
-const taken = { results: [{ at: '2026-11-20T03:00:41Z', detail: 'One part' }], is_complete: true, problem: '' }
+const results = ['2026-11-21T03:00:40Z', '2026-11-20T03:00:41Z'].map((at) => ({ at, detail: 'One part' }))
+const taken = { results, is_complete: true, problem: '' }
 
 function given(backups: Backups | null, stores = [{ ...store, type: 'redis', secret: 'cache-binding' }, store]) {
   answerService({ ...service, version: '1.0.0', package: { ...service.package, provider: 'anywhere' } })
@@ -62,14 +63,15 @@ test('a custom schedule and a store from elsewhere are kept when the form is sav
 })
 
 test.each([
-  ['Restore', { from: { folder: 'a/b', time: '2026-11-20T03:00:41Z' } }],
-  ['Restore as a new service', restore.values],
-])('%s installs a service beside this one, and a refused name is shown at its field', async (button, values) => {
+  ['Restore', 0, restore.values],
+  ['Restore', 1, { from: { folder: 'a/b', time: '2026-11-20T03:00:41+00:00' } }],
+  ['Restore as a new service', 0, restore.values],
+])('%s %i installs a service beside this one, and a refused name is shown at its field', async (name, row, values) => {
   given(on)
   const refused = problem('service.name_taken', 'Taken', '', { name: ['This name is taken.'] })
   const installs = answer('post', 'organizations/tern/services/', refused, 409)
   const { user } = renderAt(address)
-  await user.click(await screen.findByRole('button', { name: button }))
+  await user.click((await screen.findAllByRole('button', { name }))[row] as HTMLElement)
   await user.click(within(await screen.findByRole('dialog')).getByRole('button', { name: 'Restore' }))
   expect(await screen.findByText('This name is taken.')).toBeVisible()
   expect(installs[0]?.body).toMatchObject({ name: 'orders-restored', namespace: 'tern-orders', version: '1.0.0' })

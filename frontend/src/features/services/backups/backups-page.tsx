@@ -75,7 +75,7 @@ function Settings({ backups }: { backups: Backups }): ReactElement {
   )
 }
 
-/** With a point in time every backup can be restored; otherwise only the newest. */
+/** The newest backup is restored to the latest state: a time would fail if nothing was written after it. */
 function BackupList({ backups }: { backups: Backups }): ReactElement {
   const { service, org } = useService()
   const query = useQuery(backupsQuery(service.id))
@@ -136,7 +136,7 @@ function BackupList({ backups }: { backups: Backups }): ReactElement {
                       </td>
                       <td className="right">
                         {restore && mayChange && (restore.time || index === 0) && (
-                          <Button small onClick={() => setRestoring(restore.time ? at : '')}>
+                          <Button small onClick={() => setRestoring(index === 0 ? '' : at)}>
                             Restore
                           </Button>
                         )}

@@ -37,7 +37,9 @@ export function RestoreDialog({
   const problem = install.error ? asProblem(install.error) : null
   const submit = (event: FormEvent) => {
     event.preventDefault()
-    const values = isLatest ? restore.values : setPath(restore.values, restore.time, timeText(Date.parse(time)))
+    // With an offset, since the PostgreSQL charts before 1.2.6 pass the time on to a server that refuses Z.
+    const moment = () => timeText(Date.parse(time)).replace('Z', '+00:00')
+    const values = isLatest ? restore.values : setPath(restore.values, restore.time, moment())
     follow(install.mutateAsync({ name: name.trim(), values }))
   }
   return (
