@@ -2,9 +2,12 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+import threading
+from collections.abc import Iterator, Mapping
+from contextlib import contextmanager
 from dataclasses import dataclass
 from typing import Any
+from uuid import UUID
 
 from anywhere.clusters.connection import access_of
 from anywhere.clusters.gateways import open_cluster
@@ -18,6 +21,8 @@ from services.core.selectors.effective_values import last_running_values
 from services.protection import rules, selectors
 
 LIST_SECONDS = 20
+AT_ONCE = 2  # listings of one organization in a process: each holds a web thread while the store is silent
+_turns: dict[UUID, threading.Semaphore] = {}
 
 
 @dataclass(frozen=True)
@@ -38,14 +43,26 @@ def read_backups(service: Service) -> BackupList:
     declared, problem = selectors.declared_backups(service), ""
     has_containers = service.state == ServiceState.PRESENT and not service.cluster.is_practice
     if has_containers and "list" in declared and find(last_running_values(service), declared["enabled"]):
-        secrets = [str(secret) for secret in (service.secrets or {}).values() if secret]
+        secrets = service.secret_texts
         try:
-            output = _run(service, declared["list"])
+            with _turn(service.organization_id):
+                output = _run(service, declared["list"])
             return BackupList(rules.listed_backups(redact.text(output, secrets, len(output) + 1000)), True)
         except (GatewayError, _NotListed) as exc:
             reason = exc.detail if isinstance(exc, GatewayError) else str(exc)
             problem = f"The backups could not be listed: {redact.text(reason, secrets, 300)}"
     return BackupList(selectors.recorded_backups(service), False, problem)
+
+
+@contextmanager
+def _turn(organization: UUID) -> Iterator[None]:
+    turns = _turns.setdefault(organization, threading.Semaphore(AT_ONCE))
+    if not turns.acquire(blocking=False):
+        raise _NotListed("other lists of your organization are being read. Reload the page.")
+    try:
+        yield
+    finally:
+        turns.release()
 
 
 def _run(service: Service, command: Mapping[str, Any]) -> str:

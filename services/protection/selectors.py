@@ -101,7 +101,7 @@ def _backups(service: Service, running: rules.Values) -> Backups | None:
 
 
 def _alert_channels(service: Service) -> int:
-    """Return how many channels would be told of a critical alert of the service."""
+    """Return how many working channels would be told of a critical alert of the service."""
     route = Route("critical", service.package.name, service.labels, service.cluster_id, service.pk)
-    channels = Channel.objects.filter(organization=service.organization_id, enabled=True)
+    channels = Channel.objects.filter(organization=service.organization_id, enabled=True, failing_since=None)
     return sum(matches(filter_of_channel(channel), route) for channel in channels)

@@ -8,6 +8,7 @@ import pytest
 
 from practice.simulated import STDERR, STDOUT, SimulatedResult
 from services.core.models import Service
+from services.protection import live
 from tests.services.core.operations.conftest import World, world  # noqa: F401
 from tests.services.core.operations.test_guided_scaling import RingCell
 from tests.support import factories
@@ -63,6 +64,13 @@ def test_a_command_that_fails_is_reported_without_secrets(cell, service):
     response = listed(service)
     assert "no store" in response["problem"] and password not in response["problem"]
     assert (response["results"], response["is_complete"]) == ([], False)
+
+
+def test_an_organization_holds_few_threads_with_listings(cell, service):
+    cell.answers["list"] = SimulatedResult(output=[(STDOUT, PRINTED)])
+    with live._turn(service.organization_id), live._turn(service.organization_id):
+        assert listed(service)["is_complete"] is False
+    assert listed(service)["is_complete"] is True
 
 
 def test_nothing_is_run_without_a_ready_pod(cell, service):

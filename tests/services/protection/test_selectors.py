@@ -120,6 +120,7 @@ def test_only_channels_that_would_be_told_are_counted():
     for fields in (
         {},
         {"enabled": False},
+        {"failing_since": timezone.now()},
         {"packages": ["other"]},
         {"labels": {"team": "x"}},
         {"severities": ["info"]},

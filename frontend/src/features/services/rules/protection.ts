@@ -22,7 +22,7 @@ export function backupsSafeguard({ backups, has_volumes }: Protection, ago: (at:
   if (backups.state === 'off')
     return { verdict: 'degraded', word: texts.noBackups, text: texts.backupsOff, fix: 'enable-backups' }
   if (backups.state === 'scheduled')
-    return { verdict: 'healthy', word: 'On', text: `${scheduleText(backups.schedule)}.` }
+    return { verdict: 'healthy', word: 'On', text: texts.scheduled(scheduleText(backups.schedule)) }
   // Without a destination, only the package can say what such a backup protects against.
   const limits = backups.paths ? '' : backups.summary
   return backups.last_at
