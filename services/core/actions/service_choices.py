@@ -13,7 +13,7 @@ from catalog.models import Version
 from catalog.rules.corrections import with_defaults
 from catalog.rules.schema import generated_secrets
 from catalog.rules.validation import messages_by_path, problems
-from catalog.rules.values import MASK, find, holds, insert_secrets, move_secrets, put, split_secrets
+from catalog.rules.values import MASK, find, holds, insert_secrets, is_masked, move_secrets, put, split_secrets
 from services.core import errors
 from services.core.models import ReleaseState, Revision, Service, ServiceState
 from services.core.rules import domains, edits, found_secrets, refusals, sizes
@@ -98,15 +98,22 @@ def _with_placeholders(version: Version, whole: Mapping[str, Any]) -> Mapping[st
     return whole
 
 
-def secrets_of_predecessor(cluster: Cluster, namespace: str, name: str, version: Version) -> dict[str, str]:
-    """Return the secrets that unlock the volumes of an uninstalled service, for a new one of its name to reuse."""
+def secrets_of_predecessor(
+    cluster: Cluster, namespace: str, name: str, version: Version, values: Mapping[str, Any]
+) -> dict[str, str]:
+    """Return the secrets that unlock the volumes of an uninstalled service, for a new one of its name to reuse.
+
+    Those that no schema marks are reused only where `values` have their mask.
+    """
     rows = Service.objects.filter(
         cluster__in=clusters.registrations(cluster, removed=True), organization=cluster.organization_id,
         namespace=namespace, name=name, package=version.package_id, state=ServiceState.UNINSTALLED,
     )  # fmt: skip
     before = rows.exclude(data_kept=[], release=ReleaseState.NONE).order_by("-created_at").only("secrets_blob").first()
     secrets = (before.secrets if before else None) or {}
-    return {path: text for path, text in secrets.items() if found_secrets.is_marked(path, version.secret_paths)}
+    masked = {leaf.path for leaf in found_secrets.leaves(values) if is_masked(leaf.value)}
+    unwanted = set(_unmarked(version, secrets)) - masked
+    return {path: text for path, text in secrets.items() if path not in unwanted}
 
 
 def check_guards(service: Service, choice: Choice) -> None:

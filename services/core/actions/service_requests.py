@@ -55,7 +55,7 @@ def request_install(
         raise errors.InvalidServiceName.of_field("namespace", problem)
     check_labels(labels or {})
     values = values_of_new(version, plan, values or {})
-    choice = validated_choice(version, plan, values, secrets_of_predecessor(cluster, namespace, name, version))
+    choice = validated_choice(version, plan, values, secrets_of_predecessor(cluster, namespace, name, version, values))
     try:
         with transaction.atomic():
             free_names.lock_namespace(cluster, namespace)

@@ -109,7 +109,7 @@ def _choose_member(
     values = rules.with_bindings(member.get("values") or {}, member, secrets)
     values = overlay([values, wanted.values.get(member["name"]) or {}])
     values = service_choices.values_of_new(version, rules.plan_of(member, plan), values)
-    kept = service_choices.secrets_of_predecessor(cluster, wanted.namespace, name, version) if cluster else {}
+    kept = service_choices.secrets_of_predecessor(cluster, wanted.namespace, name, version, values) if cluster else {}
     try:
         choice = service_choices.validated_choice(version, rules.plan_of(member, plan), values, kept)
     except errors.InvalidValues as bad:

@@ -9,6 +9,7 @@ from django.db import connection, transaction
 
 from anywhere.operations import actions as operations
 from anywhere.operations.models import Operation
+from catalog.rules.values import MASK
 from services.core.actions import service_requests
 from services.core.errors import ConfirmationMissing, ServiceUninstalled
 from services.core.models import Service, Stack
@@ -68,6 +69,18 @@ def test_a_new_service_of_the_name_opens_the_kept_data_with_the_old_password(wor
     password = Service.objects.get(pk=service.pk).secrets["auth.password"]
     finish(service_requests.request_uninstall(service, world.owner, delete_data=False, confirm=""))
     assert world.installed("db").secrets["auth.password"] == password
+
+
+def test_a_new_service_of_the_name_gets_a_found_secret_only_for_its_mask(world):
+    def installed_and_uninstalled(values):
+        service = world.installed("db", values=values)
+        finish(service_requests.request_uninstall(service, world.owner, delete_data=False, confirm=""))
+        Service.objects.filter(pk=service.pk).update(data_kept=[{"name": "data-db-0"}])
+        return service.secrets.get("env.DB_PASSWORD")
+
+    assert installed_and_uninstalled({"env": {"DB_PASSWORD": "opens-the-data"}}) == "opens-the-data"
+    assert installed_and_uninstalled({"env": {"DB_PASSWORD": MASK}}) == "opens-the-data"
+    assert installed_and_uninstalled({}) is None
 
 
 def test_the_data_goes_only_after_the_name_was_typed(world):
