@@ -11,7 +11,7 @@ from anywhere.alerts.models import Channel, Evaluation
 from anywhere.alerts.observations import Known, Observation, source
 from anywhere.operations import broker, process_heartbeats
 from anywhere.operations.queue import queue
-from anywhere.operations.task_queues import OUTBOUND
+from anywhere.operations.task_queues import NOTICES
 
 CHANNEL_AFTER = timedelta(days=1)
 EVALUATED_WITHIN = timedelta(minutes=2)
@@ -66,7 +66,7 @@ def is_healthy(now: datetime) -> bool:
     """Return whether every process is running, operations start, and alerts are being evaluated and sent."""
     alive = {one.kind for one in process_heartbeats.processes() if one.is_alive}
     evaluated = Evaluation.objects.filter(evaluated_at__gt=now - EVALUATED_WITHIN)
-    is_stuck = queue(now).is_stuck(now) or OUTBOUND in broker.stuck_queues()
+    is_stuck = queue(now).is_stuck(now) or NOTICES in broker.stuck_queues()
     return alive.issuperset(PROCESSES) and not is_stuck and evaluated.exists()
 
 

@@ -17,7 +17,7 @@ from anywhere.alerts.operations import evaluate as evaluation
 from anywhere.alerts.operations import outbox
 from anywhere.alerts.senders import requests
 from anywhere.operations import shares
-from anywhere.operations.task_queues import OUTBOUND
+from anywhere.operations.task_queues import NOTICES
 
 logger = logging.getLogger(__name__)
 SEND_TASK, REPEAT_TASK = "alerts.send_notices", "alerts.repeat_open_alerts_to"
@@ -68,6 +68,6 @@ def _within_share(task: str, channel: str, send: Callable[[Channel], object]) ->
     """Call `send` with the channel, or defer the task while its organization holds its whole share of the threads."""
     if row := Channel.objects.filter(pk=channel, enabled=True).first():
         send_again = partial(_enqueue, task, channel)
-        with shares.thread_of(OUTBOUND, row.organization_id, f"{task} {channel}", send_again) as is_allowed:
+        with shares.thread_of(NOTICES, row.organization_id, f"{task} {channel}", send_again) as is_allowed:
             if is_allowed:
                 send(row)

@@ -23,8 +23,9 @@ INTERACTIVE = TaskQueue("interactive", "interactive checks", 4, 3, 120)
 # Celery's default queue, which earlier versions use for all tasks: their messages run, their workers get operations.
 OPERATIONS = TaskQueue("celery", "operations", 16, 12, 300)
 OUTBOUND = TaskQueue("outbound", "outbound calls", 6, 3, 120)
+NOTICES = TaskQueue("notices", "notices", 4, 3, 120)  # they must not wait for the silent clusters that they are about
 REPOSITORIES = TaskQueue("repositories", "repositories", 4, 2, 600)  # one response may take five minutes
-QUEUES = {queue.name: queue for queue in (CONTROL, INTERACTIVE, OPERATIONS, OUTBOUND, REPOSITORIES)}
+QUEUES = {queue.name: queue for queue in (CONTROL, INTERACTIVE, OPERATIONS, OUTBOUND, NOTICES, REPOSITORIES)}
 
 OF_KIND = {
     "preflight": INTERACTIVE,
@@ -35,9 +36,9 @@ OF_KIND = {
 }
 # The tasks that wait for another server. All others use only the database, and belong to CONTROL.
 OF_TASK = {
-    "alerts.send_notices": OUTBOUND,
-    "alerts.repeat_open_alerts_to": OUTBOUND,
-    "alerts.send_heartbeat": OUTBOUND,
+    "alerts.send_notices": NOTICES,
+    "alerts.repeat_open_alerts_to": NOTICES,
+    "alerts.send_heartbeat": NOTICES,
     "clusters.renew_due_credentials": OUTBOUND,
     "clusters.refresh_due_inventories": OUTBOUND,
     "clusters.upgrade_agents": OUTBOUND,

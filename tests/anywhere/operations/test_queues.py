@@ -13,7 +13,7 @@ from django.db.models.functions import Now
 
 from anywhere.operations import actions, broker, pubsub, registry, runner, shares, sweeper, task_queues
 from anywhere.operations.models import Operation
-from anywhere.operations.task_queues import CONTROL, OUTBOUND, QUEUES, REPOSITORIES
+from anywhere.operations.task_queues import CONTROL, NOTICES, OUTBOUND, QUEUES, REPOSITORIES
 from anywhere.web import health
 from anywhere.web.celery import app
 from tests.support import factories
@@ -37,6 +37,7 @@ def test_a_worker_without_options_serves_every_queue_and_that_of_earlier_version
 def test_tasks_and_operations_reach_their_queues(db):
     app.send_task("operations.sweep")
     app.send_task("alerts.send_notices", ["a channel"])
+    app.send_task("clusters.refresh_due_inventories")
     organization = factories.organization()
     operations = [factories.operation(organization, kind=kind) for kind in ("plan", "restart", "refresh_repository")]
     for operation in operations:
@@ -91,5 +92,5 @@ def test_a_queue_whose_oldest_message_waits_too_long_is_stuck(db):
     assert broker.stuck_queues(time.time() + CONTROL.stuck_after_seconds + 1) == [CONTROL]
     app.send_task("alerts.send_heartbeat", headers={task_queues.SENT_AT: time.time() - 600})
     app.send_task("alerts.send_heartbeat")
-    assert [OUTBOUND.title in title for title in findings()] == [True]
+    assert [NOTICES.title in title for title in findings()] == [True]
     assert not health.run_checks()["queues"].ok
