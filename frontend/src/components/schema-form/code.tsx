@@ -22,26 +22,36 @@ export function ProgramControl(props: ControlProps): ReactElement {
   )
 }
 
-/** Key-value pairs as YAML. A syntax error is shown with its line and blocks submission. */
-export function SettingsControl(props: ControlProps): ReactElement {
+function parseList(text: string, key: string): ReturnType<typeof parseYaml> {
+  const parsed = parseYaml(text)
+  const isList = ([name, value]: [string, unknown]) => name === key && (value === null || Array.isArray(value))
+  if (!parsed.ok || Object.entries(parsed.values).every(isList)) return parsed
+  return { ok: false, errors: [{ line: 1, message: `Write a list below "${key}:".` }] }
+}
+
+/** Key-value pairs as YAML, or a list below the key `under`. An error is shown with its line and blocks submission. */
+export function SettingsControl({ under, ...props }: ControlProps & { under?: string }): ReactElement {
   const { onChange, baseOf, report } = useSchemaForm()
   const { path, title } = props.field
   const [draft, setDraft] = useState<string | null>(null)
-  const parsed = draft === null ? null : parseYaml(draft)
+  const parse = (text: string) => (under ? parseList(text, under) : parseYaml(text))
+  const parsed = draft === null ? null : parse(draft)
+  const shown = under && props.value !== undefined ? { [under]: props.value } : props.value
   const error = parsed && !parsed.ok ? parsed.errors[0] : undefined
   const message = error ? `Line ${error.line}: ${error.message}` : null
   useReportParseError(report, path, message && `${title}, ${message.charAt(0).toLowerCase()}${message.slice(1)}`)
   const set = (text: string) => {
     setDraft(text)
-    const next = parseYaml(text)
-    if (next.ok)
-      onChange(path, Object.keys(next.values).length === 0 && baseOf(path) === undefined ? undefined : next.values)
+    const next = parse(text)
+    if (!next.ok) return
+    if (under) onChange(path, next.values[under] ?? [])
+    else onChange(path, Object.keys(next.values).length === 0 && baseOf(path) === undefined ? undefined : next.values)
   }
   return (
     <>
       <Editor
         id={props.id}
-        text={draft ?? (isTree(props.value) ? toYaml(props.value) : '')}
+        text={draft ?? (isTree(shown) ? toYaml(shown) : '')}
         least={4}
         bad={error && [error.line]}
         disabled={props.locked}

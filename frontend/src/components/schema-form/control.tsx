@@ -1,6 +1,6 @@
 /** Selects a field's control by widget, else by type; pickers get their options from the selected cluster. */
 
-import type { ReactElement } from 'react'
+import { type ReactElement, useState } from 'react'
 import type { Bindable, Json } from '../../api/types'
 import { bindableLabel, isInOtherNamespace } from '../../lib/bindable'
 import { hasFields } from '../../lib/form/entries'
@@ -110,9 +110,13 @@ function BindingControl(props: ControlProps): ReactElement {
   )
 }
 
-/** A list of strings, one per line; a list of objects as rows. */
+/** A list of strings, one per line; a list of objects as rows, or as YAML where the schema does not describe them. */
 function EntriesControl(props: ControlProps): ReactElement {
-  return hasFields(props.field) ? <RowsControl {...props} control={Control} /> : <ListControl {...props} />
+  const hasObjects = Array.isArray(props.value) && props.value.some((entry) => typeof entry === 'object')
+  const [hadObjects] = useState(hasObjects) // the editor stays while its list is emptied
+  if (hasFields(props.field)) return <RowsControl {...props} control={Control} />
+  if (hasObjects || hadObjects) return <SettingsControl {...props} under={props.field.path.split('.').at(-1)} />
+  return <ListControl {...props} />
 }
 
 /** Source code, or settings as YAML. */

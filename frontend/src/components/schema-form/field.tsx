@@ -65,9 +65,9 @@ export function SchemaField({ name, formData }: Pick<FieldProps, 'name' | 'formD
         {changed && !field.secret && (
           <>
             {' '}
-            Changed from {before(form.baseOf(path), field)}.{' '}
+            The default is {before(form.baseOf(path), field)}.{' '}
             <button type="button" className="link-btn" onClick={() => form.onUndo(path)}>
-              Undo
+              Reset
             </button>
           </>
         )}

@@ -586,6 +586,27 @@ test('a required third-party password is a placeholder in preflight and is sent 
   await waitFor(() => expect(installs[0]?.body).toMatchObject({ values: { password: 'geheim' } }))
 })
 
+test('a list of objects that no schema describes is edited as YAML', async () => {
+  const { installs } = portal()
+  const env = { default: [], title: 'Variables', 'x-form': { group: 'Basics' } }
+  answer('get', 'catalog/packages/postgresql/versions/1.0.0/form/', {
+    ...form,
+    schema: { type: 'object', properties: { env } },
+    values: { env: [{ name: 'A', value: 'one' }] },
+    secrets: [],
+  })
+  const { user } = renderAt(address)
+  await user.type(await screen.findByLabelText('Variables'), 'other: 1')
+  expect(await screen.findByText('Line 1: Write a list below "env:".')).toBeVisible()
+  await user.clear(screen.getByLabelText('Variables'))
+  await user.paste('env: [{name: A, value: one}, {name: B}]')
+  await waitFor(async () => expect(await installButton()).toBeEnabled())
+  await user.click(await installButton())
+  await waitFor(() =>
+    expect(installs[0]?.body).toHaveProperty('values.env', [{ name: 'A', value: 'one' }, { name: 'B' }]),
+  )
+})
+
 test('only changed values are sent; the secret is included, but not in preflight or the YAML', async () => {
   const { installs, preflights } = portal()
   const { user } = renderAt(address)
