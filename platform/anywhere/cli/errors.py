@@ -30,7 +30,9 @@ def of_problem(status: int, problem: dict[str, Any]) -> CliError:
         code = FAILED
     detail = str(problem.get("detail") or "")
     for path, messages in (problem.get("fields") or {}).items():
-        if not any(message in detail for message in messages):
+        if detail in messages and problem.get("code") == "request.invalid":  # such as "This field may not be blank."
+            detail = f"{path}: {detail}"
+        elif not any(message in detail for message in messages):
             detail += f"\n  {path}: {' '.join(messages)}"
     for edit in problem.get("edits") or []:
         for change in edit["changes"]:

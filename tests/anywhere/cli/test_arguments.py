@@ -1,9 +1,10 @@
-"""Tests of where options may stand on the command line."""
+"""Tests of where options may stand on the command line, and of how a wrong one is named."""
 
 import pytest
 
 from anywhere.cli.__main__ import global_options_first
 from anywhere.cli.connect import split_arguments
+from anywhere.cli.errors import of_problem
 
 
 @pytest.mark.parametrize(
@@ -19,6 +20,11 @@ from anywhere.cli.connect import split_arguments
 )
 def test_organization_and_server_may_follow_the_command(given, ordered):
     assert global_options_first(given.split()) == ordered.split()
+
+
+def test_a_refused_field_is_named():
+    problem = {"code": "request.invalid", "detail": "It is blank.", "fields": {"name": ["It is blank."]}}
+    assert of_problem(400, problem).detail == "name: It is blank."
 
 
 def test_two_dashes_may_stand_before_a_client():
