@@ -14,7 +14,8 @@ test('an owner creates the provider of the organization and is taken to its pack
     201,
   )
   const { user, path, container } = renderAt('/o/tern')
-  await user.click(await screen.findByRole('link', { name: 'Publish packages' }))
+  await user.click(await screen.findByRole('button', { name: /^Switch context/ }))
+  await user.click(await screen.findByRole('menuitem', { name: 'Publish packages' }))
   await user.clear(await screen.findByLabelText('Name'))
   await user.type(screen.getByLabelText('Name'), 'Acme Labs')
   expect(await violations(container)).toEqual([])
@@ -25,9 +26,10 @@ test('an owner creates the provider of the organization and is taken to its pack
 
 test('the owner of the bundled packages is offered to publish under their own name', async () => {
   answer('get', 'providers/', listOf([{ id: 'p0', slug: 'anywhere', name: 'Anywhere', organization: 'tern' }]))
-  renderAt('/o/tern')
-  expect(await screen.findByRole('link', { name: 'Publish packages' })).toBeVisible()
-  expect(screen.getByRole('link', { name: 'Packages' })).toBeVisible()
+  const { user } = renderAt('/o/tern')
+  await user.click(await screen.findByRole('button', { name: /^Switch context/ }))
+  expect(await screen.findByRole('menuitem', { name: 'Publish packages' })).toBeInTheDocument()
+  expect(screen.getByRole('menuitem', { name: 'Anywhere' })).toBeInTheDocument()
 })
 
 test('a taken name is shown at its field', async () => {

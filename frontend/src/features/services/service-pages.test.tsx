@@ -621,14 +621,14 @@ test('a revision rolls back after showing the plan', async () => {
     listOf([
       { ...revision, revision: 3, status: 'current' },
       { ...revision, revision: 2, status: 'superseded', summary: 'Retention 7 days' },
-      { ...revision, revision: 1, status: 'superseded', can_roll_back: false, reason: 'Versions cannot go down.' },
+      { ...revision, revision: 1, status: 'superseded', can_roll_back: false },
     ]),
   )
   const plans = answer('post', 'services/s1/plan/', planned(plan), 202)
   const calls = answer('post', 'services/s1/rollback/', started('o1', 'rollback'), 202)
   swallowOperation('o1')
   const { user, path } = renderAt('/o/tern/services/s1/activity')
-  expect(await screen.findByText('Versions cannot go down.')).toBeInTheDocument()
+  expect(await screen.findByText('Cannot roll back to this revision')).toBeInTheDocument()
   expect(screen.getAllByText('4.3.1, package 1.0.0, standard')).toHaveLength(3)
   const row = within(screen.getByText('Retention 7 days').closest('tr') as HTMLElement)
   expect(row.getByText('Anywhere').parentElement?.tagName).toBe('SPAN')

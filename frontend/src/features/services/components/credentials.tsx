@@ -56,7 +56,9 @@ export function Credentials({
     <section className="card" aria-labelledby="credentials">
       <header>
         <h2 id="credentials">{title}</h2>
-        <span className="faint small">{shown ? 'hidden again after 30 s' : 'access is recorded in Activity'}</span>
+        <span className="faint small">
+          {shown ? 'hidden again after 30 s' : 'access is recorded in the audit trail'}
+        </span>
         <span className="end">
           {shown ? (
             <Button small onClick={() => setShown(null)}>
