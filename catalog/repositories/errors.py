@@ -34,7 +34,7 @@ def request_failed(error: http_client.RequestError) -> RepositoryFault:
             return RepositoryFault(
                 detail, code="repository.redirect", title="The repository's redirect is not followed"
             )
-        case http_client.TooLarge():
+        case http_client.ResponseTooLarge():
             return RepositoryFault(detail, code="repository.too_large", title="The repository's answer is too large")
     return RepositoryFault(detail)
 

@@ -255,11 +255,11 @@ def test_every_pattern_has_a_description_and_a_matching_example(chart: Chart) ->
 
 
 def nodes(schema: object) -> Iterator[Mapping]:
-    """Yield every subschema, except conditions, defaults and examples."""
+    """Yield every subschema, except conditions, defaults, examples and hints for the form."""
     if isinstance(schema, Mapping):
         yield schema
         for key, child in schema.items():
-            if key not in {"if", "else", "default", "examples"}:
+            if key not in {"if", "else", "default", "examples", "x-form"}:
                 yield from nodes(child)
     elif isinstance(schema, list):
         for child in schema:

@@ -54,7 +54,7 @@ class BadRedirect(RequestError):
     """A redirect drops TLS, or is one too many."""
 
 
-class TooLarge(RequestError):
+class ResponseTooLarge(RequestError):
     """The body exceeds the limit."""
 
 
@@ -222,7 +222,7 @@ def _body(response: httpx.Response, url: str, limit: int, deadline: float) -> It
         for chunk in chunks:
             size += len(chunk)
             if size > limit:
-                raise TooLarge(url, f"sends more than {limit / 1024 / 1024:g} MB.")
+                raise ResponseTooLarge(url, f"sends more than {limit / 1024 / 1024:g} MB.")
             yield chunk
         _left(deadline)  # without a Content-Length, a connection that was cut looks like the end of the body
 

@@ -53,7 +53,7 @@ class Destination:
 
 
 @dataclass(frozen=True)
-class Route:
+class NextHop:
     """The checked addresses to try, in order; or the host to ask a proxy for."""
 
     hosts: list[str]
@@ -98,14 +98,14 @@ def parse(url: str) -> Destination:
     return Destination(addresses.canonical_host(host), port, is_tls, path)
 
 
-def route(target: Destination, allowed: AddressPolicy) -> Route:
+def route(target: Destination, allowed: AddressPolicy) -> NextHop:
     """Return the way to a target; raise AddressRefused, or socket.gaierror for a name that nobody can resolve."""
     allowed.check_host(target.host)
     if not (proxy := proxy_for(target)):
-        return Route(allowed.choose(target.host, _resolve(target)))
+        return NextHop(allowed.choose(target.host, _resolve(target)))
     with suppress(socket.gaierror):
         allowed.choose(target.host, _resolve(target))
-    return Route([target.host], proxy)
+    return NextHop([target.host], proxy)
 
 
 def proxy_for(target: Destination) -> str:

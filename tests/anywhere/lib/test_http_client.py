@@ -17,7 +17,15 @@ import pytest
 
 from anywhere.lib import outgoing
 from anywhere.lib.addresses import AddressPolicy, AddressRefused
-from anywhere.lib.http_client import LATE, BadRedirect, HttpClient, NotAllowed, NotTrusted, RequestError, TooLarge
+from anywhere.lib.http_client import (
+    LATE,
+    BadRedirect,
+    HttpClient,
+    NotAllowed,
+    NotTrusted,
+    RequestError,
+    ResponseTooLarge,
+)
 from tests.support.company_proxy import company_proxy
 from tests.support.names import resolve_only
 from tests.support.odd_server import make_certificates
@@ -160,7 +168,7 @@ def test_a_slow_drip_ends_at_the_deadline(serve, certificate, start, is_tls):
 )
 def test_a_body_above_the_limit_is_refused_packed_or_not(serve, response):
     port, _ = serve([response])
-    with pytest.raises(TooLarge):
+    with pytest.raises(ResponseTooLarge):
         get(f"http://{NAME}:{port}/")
 
 

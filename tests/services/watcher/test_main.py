@@ -5,6 +5,7 @@ from __future__ import annotations
 import json
 import time
 from collections.abc import Callable
+from dataclasses import replace
 from pathlib import Path
 from typing import Any
 
@@ -17,7 +18,7 @@ from anywhere.operations.models import ProcessHeartbeat
 from practice import client
 from services.core.live import connection
 from services.core.models import Service, Sighting
-from tests.services.watcher.conftest import Place, Running
+from tests.services.watcher.conftest import QUICK, Place, Running
 from tests.support.charts import DEPLOYMENT, STATEFUL_SET, write_chart
 from tests.support.waiting import wait_for
 
@@ -189,8 +190,8 @@ def test_a_server_that_hangs_is_unreachable_and_the_one_beside_it_is_not(
     hanging, good = place(), place()
     stuck, well = hanging.install("stuck", chart), good.install("well", chart)
     hanging.session.configure(hang=True)
-    watch()
-    until(well, "healthy", seconds=15)
+    watch(replace(QUICK, probe_timeout=3.0))
+    until(well, "healthy")
     until(stuck, "unknown", "cluster.unreachable")
 
 
