@@ -8,7 +8,7 @@ properties:
     examples: [v3.5.3]
   retention:
     type: object
-    title: Clone depth
+    title: History
     properties:
       days:
         type: integer

@@ -70,3 +70,5 @@ notes: >-
   Install it from a cluster's page, so that the portal finds it and it has the permissions it needs. Anyone who can query this
   Prometheus can read the metrics of every namespace, so only its own namespace and the portal can reach it, until it is shared
   under a domain.
+failover:
+  - {mode: none, summary: "One Prometheus. Nothing is collected while its pod restarts."}

@@ -111,7 +111,7 @@ properties:
           size: {title: Master volume size, description: "Stores the state of workers and applications. It can be expanded later if the storage class allows it; it cannot shrink."}
   history:
     type: object
-    title: Clone depth
+    title: History server
     properties:
       enabled:
         type: boolean

@@ -102,7 +102,7 @@ endpoints:
   - {name: pages of the history, service: "{fullname}-history", port: 18080, scope: inside, protocol: http}
 pages:
   - {name: spark, title: Spark, endpoint: pages of the master}
-  - {name: history, title: Clone depth, endpoint: pages of the history, showIf: {path: history.enabled, equals: true}}
+  - {name: history, title: History server, endpoint: pages of the history, showIf: {path: history.enabled, equals: true}}
 domain: {host: ingress.host, enabled: ingress.enabled, tls: ingress.tls, annotations: ingress.annotations, gateway: ingress.gateway, signIn: none}
 snippets:
   - id: python
@@ -141,3 +141,5 @@ snippets:
 notes: >-
   The token is sent unencrypted: use a tunnel for clients outside the cluster. Python functions run on the workers and need a client
   with the image's Python version; everything else does not.
+failover:
+  - {mode: none, summary: "One master, without a standby. No application starts while its pod restarts."}

@@ -58,7 +58,8 @@ def shown(service: Service, part: str = "protection") -> Any:
     ("cassandra", {"replicas": 2}, "on_demand", "none"),
     ("kafka", {"replicas": 3}, None, "automatic"),
     ("object-store", {}, None, "none"),
-    ("spark", {}, None, None),
+    ("spark", {}, None, "none"),
+    ("model-server", {}, None, None),
 ])  # fmt: skip
 def test_backups_and_failover_follow_the_values(chart, values, backups, failover):
     protection = shown(installed(chart, values))
