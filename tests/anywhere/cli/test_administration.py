@@ -71,7 +71,7 @@ def test_a_channel_is_added_tested_and_removed(aw: CommandLine):
 
 def test_a_dry_run_says_whether_an_install_fits(aw: CommandLine):
     assert aw.json("install", "valkey", "cache", "--dry-run")["verdict"] != "no"
-    refused = aw.run("install", "valkey", "cache", "--set", "resources.requests.cpu=900", "--dry-run", code=4)
+    refused = aw.run("install", "valkey", "cache", "--set", "persistence.storageClass=missing", "--dry-run", code=4)
     assert "does not fit on try" in refused
     assert "cache" not in aw.run("services", "list")
 
