@@ -1,7 +1,7 @@
 """The long tests in slices of about ten minutes; the continuous run takes one a day.
 
 python -m scripts.slices        the slices in their order, each with its next date
-python -m scripts.slices NAME   a slice's name, programs and images, a line each; `today` is today's (UTC)
+python -m scripts.slices NAME   a slice's name, programs, images and need of a cluster, a line each; or `today` (UTC)
 """
 
 from __future__ import annotations
@@ -67,7 +67,7 @@ def alerts(*packages: str) -> tuple[str, ...]:
 
 # Every long test begins with "tests/", so a new file is in a slice before anybody has placed it.
 SUITES = (
-    [Slice("browser", ("tests/browser/",))],
+    [Slice("browser", ("tests/browser/",)), Slice("browser-pages", ("tests/browser/test_pages.py",))],
     [Slice("portal", ("tests/", "tests/browser/test_rollout.py"))],
     [
         Slice("valkey-sentinels", charts("valkey_survives"), "haproxy"),
@@ -175,7 +175,7 @@ def main(arguments: list[str]) -> int:
     if one is None:
         print(f"There is no slice {arguments[0]}. There are: {', '.join(sorted(SLICES))}.", file=sys.stderr)
         return 2
-    print(one.name, one.programs, one.images, sep="\n")
+    print(one.name, one.programs, one.images, "cluster" if one.needs_cluster else "", sep="\n")
     return 0
 
 
