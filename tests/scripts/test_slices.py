@@ -43,7 +43,7 @@ def test_the_most_specific_pattern_decides() -> None:
 
 def test_a_slice_tells_what_it_needs_and_an_unknown_one_is_refused(capsys: pytest.CaptureFixture[str]) -> None:
     assert slices.main(["path-routes"]) == 0
-    assert capsys.readouterr().out.splitlines() == ["path-routes", "traefik", "prometheus"]
+    assert capsys.readouterr().out.splitlines() == ["path-routes", "traefik", "prometheus", "cluster"]
     assert slices.main(["none"]) == 2
 
 
