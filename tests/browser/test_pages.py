@@ -167,10 +167,11 @@ def test_the_readme_of_a_package_is_folded_until_it_is_asked_for(
     sit: Callable[..., Seat], places: dict[str, str]
 ) -> None:
     page = sit().open(PAGES["package"].format(**places))
-    readme = page.locator("details > .prose")
+    fold = page.locator("details:has(> .prose)").filter(has_text="The general-")
+    readme = fold.locator("> .prose")
     readme.wait_for(state="attached")
     assert not readme.is_visible()
-    page.locator("details:has(> .prose) > summary").click()
+    fold.locator("> summary").click()
     assert readme.is_visible()
 
 
