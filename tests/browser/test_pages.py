@@ -167,7 +167,7 @@ def test_the_readme_of_a_package_is_folded_until_it_is_asked_for(
     sit: Callable[..., Seat], places: dict[str, str]
 ) -> None:
     page = sit().open(PAGES["package"].format(**places))
-    fold = page.locator("details:has(> .prose)").filter(has_text="The general-")
+    fold = page.locator("details:has(> .prose)").filter(has=page.get_by_role("heading", name="README"))
     readme = fold.locator("> .prose")
     readme.wait_for(state="attached")
     assert not readme.is_visible()
