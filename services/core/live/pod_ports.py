@@ -23,6 +23,8 @@ class PodAddress:
 
     path: str
     port: int
+    name: str = ""
+    ip: str = ""
 
 
 class PodPorts:
@@ -55,7 +57,7 @@ class PodPorts:
                 continue
             await self._members.resolve_owners([pod])
             if self._members.has(pod):
-                return PodAddress(path, number)
+                return PodAddress(path, number, pod_name, text_at(pod, "status", "podIP"))
         raise errors.no_ready_pod(self.service.name, port)
 
 

@@ -5,15 +5,18 @@ from __future__ import annotations
 import asyncio
 from collections.abc import AsyncIterator, Iterable
 from typing import Any
+from urllib.parse import urlsplit
 
 import aiohttp
 from aiohttp import web
+from django.conf import settings
 from multidict import CIMultiDict
 from yarl import URL
 
 from anywhere.lib.errors import AppError
 from services.pages import errors
 from services.pages.live.client import PageClient
+from services.pages.rules.redirects import OwnAddresses, names_in_cluster
 
 # Hop-by-hop headers (RFC 9110, 7.6.1).
 HOP = frozenset(
@@ -76,11 +79,18 @@ async def _ask(
     request: web.Request, client: PageClient, address: URL, headers: Headers, own_cookie: str
 ) -> web.StreamResponse:
     body = _body(request) if request.body_exists else None
+    own = await _own_addresses(request, client)
     async with client.http.request(request.method, address, headers=headers, data=body, allow_redirects=False) as found:
         response = web.StreamResponse(
-            status=found.status, reason=found.reason, headers=_answered(found.raw_headers, own_cookie)
+            status=found.status, reason=found.reason, headers=_answered(found.raw_headers, own_cookie, own)
         )
         return await pass_body(request, found, response)
+
+
+async def _own_addresses(request: web.Request, client: PageClient) -> OwnAddresses:
+    page, pod = client.target.page, await client.find_pod()
+    names = names_in_cluster(page.service, client.target.service.namespace, pod.name, pod.ip)
+    return OwnAddresses(f"{urlsplit(settings.PAGES_URL).scheme}://{request.host}", names, (page.port, pod.port))
 
 
 async def pass_body(
@@ -103,13 +113,13 @@ async def _body(request: web.Request) -> AsyncIterator[bytes]:
         yield piece
 
 
-def _answered(raw: Iterable[tuple[bytes, bytes]], own_cookie: str) -> Headers:
+def _answered(raw: Iterable[tuple[bytes, bytes]], own_cookie: str, own: OwnAddresses) -> Headers:
     headers: Headers = CIMultiDict()
     for raw_name, raw_value in raw:
         name, value = raw_name.decode("latin-1"), raw_value.decode("utf-8", "surrogateescape")
         is_own = name.lower() == "set-cookie" and value.partition("=")[0].strip() == own_cookie
         if name.lower() not in HOP and not is_own:
-            headers.add(name, value)
+            headers.add(name, own.corrected(name, value))
     return headers
 
 

@@ -74,6 +74,8 @@ async def _answer(request: web.Request) -> web.StreamResponse:
         return socket
     if "x-amz-date" in request.headers and request.path in ("/", "/shut"):
         return web.Response(status=403, text="<Error><Code>AccessDenied</Code></Error>")
+    if request.path == "/folder":
+        raise web.HTTPMovedPermanently(f"http://{request.url.host}:8080/folder/")
     if request.path == "/stall":
         await asyncio.sleep(2 * PATIENCE)
     if request.path == "/break":
@@ -205,6 +207,12 @@ async def test_a_visit_without_a_cookie_redirects_through_the_portal_to_the_orig
     assert (await page.json())["path"] == "/lab/tree?a=1&b=%2F"
     entry = await sync_to_async(AuditEntry.objects.select_related("actor").get)(action="service.open_page")
     assert (entry.actor.email, entry.subject_name, entry.detail) == ("alice@example.com", "web", {"page": "web-80"})
+
+
+async def test_a_redirect_to_the_port_of_the_pod_leads_to_the_page(gate):
+    label, cookie, _ = await entered(gate)
+    answer = await gate.ask(label, "/folder", cookie=cookie)
+    assert (answer.status, answer.headers["Location"]) == (301, f"http://{gate.host(label)}/folder/")
 
 
 async def test_a_code_works_once_and_for_its_own_host_only(gate):
