@@ -15087,8 +15087,13 @@ components:
           type: array
           items:
             $ref: '#/components/schemas/Procedure'
+        switched_off:
+          type: array
+          items:
+            $ref: '#/components/schemas/SwitchedOff'
       required:
       - results
+      - switched_off
     Prometheus:
       type: object
       description: A Prometheus, identified by its Service in the cluster.
@@ -18006,6 +18011,20 @@ components:
       - status
       - logs
       type: string
+    SwitchedOff:
+      type: object
+      description: Something that the package offers only with other values.
+      properties:
+        name:
+          type: string
+        settings:
+          type: array
+          items:
+            type: string
+          description: What switches it on, as path=value.
+      required:
+      - name
+      - settings
     Table:
       type: object
       description: A table with its indexes.

@@ -6,6 +6,7 @@ from collections.abc import Sequence
 
 from anywhere.lib.api.faults import TooManyRequests
 from anywhere.lib.errors import ConflictFault, ForbiddenFault, NotFoundFault
+from services.core.errors import switched_off
 
 
 class ConsoleRefused(ForbiddenFault):
@@ -35,6 +36,11 @@ class ConsoleUnavailable(ConflictFault):
 def unknown_console(name: str, known: Sequence[str]) -> NotFoundFault:
     """Return the error of a console that the package does not name."""
     return NotFoundFault(f"There is no console {name!r}. There are: {', '.join(known)}.", code="console.not_found")
+
+
+def console_switched_off(service: str, name: str, settings: Sequence[str]) -> NotFoundFault:
+    """Return the error of a console that is available only with other values."""
+    return NotFoundFault(switched_off(f"The console {name}", service, settings), code="console.not_found")
 
 
 def no_place_for_console(pod: str, container: str) -> ConsoleUnavailable:

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import shlex
 from collections.abc import Mapping, Sequence
 from typing import Any
 
@@ -179,9 +180,36 @@ def no_certificates(package: str, field: str) -> CannotShare:
     return CannotShare.of_field(f"domain.{field}", f"{package} {what}.")
 
 
-def not_scalable(package: str) -> CannotScale:
-    """Return the error of a package, or a component of it, without a rule for scaling."""
-    return CannotScale(f"{package} cannot be scaled.", fields={"replicas": ["Not scalable."]})
+def change_command(service: str, settings: Sequence[str]) -> str:
+    """Return the command that sets values, each given as "path=value"."""
+    return shlex.join(
+        ["anywhere", "services", "change", service, *(word for one in settings for word in ("--set", one))]
+    )
+
+
+def not_scalable(package: str, service: str, paths: Sequence[str], replicas: int) -> CannotScale:
+    """Return the error of a package without a rule for scaling; `paths` are values that look like a replica count."""
+    if not paths:
+        way = f"No value of its chart is named like a replica count. See them: anywhere services values {service}"
+    else:
+        others = f" (or {', '.join(paths[1:6])})" if paths[1:] else ""
+        way = f"Change the value {paths[0]}{others} instead: {change_command(service, [f'{paths[0]}={replicas}'])}"
+    return CannotScale.of_field("replicas", f"{package} does not declare how it is scaled. {way}")
+
+
+def unknown_component(component: str, known: Sequence[str]) -> CannotScale:
+    """Return the error of a component that the package does not scale."""
+    return CannotScale.of_field("replicas", f"No component {component} can be scaled. These can: {', '.join(known)}.")
+
+
+def scaling_switched_off(service: str, component: str, settings: Sequence[str]) -> CannotScale:
+    """Return the error of a component that is scaled only with other values."""
+    return CannotScale.of_field("replicas", switched_off(f"Scaling of {component}", service, settings))
+
+
+def switched_off(what: str, service: str, settings: Sequence[str]) -> str:
+    """Return the sentences for something that a service offers only with other values."""
+    return f"{what} is switched off by the values of {service}. To switch it on: {change_command(service, settings)}"
 
 
 def cannot_scale_in(component: str, now: int) -> CannotScale:
@@ -231,6 +259,11 @@ def procedure_not_found(package: str, name: str, known: Sequence[str]) -> Proced
     """Return the error with the procedures available under the current values."""
     detail = f"{package} has no procedure {name!r} with the present values. It has: {', '.join(known) or 'none'}."
     return ProcedureNotFound(detail)
+
+
+def procedure_switched_off(service: str, name: str, settings: Sequence[str]) -> ProcedureNotFound:
+    """Return the error of a procedure that is available only with other values."""
+    return ProcedureNotFound(switched_off(f"The procedure {name}", service, settings))
 
 
 class ConfirmationMissing(UserFault):

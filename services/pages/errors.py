@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 
 from anywhere.lib.errors import ConflictFault, ForbiddenFault, NotFoundFault
+from services.core.errors import switched_off
 
 FORWARD = "`anywhere connect NAME --forward` forwards a local port to the service."
 
@@ -27,6 +28,11 @@ def unknown_page(name: str, known: Sequence[str]) -> PageNotFound:
     """Return the error of a page that the service does not have."""
     there = f"There are: {', '.join(known)}." if known else "The service has no web page."
     return PageNotFound(f"There is no page {name!r}. {there}")
+
+
+def page_switched_off(service: str, name: str, settings: Sequence[str]) -> PageNotFound:
+    """Return the error of a page that is available only with other values."""
+    return PageNotFound(switched_off(f"The page {name}", service, settings))
 
 
 class ForeignRequest(ForbiddenFault):

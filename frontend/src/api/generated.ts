@@ -5091,6 +5091,7 @@ export interface components {
         /** @description The procedures that can be run on a service. */
         Procedures: {
             results: components["schemas"]["Procedure"][];
+            switched_off: components["schemas"]["SwitchedOff"][];
         };
         /** @description A Prometheus, identified by its Service in the cluster. */
         Prometheus: {
@@ -6235,6 +6236,12 @@ export interface components {
         };
         /** @enum {string} */
         SupportViewWhatEnum: "status" | "logs";
+        /** @description Something that the package offers only with other values. */
+        SwitchedOff: {
+            name: string;
+            /** @description What switches it on, as path=value. */
+            settings: string[];
+        };
         /** @description A table with its indexes. */
         Table: {
             name: string;

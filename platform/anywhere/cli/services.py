@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import shlex
 import sys
 from typing import Annotated, Any
 
@@ -269,24 +270,33 @@ def run(
     """Run a procedure of the package, such as a backup or a repair."""
     client = connected()
     service = client.service(name, cluster, namespace)
-    offered = client.get(f"services/{service['id']}/procedures/")["results"]
+    listed = client.get(f"services/{service['id']}/procedures/")
+    offered, off = listed["results"], {one["name"]: one["settings"] for one in listed.get("switched_off", [])}
     if not procedure:
-        return _procedures(offered)
+        return _procedures(name, offered, off)
     chosen = next((one for one in offered if one["name"] == procedure), None)
-    if chosen is None:
+    if chosen is None and procedure not in off:  # for one that is switched off, the portal says how to switch it on
         raise errors.procedure_not_found(name, procedure, [one["name"] for one in offered])
-    if chosen["danger"] and not yes:
+    if chosen and chosen["danger"] and not yes:
         _ask(chosen)
     operation = client.act(service, f"procedures/{procedure}")
     return output.follow(client, operation, wait, timeout)
 
 
-def _procedures(offered: list[dict[str, Any]]) -> int:
+def _procedures(name: str, offered: list[dict[str, Any]], off: dict[str, list[str]]) -> int:
     if output.options.json:
         output.document(offered)
     else:
         rows = [(one["name"], one["title"], one["summary"], one["danger"]) for one in offered]
-        output.table(("NAME", "WHAT", "", "TAKE CARE"), rows, "Its package has no procedures.")
+        output.table(
+            ("NAME", "WHAT", "", "TAKE CARE"),
+            rows,
+            f"{name} has no procedure that can be run now." if off else "Its package has no procedures.",
+        )
+        for procedure, settings in off.items():
+            sets = shlex.join(word for one in settings for word in ("--set", one))
+            hint = f"{procedure} is switched off. To switch it on: anywhere services change {name} {sets}"
+            output.out.print(Text(hint), soft_wrap=True)
     return DONE
 
 

@@ -25,6 +25,7 @@ from services.consoles.models import OpenConsole
 from services.consoles.rules import Console
 from services.core.api.socket_requests import Receive, Scope, Send, SocketSender, query_of, request_of
 from services.core.live.pods import LogTarget, ServicePods
+from services.core.selectors.service_details import switched_off
 
 NAME = "console"  # served at services/{id}/console/
 LARGEST_SIDE = 1000
@@ -107,6 +108,8 @@ def _begin(scope: Scope, id_: str, name: str, container: str) -> tuple[LogTarget
     found = {one.name: one for one in selectors.consoles(target.service)}
     name = name or (rules.SHELL if container else next(iter(found)))
     if name not in found:
+        if settings := switched_off(target.service, "consoles").get(name):
+            raise errors.console_switched_off(target.service.name, name, settings)
         raise errors.unknown_console(name, list(found))
     return target, user, found[name]
 

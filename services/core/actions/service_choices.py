@@ -16,7 +16,7 @@ from catalog.rules.validation import messages_by_path, problems
 from catalog.rules.values import MASK, find, holds, insert_secrets, is_masked, move_secrets, put, split_secrets
 from services.core import errors
 from services.core.models import ReleaseState, Revision, Service, ServiceState
-from services.core.rules import domains, edits, found_secrets, refusals, sizes
+from services.core.rules import conditions, domains, edits, found_secrets, refusals, sizes
 from services.core.rules.edits import Intent
 from services.core.selectors import effective_values, service_details
 
@@ -220,12 +220,22 @@ def _scaling_path(service: Service, component: str | None, replicas: int) -> tup
     values = effective_values.merged_values(service)
     rule = next((r for r in rules if component in (None, "", r["component"]) and holds(r, values)), None)
     if rule is None:
-        raise errors.not_scalable(service.package.title)
+        raise _why_not_scalable(service, component or "", replicas, values)
     applied = effective_values.applied_values(service)
     now = int(find(applied, rule["path"], 1) or 0) if applied else replicas
     if refusal := _scaling_refusal(rule, now, replicas):
         raise refusal
     return rule["path"], replicas
+
+
+def _why_not_scalable(service: Service, component: str, replicas: int, values: Mapping[str, Any]) -> errors.CannotScale:
+    rules = service.version.definition.get("scaling") or []
+    for name, settings in conditions.switched_off(rules, values, key="component", condition="when").items():
+        if component in ("", name):
+            return errors.scaling_switched_off(service.name, name, settings)
+    if rules:
+        return errors.unknown_component(component, list(dict.fromkeys(rule["component"] for rule in rules)))
+    return errors.not_scalable(service.package.title, service.name, sizes.replica_paths(values), replicas)
 
 
 def _scaling_refusal(rule: Mapping[str, Any], now: int, replicas: int) -> errors.CannotScale | None:

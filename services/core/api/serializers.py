@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Mapping
 from typing import Any
 
 from django.utils import timezone
@@ -685,10 +686,23 @@ class ProcedureOut(Out):
     danger = serializers.CharField(allow_blank=True)
 
 
+class SwitchedOffOut(Out):
+    """Something that the package offers only with other values."""
+
+    name = serializers.CharField()
+    settings = serializers.ListField(child=serializers.CharField(), help_text="What switches it on, as path=value.")
+
+    @staticmethod
+    def rows(found: Mapping[str, list[str]]) -> list[dict[str, Any]]:
+        """Return the rows for settings by name."""
+        return [{"name": name, "settings": settings} for name, settings in found.items()]
+
+
 class ProceduresOut(Out):
     """The procedures that can be run on a service."""
 
     results = ProcedureOut(many=True)
+    switched_off = SwitchedOffOut(many=True)
 
 
 class LagOut(Out):

@@ -345,7 +345,8 @@ class ServiceProcedures(ApiView):
     def get(self, request: ApiRequest, id: UUID) -> Response:
         """Return the procedures of the service's package."""
         service = access.get_service(request.user, id)
-        return self.show(shapes.ProceduresOut, {"results": service_details.procedures(service)})
+        off = shapes.SwitchedOffOut.rows(service_details.switched_off(service, "procedures"))
+        return self.show(shapes.ProceduresOut, {"results": service_details.procedures(service), "switched_off": off})
 
 
 class ServiceProcedure(GenerationView):

@@ -6,16 +6,18 @@ Scale, by being set explicitly, or with a change of plan that asks for the plan'
 
 from __future__ import annotations
 
+import re
 from collections.abc import Iterable, Mapping
 from dataclasses import asdict, dataclass
 from typing import Any
 
 from anywhere.lib import quantities
-from catalog.rules.values import find, put
+from catalog.rules.values import find, path_of, put
 from services.core.rules import conditions
 from services.core.rules.edits import is_named, patched
 
 KEEP, PLAN = "keep", "plan"
+_REPLICAS = re.compile(r"(num|number_?of)?_?replicas?_?(count)?|instances", re.I)
 
 
 @dataclass(frozen=True)
@@ -32,6 +34,15 @@ class Difference:
     def as_dict(self) -> dict[str, Any]:
         """Return the difference in the shape of the API."""
         return asdict(self)
+
+
+def replica_paths(values: Mapping[str, Any], keys: tuple[str, ...] = ()) -> list[str]:
+    """Return the paths of the values that look like a number of replicas, except in parts that are switched off."""
+    if values.get("enabled") is False:
+        return []
+    own = [path_of((*keys, key)) for key in values if _REPLICAS.fullmatch(key) and not isinstance(values[key], Mapping)]
+    parts = (replica_paths(part, (*keys, key)) for key, part in values.items() if isinstance(part, Mapping))
+    return own + [path for paths in parts for path in paths]
 
 
 def with_scaled(

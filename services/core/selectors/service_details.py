@@ -100,6 +100,12 @@ def procedures(service: Service) -> list[dict[str, Any]]:
     return offered(service.version.definition, merged_values(service))
 
 
+def switched_off(service: Service, part: str) -> dict[str, list[str]]:
+    """Return the settings that switch on each of the `procedures`, `pages` or `consoles` that the values hide."""
+    definition = service.version.definition if part == "procedures" else definition_with(service, part)
+    return conditions.switched_off(definition.get(part), merged_values(service))
+
+
 def definition_with(service: Service, part: str) -> dict[str, Any]:
     """Return the definition of the service's version, or of the latest version if the former lacks this part."""
     version, latest = service.version, service.package.latest

@@ -8,6 +8,7 @@ from functools import partial
 from anywhere.clusters.connection import access_of
 from anywhere.operations.api.changes import in_thread
 from services.core.models import Service
+from services.core.selectors.service_details import switched_off
 from services.pages import actions, errors, selectors
 from services.pages.live.client import PageTarget
 
@@ -47,5 +48,7 @@ def target_of(service: Service, name: str) -> PageTarget:
     """Return the target for a page of a service; raise PageNotFound when its package no longer declares the page."""
     pages = {page.name: page for page in selectors.pages(service)}
     if name not in pages:
+        if settings := switched_off(service, "pages").get(name):
+            raise errors.page_switched_off(service.name, name, settings)
         raise errors.unknown_page(name, list(pages))
     return PageTarget(service, pages[name], access_of(service.cluster))

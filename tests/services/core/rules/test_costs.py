@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from services.core.rules import procedures
+from services.core.rules import conditions, procedures, sizes
 from services.core.rules.costs import requested_amounts
 
 COSTS = [
@@ -79,3 +79,27 @@ def test_of_two_procedures_with_one_name_the_values_choose():
     for cluster, pods in ((False, "one"), (True, "each")):
         assert [one["title"] for one in procedures.offered(definition, {"cluster": cluster})] == [pods]
         assert procedures.steps_of(definition, {"cluster": cluster}, "restore") == [{"pods": pods}]
+
+
+def test_what_the_values_hide_comes_with_the_fewest_settings_that_show_it():
+    tls, many = {"path": "tls.mode", "equals": "on"}, {"path": "nodes", "above": 2}
+    entries = [
+        {"name": "always"},
+        {"name": "rotate", "showIf": [tls, many, {"path": "open", "equals": True}]},
+        {"name": "either", "showIf": tls},
+        {"name": "either", "showIf": {"path": "open", "equals": True}},
+        {"name": "dump", "showIf": [tls, many]},
+        {"name": "dump", "showIf": {"path": "open", "equals": False}},
+    ]
+    found = conditions.switched_off(entries, {"open": True, "nodes": 2})
+    assert found == {"rotate": ["tls.mode=on", "nodes=3"], "dump": ["open=false"]}
+
+
+def test_values_that_look_like_replicas_are_found_in_the_parts_that_are_switched_on():
+    values = {
+        "web": {"replicaCount": 1, "autoscaling": {"minReplicas": 1}},
+        "cache": {"enabled": False, "replicas": 3},
+        "replica": {"replicas": None},
+        "replicationFactor": 2,
+    }
+    assert sizes.replica_paths(values) == ["web.replicaCount", "replica.replicas"]
