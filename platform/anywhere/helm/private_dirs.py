@@ -9,17 +9,19 @@ import tempfile
 import threading
 from pathlib import Path
 
+import psutil
+
 _NAME = re.compile(r"helm-(\d+)-(\d+)-")
 _swept: set[tuple[int, str]] = set()
 _lock = threading.Lock()
 
 
 def _started(pid: int) -> str | None:
-    """Return the start time of a process in clock ticks since boot, or None when there is no such process."""
+    """Return the start time of a process in clock ticks since boot (0 without /proc), or None when there is none."""
     try:
         stat = Path(f"/proc/{pid}/stat").read_text(encoding="utf-8", errors="replace")
     except OSError:
-        return None
+        return "0" if psutil.pid_exists(pid) else None
     return stat.rsplit(")", 1)[1].split()[19]
 
 

@@ -15,6 +15,7 @@ import selectors
 import shutil
 import signal
 import subprocess
+import sys
 import time
 from collections.abc import Callable, Mapping, Sequence
 from contextlib import suppress
@@ -29,7 +30,7 @@ POLL_SECONDS = 0.1
 MAX_OUTPUT = 32 * 1024 * 1024
 MAX_STDERR = 256 * 1024
 _PR_SET_PDEATHSIG = 1
-_prctl = ctypes.CDLL(None, use_errno=True).prctl
+_prctl = ctypes.CDLL(None, use_errno=True).prctl if sys.platform == "linux" else None
 
 
 # Arguments: our pid, the limits in `ulimit` units, then the program and its arguments, which no shell interprets.
@@ -97,8 +98,9 @@ def start(
         start_new_session=True,
     )
     # The threads of a Go program wake hundreds of times; under SCHED_BATCH they do not preempt the portal's threads.
-    with suppress(OSError):
-        os.sched_setscheduler(process.pid, os.SCHED_BATCH, os.sched_param(0))
+    if sys.platform == "linux":
+        with suppress(OSError):
+            os.sched_setscheduler(process.pid, os.SCHED_BATCH, os.sched_param(0))
     return process
 
 
@@ -127,11 +129,12 @@ def _prepare(parent: int, limits: ProcessLimits) -> Callable[[], None]:
     """Return the function that the child runs before exec."""
 
     def prepare() -> None:
-        _prctl(_PR_SET_PDEATHSIG, signal.SIGKILL)
+        if _prctl is not None:  # macOS has no such signal, and refuses a limit below the space that is already mapped
+            _prctl(_PR_SET_PDEATHSIG, signal.SIGKILL)
+            resource.setrlimit(resource.RLIMIT_AS, (limits.address_space, limits.address_space))
         if os.getppid() != parent:
             os._exit(127)
         resource.setrlimit(resource.RLIMIT_CPU, (limits.cpu_seconds, limits.cpu_seconds + 2))
-        resource.setrlimit(resource.RLIMIT_AS, (limits.address_space, limits.address_space))
         resource.setrlimit(resource.RLIMIT_FSIZE, (limits.file_size, limits.file_size))
         resource.setrlimit(resource.RLIMIT_CORE, (0, 0))
         _, most = resource.getrlimit(resource.RLIMIT_NOFILE)

@@ -1,6 +1,6 @@
-"""Linux features that prevent leftover processes: the parent-death signal, adoption of orphans, the process table.
+"""What prevents leftover processes: the parent-death signal, adoption of orphans, the process table.
 
-On other systems these do nothing, and process groups alone are relied on.
+Only Linux has the first two. Elsewhere the next start ends what a killed launcher left.
 """
 
 from __future__ import annotations
@@ -9,8 +9,11 @@ import ctypes
 import os
 import signal
 import sys
-from collections.abc import Callable, Iterator
+from collections.abc import Callable
+from contextlib import suppress
 from pathlib import Path
+
+import psutil
 
 PR_SET_PDEATHSIG = 1
 PR_SET_CHILD_SUBREAPER = 36
@@ -39,59 +42,52 @@ def adopt_orphans() -> None:
 
 def children_of(pid: int) -> list[int]:
     """Return the ids of a process's direct children that have not ended."""
-    if not IS_LINUX:
-        return []
-    return [child for child, parent, state in _process_table() if parent == pid and state != "Z"]
+    return _processes(lambda process: process.ppid() == pid and process.status() != psutil.STATUS_ZOMBIE)
 
 
-def _process_table() -> Iterator[tuple[int, int, str]]:
-    """Yield (process id, parent's id, state) of every process."""
-    for entry in Path("/proc").iterdir():
-        if not entry.name.isdigit():
-            continue
-        try:
-            rest = (entry / "stat").read_text().rsplit(")", 1)[1].split()
-        except (OSError, IndexError):
-            continue
-        yield int(entry.name), int(rest[1]), rest[0]
+def processes_marked(name: str, value: str) -> list[int]:
+    """Return the ids of our other processes that were started with this environment variable."""
+    return _processes(lambda process: process.pid != os.getpid() and process.environ().get(name) == value)
 
 
-def processes_marked(name: str, value: str) -> Iterator[int]:
-    """Yield the ids of our processes that were started with this environment variable."""
-    wanted = f"{name}={value}".encode()
-    if not IS_LINUX:
-        return
-    for entry in Path("/proc").iterdir():
-        if not entry.name.isdigit() or int(entry.name) == os.getpid():
-            continue
-        try:
-            if wanted in (entry / "environ").read_bytes().split(b"\0"):
-                yield int(entry.name)
-        except OSError:
-            continue
+def processes_in(folder: Path, name: str) -> list[int]:
+    """Return the ids of processes with this name and working directory; for servers that hide their environment."""
+    return _processes(lambda process: process.name() == name and works_in(process.pid, folder))
+
+
+def _processes(matches: Callable[[psutil.Process], bool]) -> list[int]:
+    found = []
+    for pid in psutil.pids():
+        with suppress(psutil.Error):
+            if matches(psutil.Process(pid)):
+                found.append(pid)
+    return found
 
 
 def works_in(pid: int, folder: Path) -> bool:
     """Return whether the process is alive and its working directory is the folder."""
     try:
-        return Path(os.readlink(f"/proc/{pid}/cwd")) == folder.resolve()
-    except OSError:
+        return psutil.Process(pid).cwd() == str(folder.resolve())
+    except psutil.Error:
         return False
 
 
-def processes_in(folder: Path, name: str) -> list[int]:
-    """Return the ids of processes with this name and working directory; for servers that hide their environment."""
-    if not IS_LINUX:
-        return []
-    pids = [int(entry.name) for entry in Path("/proc").iterdir() if entry.name.isdigit()]
-    return [pid for pid in pids if works_in(pid, folder) and name_of(pid) == name]
+def is_hidden(pid: int) -> bool:
+    """Return whether the process is alive and the system refuses to tell its working directory."""
+    try:
+        process = psutil.Process(pid)
+        if process.status() != psutil.STATUS_ZOMBIE:
+            process.cwd()
+    except psutil.Error as error:
+        return isinstance(error, psutil.AccessDenied)
+    return False
 
 
 def name_of(pid: int) -> str:
     """Return the name of a process, empty when there is none."""
     try:
-        return Path(f"/proc/{pid}/comm").read_text().strip()
-    except OSError:
+        return psutil.Process(pid).name()
+    except psutil.Error:
         return ""
 
 

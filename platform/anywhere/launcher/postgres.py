@@ -16,7 +16,7 @@ from pathlib import Path
 from anywhere.launcher import errors
 from anywhere.launcher.account import SystemAccount, server_account
 from anywhere.launcher.data_folder import move_to_home, move_tree
-from anywhere.launcher.kernel import kill, processes_in, works_in
+from anywhere.launcher.kernel import IS_LINUX, is_hidden, kill, name_of, processes_in, works_in
 from anywhere.launcher.paths import write_private
 from anywhere.launcher.program import MARK, Program
 
@@ -24,6 +24,7 @@ USER = DATABASE = "anywhere"
 SHARED_PLACE = Path("/var/lib/anywhere")
 WORKING_DIRECTORY = Path("/proc/self/cwd")  # resolves without traversing the parent folders
 LONGEST_SOCKET_FOLDER = 85  # a Unix socket's whole path holds 107 bytes
+LOCALE = "C.UTF-8" if IS_LINUX else "en_US.UTF-8"  # earlier versions of macOS lack the first
 FAST_WITHOUT_DURABILITY = {"fsync": "off", "synchronous_commit": "off", "full_page_writes": "off", "autovacuum": "off"}
 
 
@@ -89,7 +90,7 @@ class Postgres:
                     "--pwfile",
                     password_file,
                     "--encoding=UTF8",
-                    "--locale=C.UTF-8",
+                    f"--locale={LOCALE}",
                     "--no-sync",
                     "--data-checksums",
                 ],
@@ -182,6 +183,8 @@ def stop_server(data: Path) -> None:
         pid = int(lock.read_text().splitlines()[0])
     except (OSError, ValueError, IndexError):
         return
+    if is_hidden(pid) and name_of(pid) == "postgres":
+        return  # it may be serving this data: with its lock in place, a second server refuses to start
     if works_in(pid, data):
         kill(pid, signal.SIGINT)
         if not _wait(lambda: not works_in(pid, data), 5):
@@ -259,4 +262,4 @@ def _wait(until: Callable[[], bool], seconds: float) -> bool:
 
 
 def _environment() -> dict[str, str]:
-    return {"PATH": "/usr/bin:/bin", "LC_ALL": "C.UTF-8", "TZ": "UTC"}
+    return {"PATH": "/usr/bin:/bin", "LC_ALL": LOCALE, "TZ": "UTC"}

@@ -47,7 +47,7 @@ class Valkey:
         return Program(
             name="valkey",
             command=[wheel_binary(), configuration],
-            environment={"PATH": "/usr/bin:/bin", "LC_ALL": "C.UTF-8", MARK: mark},
+            environment={"PATH": "/usr/bin:/bin", "LC_ALL": "C", MARK: mark},
             is_database=True,
             folder=self.folder,
         )

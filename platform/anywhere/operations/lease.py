@@ -10,9 +10,9 @@ import threading
 import time
 from collections.abc import Iterable
 from datetime import timedelta
-from pathlib import Path
 from uuid import UUID
 
+import psutil
 from django.conf import settings
 from django.db import DatabaseError, IntegrityError, InterfaceError, close_old_connections, connection, transaction
 from django.db.models import DateTimeField, ExpressionWrapper, F, Q
@@ -56,7 +56,7 @@ def release_dead_leases() -> int:
     )
     for pk, epoch, name in held.values_list("pk", "epoch", "lease_owner"):
         pid, life = name.removeprefix(f"{process_scope()}:").split(":")[:2]
-        if life == _PROCESS_TOKEN or (int(pid) != os.getpid() and Path(f"/proc/{pid}").exists()):
+        if life == _PROCESS_TOKEN or (int(pid) != os.getpid() and psutil.pid_exists(int(pid))):
             continue
         ended += Operation.objects.filter(pk=pk, epoch=epoch, lease_owner=name).update(lease_expires_at=Now())
     return ended

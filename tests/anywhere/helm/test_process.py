@@ -128,3 +128,19 @@ def test_exceeding_the_cpu_limit_is_distinguished_from_being_killed(tmp_path: Pa
     assert _python(tmp_path, "while True: pass", limits=ProcessLimits(cpu_seconds=1)).is_over_limit
     killed = _python(tmp_path, "import os; os.kill(os.getpid(), 9)")
     assert (killed.code, killed.is_over_limit) == (-9, False)
+
+
+def test_a_program_runs_within_its_limits_on_a_system_without_the_calls_of_linux(tmp_path: Path) -> None:
+    program = """
+import ctypes, importlib, os, pathlib, sys
+from anywhere.helm import process
+sys.platform, ctypes.CDLL = "darwin", lambda *arguments, **options: object()
+del os.sched_setscheduler, os.SCHED_BATCH
+importlib.reload(process)._setpriv = lambda: None
+print(process.run(["/bin/sh", "-c", "ulimit -t"], env={}, cwd=pathlib.Path(".")).stdout.decode())
+"""
+    environment = {"PYTHONPATH": os.pathsep.join(sys.path)}
+    done = subprocess.run(
+        [sys.executable, "-c", program], env=environment, cwd=tmp_path, capture_output=True, text=True, check=False
+    )
+    assert done.stdout.strip() == str(ProcessLimits().cpu_seconds), done.stderr

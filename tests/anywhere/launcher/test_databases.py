@@ -9,6 +9,7 @@ import tempfile
 from collections.abc import Iterator
 from pathlib import Path
 
+import psutil
 import psycopg2
 import pytest
 import redis
@@ -74,6 +75,19 @@ def test_a_server_left_by_an_earlier_run_is_stopped_before_the_next(place: Path,
     server.clear_stale_lock()
     assert left.wait(PATIENCE) == 0
     assert not (server.data / "postmaster.pid").exists()
+
+
+def test_the_lock_of_a_server_that_cannot_be_inspected_stays(place: Path, running: Running, monkeypatch) -> None:
+    server = embedded_postgres(place / "pg", free_port(), "right")
+    server.initialise()
+    left = start(server, running, place / "log")
+
+    def refuse(process):
+        raise psutil.AccessDenied(process.pid)
+
+    monkeypatch.setattr(psutil.Process, "cwd", refuse)
+    server.clear_stale_lock()
+    assert (left.poll(), (server.data / "postmaster.pid").exists()) == (None, True)
 
 
 def test_postgresql_starts_while_processes_of_a_killed_one_are_left(place: Path, running: Running) -> None:
