@@ -8,7 +8,7 @@ import pytest
 import typer
 from django.core.management import get_commands
 
-from anywhere.cli.__main__ import app
+from anywhere.cli.reference import app
 from tests.docs.pages import PAGES, ROOT, commands, name
 
 COMMAND = typer.main.get_command(app)

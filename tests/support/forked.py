@@ -24,7 +24,7 @@ processes = multiprocessing.get_context("forkserver")
 
 def _start_server() -> None:
     """Start the process to fork from, which finds the command by PYTHONPATH alone."""
-    processes.set_forkserver_preload(["anywhere.cli.__main__"])
+    processes.set_forkserver_preload(["anywhere.cli.__main__", "anywhere.cli.reference"])
     with patch.dict(os.environ, PYTHONPATH=f"{ROOT / 'platform'}{os.pathsep}{ROOT}"):
         forkserver.ensure_running()
 

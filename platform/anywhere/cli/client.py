@@ -214,12 +214,12 @@ class Client:
                 return cluster
         raise errors.not_found("cluster", name)
 
-    def named(self, noun: str, path: str, name: str, key: str = "name") -> Any:
-        """Return the one entry of a list with this id, or this text as its `key`."""
+    def named(self, noun: str, path: str, name: str) -> Any:
+        """Return the one entry of a list with this id or name."""
         rows = self.pages(path)
-        found = [row for row in rows if name in (row[key], row["id"])]
+        found = [row for row in rows if name in (row["name"], row["id"])]
         if not found:
-            raise errors.not_found(noun, name, f"There are: {', '.join(row[key] for row in rows) or 'none'}.")
+            raise errors.not_found(noun, name, f"There are: {', '.join(row['name'] for row in rows) or 'none'}.")
         if len(found) > 1:
             raise errors.ambiguous(noun, [row["id"] for row in found], "Name it by its id.")
         return found[0]

@@ -37,7 +37,7 @@ def add(
     allow_insecure_tls: Annotated[
         bool, typer.Option("--allow-insecure-tls", help="Do not check its certificate.")
     ] = False,
-    wait: Annotated[bool, typer.Option(help="Wait until it is connected.")] = True,
+    wait: Annotated[bool, output.wait_option("Wait until it is connected.")] = True,
     timeout: Annotated[float, typer.Option(help="Seconds to wait at most.")] = 120,
 ) -> int:
     """Connect a cluster using a kubeconfig."""
@@ -197,7 +197,7 @@ def simulate(
 @app.command("refresh")
 def refresh(
     name: ClusterName,
-    wait: Annotated[bool, typer.Option(help="Wait until it is read.")] = True,
+    wait: Annotated[bool, output.wait_option("Wait until it is read.")] = True,
     timeout: Annotated[float, typer.Option(help="Seconds to wait at most.")] = 120,
 ) -> int:
     """Refresh a cluster's inventory: nodes, storage classes, free capacity. It is read every five minutes, too."""
@@ -212,7 +212,7 @@ def remove(
     forget: Annotated[
         bool, typer.Option("--forget", help="Even if services run there; they keep running, unmanaged.")
     ] = False,
-    wait: Annotated[bool, typer.Option(help="Wait until it is removed.")] = True,
+    wait: Annotated[bool, output.wait_option("Wait until it is removed.")] = True,
     timeout: Annotated[float, typer.Option(help="Seconds to wait at most.")] = 120,
 ) -> int:
     """Remove a cluster from the portal; nothing on it is uninstalled."""

@@ -8,7 +8,7 @@ import shutil
 import signal
 import subprocess
 import tempfile
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Iterator, Mapping
 from contextlib import contextmanager
 from pathlib import Path
 from typing import TYPE_CHECKING, Annotated, Any
@@ -17,6 +17,7 @@ import typer
 from rich.text import Text
 
 from anywhere.cli import errors, output
+from anywhere.cli.arguments import ANY
 from anywhere.cli.auth import connected
 from anywhere.cli.client import Client
 from anywhere.cli.completion import Namespace, ServiceName
@@ -26,26 +27,8 @@ from anywhere.cli.services import Cluster
 if TYPE_CHECKING:
     from anywhere.cli.forward import Forwarder, PortListener
 
-ANY = "any"
 NO_LOGIN = "No login was found in what the chart installed. If it needs one, set it in its values."
 NAMED = re.compile(r"\{(\w+)\}")
-
-
-def split_arguments(arguments: Sequence[str]) -> tuple[list[str], list[str]]:
-    """Split a command line into our arguments (`--forward` may have no value) and the client's, from --exec on."""
-    given: list[str] = list(arguments)
-    rest: list[str] = []
-    if "connect" not in given:
-        return given, rest
-    if "--exec" in given[given.index("connect") :]:
-        place = given.index("--exec", given.index("connect"))
-        client = given[place + 1 :]
-        given, rest = given[:place], ["--exec", "--", *(client[1:] if client[:1] == ["--"] else client)]
-    if "--forward" in given:
-        place = given.index("--forward")
-        has_port = given[place + 1 : place + 2] and given[place + 1].isdigit()
-        given[place : place + 1 + bool(has_port)] = [f"--forward={given[place + 1] if has_port else ANY}"]
-    return given, rest
 
 
 def connect(

@@ -15,8 +15,8 @@ from anywhere.cli.binds import Binds
 from anywhere.cli.client import Client
 from anywhere.cli.values import Files, Jsons, SetFiles, Sets, Strings, ValueOptions
 
-Wait = Annotated[bool, typer.Option("--wait", help="Wait until it is ready, and show the progress.")]
-WaitForEnd = Annotated[bool, typer.Option("--wait", help="Wait until it is done, and show the progress.")]
+Wait = Annotated[bool, output.wait_option("Wait until it is ready, and show the progress.")]
+WaitForEnd = Annotated[bool, output.wait_option("Wait until it is done, and show the progress.")]
 Timeout = Annotated[float, typer.Option(help="Seconds to wait at most.")]
 HookTimeout = Annotated[int, typer.Option(help="Seconds that each hook may run; 0 uses the package's timeout.")]
 CHECKED = ("name", "plan", "version", "namespace", "without", "values")  # the choices that preflight takes

@@ -36,7 +36,7 @@ def join(
     agent_no_proxy: Annotated[str, typer.Option(help="Hosts that bypass the proxy.")] = "",
     agent_ca: Annotated[str, typer.Option(help="A file with the CA of the portal's certificate, for the agent.")] = "",
     run: Annotated[bool, typer.Option("--run", help="Run the command here, with this machine's kubectl.")] = False,
-    wait: Annotated[bool, typer.Option(help="Wait until somebody has run it and the cluster is connected.")] = True,
+    wait: Annotated[bool, output.wait_option("Wait until somebody has run it and the cluster is connected.")] = True,
     timeout: Annotated[float, typer.Option(help="Seconds to wait at most.")] = 1800,
 ) -> int:
     """Connect a cluster by one command that runs where kubectl works.

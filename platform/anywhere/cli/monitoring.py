@@ -23,7 +23,7 @@ def monitoring(
     forget: Annotated[
         bool, typer.Option("--forget", help="Stop using the Prometheus set with --use. Nothing is uninstalled.")
     ] = False,
-    wait: Annotated[bool, typer.Option(help="Wait until it is installed.")] = True,
+    wait: Annotated[bool, output.wait_option("Wait until it is installed.")] = True,
     timeout: Annotated[float, typer.Option(help="Seconds to wait at most.")] = 600,
 ) -> int:
     """Show the monitoring of a cluster, install it, or use an existing Prometheus."""

@@ -105,8 +105,5 @@ def _invitation(client: Client, organization: str) -> str:
 
 
 def _table(rows: list[dict[str, Any]], columns: tuple[str, ...], empty: str) -> None:
-    if output.options.json:
-        output.document(rows)
-        return
     titles = tuple(column.replace("_", " ").upper() for column in columns)
-    output.table(titles, [[row.get(column) for column in columns] for row in rows], empty)
+    output.listing(rows, titles, lambda row: [row.get(column) for column in columns], empty)

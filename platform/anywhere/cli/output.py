@@ -338,6 +338,11 @@ def _is_undone(requested: dict[str, Any], operation: dict[str, Any]) -> bool:
     return "uninstall" in operation["kind"] and "uninstall" not in requested["kind"]
 
 
+def wait_option(text: str) -> Any:
+    """Return the option of every command that starts an operation."""
+    return typer.Option("--wait/--no-wait", envvar="ANYWHERE_WAIT", help=text)
+
+
 def follow(client: Client, operation: dict[str, Any], wait: bool, timeout: float, done: str = "") -> int:
     """Print an operation as accepted, or with `wait` until it ends and `done` if it succeeds; return the exit code."""
     requested = operation

@@ -6,6 +6,10 @@ import html
 import subprocess
 import sys
 
+from anywhere.cli.commands import application
+
+app = application()
+
 
 def markdown() -> str:
     """Return the page. Typer writes it with HTML entities, which are hard to read as text."""
@@ -13,7 +17,7 @@ def markdown() -> str:
         "typer",
         "--app",
         "app",
-        "anywhere.cli.__main__",
+        "anywhere.cli.reference",
         "utils",
         "docs",
         "--name",

@@ -23,6 +23,7 @@ Mirror = Annotated[str, typer.Option(help="An address that is used instead of th
 Charts = Annotated[
     list[str] | None, typer.Option(help="A chart to import, for a registry that does not list its charts.")
 ]
+Wait = Annotated[bool, output.wait_option("Wait until it is read, and show the result.")]
 AuthHost = Annotated[str, typer.Option(help="Another host that may receive the credentials, to issue tokens.")]
 
 
@@ -63,6 +64,7 @@ def add(
     everybody: Annotated[
         bool, typer.Option("--everybody", help="For all organizations; administrators of the portal add these.")
     ] = False,
+    wait: Wait = True,
 ) -> int:
     """Add a repository, and show the result."""
     client = connected()
@@ -73,7 +75,7 @@ def add(
         body |= {"url": known["url"], "charts": chart or known["charts"]}
     body |= _read(password_stdin, ca_file, key_file)
     given = {key: value for key, value in body.items() if value}
-    return _follow(client, client.post(f"{client.org}repositories/", given))
+    return _follow(client, client.post(f"{client.org}repositories/", given), wait)
 
 
 @app.command("change")
@@ -87,6 +89,7 @@ def change(
     mirror: Mirror = "",
     chart: Charts = None,
     auth_host: AuthHost = "",
+    wait: Wait = True,
 ) -> int:
     """Change a repository's settings, such as its password, and refresh it. Omitted options stay unchanged."""
     client = connected()
@@ -96,7 +99,7 @@ def change(
     if not given:
         raise errors.nothing_to_change("--password-stdin, --url or another option")
     client.save("PATCH", f"repositories/{found['id']}/", given, given | {"secrets_version": found["secrets_version"]})
-    return _follow(client, client.post(f"repositories/{found['id']}/refresh/"))
+    return _follow(client, client.post(f"repositories/{found['id']}/refresh/"), wait)
 
 
 @app.command("show")
@@ -125,12 +128,13 @@ def refresh(
     accept_removals: Annotated[
         bool, typer.Option("--accept-removals", help="Accept the list even if more than half of the packages are gone.")
     ] = False,
+    wait: Wait = True,
 ) -> int:
     """Refresh a repository now, and show the result."""
     client = connected()
     found = _find(client, name)
     body = {"accept_removals": accept_removals}
-    return _follow(client, client.post(f"repositories/{found['id']}/refresh/", body))
+    return _follow(client, client.post(f"repositories/{found['id']}/refresh/", body), wait)
 
 
 @app.command("remove")
@@ -181,9 +185,9 @@ def _state(row: dict[str, Any]) -> str:
     return labels[row["state"]]
 
 
-def _follow(client: Client, operation: Any) -> int:
-    code = output.follow(client, operation, True, 900)
-    if code == DONE and not output.options.json:
+def _follow(client: Client, operation: Any, wait: bool) -> int:
+    code = output.follow(client, operation, wait, 900)
+    if wait and code == DONE and not output.options.json:
         _print_report(client.operation(operation["id"])["result"])
     return code
 

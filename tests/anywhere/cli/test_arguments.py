@@ -1,10 +1,15 @@
 """Tests of where options may stand on the command line, and of how a wrong one is named."""
 
-import pytest
+import subprocess
+import sys
 
-from anywhere.cli.__main__ import global_options_first
-from anywhere.cli.connect import split_arguments
+import pytest
+import typer
+
+from anywhere.cli.arguments import command_of, global_options_first, split_arguments
+from anywhere.cli.commands import application
 from anywhere.cli.errors import of_problem
+from anywhere.lib.installation import python_path
 
 
 @pytest.mark.parametrize(
@@ -30,3 +35,30 @@ def test_a_refused_field_is_named():
 def test_two_dashes_may_stand_before_a_client():
     plain = split_arguments(["connect", "db", "--exec", "psql", "--", "x"])
     assert split_arguments(["connect", "db", "--exec", "--", "psql", "--", "x"]) == plain
+
+
+@pytest.mark.parametrize(
+    ("given", "command"), [("--org logs --server=x services list", "services"), ("--help", "--help"), ("--org", "")]
+)
+def test_the_command_is_the_first_word_that_is_no_global_option(given, command):
+    assert command_of(given.split()) == command
+
+
+def test_a_command_loads_no_other():
+    program = "import sys; from anywhere.cli.commands import application; application('status'); print(*sys.modules)"
+    done = subprocess.run(
+        [sys.executable, "-c", program], env={"PYTHONPATH": python_path()}, capture_output=True, text=True, check=True
+    )
+    loaded = set(done.stdout.split())
+    assert "anywhere.cli.status" in loaded
+    assert not loaded & {"anywhere.cli.services", "anywhere.cli.console", "django", "aiohttp", "websocket"}
+
+
+def test_every_command_that_waits_is_told_so_in_the_same_ways():
+    def parameters(command):
+        yield from command.params
+        for inner in getattr(command, "commands", {}).values():
+            yield from parameters(inner)
+
+    waits = [one for one in parameters(typer.main.get_command(application())) if one.name == "wait"]
+    assert {(*one.opts, *one.secondary_opts, one.envvar) for one in waits} == {("--wait", "--no-wait", "ANYWHERE_WAIT")}

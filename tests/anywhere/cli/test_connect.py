@@ -11,7 +11,7 @@ import urllib.request
 
 import pytest
 
-from anywhere.cli.connect import split_arguments
+from anywhere.cli.arguments import split_arguments
 from tests.support.command_line import CommandLine
 from tests.support.waiting import PATIENCE
 
