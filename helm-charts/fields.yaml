@@ -156,6 +156,12 @@ ingress:
       pattern: ^$|^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?/[a-z0-9]([a-z0-9.-]{0,251}[a-z0-9])?$
       words: a namespace and a name with a slash between them, such as infra/web
       form: {group: Network, level: advanced, showIf: {path: ingress.enabled, equals: true}}
+    gatewayTimeout:
+      type: string
+      title: Gateway timeout
+      description: "How long the Gateway lets a request take. 0s: no limit. Empty: the Gateway's default, for one that does not support timeouts."
+      pattern: ^$|^([0-9]{1,5}(h|m|s|ms)){1,4}$
+      words: a duration such as 90s or 1h
 
 networkPolicy:
   type: object
@@ -288,6 +294,28 @@ otherImage:
     repository: {type: string, title: Image, pattern: "^[a-z0-9][a-z0-9./_-]*$", words: "the path of an image without registry and tag, such as team/image"}
     tag: {type: string, title: Tag, pattern: "^[A-Za-z0-9_][A-Za-z0-9._-]{0,127}$", words: "a tag such as 1.2.3: at most 128 letters, digits, dots, underscores and hyphens"}
     digest: {type: string, title: Digest, pattern: "^$|^sha256:[0-9a-f]{64}$", words: "a digest: sha256: and 64 hexadecimal digits"}
+
+jmxMetrics:
+  use: metrics
+  properties:
+    resources: {use: resources, title: Exporter resources, properties: {cpu: {form: null}, memory: {form: null}, cpuLimit: {form: null}}}
+    download:
+      type: object
+      title: Exporter download
+      properties:
+        repository:
+          type: string
+          title: Maven repository
+          description: The pods download the metrics exporter from here.
+          pattern: ^https?://[A-Za-z0-9][A-Za-z0-9.:_~/-]*$
+          words: "an address without a password, such as https://repo1.maven.org/maven2"
+          form: {group: Monitoring, level: advanced, showIf: {path: metrics.enabled, equals: true}}
+        image: {use: otherImage, title: curl image}
+    image:
+      use: otherImage
+      title: Exporter image
+      properties:
+        repository: {pattern: "^$|^[a-z0-9][a-z0-9./_-]*$"}
 
 nodeSelector:
   type: object

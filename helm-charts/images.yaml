@@ -1,21 +1,128 @@
-# The images that the charts use. A digest, once known, pins the tag; the charts take it as image.digest.
+# Every image that a chart, a stack, the agent, the Dockerfile or docker-compose.yml names. `make check-images` asks the registries.
+#
+#   used_by         charts and other users; a chart's first entry is its server, whose tags are the versions that it offers
+#   published       where the image's own project lists or pushes it
+#   dockerfile      how it is built there: what a chart may rely on, and what the stand-in of the tests follows
+#   architectures   of amd64 and arm64
+#   user            the ID of the user that it is meant to run as
 images:
-  - {chart: postgresql, image: docker.io/library/postgres, tags: ["18.6", "17.12"], user: 999, license: PostgreSQL}
-  - {chart: postgresql, value: backup.image, image: docker.io/curlimages/curl, tags: ["8.14.1"], user: 100, license: curl}
-  - {chart: postgresql, value: metrics.image, image: quay.io/prometheuscommunity/postgres-exporter, tags: ["v0.19.1"], user: 65534, license: Apache-2.0}
-  - {chart: valkey, image: docker.io/valkey/valkey, tags: ["9.1.2", "8.1.1"], user: 999, license: BSD-3-Clause}
-  - {chart: valkey, value: proxy.image, image: docker.io/library/haproxy, tags: ["3.0.11"], user: 99, license: GPL-2.0-or-later}
-  - {chart: valkey, value: metrics.image, image: docker.io/oliver006/redis_exporter, tags: [v1.86.0], user: 59000, license: MIT}
-  - {chart: kafka, image: docker.io/apache/kafka, tags: ["4.3.1", "4.2.1"], user: 1000, license: Apache-2.0}
-  - {chart: spark, image: docker.io/apache/spark, tags: ["4.1.4", "4.0.5"], user: 185, license: Apache-2.0}
-  - {chart: spark-job, image: docker.io/apache/spark, tags: ["4.1.4", "4.0.5"], user: 185, license: Apache-2.0}
-  - {chart: cassandra, image: docker.io/library/cassandra, tags: ["5.0.9", "5.0.8"], user: 999, license: Apache-2.0}
-  - {chart: cassandra, value: metrics.image, image: docker.io/prom/jmx-exporter, tags: ["1.5.0"], user: any, license: Apache-2.0}
-  - {chart: kafka, value: metrics.image, image: docker.io/prom/jmx-exporter, tags: ["1.5.0"], user: any, license: Apache-2.0}
-  - {chart: object-store, image: docker.io/chrislusf/seaweedfs, tags: ["4.48", "4.47"], user: 1000, license: Apache-2.0}
-  - {chart: object-store, value: tools.image, image: docker.io/curlimages/curl, tags: ["8.14.1"], user: 100, license: curl}
-  - {chart: jupyter, image: quay.io/jupyter/minimal-notebook, tags: ["2026-10-05"], user: 1000, license: BSD-3-Clause}
-  - {chart: jupyter, value: image of notebook-stack, image: quay.io/jupyter/pyspark-notebook, tags: ["2026-10-05"], user: 1000, license: BSD-3-Clause}
-  - {chart: model-server, image: docker.io/seldonio/mlserver, tags: ["1.7.1", "1.7.0"], user: 1000, license: Apache-2.0}
-  - {chart: model-server, value: router.image, image: docker.io/nginxinc/nginx-unprivileged, tags: ["1.30.6"], user: 101, license: BSD-2-Clause}
-  - {chart: monitoring, image: quay.io/prometheus/prometheus, tags: ["v3.5.3"], user: 65534, license: Apache-2.0}
+  - image: docker.io/library/postgres
+    tags: ["18.6", "17.12"]
+    used_by: [postgresql]
+    published: https://github.com/docker-library/official-images/blob/master/library/postgres
+    dockerfile: https://github.com/docker-library/postgres/blob/master/Dockerfile-debian.template
+    architectures: [amd64, arm64]
+    user: 999
+    license: PostgreSQL
+  - image: docker.io/valkey/valkey
+    tags: ["9.1.2", "8.1.11"]
+    used_by: [valkey]
+    published: https://github.com/valkey-io/valkey-container/blob/mainline/versions.json
+    dockerfile: https://github.com/valkey-io/valkey-container/blob/mainline/Dockerfile.template
+    architectures: [amd64, arm64]
+    user: 999
+    license: BSD-3-Clause
+  - image: docker.io/apache/kafka
+    tags: ["4.3.1", "4.2.1"]
+    used_by: [kafka]
+    published: https://github.com/apache/kafka/blob/trunk/.github/workflows/docker_promote.yml
+    dockerfile: https://github.com/apache/kafka/blob/trunk/docker/jvm/Dockerfile
+    architectures: [amd64, arm64]
+    user: 1000
+    license: Apache-2.0
+  - image: docker.io/library/cassandra
+    tags: ["5.0.9", "5.0.8"]
+    used_by: [cassandra]
+    published: https://github.com/docker-library/official-images/blob/master/library/cassandra
+    dockerfile: https://github.com/docker-library/cassandra/blob/master/5.0/Dockerfile
+    architectures: [amd64, arm64]
+    user: 999
+    license: Apache-2.0
+  - image: docker.io/apache/spark
+    tags: ["4.1.4", "4.0.5"]
+    used_by: [spark, spark-job]
+    published: https://github.com/apache/spark-docker/blob/master/versions.json
+    dockerfile: https://github.com/apache/spark-docker/blob/master/Dockerfile.template
+    architectures: [amd64, arm64]
+    user: 185
+    license: Apache-2.0
+  - image: docker.io/chrislusf/seaweedfs
+    tags: ["4.48", "4.47"]
+    used_by: [object-store]
+    published: https://github.com/seaweedfs/seaweedfs/blob/master/.github/workflows/container_release_unified.yml
+    dockerfile: https://github.com/seaweedfs/seaweedfs/blob/master/docker/Dockerfile.go_build
+    architectures: [amd64, arm64]
+    user: 1000
+    license: Apache-2.0
+  - image: quay.io/jupyter/minimal-notebook
+    tags: ["2026-10-05"]
+    used_by: [jupyter]
+    published: https://github.com/jupyter/docker-stacks/wiki
+    dockerfile: https://github.com/jupyter/docker-stacks/blob/main/images/minimal-notebook/Dockerfile
+    architectures: [amd64, arm64]
+    user: 1000
+    license: BSD-3-Clause
+  - image: docker.io/seldonio/mlserver
+    tags: ["1.7.1", "1.7.0"]
+    used_by: [model-server]
+    published: https://github.com/SeldonIO/MLServer/blob/master/.github/workflows/release.yml
+    dockerfile: https://github.com/SeldonIO/MLServer/blob/master/Dockerfile
+    architectures: [amd64]
+    user: 1000
+    license: Apache-2.0
+  - image: quay.io/prometheus/prometheus
+    tags: ["v3.5.3"]
+    used_by: [monitoring]
+    published: https://github.com/prometheus/prometheus/blob/main/docs/installation.md
+    dockerfile: https://github.com/prometheus/prometheus/blob/main/Dockerfile
+    architectures: [amd64, arm64]
+    user: 65534
+    license: Apache-2.0
+  - image: quay.io/jupyter/pyspark-notebook
+    tags: ["spark-4.1.2"]
+    used_by: [notebook-stack]
+    published: https://github.com/jupyter/docker-stacks/wiki
+    dockerfile: https://github.com/jupyter/docker-stacks/blob/main/images/pyspark-notebook/Dockerfile
+    architectures: [amd64, arm64]
+    user: 1000
+    license: BSD-3-Clause
+  - image: docker.io/curlimages/curl
+    tags: ["8.22.0"]
+    used_by: [cassandra, kafka, object-store, postgresql]
+    published: https://github.com/curl/curl-container/blob/main/CHANGELOG.md
+    dockerfile: https://github.com/curl/curl-container/blob/main/create_base_image.sh
+    architectures: [amd64, arm64]
+    user: 100
+    license: curl
+  - image: docker.io/library/haproxy
+    tags: ["3.0.26"]
+    used_by: [valkey]
+    published: https://github.com/docker-library/official-images/blob/master/library/haproxy
+    dockerfile: https://github.com/docker-library/haproxy/blob/master/Dockerfile.template
+    architectures: [amd64, arm64]
+    user: 99
+    license: GPL-2.0-or-later
+  - image: docker.io/nginxinc/nginx-unprivileged
+    tags: ["1.30.6"]
+    used_by: [model-server]
+    published: https://github.com/nginx/docker-nginx-unprivileged/blob/main/README.md
+    dockerfile: https://github.com/nginx/docker-nginx-unprivileged/blob/main/stable/debian/Dockerfile
+    architectures: [amd64, arm64]
+    user: 101
+    license: BSD-2-Clause
+  - image: quay.io/prometheuscommunity/postgres-exporter
+    tags: ["v0.19.1"]
+    used_by: [postgresql]
+    published: https://github.com/prometheus-community/postgres_exporter/blob/master/README.md
+    dockerfile: https://github.com/prometheus-community/postgres_exporter/blob/master/Dockerfile
+    architectures: [amd64, arm64]
+    user: 65534
+    license: Apache-2.0
+  - image: docker.io/oliver006/redis_exporter
+    tags: ["v1.86.0"]
+    used_by: [valkey]
+    published: https://github.com/oliver006/redis_exporter/blob/master/README.md
+    dockerfile: https://github.com/oliver006/redis_exporter/blob/master/Dockerfile
+    architectures: [amd64, arm64]
+    user: 59000
+    license: MIT

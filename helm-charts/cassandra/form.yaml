@@ -90,11 +90,7 @@ properties:
     properties:
       memory: {description: "Request and limit of each server. At least 640Mi; half of it is heap."}
   persistence: {use: persistence}
-  metrics:
-    use: metrics
-    properties:
-      resources: {use: resources, title: Exporter resources, properties: {cpu: {form: null}, memory: {form: null}, cpuLimit: {form: null}}}
-      image: {use: otherImage, title: Exporter image}
+  metrics: {use: jmxMetrics}
   networkPolicy: {use: networkPolicy}
   image: {use: image}
   nodeSelector: {use: nodeSelector}

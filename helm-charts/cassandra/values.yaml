@@ -37,9 +37,12 @@ metrics:
   enabled: false               # a JMX exporter sidecar for each server
   operator: false              # a PodMonitor and the alerts, for the Prometheus Operator
   resources: {cpu: 20m, cpuLimit: "", memory: 128Mi}
-  image:
+  download:                    # of the exporter's jar, at each start of a pod
+    repository: https://repo1.maven.org/maven2
+    image: {registry: docker.io, repository: curlimages/curl, tag: 8.22.0, digest: ""}
+  image:                       # your own image of the exporter, in place of the download
     registry: docker.io
-    repository: prom/jmx-exporter
+    repository: ""
     tag: "1.5.0"
     digest: ""
 

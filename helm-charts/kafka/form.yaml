@@ -172,11 +172,7 @@ properties:
         pattern: ^$|^[a-z0-9]([a-z0-9.-]*[a-z0-9])?$
         words: a host name in lowercase letters, or an IP address, such as kafka.example.org
         form: {group: Network, level: advanced, showIf: {path: external.enabled, equals: true}}
-  metrics:
-    use: metrics
-    properties:
-      resources: {use: resources, title: Exporter resources, properties: {cpu: {form: null}, memory: {form: null}, cpuLimit: {form: null}}}
-      image: {use: otherImage, title: Exporter image}
+  metrics: {use: jmxMetrics}
   networkPolicy: {use: networkPolicy}
   scaleIn: {use: scaleIn}
   image: {use: image}

@@ -73,7 +73,7 @@ image:
   pullPolicy: IfNotPresent
 
 tools:                         # creates the buckets
-  image: {registry: docker.io, repository: curlimages/curl, tag: 8.14.1, digest: ""}
+  image: {registry: docker.io, repository: curlimages/curl, tag: 8.22.0, digest: ""}
 
 nodeSelector: {}
 tolerations: []

@@ -2,7 +2,7 @@ apiVersion: v2
 name: postgresql
 description: PostgreSQL, the relational database, as one server or as a primary with replicas that can be promoted.
 type: application
-version: 1.2.6
+version: 1.2.7
 appVersion: "18.6"
 kubeVersion: ">=1.29.0-0"
 dependencies:

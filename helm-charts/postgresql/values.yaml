@@ -46,7 +46,7 @@ backup:
   image:
     registry: docker.io
     repository: curlimages/curl
-    tag: "8.14.1"
+    tag: "8.22.0"
     digest: ""
 
 restore:                       # for the first start, when there is no data

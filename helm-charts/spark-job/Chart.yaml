@@ -2,7 +2,7 @@ apiVersion: v2
 name: spark-job
 description: One run of an Apache Spark program, with executors that exist only for that run.
 type: application
-version: 1.0.5
+version: 1.0.6
 appVersion: "4.1.4"
 kubeVersion: ">=1.29.0-0"
 dependencies:

@@ -184,6 +184,7 @@ properties:
     use: image
     properties:
       tag: {description: "Empty: the server version. Otherwise it must begin with that version, such as 4.1.4-mine."}
+      user: {type: integer, title: User ID, description: "Of the image's user: 185 in apache/spark, 1000 in jupyter/pyspark-notebook.", minimum: 1, maximum: 999999, form: {group: Advanced}}
   nodeSelector: {use: nodeSelector}
   tolerations: {use: tolerations}
   terminationGracePeriodSeconds:

@@ -85,6 +85,7 @@ networkPolicy:
 image:
   registry: docker.io
   repository: apache/spark
+  user: 185                    # the ID of the image's user
   tag: ""
   digest: ""
   pullPolicy: IfNotPresent

@@ -1,7 +1,7 @@
 apiVersion: anywhere/v1
 kind: Stack
 name: notebook-stack
-version: 1.0.2
+version: 1.1.0
 title: Notebook stack
 summary: Notebooks with Spark behind them and an object store for the data.
 category: machine-learning
@@ -16,6 +16,9 @@ readme: |
   Spark is bound to the object store, and the notebook to both: a new notebook finds the address of Spark and the
   credentials of the object store in its environment. Its image includes the Spark client, so a first cell needs no more than
   `SparkSession.builder.getOrCreate()`.
+
+  Spark runs in the notebook's image, so functions written in Python (`udf`, `pandas_udf`) find the same Python and the same
+  packages on the workers. Change the image of both together.
 
   ## What it is not
 
@@ -32,12 +35,15 @@ members:
   - name: spark
     package: spark
     title: Spark
+    values:
+      serverVersion: 4.1.2
+      image: {registry: quay.io, repository: jupyter/pyspark-notebook, tag: spark-4.1.2, user: 1000}
     bindings:
       - {path: bindings.objectStore, member: object-store}
   - name: jupyter
     package: jupyter
     title: Jupyter
-    values: {image: {repository: jupyter/pyspark-notebook}}
+    values: {image: {repository: jupyter/pyspark-notebook, tag: spark-4.1.2}}
     bindings:
       - {path: bindings.spark, member: spark}
       - {path: bindings.objectStore, member: object-store}

@@ -8,7 +8,7 @@ properties:
     words: a version that this chart supports, such as 9.1.2
     examples:
     - 9.1.2
-    - 8.1.1
+    - 8.1.11
     form:
       group: Basics
       widget: list

@@ -41,7 +41,7 @@ proxy:                         # routes clients to the primary; for three or mor
   image:
     registry: docker.io
     repository: library/haproxy
-    tag: "3.0.11"
+    tag: "3.0.26"
     digest: ""
 
 persistence:

@@ -35,7 +35,7 @@ def start(tmp_path: Path) -> Callable[..., dict[str, str]]:
         text = script if joined or is_alone else script.replace("[ -e $data/joined ] || enter", ":")
         environment = {
             "PATH": f"{tmp_path}:/usr/bin:/bin", "HOSTNAME": f"rows-{ordinal}", "DOMAIN": "rows-headless",
-            "RACKS": str(racks), "ZONE": zone, "DATACENTER": "here", "POD_IP": "192.0.2.9",
+            "RACKS": str(racks), "ZONE": zone, "DATACENTER": "here", "POD_IP": "192.0.2.9", "CPUS": "3", "MEBIBYTES": "2048",
             "CASSANDRA_CONF": f"{tmp_path}/conf", "CASSANDRA_LOG_DIR": f"{tmp_path}/logs",
         }  # fmt: skip
         answer = subprocess.run(
@@ -69,6 +69,11 @@ def test_only_the_founding_node_skips_the_gossip_wait_and_only_on_its_first_star
     assert "skip_wait_for_gossip_to_settle" in founding["options"]
     for other in (joining, start(0, False, is_alone=True)):
         assert "initial_token" not in other["cassandra.yaml"] and "skip_wait" not in other["options"]
+
+
+def test_direct_memory_and_gc_threads_follow_the_container_and_not_the_machine(start: Callable) -> None:
+    sizes = ["-XX:MaxDirectMemorySize=512M", "-XX:ParallelGCThreads=3", "-XX:ConcGCThreads=3"]
+    assert start(0, True)["options"].split()[:3] == sizes
 
 
 def test_a_zone_is_a_rack_and_a_node_keeps_the_one_it_had(start: Callable) -> None:

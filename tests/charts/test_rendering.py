@@ -367,7 +367,7 @@ def test_images_are_in_the_list_of_images_and_never_the_latest(chart: Chart) -> 
         images = {c["image"].split("@")[0] for _, pod in pod_specs(objects) for c in containers(pod)}
         assert images <= listed, images - listed
     assert not [image for image in listed if image.endswith(":latest")]
-    server = next(entry for entry in _images(chart) if entry.get("value", "image") == "image")
+    server = _images(chart)[0]
     versions = chart.property("serverVersion")["examples"]
     assert len(versions) == len(server["tags"])
     assert all(f"{tag}-".startswith(f"{version}-") for tag, version in zip(server["tags"], versions, strict=True))
@@ -375,7 +375,7 @@ def test_images_are_in_the_list_of_images_and_never_the_latest(chart: Chart) -> 
 
 def _images(chart: Chart) -> list[dict]:
     listed = yaml.safe_load((ROOT / "images.yaml").read_text())["images"]
-    return [entry for entry in listed if entry["chart"] == chart.name]
+    return [entry for entry in listed if chart.name in entry["used_by"]]
 
 
 def test_only_changes_that_need_a_restart_change_the_pod_template(chart: Chart, write_values: Callable) -> None:
@@ -448,6 +448,18 @@ def test_only_clients_in_the_release_namespace_and_named_namespaces_are_allowed(
     assert all(space == {"matchLabels": {"kubernetes.io/metadata.name": "orders"}} for space in spaces)
 
 
+LONGEST_REQUESTS = {"monitoring": "150s", "spark": "60s", "model-server": "125s"}  # the others have no limit
+
+
+@pytest.mark.parametrize(("given", "timeouts"), [("1h", {"request": "1h"}), ("", None)])
+def test_the_timeout_of_a_gateway_can_be_set_or_left_out(
+    given: str, timeouts: dict | None, packed: Callable[[str], Chart], write_values: Callable[[dict], Path]
+) -> None:
+    led = {"enabled": True, "host": "a.test", "gateway": "infra/web", "gatewayTimeout": given}
+    route = only(packed("jupyter").render(write_values({"ingress": led})), "HTTPRoute")
+    assert route["spec"]["rules"][0].get("timeouts") == timeouts
+
+
 def test_a_gateway_replaces_the_ingress(chart: Chart, write_values: Callable[[dict], Path]) -> None:
     if "domain" not in chart.package:
         return
@@ -456,6 +468,7 @@ def test_a_gateway_replaces_the_ingress(chart: Chart, write_values: Callable[[di
     assert of_kind(objects, "Ingress") == []
     spec = only(objects, "HTTPRoute")["spec"]
     assert (spec["parentRefs"], spec["hostnames"]) == ([{"namespace": "infra", "name": "web"}], ["a.test"])
+    assert spec["rules"][0]["timeouts"]["request"] == LONGEST_REQUESTS.get(chart.name, "0s")
     [backend] = spec["rules"][0]["backendRefs"]
     [service] = [one for one in of_kind(objects, "Service") if one["metadata"]["name"] == backend["name"]]
     assert backend["port"] in [port["port"] for port in service["spec"]["ports"]]

@@ -101,5 +101,8 @@ if [ -n "$founds" ]; then
   echo "initial_token: \"$(od -An -td8 -w8 -N$((count * 8)) /dev/urandom | tr -d ' ' | paste -sd,)\"" >>"$CASSANDRA_CONF/cassandra.yaml"
   JVM_EXTRA_OPTS="${JVM_EXTRA_OPTS:-} -Dcassandra.skip_wait_for_gossip_to_settle=0 -Dcassandra.superuser_setup_delay_ms=0"
 fi
-export JVM_EXTRA_OPTS="${JVM_EXTRA_OPTS:-} -Djna.tmpdir=/tmp${replace:+ -Dcassandra.replace_address_first_boot=$replace}"
+# cassandra-env.sh sizes these by the machine's memory and cores, not the container's. Of two equal options the later one counts.
+threads=$((CPUS > 2 ? CPUS : 2))
+sizes="-XX:MaxDirectMemorySize=$((MEBIBYTES / 4))M -XX:ParallelGCThreads=$threads -XX:ConcGCThreads=$threads"
+export JVM_EXTRA_OPTS="$sizes ${JVM_EXTRA_OPTS:-} -Djna.tmpdir=/tmp${replace:+ -Dcassandra.replace_address_first_boot=$replace}"
 exec cassandra -f

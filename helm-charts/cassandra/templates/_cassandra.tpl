@@ -54,24 +54,6 @@
 {{- toYaml (merge (dict) $own $window .Values.settings.extra $defaults) -}}
 {{- end }}
 
-{{/* The metrics exporter sidecar, when metrics are enabled. */}}
-{{- define "cassandra.exporter" -}}
-{{- if .Values.metrics.enabled }}
-- name: metrics
-  {{- include "common.containerImage" (dict "context" . "image" .Values.metrics.image) | nindent 2 }}
-  {{- include "common.containerSecurity" . | nindent 2 }}
-  args: ["9404", /settings/jmx.yaml]
-  env:
-    - {name: JAVA_TOOL_OPTIONS, value: "-Xmx48m -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -Djava.io.tmpdir=/tmp"}
-  ports:
-    - {name: metrics, containerPort: 9404}
-  {{- include "common.resources" (dict "context" . "values" .Values.metrics) | nindent 2 }}
-  volumeMounts:
-    - {name: settings, mountPath: /settings, readOnly: true}
-    - {name: tmp, mountPath: /tmp, subPath: metrics}
-{{- end }}
-{{- end }}
-
 {{- define "cassandra.refuse" -}}
 {{- include "common.refuseMove" . -}}
 {{- $part := dict "context" . "title" "Cassandra" "replicas" .Values.replicas "most" 30 -}}

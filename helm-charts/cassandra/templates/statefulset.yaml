@@ -43,6 +43,7 @@ spec:
       {{- include "common.spread" $server | nindent 6 }}
       {{- end }}
       terminationGracePeriodSeconds: {{ .Values.terminationGracePeriodSeconds }}
+      {{- include "common.jmxDownload" . | nindent 6 }}
       containers:
         - name: cassandra
           {{- include "common.containerImage" $server | nindent 10 }}
@@ -58,6 +59,8 @@ spec:
             - {name: ZONE, valueFrom: {fieldRef: {fieldPath: "metadata.labels['topology.kubernetes.io/zone']"}}}
             {{- end }}
             - {name: MAX_HEAP_SIZE, value: {{ include "cassandra.heap" . }}}
+            - {name: CPUS, valueFrom: {resourceFieldRef: {resource: requests.cpu}}}
+            - {name: MEBIBYTES, valueFrom: {resourceFieldRef: {resource: limits.memory, divisor: 1Mi}}}
             - {name: JVM_EXTRA_OPTS, value: {{ join " " .Values.settings.jvmOptions | quote }}}
             - {name: CASSANDRA_CONF, value: /tmp/conf}
             - {name: CASSANDRA_LOG_DIR, value: /tmp/logs}
@@ -92,7 +95,7 @@ spec:
             - {name: settings, mountPath: /settings, readOnly: true}
             - {name: auth, mountPath: /auth, readOnly: true}
             - {name: tmp, mountPath: /tmp}
-        {{- include "cassandra.exporter" . | nindent 8 }}
+        {{- include "common.jmxExporter" . | nindent 8 }}
       volumes:
         - name: settings
           configMap:

@@ -57,7 +57,8 @@ spec:
     {{- end }}
 {{- end }}
 
-{{/* An Ingress of .Values.ingress {enabled, className, host, path, tls, annotations, gateway}, or an HTTPRoute where it names a Gateway. Takes a component with the Service's port: "port" is its name, "number" its number. */}}
+{{/* An Ingress of .Values.ingress {enabled, className, host, path, tls, annotations, gateway}, or an HTTPRoute where it names a Gateway. Takes a component with the Service's port: "port" is its name, "number" its number.
+"timeout" is the longest request of an HTTPRoute (default: no limit) unless ingress.gatewayTimeout is set; Envoy Gateway's own default is 15 s. */}}
 {{- define "common.ingress" -}}
 {{- $ingress := .context.Values.ingress -}}
 {{- if not $ingress.host }}{{ fail "\n\ningress.enabled needs ingress.host, the host name that users open.\n" }}{{ end -}}
@@ -77,6 +78,9 @@ spec:
       backendRefs:
         - name: {{ include "common.componentName" . }}
           port: {{ .number }}
+      {{- with hasKey $ingress "gatewayTimeout" | ternary $ingress.gatewayTimeout (default "0s" .timeout) }}
+      timeouts: {request: {{ . }}}
+      {{- end }}
 {{- else -}}
 apiVersion: networking.k8s.io/v1
 kind: Ingress

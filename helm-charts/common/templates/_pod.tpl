@@ -1,6 +1,6 @@
 {{/*
 Pod settings of the restricted Pod Security Standard. Takes a component with "uid", "gid" when it differs,
-and "sysctls" (dict "NAME" VALUE), of those that the standard allows.
+"arch" when its image is built for one architecture only, and "sysctls" (dict "NAME" VALUE), of those that the standard allows.
 With global.openshift the platform assigns the IDs, and the pod requests none.
 */}}
 {{- define "common.pod" -}}
@@ -33,6 +33,13 @@ imagePullSecrets:
 {{- with .context.Values.nodeSelector }}
 nodeSelector:
   {{- toYaml . | nindent 2 }}
+{{- end }}
+{{- with .arch }}
+affinity:
+  nodeAffinity:
+    requiredDuringSchedulingIgnoredDuringExecution:
+      nodeSelectorTerms:
+        - matchExpressions: [{key: kubernetes.io/arch, operator: In, values: [{{ . }}]}]
 {{- end }}
 {{- with .context.Values.tolerations }}
 tolerations:

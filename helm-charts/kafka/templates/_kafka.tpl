@@ -127,21 +127,3 @@ connection setup timeout.
 {{- define "kafka.checksum" -}}
 {{- include "common.checksum" (cat (include "kafka.configuration" .) (.context.Files.Get "files/log4j2.yaml") (.context.Files.Get "files/java.security") (.context.Files.Get "files/start.sh") (.context.Files.Get "files/before-stop.sh")) -}}
 {{- end }}
-
-{{/* The metrics exporter sidecar, when metrics are enabled. */}}
-{{- define "kafka.exporter" -}}
-{{- if .Values.metrics.enabled }}
-- name: metrics
-  {{- include "common.containerImage" (dict "context" . "image" .Values.metrics.image) | nindent 2 }}
-  {{- include "common.containerSecurity" . | nindent 2 }}
-  args: ["9404", /etc/kafka/settings/jmx.yaml]
-  env:
-    - {name: JAVA_TOOL_OPTIONS, value: "-Xmx48m -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -Djava.io.tmpdir=/tmp"}
-  ports:
-    - {name: metrics, containerPort: 9404}
-  {{- include "common.resources" (dict "context" . "values" .Values.metrics) | nindent 2 }}
-  volumeMounts:
-    - {name: settings, mountPath: /etc/kafka/settings, readOnly: true}
-    - {name: tmp, mountPath: /tmp, subPath: metrics}
-{{- end }}
-{{- end }}

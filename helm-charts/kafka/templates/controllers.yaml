@@ -25,6 +25,7 @@ spec:
       {{- include "common.pod" (dict "context" . "uid" 1000) | nindent 6 }}
       {{- include "common.spread" $part | nindent 6 }}
       terminationGracePeriodSeconds: {{ .Values.terminationGracePeriodSeconds }}
+      {{- include "common.jmxDownload" . | nindent 6 }}
       containers:
         - name: kafka
           {{- include "common.containerImage" $part | nindent 10 }}
@@ -62,7 +63,7 @@ spec:
             - {name: settings, mountPath: /etc/kafka/settings, readOnly: true}
             - {name: auth, mountPath: /etc/kafka/auth, readOnly: true}
             - {name: tmp, mountPath: /tmp}
-        {{- include "kafka.exporter" . | nindent 8 }}
+        {{- include "common.jmxExporter" . | nindent 8 }}
       volumes:
         - name: settings
           configMap:

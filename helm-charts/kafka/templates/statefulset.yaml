@@ -27,6 +27,7 @@ spec:
       {{- include "common.pod" (dict "context" . "uid" 1000) | nindent 6 }}
       {{- include "common.spread" $server | nindent 6 }}
       terminationGracePeriodSeconds: {{ .Values.terminationGracePeriodSeconds }}
+      {{- include "common.jmxDownload" . | nindent 6 }}
       containers:
         - name: kafka
           {{- include "common.containerImage" $server | nindent 10 }}
@@ -90,7 +91,7 @@ spec:
             - {name: tls, mountPath: /etc/kafka/tls, readOnly: true}
             {{- end }}
             - {name: tmp, mountPath: /tmp}
-        {{- include "kafka.exporter" . | nindent 8 }}
+        {{- include "common.jmxExporter" . | nindent 8 }}
       volumes:
         - name: settings
           configMap:

@@ -204,3 +204,8 @@ Refuses a server older than the one that all replicas of the listed versions hav
 {{- include "common.refuseDowngrade" (merge (dict "why" "models that were saved with the libraries of the later server may not load in an earlier one." "way" "Give a version in models its own image with the earlier server, and move its weight there.") $before) -}}
 {{- end -}}
 {{- end }}
+
+{{/* The only architecture that an image runs on, if that is known. Takes the image's values. */}}
+{{- define "models.arch" -}}
+{{- if eq .repository "seldonio/mlserver" }}amd64{{ end -}}
+{{- end }}

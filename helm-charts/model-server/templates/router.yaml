@@ -95,7 +95,7 @@ spec:
 {{ include "common.disruptionBudget" $part }}
 {{- if .Values.ingress.enabled }}
 ---
-{{ include "common.ingress" (dict "context" . "port" "http" "number" 8080) }}
+{{ include "common.ingress" (dict "context" . "port" "http" "number" 8080 "timeout" (printf "%ds" (add (mul 2 .Values.router.timeoutSeconds) 5))) }}
 {{- end }}
 {{- if .Values.networkPolicy.enabled }}
 ---

@@ -27,7 +27,7 @@ spec:
         checksum/model: {{ include "common.checksum" (cat (include "models.settings" $here) $model.uri $model.sha256 ($.Files.Get "files/fetch.py") ($.Files.Get "files/s3.py")) }}
         {{- include "common.metricsAnnotations" (dict "context" $ "port" 8082) | nindent 8 }}
     spec:
-      {{- include "common.pod" (dict "context" $ "uid" 1000) | nindent 6 }}
+      {{- include "common.pod" (dict "context" $ "uid" 1000 "arch" (include "models.arch" (default $.Values.image $image.image))) | nindent 6 }}
       {{- include "common.spread" $part | nindent 6 }}
       terminationGracePeriodSeconds: {{ $.Values.terminationGracePeriodSeconds }}
       {{- if $model.uri }}
@@ -56,6 +56,9 @@ spec:
           workingDir: /tmp
           env:
             - {name: HOME, value: /tmp}
+            # The image has both in /opt/mlserver, which is read-only here.
+            - {name: HF_HOME, value: /tmp/cache}
+            - {name: NUMBA_CACHE_DIR, value: /tmp/cache}
             - {name: MLSERVER_HTTP_PORT, value: "8080"}
             - {name: MLSERVER_METRICS_PORT, value: "8082"}
             - {name: MLSERVER_METRICS_DIR, value: /tmp/metrics}

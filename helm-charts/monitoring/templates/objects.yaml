@@ -6,7 +6,7 @@
 {{ include "common.disruptionBudget" (dict "context" .) }}
 {{- if .Values.ingress.enabled }}
 ---
-{{ include "common.ingress" (dict "context" . "port" "http" "number" 9090) }}
+{{ include "common.ingress" (dict "context" . "port" "http" "number" 9090 "timeout" "150s") }}
 {{- end }}
 {{- if .Values.networkPolicy.enabled }}
 ---

@@ -19,7 +19,7 @@ spec:
       annotations:
         {{- include "spark.annotations" (dict "context" . "part" "connect" "port" 4040) | nindent 8 }}
     spec:
-      {{- include "common.pod" (dict "context" . "uid" 185) | nindent 6 }}
+      {{- include "common.pod" (dict "context" . "uid" (int .Values.image.user)) | nindent 6 }}
       {{- include "common.spread" $part | nindent 6 }}
       terminationGracePeriodSeconds: 60
       {{- include "spark.connectors" (dict "context" . "bindings" $all) | nindent 6 }}

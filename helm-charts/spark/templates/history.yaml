@@ -17,7 +17,7 @@ spec:
       annotations:
         {{- include "spark.annotations" (dict "context" . "part" "history") | nindent 8 }}
     spec:
-      {{- include "common.pod" (dict "context" . "uid" 185) | nindent 6 }}
+      {{- include "common.pod" (dict "context" . "uid" (int .Values.image.user)) | nindent 6 }}
       {{- include "common.spread" $part | nindent 6 }}
       terminationGracePeriodSeconds: 30
       {{- if $store }}

@@ -17,7 +17,7 @@ spec:
       annotations:
         {{- include "spark.annotations" (dict "context" . "part" "master" "port" 8080) | nindent 8 }}
     spec:
-      {{- include "common.pod" (dict "context" . "uid" 185) | nindent 6 }}
+      {{- include "common.pod" (dict "context" . "uid" (int .Values.image.user)) | nindent 6 }}
       {{- include "common.spread" $part | nindent 6 }}
       terminationGracePeriodSeconds: 30
       # The master listens on all addresses under its Service name, which is stable, so nobody tries to reach the previous pod.
@@ -75,5 +75,5 @@ spec:
 {{ include "common.disruptionBudget" $part }}
 {{- if .Values.ingress.enabled }}
 ---
-{{ include "common.ingress" (merge (dict "port" "http" "number" 8080) $part) }}
+{{ include "common.ingress" (merge (dict "port" "http" "number" 8080 "timeout" "60s") $part) }}
 {{- end }}

@@ -29,7 +29,7 @@ BREAK_OFF = (
 def six(release: Callable[[str, str], Release]) -> Release:
     """Return three primaries and three replicas of the earlier series."""
     made = release("six", "valkey")
-    made.bring_up({**SIX, "serverVersion": "8.1.1"}, plan="cluster")
+    made.bring_up({**SIX, "serverVersion": "8.1.11"}, plan="cluster")
     return made
 
 
@@ -86,7 +86,7 @@ def test_access_without_the_password_is_refused(six: Release) -> None:
 
 def test_a_declared_user_reads_and_writes_its_keys(six: Release) -> None:
     shop = {"name": "shop", "keys": ["shop:*"]}
-    six.bring_up({**SIX, "serverVersion": "8.1.1", "users": [shop]}, plan="cluster")
+    six.bring_up({**SIX, "serverVersion": "8.1.11", "users": [shop]}, plan="cluster")
     client = by_cluster(six, username="shop", password=six.secret("binding-shop")["password"])
     assert [client.set(f"shop:{number}", number) for number in range(20)] == [True] * 20
     assert client.get("shop:7") == "7"
@@ -111,7 +111,7 @@ def test_a_primary_is_evicted(six: Release) -> None:
 
 
 def test_a_new_version_rolls_through(six: Release) -> None:
-    with written(six, "8.1.1 to 9.1.2") as facts:
+    with written(six, "8.1.11 to 9.1.2") as facts:
         facts["seconds"] = six.bring_up(SIX, plan="cluster")
     assert {pod.spec.containers[0].image for pod in six.pods()} == {"docker.io/valkey/valkey:9.1.2"}
 

@@ -16,7 +16,7 @@ pytestmark = pytest.mark.cluster
 def sessions(release: Callable[[str, str], Release]) -> Release:
     """Return the shared release, installed with the small plan in the earlier series."""
     made = release("sessions", "valkey")
-    made.install({"serverVersion": "8.1.1"})
+    made.install({"serverVersion": "8.1.11"})
     return made
 
 
@@ -63,8 +63,8 @@ def test_an_upgrade_keeps_the_data_and_a_downgrade_is_refused(sessions: Release)
         assert store.info("server")["valkey_version"] == "9.1.2"
         assert store.get("word") == "second"
         assert store.config_get("maxmemory-policy") == {"maxmemory-policy": "allkeys-lru"}
-    message = sessions.refused({"serverVersion": "8.1.1"})
-    assert "Valkey 8.1.1 cannot read data written by Valkey 9.1.2" in message
+    message = sessions.refused({"serverVersion": "8.1.11"})
+    assert "Valkey 8.1.11 cannot read data written by Valkey 9.1.2" in message
 
 
 @pytest.mark.slow

@@ -35,7 +35,7 @@ FIVE = {**THREE, "replicas": 5}
 def three(release: Callable[[str, str], Release]) -> Release:
     """Return three servers of the earlier series."""
     made = release("trio", "valkey")
-    made.bring_up({**THREE, "serverVersion": "8.1.1"}, plan="standard")
+    made.bring_up({**THREE, "serverVersion": "8.1.11"}, plan="standard")
     wait_for_sentinels(made)
     return made
 
@@ -114,10 +114,10 @@ def test_the_primary_is_evicted(three: Release) -> None:
 
 
 def test_a_new_version_rolls_through(three: Release) -> None:
-    with written(three, "8.1.1 to 9.1.2") as facts:
+    with written(three, "8.1.11 to 9.1.2") as facts:
         facts["seconds"] = three.bring_up(THREE, plan="standard")
     assert {pod.spec.containers[0].image for pod in three.pods()} == {"docker.io/valkey/valkey:9.1.2"}
-    answer = three.apply({**THREE, "serverVersion": "8.1.1"}, plan="standard")
+    answer = three.apply({**THREE, "serverVersion": "8.1.11"}, plan="standard")
     assert answer.returncode != 0 and "cannot read data written by Valkey 9.1.2" in answer.stderr
 
 

@@ -32,4 +32,4 @@ END
 python /tmp/ask.py
 ` -}}
 {{- $env := list (dict "name" "VERSIONS" "value" (toJson $versions)) (dict "name" "EXAMPLE" "value" (toJson .Values.example)) -}}
-{{ include "common.testPod" (dict "context" . "uid" 1000 "memory" "64Mi" "script" (trim $script) "env" $env) }}
+{{ include "common.testPod" (dict "context" . "uid" 1000 "arch" (include "models.arch" .Values.image) "memory" "64Mi" "script" (trim $script) "env" $env) }}
