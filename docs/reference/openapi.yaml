@@ -3503,9 +3503,11 @@ paths:
           - remove
           - replace_credential
           - restart
+          - resume
           - retry
           - rollback
           - scale
+          - suspend
           - uninstall
           - uninstall_stack
       - in: query
@@ -3599,9 +3601,11 @@ paths:
           - remove
           - replace_credential
           - restart
+          - resume
           - retry
           - rollback
           - scale
+          - suspend
           - uninstall
           - uninstall_stack
       - in: query
@@ -8194,6 +8198,63 @@ paths:
               schema:
                 $ref: '#/components/schemas/Problem'
           description: A refusal, with a stable code.
+  /api/v1/services/{id}/resume/:
+    post:
+      operationId: services_resume
+      description: Return the operation that starts a suspended service again and
+        waits until it is ready.
+      parameters:
+      - in: header
+        name: Idempotency-Key
+        schema:
+          type: string
+          minLength: 1
+          maxLength: 200
+          pattern: ^[ -~]+$
+        description: The same key with the same body replays the first response, for
+          24 hours.
+      - in: header
+        name: If-Match
+        schema:
+          type: string
+        description: The ETag of the service or of its values as you saw them, or
+          the generation in quotes. When the service was changed since, the response
+          is 412 and lists the changes. Without the header the request is unconditional.
+      - in: path
+        name: id
+        schema:
+          type: string
+          format: uuid
+        required: true
+      tags:
+      - services
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: '#/components/schemas/EmptyRequest'
+      security:
+      - token: []
+      - cookieAuth: []
+      responses:
+        '202':
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/Operation'
+          description: ''
+        '412':
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/ChangedMeanwhile'
+          description: ''
+        default:
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+          description: A refusal, with a stable code.
   /api/v1/services/{id}/retry/:
     post:
       operationId: services_retry
@@ -8488,6 +8549,63 @@ paths:
             application/json:
               schema:
                 $ref: '#/components/schemas/SupportRequest'
+          description: ''
+        default:
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+          description: A refusal, with a stable code.
+  /api/v1/services/{id}/suspend/:
+    post:
+      operationId: services_suspend
+      description: Return the operation that stops the service's pods and schedules;
+        its data and address stay.
+      parameters:
+      - in: header
+        name: Idempotency-Key
+        schema:
+          type: string
+          minLength: 1
+          maxLength: 200
+          pattern: ^[ -~]+$
+        description: The same key with the same body replays the first response, for
+          24 hours.
+      - in: header
+        name: If-Match
+        schema:
+          type: string
+        description: The ETag of the service or of its values as you saw them, or
+          the generation in quotes. When the service was changed since, the response
+          is 412 and lists the changes. Without the header the request is unconditional.
+      - in: path
+        name: id
+        schema:
+          type: string
+          format: uuid
+        required: true
+      tags:
+      - services
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: '#/components/schemas/SuspendRequest'
+      security:
+      - token: []
+      - cookieAuth: []
+      responses:
+        '202':
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/Operation'
+          description: ''
+        '412':
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/ChangedMeanwhile'
           description: ''
         default:
           content:
@@ -11250,6 +11368,9 @@ components:
           type: object
           additionalProperties:
             type: integer
+        suspended:
+          type: boolean
+          description: True from Suspend until it is resumed.
       required:
       - generation
       - plan
@@ -18011,6 +18132,15 @@ components:
       - status
       - logs
       type: string
+    SuspendRequest:
+      type: object
+      description: Whether to suspend a service that others need.
+      properties:
+        force:
+          type: boolean
+          default: false
+          description: Even if other services are bound to it.
+      additionalProperties: false
     SwitchedOff:
       type: object
       description: Something that the package offers only with other values.

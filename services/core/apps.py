@@ -21,6 +21,7 @@ class ServicesConfig(AppConfig):
             procedure,
             restart,
             stack,
+            suspend,
             uninstall,
             volumes,
         )

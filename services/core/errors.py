@@ -333,14 +333,18 @@ class ServiceInUse(ConflictFault):
     title = "Other services are bound to this one"
 
 
-def service_in_use(name: str, users: Sequence[str]) -> ServiceInUse:
-    """Return the error with the services that are bound to this one."""
+def service_in_use(name: str, users: Sequence[str], action: str = "Uninstall") -> ServiceInUse:
+    """Return the error with the services that are bound to this one; `action` is what was refused."""
     they, verb = join_names(users, most=len(users)), "is" if len(users) == 1 else "are"
     return ServiceInUse(
         f"{they} {verb} bound to {name} and will not work without it.",
         next=[
-            {"action": "uninstall_others", "title": f"Uninstall {they} first", "detail": "Then nothing depends on it."},
-            {"action": "force", "title": "Uninstall it anyway", "detail": f"{they} will fail until bound to another."},
+            {
+                "action": f"{action.lower()}_others",
+                "title": f"{action} {they} first",
+                "detail": "Then nothing depends on it.",
+            },
+            {"action": "force", "title": f"{action} it anyway", "detail": f"{they} will fail without it."},
         ],
     )
 
@@ -438,3 +442,27 @@ class RestartRefused(ConflictFault):
 def restart_refused(name: str) -> RestartRefused:
     """Return the error of a restart of a service whose newest revision has failed."""
     return RestartRefused(f"The last change to {name} has not become ready. Retry: that restarts broken pods, too.")
+
+
+class ServiceSuspended(ConflictFault):
+    """A suspended service can only be resumed or uninstalled."""
+
+    code = "service.suspended"
+    title = "This service is suspended"
+
+
+def service_suspended(name: str) -> ServiceSuspended:
+    """Return the error of a request that needs the service to run."""
+    return ServiceSuspended(f"{name} is suspended. Resume it first.")
+
+
+class ServiceNotSuspended(ConflictFault):
+    """Only a suspended service can be resumed."""
+
+    code = "service.not_suspended"
+    title = "This service is not suspended"
+
+
+def service_not_suspended(name: str) -> ServiceNotSuspended:
+    """Return the error of resuming a service that runs."""
+    return ServiceNotSuspended(f"{name} is not suspended, so there is nothing to resume.")

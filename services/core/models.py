@@ -39,6 +39,14 @@ WORST_FIRST = (
 )  # fmt: skip
 
 
+class Suspension(models.TextChoices):
+    """Whether a service is to be stopped. It is `resuming` until its workloads have their former sizes again."""
+
+    NONE = ""
+    SUSPENDED = "suspended"
+    RESUMING = "resuming"
+
+
 class ReleaseState(models.TextChoices):
     """Whether the cluster has a Helm release of the service, as far as operations know.
 
@@ -117,6 +125,7 @@ class Service(Row):
     labels = models.JSONField(default=dict, db_default=Value({}, models.JSONField()), blank=True)
     generation = models.PositiveIntegerField(default=1)
     hook_seconds = models.PositiveIntegerField(null=True, blank=True)  # how long a hook may run
+    suspension = models.CharField(max_length=10, choices=Suspension.choices, blank=True, default="", db_default="")
     # applied: what an operation applied last
     release = models.CharField(
         max_length=10, choices=ReleaseState.choices, default=ReleaseState.NONE, db_default=ReleaseState.NONE

@@ -15,7 +15,7 @@ from anywhere.kubernetes.health.pods import just_restarted
 from anywhere.kubernetes.kinds import POD_KINDS
 from anywhere.kubernetes.release_health import objects_seen, service_health
 from anywhere.lib import redact
-from services.core.rules import connection
+from services.core.rules import connection, suspension
 from services.watcher.object_cache import CachedObjects, ObjectCache, WatchedService
 from services.watcher.sources import RELEASE
 
@@ -122,6 +122,8 @@ def _observe(
     if service not in cache.manifests:
         return Health(shown.verdict, shown.code, shown.reason), None
     found = cache.objects_of(service)
+    if any(suspension.is_stopped(obj) for obj in found.objects):
+        return _suspended(suspension.running(found.pods)), _objects(found, now, zones)
     status = newest[1]
     is_applied = not status.startswith("pending") and status != "uninstalling"
     unseen = {"Job", "Pod", *forbidden}  # Jobs and Pods may end and be deleted
@@ -144,6 +146,11 @@ def _observe(
     if health == Health(HEALTHY) and not missing and not has_pods:
         health = _health_without_workloads(is_applied)
     return health, _objects(found, now, zones)
+
+
+def _suspended(pods: list[str]) -> Health:
+    rest = f" Still running: {', '.join(sorted(pods)[:3])}." if pods else ""
+    return Health(SUSPENDED, suspension.HEALTH_CODE, f"It is suspended; its data is kept.{rest}")
 
 
 def _health_without_workloads(is_applied: bool) -> Health:

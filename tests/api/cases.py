@@ -201,6 +201,8 @@ CASES: dict[tuple[str, str], str] = {
     ("services/<uuid:service>/scale/", "post"): CHANGE,
     ("services/<uuid:service>/retry/", "post"): CHANGE,
     ("services/<uuid:service>/restart/", "post"): CHANGE,
+    ("services/<uuid:service>/suspend/", "post"): CHANGE,
+    ("services/<uuid:service>/resume/", "post"): CHANGE,
     ("services/<uuid:service>/uninstall/", "get"): VIEW,
     ("services/<uuid:service>/uninstall/", "post"): CHANGE,
     ("services/<uuid:service>/procedures/", "get"): VIEW,

@@ -66,6 +66,8 @@ export const operationVerbs = {
   },
   retry: { doing: 'Retrying', done: 'is applied again', undone: 'was not applied again', noun: 'Retry' },
   restart: { doing: 'Restarting', done: 'is restarted', undone: 'did not finish its restart', noun: 'Restart' },
+  suspend: { doing: 'Suspending', done: 'is suspended', undone: 'was not suspended', noun: 'Suspend' },
+  resume: { doing: 'Resuming', done: 'is resumed', undone: 'was not resumed', noun: 'Resume' },
   finish: { doing: 'Publishing the address of', done: 'works now', undone: 'does not work yet', noun: 'Delayed start' },
   procedure: {
     doing: 'Running a procedure of',

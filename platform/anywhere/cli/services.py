@@ -257,6 +257,31 @@ def restart(
     return output.follow(client, client.act(client.service(name, cluster, namespace), "restart"), wait, timeout)
 
 
+@app.command("suspend")
+def suspend(
+    name: ServiceName,
+    force: Annotated[bool, typer.Option("--force", help="Even if other services are bound to it.")] = False,
+    cluster: Cluster = "",
+    namespace: Namespace = "",
+    wait: WaitForEnd = False,
+    timeout: Timeout = 900,
+) -> int:
+    """Stop the pods and schedules of a service; its data, values and address stay."""
+    client = connected()
+    service = client.service(name, cluster, namespace)
+    operation = client.act(service, "suspend", {"force": force})
+    return output.follow(client, operation, wait, timeout, f"{service['name']} is suspended.")
+
+
+@app.command("resume")
+def resume(
+    name: ServiceName, cluster: Cluster = "", namespace: Namespace = "", wait: Wait = False, timeout: Timeout = 900
+) -> int:
+    """Start a suspended service again, at the size that it had."""
+    client = connected()
+    return output.follow(client, client.act(client.service(name, cluster, namespace), "resume"), wait, timeout)
+
+
 @app.command("run")
 def run(
     name: ServiceName,

@@ -17,6 +17,7 @@ from anywhere.lib import pod_resources
 Kept = dict[str, Any]
 Trim = Callable[[Mapping[str, Any]], Kept]
 MAX_MESSAGE = 1000
+RESUME_ANNOTATION = "anywhere/resume"  # on each workload of a suspended service: what its spec had before
 _LABELS = ("pod-template-hash", "controller-revision-hash", "app.kubernetes.io/component")
 
 
@@ -45,6 +46,8 @@ def metadata(obj: Mapping[str, Any]) -> Kept:
         few = {key: _intern(labels[key]) for key in _LABELS if key in labels}
         if few:
             kept["labels"] = few
+    if RESUME_ANNOTATION in (meta.get("annotations") or ()):
+        kept["annotations"] = {RESUME_ANNOTATION: ""}
     owners = meta.get("ownerReferences")
     if owners:
         kept["ownerReferences"] = [

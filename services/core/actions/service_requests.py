@@ -25,8 +25,8 @@ from services.core.actions.service_choices import (
     validated_choice,
     values_of_new,
 )
-from services.core.models import Service, ServiceState
-from services.core.rules import names, procedures
+from services.core.models import Service, ServiceState, Suspension
+from services.core.rules import names, procedures, suspension
 from services.core.rules.refused_apply import RETRY_OPTIONS
 from services.core.selectors import bindings, effective_values, free_names, service_details
 
@@ -98,7 +98,12 @@ def start_operation(
     supersede: bool = True,
     changes: Sequence[Mapping[str, Any]] | None = None,
 ) -> Operation:
-    """Create and return an operation; record it as the service's latest operation and audit the request."""
+    """Create and return an operation; record it as the service's latest operation and audit the request.
+
+    Raise ServiceSuspended for a kind that needs the service to run.
+    """
+    if service.suspension and kind not in ("suspend", "resume", "uninstall"):
+        raise errors.service_suspended(service.name)
     operation = operations.request(
         kind=kind,
         organization=service.organization,
@@ -236,13 +241,50 @@ def request_restart(service: Service, user: User) -> Operation:
 
 
 @transaction.atomic
+def request_suspend(service: Service, user: User | None, *, force: bool = False) -> Operation:
+    """Return the operation that stops the service's pods and schedules.
+
+    Raise OperationInProgress while another is under way, and without `force` ServiceInUse while a running service is
+    bound to it.
+    """
+    row = _lock_present(service)
+    if not row.is_installed:
+        raise errors.service_not_installed(row.name)
+    users = [other.name for other in bindings.bound_by(row) if other.suspension != Suspension.SUSPENDED]
+    if users and not force:
+        raise errors.service_in_use(row.name, users, "Suspend")
+    return _request_suspension(row, user, Suspension.SUSPENDED)
+
+
+@transaction.atomic
+def request_resume(service: Service, user: User | None) -> Operation:
+    """Return the operation that starts a suspended service again; raise ServiceNotSuspended for any other."""
+    row = _lock_present(service)
+    if not row.suspension and row.health_code != suspension.HEALTH_CODE:  # an adopted release may be suspended
+        raise errors.service_not_suspended(row.name)
+    return _request_suspension(row, user, Suspension.RESUMING)
+
+
+def _request_suspension(service: Service, user: User | None, wanted: Suspension) -> Operation:
+    """Save what is wanted and start its operation, which supersedes only its opposite."""
+    kind, opposite = ("suspend", "resume") if wanted == Suspension.SUSPENDED else ("resume", "suspend")
+    service.suspension = wanted
+    service.save(update_fields=["suspension"])
+    supersede = service.operation is not None and service.operation.kind == opposite
+    return start_operation(service, user, kind, kind.capitalize(), supersede=supersede)
+
+
+@transaction.atomic
 def request_retry(service: Service, user: User, ways: Sequence[str] = (), hook_seconds: int | None = None) -> Operation:
     """Return the operation that applies the present desired state again.
 
     `ways` are options that are off by default (`refused_apply.RETRY_OPTIONS`); the options of a retry that has just
-    failed stay enabled. `hook_seconds` is the new timeout for hooks.
+    failed stay enabled. `hook_seconds` is the new timeout for hooks. A suspension, or a resumption that has not
+    started all workloads, is repeated instead.
     """
     row = _lock_present(service)
+    if row.suspension:
+        return _request_suspension(row, user, Suspension(row.suspension))
     _save_hook_seconds(row, hook_seconds)
     last = row.operation
     before = last.memory.get("ways", []) if last and last.kind == "retry" and last.state == "failed" else []

@@ -278,6 +278,8 @@ def _change_member(service: Service, requested: Mapping[str, Any]) -> list[dict[
         choice = service_choices.choice_after_change(row, requested)
         if not service_choices.changed_fields(row, choice):
             return []
+        if row.suspension:
+            raise errors.service_suspended(row.name)
         if row.state == ServiceState.PRESENT:
             service_choices.check_guards(row, choice)
     return service_requests.save_choice(row, choice)

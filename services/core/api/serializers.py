@@ -61,6 +61,7 @@ class DesiredOut(Out):
     plan = serializers.CharField()
     generation = serializers.IntegerField()
     replicas = serializers.DictField(child=serializers.IntegerField())
+    suspended = serializers.BooleanField(required=False, help_text="True from Suspend until it is resumed.")
 
 
 class HealthOut(Out):
@@ -188,8 +189,10 @@ class ServiceOut(Out):
     def get_desired(self, service: Service) -> dict[str, Any]:
         """Return the desired state."""
         replicas = {row["component"]: row["replicas"] for row in service_details.scaling(service)}
-        version = service.version.version
-        return {"version": version, "plan": service.plan, "generation": service.generation, "replicas": replicas}
+        return {
+            "version": service.version.version, "plan": service.plan, "generation": service.generation,
+            "replicas": replicas, "suspended": bool(service.suspension),
+        }  # fmt: skip
 
     @extend_schema_field(HealthOut)
     def get_health(self, service: Service) -> dict[str, Any]:
@@ -440,6 +443,12 @@ class ScaleIn(In):
 
     component = serializers.CharField(required=False, max_length=40)
     replicas = serializers.IntegerField(min_value=0, max_value=1000)
+
+
+class SuspendIn(In):
+    """Whether to suspend a service that others need."""
+
+    force = serializers.BooleanField(required=False, default=False, help_text="Even if other services are bound to it.")
 
 
 class UninstallIn(In):

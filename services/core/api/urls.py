@@ -29,6 +29,8 @@ urlpatterns = [
     path("services/<uuid:id>/scale/", views.ServiceScale.as_view()),
     path("services/<uuid:id>/retry/", views.ServiceRetry.as_view()),
     path("services/<uuid:id>/restart/", views.ServiceRestart.as_view()),
+    path("services/<uuid:id>/suspend/", views.ServiceSuspend.as_view()),
+    path("services/<uuid:id>/resume/", views.ServiceResume.as_view()),
     path("services/<uuid:id>/procedures/", views.ServiceProcedures.as_view()),
     path("services/<uuid:id>/procedures/<slug:name>/", views.ServiceProcedure.as_view()),
     path("services/<uuid:id>/nodes/", views.ServiceNodes.as_view()),

@@ -338,6 +338,32 @@ class ServiceRestart(GenerationView):
         return self.accepted(OperationOut(operation).data)
 
 
+class ServiceSuspend(GenerationView):
+    """Suspending."""
+
+    @extend_schema(operation_id="services_suspend", request=shapes.SuspendIn, parameters=[IF_MATCH], responses=ACCEPTED)
+    def post(self, request: ApiRequest, id: UUID) -> Response:
+        """Return the operation that stops the service's pods and schedules; its data and address stay."""
+        service = access.get_service(request.user, id, to="change")
+        body = self.read(shapes.SuspendIn)
+        with require_unchanged(service, request.headers.get("If-Match")):
+            operation = service_requests.request_suspend(service, request.user, **body)
+        return self.accepted(OperationOut(operation).data)
+
+
+class ServiceResume(GenerationView):
+    """Resuming."""
+
+    @extend_schema(operation_id="services_resume", request=EmptyIn, parameters=[IF_MATCH], responses=ACCEPTED)
+    def post(self, request: ApiRequest, id: UUID) -> Response:
+        """Return the operation that starts a suspended service again and waits until it is ready."""
+        service = access.get_service(request.user, id, to="change")
+        self.read(EmptyIn)
+        with require_unchanged(service, request.headers.get("If-Match")):
+            operation = service_requests.request_resume(service, request.user)
+        return self.accepted(OperationOut(operation).data)
+
+
 class ServiceProcedures(ApiView):
     """The procedures that can be run on a service."""
 

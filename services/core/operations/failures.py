@@ -18,6 +18,8 @@ KEEP_VOLUMES = "What was applied stays in the cluster, volumes too."
 KEEP_APPLIED = "What was applied before stays as it is."
 KEEP_COMMANDS = "The commands that succeeded are not undone."
 RESTART_BEGUN = "The cluster finishes a rolling update that has begun. The other pods are not restarted."
+SUSPEND_BEGUN = "The workloads that were stopped stay so. Retry to stop the others, or resume."
+RESUME_BEGUN = "The workloads that were started keep running. Retry to start the others."
 
 ACTIONS: Mapping[str, Action] = {
     "change": {
@@ -46,6 +48,8 @@ def next_actions(kind: str, first: Sequence[Action] = ()) -> list[dict[str, Any]
     """Return what can be done after a failed operation of a kind, best first; `first` goes before the usual actions."""
     if kind == "restart":  # it applied nothing, so there is nothing to apply again or to roll back
         return [dict(_RESTART), dict(ACTIONS["change"])]
+    if kind == "suspend":
+        return [dict(_retry("Stop the remaining workloads."))]
     actions: dict[str, dict[str, Any]] = {}
     for item in first:
         known = ACTIONS.get(item["action"], {})
@@ -174,6 +178,29 @@ def nothing_to_restart(service: str) -> OperationFailed:
         title="There is nothing to restart",
         whose="package",
         kept=UNCHANGED,
+    )
+
+
+def nothing_to_suspend(service: str) -> OperationFailed:
+    """Return the failure of a suspension of a service that has no workload."""
+    return OperationFailed(
+        f"{service} has no Deployment, StatefulSet, DaemonSet, Job or CronJob. Operator-managed pods are not stopped.",
+        code="suspend.no_workloads",
+        title="There is nothing to suspend",
+        whose="package",
+        kept=UNCHANGED,
+    )
+
+
+def pods_not_stopped(pods: Sequence[str], minutes: int) -> OperationFailed:
+    """Return the failure of pods that outlast a suspension."""
+    return OperationFailed(
+        f"Still there after {minutes} minutes: {', '.join(pods[:3])}. Their node may be down.",
+        code="suspend.pods_remain",
+        title="Some pods did not stop",
+        whose="cluster",
+        kept=SUSPEND_BEGUN,
+        next=next_actions("suspend"),
     )
 
 

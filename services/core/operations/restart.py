@@ -9,7 +9,6 @@ from __future__ import annotations
 
 from typing import Any
 
-from anywhere.clusters.connection import access_of
 from anywhere.clusters.gateways import Gateways
 from anywhere.kubernetes.gateway import Object, Ref
 from anywhere.kubernetes.health.workloads import counts
@@ -18,11 +17,11 @@ from anywhere.kubernetes.objects import Raw, is_condition_true
 from anywhere.lib.times import format_time
 from anywhere.operations.registry import handler
 from anywhere.operations.run import Run
-from services.core.errors import service_uninstalled
-from services.core.models import Service, ServiceState
-from services.core.operations import failures, ownership, recovery
+from services.core.models import Service
+from services.core.operations import failures, ownership
 from services.core.operations.broken_pods import delete_pod
 from services.core.operations.live_objects import LiveObjects, read_live_objects
+from services.core.operations.opened_release import opened_release
 from services.core.operations.settle import TIMEOUT_SECONDS, settle
 from services.core.rules import restarts
 
@@ -32,14 +31,7 @@ STEPS = (("find", "Find the workloads"), ("settle", "Wait for readiness"))
 @handler("restart", steps=STEPS, deadline_seconds=15 * 60, verifies=True)
 def restart(run: Run) -> None:
     """Replace every pod of the service's Deployments, StatefulSets and DaemonSets, and wait until it works."""
-    service = Service.objects.select_related("cluster", "version").get(pk=str(run.operation.subject_id))
-    if service.state != ServiceState.PRESENT:
-        raise service_uninstalled(service.name)
-    run.secrets |= service.secret_texts
-    with recovery.requeued_after_outage(run, service.cluster), run.connect(access_of(service.cluster)) as gateways:
-        run.confirm()
-        has_release = ownership.check_owner(gateways.helm, service)
-        manifest = gateways.helm.manifest(service.name, service.namespace) if has_release else []
+    with opened_release(run) as (service, gateways, manifest):
         if "workloads" not in run.checkpoint:
             run.left_behind = failures.UNCHANGED
             with run.step("find"):

@@ -110,7 +110,7 @@ def _save_uninstalled(
     with _locked(service), run.fenced():
         Service.objects.filter(pk=service.pk).update(
             state=ServiceState.UNINSTALLED, data_kept=_volume_rows(kept), verdict=Verdict.UNKNOWN, reason="Uninstalled",
-            objects_seen={}, binding={}, release=release,
+            objects_seen={}, binding={}, release=release, suspension="",
         )  # fmt: skip
         volumes.save(service, kept)
         volumes.remove(service, {volume.name for volume in _saved_volumes(run)} - {volume.name for volume in kept})

@@ -19,11 +19,11 @@ PERMISSIONS_LOST = "rollout.rights_lost"
 def begin(offer: Offer, rollout: Rollout) -> None:
     """Begin the upgrade of a service as the person who allowed it, or record why that was refused.
 
-    Do nothing while another operation on the service is active.
+    Do nothing while another operation on the service is active, or while it is suspended.
     """
     service = _locked(offer)
     choice = UpdateChoice.objects.select_related("allowed_by").filter(service=service).first()
-    if service.state != ServiceState.PRESENT or _is_busy(service) or choice is None:
+    if service.state != ServiceState.PRESENT or _is_busy(service) or service.suspension or choice is None:
         return
     user = choice.allowed_by
     if user is None or not selectors.may_change(user, service.organization_id):

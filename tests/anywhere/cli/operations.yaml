@@ -85,6 +85,8 @@ commands:
   services list: [services_list]
   services nodes: [services_nodes]
   services restart: [services_restart]
+  services resume: [services_resume]
+  services suspend: [services_suspend]
   services retry: [services_retry]
   services rollback: [services_rollback]
   services run: [services_procedures, services_run]

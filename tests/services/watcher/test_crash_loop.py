@@ -7,6 +7,7 @@ from uuid import uuid4
 
 import pytest
 
+from anywhere.kubernetes.health_inputs import RESUME_ANNOTATION
 from services.watcher.health_updates import ShownHealth, evaluate
 from services.watcher.object_cache import Manifest, ObjectCache, Reference, WatchedService
 from tests.services.watcher.test_object_cache import put, raw
@@ -38,5 +39,28 @@ def test_a_failed_service_stays_so_until_its_container_stays_up(before, runs_for
         raw("Pod", "web-0", ("StatefulSet", "web"), spec={"containers": [{"name": "main"}]}, status=status),
     ):
         put(cache, obj)
+    evaluate(cache, service, shown, NOW, {}, frozenset())
+    assert shown.verdict == after
+
+
+@pytest.mark.parametrize(("annotations", "after"), [({RESUME_ANNOTATION: "{}"}, "suspended"), ({}, "failed")])
+def test_a_workload_without_replicas_is_suspended_only_if_the_portal_stopped_it(annotations, after):
+    service, shown = uuid4(), ShownHealth("healthy", "", "", NOW)
+    cache = ObjectCache()
+    cache.set_services([WatchedService(service, "shop", "web", True)])
+    cache.set_manifest(service, Manifest(1, "1", (Reference("apps/v1", "StatefulSet", "shop", "web", 3),)))
+    release = {"labels": {"name": "web", "version": "1", "status": "deployed"}}
+    put(cache, raw("Release", "sh.helm.release.v1.web.v1", metadata=release))
+    put(
+        cache,
+        raw(
+            "StatefulSet",
+            "web",
+            apiVersion="apps/v1",
+            metadata={"annotations": annotations, "generation": 1},
+            spec={"replicas": 0},
+            status={"observedGeneration": 1},
+        ),
+    )
     evaluate(cache, service, shown, NOW, {}, frozenset())
     assert shown.verdict == after

@@ -8,6 +8,7 @@ type Subject = Pick<ServiceSummary, 'id' | 'name' | 'package' | 'state' | 'opera
   cluster: { name: string }
   scaling?: Scaling[]
   installed?: boolean
+  health?: { verdict: string }
 }
 
 /** Package-specific actions; only known on the service's page. */
@@ -160,6 +161,17 @@ export function serviceCommands(
             { to: '/o/$org/services/$id', params, search: { do: 'restart' } },
             'Replace its pods in a rolling restart',
           ),
+          service.health?.verdict === 'suspended'
+            ? one('resume', `Resume ${name}`, 'play', ['resume'], {
+                to: '/o/$org/services/$id',
+                params,
+                search: { do: 'resume' },
+              })
+            : one('suspend', `Suspend ${name}`, 'pause', ['suspend'], {
+                to: '/o/$org/services/$id',
+                params,
+                search: { do: 'suspend' },
+              }),
         ]
       : []),
     ...(canShare

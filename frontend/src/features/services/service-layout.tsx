@@ -30,6 +30,7 @@ import { RestartDialog } from './components/restart-dialog'
 import { RetryDialog } from './components/retry-dialog'
 import { ServiceActions } from './components/service-actions'
 import { ShareDialog } from './components/share-dialog'
+import { SuspendDialog } from './components/suspend-dialog'
 import { UninstallDialog } from './components/uninstall-dialog'
 import { VersionNotice } from './components/version-notice'
 import { healthView, sizeSummary } from './rules/facts'
@@ -73,6 +74,9 @@ function Dialogs({ service, org }: { service: Service; org: string }): ReactElem
       <ProcedureDialog service={service} org={org} procedure={procedure} onClose={close} />
       <RetryDialog service={service} org={org} opened={opened.do === 'retry'} onClose={close} />
       <RestartDialog service={service} org={org} opened={opened.do === 'restart'} onClose={close} />
+      {(opened.do === 'suspend' || opened.do === 'resume') && mayRun && (
+        <SuspendDialog service={service} org={org} verb={opened.do} onClose={close} />
+      )}
       {opened.do === 'mute' && (
         <MuteDialog org={org} name={service.name} target={{ service: service.id }} onClose={close} />
       )}

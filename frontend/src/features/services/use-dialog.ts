@@ -1,7 +1,19 @@
 /** The dialogs of a service are in the URL, and open over the tab that is shown. */
 import { useNavigate, useSearch } from '@tanstack/react-router'
 
-const dialogs = ['uninstall', 'change', 'retry', 'restart', 'mute', 'label', 'export', 'share', 'backups'] as const
+const dialogs = [
+  'uninstall',
+  'change',
+  'retry',
+  'restart',
+  'suspend',
+  'resume',
+  'mute',
+  'label',
+  'export',
+  'share',
+  'backups',
+] as const
 
 export interface DialogSearch {
   do?: (typeof dialogs)[number]

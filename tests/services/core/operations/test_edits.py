@@ -145,7 +145,7 @@ def test_a_change_to_a_service_that_somebody_changed_is_refused_with_what_change
     before = Operation.objects.count()
     for path, body in {
         "change": {"values": {}}, "scale": {"replicas": 2}, "rollback": {"revision": 1}, "retry": {}, "uninstall": {},
-        "restart": {},
+        "restart": {}, "suspend": {}, "resume": {},
     }.items():  # fmt: skip
         answer = ours.post(f"{address}{path}/", body, format="json", HTTP_IF_MATCH=seen)
         assert (path, answer.status_code) == (path, 412)

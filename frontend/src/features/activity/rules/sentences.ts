@@ -38,6 +38,8 @@ const sentences: Record<string, (detail: Detail) => string> = {
   'service.scale': (d) => `Started scaling ${it}${part(': ', asked(d))}`,
   'service.rollback': (d) => `Started rolling back ${it}${part(' ', asked(d))}`,
   'service.restart': () => `Started a restart of ${it}`,
+  'service.suspend': () => `Started suspending ${it}`,
+  'service.resume': () => `Started resuming ${it}`,
   'service.retry': (d) => `Started applying ${it} again${asked(d).replace(/^in /, ' in ')}`,
   'service.procedure': (d) => `Started the procedure${part(' “', d.summary, '”')} of ${it}`,
   'service.adopt': (d) => `Adopted the Helm release ${it}${on(d)}`,

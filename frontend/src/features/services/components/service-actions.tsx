@@ -25,11 +25,18 @@ function ActionsMenu({ service, org }: { service: Service; org: string }): React
   const { open } = useDialog()
   const params = { org, id: service.id }
   const refused = useMayChange() ? undefined : 'Owners and members can do this'
-  const busy = isActive(service.operation) ? 'Another operation is in progress' : undefined
+  const busy = isActive(service.operation)
+    ? 'Another operation is in progress'
+    : service.desired.suspended
+      ? 'Resume it first'
+      : undefined
   const isInstalled = !isNotInstalled(service)
+  const isSuspended = service.desired.suspended === true
   const items: (MenuItem | false)[] = [
     needsRetry(service) && { label: 'Retry', icon: 'restart', onSelect: () => open({ do: 'retry' }) },
     isInstalled && { label: 'Restart', icon: 'restart', disabled: busy, onSelect: () => open({ do: 'restart' }) },
+    isInstalled &&
+      !isSuspended && { label: 'Suspend', icon: 'pause', disabled: busy, onSelect: () => open({ do: 'suspend' }) },
     service.scaling.length > 0 && {
       label: 'Scale',
       icon: 'scale',
@@ -86,6 +93,7 @@ export function ServiceActions({
   const { data: pages } = useQuery({ ...pagesQuery(service.id), enabled: service.state === 'present' })
   const tab = useLocation({ select: (location) => location.pathname.split(service.id)[1] ?? '' })
   const mayChange = useMayChange()
+  const { open } = useDialog()
   if (service.state === 'uninstalled') {
     return mayChange ? (
       <ButtonLink
@@ -104,6 +112,19 @@ export function ServiceActions({
         Install again
       </ButtonLink>
     ) : null
+  }
+  if (service.desired.suspended) {
+    return (
+      <>
+        {mayChange && (
+          <Button variant="main" onClick={() => open({ do: 'resume' })}>
+            <Icon name="play" />
+            Resume
+          </Button>
+        )}
+        <ActionsMenu service={service} org={org} />
+      </>
+    )
   }
   const opens = Boolean(pages?.results.length && !pages.refusal)
   return (
