@@ -2,7 +2,8 @@
 
 from __future__ import annotations
 
-from drf_spectacular.utils import extend_schema
+from django.db.models import Q
+from drf_spectacular.utils import OpenApiParameter, extend_schema
 from rest_framework.response import Response
 
 from anywhere.accounts.access import check_administrator, found
@@ -65,6 +66,23 @@ class Decline(_Decision):
         """Decline a listing request, or remove a public package's listing; for administrators of the portal."""
         package = self._package(request, name)
         return self.show(ListingOut, listing.decline(package, request.user, self.read(DeclineIn)["message"]))
+
+
+class Publishers(ApiView):
+    """All providers, for their verification."""
+
+    is_paged = True
+    ordering = ("slug",)
+
+    @extend_schema(
+        operation_id="providers_publishers", parameters=[OpenApiParameter("q", str)], responses=page_of(VerificationOut)
+    )
+    def get(self, request: ApiRequest) -> Response:
+        """Return a page of the providers of all organizations; for administrators of the portal."""
+        check_administrator(request.user)
+        text = request.query_params.get("q", "")
+        rows = Provider.objects.filter(Q(slug__icontains=text) | Q(name__icontains=text))
+        return self.page(rows.select_related("organization"), VerificationOut)
 
 
 class Verification(ApiView):

@@ -510,6 +510,7 @@ class VerificationIn(In):
 class VerificationOut(ProviderNameOut):
     """A provider, and whether its identity is verified."""
 
+    organization = serializers.CharField(source="organization.slug")
     verified = serializers.BooleanField()
 
 

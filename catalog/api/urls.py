@@ -46,6 +46,7 @@ urlpatterns = [
     *_package("share/", listing_views.Share, post="share"),
     *_package("approve/", listing_views.Approve, post="approve"),
     *_package("decline/", listing_views.Decline, post="decline"),
+    path("catalog/publishers/", listing_views.Publishers.as_view()),
     path("catalog/requests/", listing_views.ListingRequests.as_view()),
     *_package("versions/<str:version>/form/", views.Form, get="form"),
     *_package("versions/<str:version>/", release_views.OneVersion, get="show_version", patch="describe_version"),

@@ -41,7 +41,7 @@ from catalog.rules.packing import pack
 from catalog.rules.requests import total_requests
 from catalog.rules.required_values import placeholders, required_by_schema, required_by_templates
 from catalog.rules.schema import likely_secret_paths, secret_paths
-from catalog.rules.validation import InvalidSchema, check_schema
+from catalog.rules.validation import MAX_PROBLEMS, InvalidSchema, check_schema
 from catalog.rules.value_comments import with_commented_keys
 from catalog.rules.values import overlay
 
@@ -151,7 +151,7 @@ def _read(archive: ChartFiles, definition: Mapping[str, Any] | None) -> Chart:
     plans = definitions.read_plans(package, archive)
     wrong = definitions.inconsistencies(package, values, schema, plans)
     if wrong and has_definition:
-        raise ArchiveRefused("package.inconsistent", " ".join(wrong[:3]))
+        raise ArchiveRefused("package.inconsistent", " ".join(wrong[:MAX_PROBLEMS]))
     return Chart(
         metadata=metadata,
         definition=package,

@@ -67,8 +67,7 @@ def check_shape(data: Any, package_schema: Mapping[str, Any]) -> None:
         raise ArchiveRefused("package.invalid", "package.yaml is not a map.")
     found = validation.problems(package_schema, data)
     if found:
-        details = "; ".join(f"{problem.path}: {problem.message}" for problem in found[:3])
-        raise ArchiveRefused("package.invalid", f"package.yaml: {details}")
+        raise ArchiveRefused("package.invalid", f"package.yaml: {validation.described(found)}")
 
 
 def read_plans(definition: Mapping[str, Any], archive: ChartFiles) -> list[dict[str, Any]]:
@@ -129,8 +128,8 @@ def inconsistencies(
     found += clients.problems(definition)
     for plan in plans:
         merged = merge([Layer("chart", values), Layer("plan", plan["values"])]).values
-        for problem in validation.problems(schema, merged)[:3]:
-            found.append(f"The plan {plan['name']}: {problem.path}: {problem.message}")
+        if refused := validation.problems(schema, merged):
+            found.append(f"The plan {plan['name']}: {validation.described(refused)}")
     return found
 
 

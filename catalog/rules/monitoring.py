@@ -48,7 +48,7 @@ def _read(
         raise _InvalidFile(f"{path} is not a map.")
     found = validation.problems({**schema, "$ref": f"#/definitions/{part}"}, data)
     if found:
-        raise _InvalidFile(f"{path}: " + "; ".join(f"{problem.path}: {problem.message}" for problem in found[:3]))
+        raise _InvalidFile(f"{path}: {validation.described(found)}")
     return list(data[key])
 
 

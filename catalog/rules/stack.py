@@ -38,7 +38,7 @@ def read(data: bytes, name: str, schema: Mapping[str, Any]) -> dict[str, Any]:
         raise _refused(f"{name} is not a map.")
     found = validation.problems(schema, document)
     if found:
-        raise _refused(f"{name}: " + "; ".join(f"{problem.path}: {problem.message}" for problem in found[:3]))
+        raise _refused(f"{name}: {validation.described(found)}")
     if not is_version(document["version"]):
         raise _refused(f"{name}: version: This has to be a semantic version such as 1.2.0.")
     if document["name"] != name.rsplit("/", 1)[-1].removesuffix(".yaml"):

@@ -90,6 +90,15 @@ def problems(schema: Mapping[str, Any], values: Mapping[str, Any]) -> list[Field
     return sorted(found.values(), key=lambda problem: problem.path)
 
 
+def described(found: list[FieldProblem]) -> str:
+    """Return all the problems as one text; paths with the same message share it."""
+    paths: dict[str, list[str]] = {}
+    for problem in found:
+        paths.setdefault(problem.message, []).append(problem.path[:200])
+    text = " ".join(f"{', '.join(same)}: {message}" for message, same in paths.items())
+    return f"{text} There may be more." if len(found) >= MAX_PROBLEMS else text
+
+
 def messages_by_path(found: list[FieldProblem]) -> dict[str, list[str]]:
     """Return the problems as the `fields` of a problem document."""
     result: dict[str, list[str]] = {}

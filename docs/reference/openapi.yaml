@@ -1292,6 +1292,46 @@ paths:
               schema:
                 $ref: '#/components/schemas/Problem'
           description: A refusal, with a stable code.
+  /api/v1/catalog/publishers/:
+    get:
+      operationId: providers_publishers
+      description: Return a page of the providers of all organizations; for administrators
+        of the portal.
+      parameters:
+      - in: query
+        name: cursor
+        schema:
+          type: string
+        description: '`next` or `previous` of a page, or the cursor in it.'
+      - in: query
+        name: limit
+        schema:
+          type: integer
+          minimum: 1
+        description: Rows per page, 50 by default. More than 200 means 200; `limit`
+          of the page is the value used.
+      - in: query
+        name: q
+        schema:
+          type: string
+      tags:
+      - catalog
+      security:
+      - token: []
+      - cookieAuth: []
+      responses:
+        '200':
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/VerificationPage'
+          description: ''
+        default:
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+          description: A refusal, with a stable code.
   /api/v1/catalog/requests/:
     get:
       operationId: packages_requests
@@ -18715,12 +18755,37 @@ components:
           type: string
         name:
           type: string
+        organization:
+          type: string
         verified:
           type: boolean
       required:
       - name
+      - organization
       - slug
       - verified
+    VerificationPage:
+      type: object
+      description: A page of VerificationOut.
+      properties:
+        results:
+          type: array
+          items:
+            $ref: '#/components/schemas/Verification'
+        next:
+          type: string
+          nullable: true
+        previous:
+          type: string
+          nullable: true
+        limit:
+          type: integer
+          description: The maximum number of rows per page.
+      required:
+      - limit
+      - next
+      - previous
+      - results
     VerificationRequest:
       type: object
       description: Whether a provider's identity is verified.

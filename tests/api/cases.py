@@ -113,6 +113,7 @@ CASES: dict[tuple[str, str], str] = {
     ("catalog/packages/<slug:package>/organizations/", "post"): OWN,
     ("catalog/packages/<slug:package>/organizations/<slug:org>/", "get"): VIEW,
     ("catalog/packages/<slug:package>/organizations/<slug:org>/", "delete"): OWN,
+    ("catalog/publishers/", "get"): ADMINISTRATOR,
     ("catalog/requests/", "get"): ADMINISTRATOR,
     ("providers/", "get"): SIGNED_IN,
     ("providers/", "post"): SIGNED_IN,

@@ -395,6 +395,23 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/catalog/publishers/": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** @description Return a page of the providers of all organizations; for administrators of the portal. */
+        get: operations["providers_publishers"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/catalog/requests/": {
         parameters: {
             query?: never;
@@ -6527,7 +6544,16 @@ export interface components {
         Verification: {
             slug: string;
             name: string;
+            organization: string;
             verified: boolean;
+        };
+        /** @description A page of VerificationOut. */
+        VerificationPage: {
+            results: components["schemas"]["Verification"][];
+            next: string | null;
+            previous: string | null;
+            /** @description The maximum number of rows per page. */
+            limit: number;
         };
         /** @description Whether a provider's identity is verified. */
         VerificationRequest: {
@@ -7799,6 +7825,40 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["Form"];
+                };
+            };
+            /** @description A refusal, with a stable code. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    providers_publishers: {
+        parameters: {
+            query?: {
+                /** @description `next` or `previous` of a page, or the cursor in it. */
+                cursor?: string;
+                /** @description Rows per page, 50 by default. More than 200 means 200; `limit` of the page is the value used. */
+                limit?: number;
+                q?: string;
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["VerificationPage"];
                 };
             };
             /** @description A refusal, with a stable code. */

@@ -126,7 +126,7 @@ exceptions:
   '`services change` sends a patch instead': [services_change]
   '`anywhere api` is the way': [account_change_password, organizations_change, clusters_replace_credential,
     packages_remove_channel, packages_shares, services_alert_rules, services_backups, services_protection,
-    providers_adoption,
+    providers_adoption, providers_publishers,
     providers_installs, providers_export, providers_packages, providers_versions,
     providers_support, providers_support_status, providers_support_logs,
     providers_support_messages, providers_support_write]

@@ -3,12 +3,14 @@
 from __future__ import annotations
 
 import random
+import re
 import shutil
 
 import pytest
 from django.conf import settings
 
 from anywhere.accounts.models import AuditEntry
+from anywhere.lib.installation import ROOT
 from catalog import selectors
 from catalog.charts import bundled, cache, reading
 from catalog.errors import ChartDamaged, InvalidPackage, PackageNameTaken, VersionExists
@@ -121,6 +123,15 @@ def test_an_invalid_chart_is_refused_and_nothing_is_published(provider, files, m
         publish_archive(provider, chart(files, metadata=metadata))
     assert refused.value.code == code
     assert Version.objects.count() == 0
+
+
+def test_every_missing_key_of_a_definition_is_named_at_once_and_in_the_manual(provider):
+    required = set(reading.package_schema()["required"])
+    with pytest.raises(InvalidPackage) as refused:
+        publish_archive(provider, chart({"package.yaml": "colour: red"}))
+    assert {*required, "colour"} <= set(re.findall(r"\w+", refused.value.detail))
+    manual = (ROOT / "docs/how-to/package-a-service.md").read_text()
+    assert set(re.search(r"Required are `(.+?)`", manual)[1].split()) == required
 
 
 @pytest.mark.parametrize(

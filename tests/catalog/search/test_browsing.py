@@ -189,5 +189,7 @@ def test_an_administrator_says_that_a_provider_is_verified(client, many):
     administrator = factories.client(factories.user(is_staff=True))
     assert administrator.post(address, {"verified": True}).json()["verified"] is True
     assert "verified" in client.get(PACKAGES, {"name": "kafka"}).json()["results"][0]["badges"]
+    listed = administrator.get("/api/v1/catalog/publishers/", {"q": "SECO"}).json()["results"]
+    assert [(one["slug"], one["verified"]) for one in listed] == [("second", True)]
     assert administrator.post(address, {"verified": False}).json()["verified"] is False
     assert administrator.post("/api/v1/providers/nobody/verification/", {"verified": True}).status_code == 404

@@ -1,4 +1,4 @@
-/** For portal administrators: packages awaiting approval for public listing. */
+/** For portal administrators: packages awaiting approval for public listing, and verified publishers. */
 
 import { useQuery } from '@tanstack/react-query'
 import { Link } from '@tanstack/react-router'
@@ -14,6 +14,7 @@ import { toast } from '../../components/toasts'
 import { referenceOf } from '../../lib/packages'
 import { useOrg } from '../../lib/session'
 import { requestsQuery, useListing } from './api/listing'
+import { PublishersCard } from './components/publishers-card'
 import { providerTexts } from './rules/texts'
 
 export function ApprovalsPage(): ReactElement {
@@ -118,6 +119,7 @@ export function ApprovalsPage(): ReactElement {
           </section>
         )}
       </QueryView>
+      <PublishersCard />
       {declined && (
         <ConfirmDialog
           title={`Decline ${declined.title}`}

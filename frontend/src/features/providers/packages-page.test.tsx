@@ -83,6 +83,7 @@ test('an administrator of the portal approves a package', async () => {
       },
     ]),
   )
+  answer('get', 'catalog/publishers/', listOf([]))
   const calls = answer('post', 'providers/team/packages/kafka/approve/', { listing: 'public' })
   const { user } = renderAt('/admin/approvals')
   const button = await screen.findByRole('button', { name: 'Approve Kafka' })
@@ -95,6 +96,21 @@ test('an administrator of the portal approves a package', async () => {
   await user.click(button)
   expect(await screen.findByText(providerTexts.nothingToApprove)).toBeInTheDocument()
   await waitFor(() => expect(calls).toHaveLength(1))
+})
+
+test('an administrator of the portal verifies a publisher', async () => {
+  const team = { slug: 'team', name: 'Team', organization: 'acme', verified: false }
+  answer('get', 'auth/session/', { ...session, user: { ...session.user, is_staff: true } })
+  answer('get', 'catalog/requests/', listOf([]))
+  answer('get', 'catalog/publishers/', listOf([team]))
+  const calls = answer('post', 'providers/team/verification/', { ...team, verified: true })
+  const { user } = renderAt('/admin/approvals')
+  const button = await screen.findByRole('button', { name: 'Verify: Team' })
+  expect(await violations()).toEqual([])
+  answer('get', 'catalog/publishers/', listOf([{ ...team, verified: true }]))
+  await user.click(button)
+  expect(await screen.findByRole('button', { name: 'Remove verification: Team' })).toBeVisible()
+  expect(calls).toMatchObject([{ body: { verified: true } }])
 })
 
 test('packages of all pages are shown', async () => {

@@ -84,6 +84,7 @@ test('installs of others are shown with their cause', async () => {
 test('an administrator declines with a message that the publisher reads', async () => {
   const listing = { name: 'shop', title: 'Shop', summary: '', version: '1.0.0', provider, organization: 'tern' }
   answer('get', 'catalog/requests/', listOf([listing]))
+  answer('get', 'catalog/publishers/', listOf([]))
   const sent = answer('post', 'providers/acme/packages/shop/decline/', listing)
   const { user } = renderAt('/admin/approvals')
   await user.click(await screen.findByRole('button', { name: 'Decline Shop' }))
