@@ -1607,6 +1607,85 @@ paths:
               schema:
                 $ref: '#/components/schemas/Problem'
           description: A refusal, with a stable code.
+  /api/v1/clusters/{id}/automation/:
+    get:
+      operationId: clusters_automation
+      description: Return whether they are paused.
+      parameters:
+      - in: path
+        name: id
+        schema:
+          type: string
+          format: uuid
+        required: true
+      tags:
+      - policies
+      security:
+      - token: []
+      - cookieAuth: []
+      responses:
+        '200':
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/AutomationSwitch'
+          description: ''
+        default:
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+          description: A refusal, with a stable code.
+    post:
+      operationId: clusters_pause_automation
+      description: Pause or continue them. Running operations, and autoscalers in
+        the cluster, go on.
+      parameters:
+      - in: header
+        name: Idempotency-Key
+        schema:
+          type: string
+          minLength: 1
+          maxLength: 200
+          pattern: ^[ -~]+$
+        description: The same key with the same body replays the first response, for
+          24 hours.
+      - in: header
+        name: If-Match
+        schema:
+          type: string
+        description: The ETag of this resource or, for an action, of its parent resource.
+          If the ETag has changed, the response is 412.
+      - in: path
+        name: id
+        schema:
+          type: string
+          format: uuid
+        required: true
+      tags:
+      - policies
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: '#/components/schemas/PauseRequest'
+        required: true
+      security:
+      - token: []
+      - cookieAuth: []
+      responses:
+        '200':
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/AutomationSwitch'
+          description: ''
+        default:
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+          description: A refusal, with a stable code.
   /api/v1/clusters/{id}/credential/:
     post:
       operationId: clusters_replace_credential
@@ -2665,6 +2744,83 @@ paths:
             application/json:
               schema:
                 $ref: '#/components/schemas/AuditPage'
+          description: ''
+        default:
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+          description: A refusal, with a stable code.
+  /api/v1/organizations/{org}/automation/:
+    get:
+      operationId: organizations_automation
+      description: Return whether they are paused.
+      parameters:
+      - in: path
+        name: org
+        schema:
+          type: string
+        required: true
+      tags:
+      - policies
+      security:
+      - token: []
+      - cookieAuth: []
+      responses:
+        '200':
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/AutomationSwitch'
+          description: ''
+        default:
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+          description: A refusal, with a stable code.
+    post:
+      operationId: organizations_pause_automation
+      description: Pause or continue them. Running operations, and autoscalers in
+        the clusters, go on.
+      parameters:
+      - in: header
+        name: Idempotency-Key
+        schema:
+          type: string
+          minLength: 1
+          maxLength: 200
+          pattern: ^[ -~]+$
+        description: The same key with the same body replays the first response, for
+          24 hours.
+      - in: header
+        name: If-Match
+        schema:
+          type: string
+        description: The ETag of this resource or, for an action, of its parent resource.
+          If the ETag has changed, the response is 412.
+      - in: path
+        name: org
+        schema:
+          type: string
+        required: true
+      tags:
+      - policies
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: '#/components/schemas/PauseRequest'
+        required: true
+      security:
+      - token: []
+      - cookieAuth: []
+      responses:
+        '200':
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/AutomationSwitch'
           description: ''
         default:
           content:
@@ -4512,6 +4668,155 @@ paths:
             application/json:
               schema:
                 $ref: '#/components/schemas/VolumePage'
+          description: ''
+        default:
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+          description: A refusal, with a stable code.
+  /api/v1/policies/{id}/:
+    get:
+      operationId: policies_show
+      description: Return the policy with its last and next action.
+      parameters:
+      - in: path
+        name: id
+        schema:
+          type: string
+          format: uuid
+        required: true
+      tags:
+      - policies
+      security:
+      - token: []
+      - cookieAuth: []
+      responses:
+        '200':
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/Policy'
+          description: ''
+        default:
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+          description: A refusal, with a stable code.
+    patch:
+      operationId: policies_change
+      description: Replace its spec; a policy that has stopped continues.
+      parameters:
+      - in: header
+        name: If-Match
+        schema:
+          type: string
+        description: The ETag of this resource or, for an action, of its parent resource.
+          If the ETag has changed, the response is 412.
+      - in: path
+        name: id
+        schema:
+          type: string
+          format: uuid
+        required: true
+      tags:
+      - policies
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: '#/components/schemas/ChangePolicyRequest'
+        required: true
+      security:
+      - token: []
+      - cookieAuth: []
+      responses:
+        '200':
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/Policy'
+          description: ''
+        default:
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+          description: A refusal, with a stable code.
+    delete:
+      operationId: policies_remove
+      description: Remove the policy. The service keeps its present size.
+      parameters:
+      - in: header
+        name: If-Match
+        schema:
+          type: string
+        description: The ETag of this resource or, for an action, of its parent resource.
+          If the ETag has changed, the response is 412.
+      - in: path
+        name: id
+        schema:
+          type: string
+          format: uuid
+        required: true
+      tags:
+      - policies
+      security:
+      - token: []
+      - cookieAuth: []
+      responses:
+        '204':
+          description: No response body
+        default:
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+          description: A refusal, with a stable code.
+  /api/v1/policies/{id}/continue/:
+    post:
+      operationId: policies_continue
+      description: 'Let it act again: after three failures, or while it leaves a person''s
+        choice alone.'
+      parameters:
+      - in: header
+        name: Idempotency-Key
+        schema:
+          type: string
+          minLength: 1
+          maxLength: 200
+          pattern: ^[ -~]+$
+        description: The same key with the same body replays the first response, for
+          24 hours.
+      - in: header
+        name: If-Match
+        schema:
+          type: string
+        description: The ETag of this resource or, for an action, of its parent resource.
+          If the ETag has changed, the response is 412.
+      - in: path
+        name: id
+        schema:
+          type: string
+          format: uuid
+        required: true
+      tags:
+      - policies
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: '#/components/schemas/EmptyRequest'
+      security:
+      - token: []
+      - cookieAuth: []
+      responses:
+        '200':
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/Policy'
           description: ''
         default:
           content:
@@ -8061,6 +8366,121 @@ paths:
               schema:
                 $ref: '#/components/schemas/Problem'
           description: A refusal, with a stable code.
+  /api/v1/services/{id}/policies/:
+    get:
+      operationId: services_policies
+      description: Return its policies, the values that they chose, and what they
+        did last.
+      parameters:
+      - in: path
+        name: id
+        schema:
+          type: string
+          format: uuid
+        required: true
+      tags:
+      - policies
+      security:
+      - token: []
+      - cookieAuth: []
+      responses:
+        '200':
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/Automation'
+          description: ''
+        default:
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+          description: A refusal, with a stable code.
+    post:
+      operationId: services_add_policy
+      description: Add a policy.
+      parameters:
+      - in: header
+        name: Idempotency-Key
+        schema:
+          type: string
+          minLength: 1
+          maxLength: 200
+          pattern: ^[ -~]+$
+        description: The same key with the same body replays the first response, for
+          24 hours.
+      - in: header
+        name: If-Match
+        schema:
+          type: string
+        description: The ETag of this resource or, for an action, of its parent resource.
+          If the ETag has changed, the response is 412.
+      - in: path
+        name: id
+        schema:
+          type: string
+          format: uuid
+        required: true
+      tags:
+      - policies
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: '#/components/schemas/AddPolicyRequest'
+        required: true
+      security:
+      - token: []
+      - cookieAuth: []
+      responses:
+        '201':
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/Policy'
+          description: ''
+        default:
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+          description: A refusal, with a stable code.
+  /api/v1/services/{id}/policies/preview/:
+    post:
+      operationId: services_preview_policy
+      description: Check a policy, and return what it would do and when. Nothing is
+        saved.
+      parameters:
+      - in: path
+        name: id
+        schema:
+          type: string
+          format: uuid
+        required: true
+      tags:
+      - policies
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: '#/components/schemas/AddPolicyRequest'
+        required: true
+      security:
+      - token: []
+      - cookieAuth: []
+      responses:
+        '200':
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/PolicyPreview'
+          description: ''
+        default:
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+          description: A refusal, with a stable code.
   /api/v1/services/{id}/procedures/:
     get:
       operationId: services_procedures
@@ -9458,6 +9878,23 @@ components:
       required:
       - acknowledged
       additionalProperties: false
+    AddPolicyRequest:
+      type: object
+      description: A new policy.
+      properties:
+        spec:
+          type: object
+          additionalProperties: {}
+          description: The fields of its kind, as docs/how-to/automate-a-service.md
+            lists them.
+        kind:
+          type: string
+          minLength: 1
+          maxLength: 20
+      required:
+      - kind
+      - spec
+      additionalProperties: false
     AddressRequest:
       type: object
       description: The main address of a service.
@@ -10083,6 +10520,52 @@ components:
       - id
       - name
       - type
+    Automation:
+      type: object
+      description: The automation of a service.
+      properties:
+        pause:
+          allOf:
+          - $ref: '#/components/schemas/Pause'
+          nullable: true
+        policies:
+          type: array
+          items:
+            $ref: '#/components/schemas/Policy'
+        overrides:
+          type: array
+          items:
+            $ref: '#/components/schemas/Override'
+        actions:
+          type: array
+          items:
+            $ref: '#/components/schemas/PolicyAction'
+          description: The newest ones.
+        options:
+          type: object
+          additionalProperties: {}
+          description: The kinds of policy that suit the service, each with its choices.
+      required:
+      - actions
+      - options
+      - overrides
+      - pause
+      - policies
+    AutomationSwitch:
+      type: object
+      description: The switch of an organization or a cluster. A cluster's policies
+        also rest while its organization is paused.
+      properties:
+        paused:
+          type: boolean
+        pause:
+          allOf:
+          - $ref: '#/components/schemas/Pause'
+          nullable: true
+          description: The pause that holds here, if any.
+      required:
+      - pause
+      - paused
     Backup:
       type: object
       description: One backup.
@@ -10335,6 +10818,18 @@ components:
         consoles:
           $ref: '#/components/schemas/ConsolesEnum'
       minProperties: 1
+      additionalProperties: false
+    ChangePolicyRequest:
+      type: object
+      description: The whole new spec of a policy.
+      properties:
+        spec:
+          type: object
+          additionalProperties: {}
+          description: The fields of its kind, as docs/how-to/automate-a-service.md
+            lists them.
+      required:
+      - spec
       additionalProperties: false
     ChangeRequest:
       type: object
@@ -14236,6 +14731,24 @@ components:
       required:
       - name
       additionalProperties: false
+    Override:
+      type: object
+      description: A value that a policy has put over the person's. Changing the value
+        ends it.
+      properties:
+        path:
+          type: string
+        kind:
+          type: string
+        value: {}
+        own:
+          nullable: true
+          description: The value before any policy changed it.
+      required:
+      - kind
+      - own
+      - path
+      - value
     Overview:
       type: object
       description: 'The home page: items that need attention, service and alert counts,
@@ -14848,6 +15361,33 @@ components:
           description: Share the service under a domain; null stops sharing. Changes
             the values that its package declares.
       additionalProperties: false
+    Pause:
+      type: object
+      description: A pause of all policies.
+      properties:
+        scope:
+          type: string
+          description: Return `cluster` or `organization`.
+          readOnly: true
+        since:
+          type: string
+          format: date-time
+        by:
+          type: string
+          format: email
+          nullable: true
+      required:
+      - scope
+      - since
+    PauseRequest:
+      type: object
+      description: The switch that pauses all policies.
+      properties:
+        paused:
+          type: boolean
+      required:
+      - paused
+      additionalProperties: false
     Plan:
       type: object
       description: 'A plan: values that override the chart''s defaults.'
@@ -14927,6 +15467,115 @@ components:
           minLength: 1
           maxLength: 40
       additionalProperties: false
+    Policy:
+      type: object
+      description: A policy of a service.
+      properties:
+        summary:
+          type: string
+          description: Return what it does, in one line.
+          readOnly: true
+        next_runs:
+          type: array
+          items:
+            type: string
+            format: date-time
+          readOnly: true
+        id:
+          type: string
+          format: uuid
+        service:
+          type: string
+          format: uuid
+        kind:
+          type: string
+        spec:
+          type: object
+          additionalProperties: {}
+          description: The fields of its kind, as docs/how-to/automate-a-service.md
+            lists them.
+        note:
+          type: string
+          description: What it last observed, waits for, or failed on.
+        failures:
+          type: integer
+          description: Failures in a row; the third one stops it.
+        stopped_at:
+          type: string
+          format: date-time
+          nullable: true
+        is_leaving:
+          type: boolean
+          description: It was removed, and is being taken out of the cluster.
+        is_yielding:
+          type: boolean
+          description: Return whether it leaves a person's choice alone for now; continuing
+            it ends that.
+          readOnly: true
+        last_action:
+          allOf:
+          - $ref: '#/components/schemas/PolicyAction'
+          nullable: true
+          readOnly: true
+      required:
+      - failures
+      - id
+      - is_leaving
+      - is_yielding
+      - kind
+      - last_action
+      - next_runs
+      - note
+      - service
+      - spec
+      - stopped_at
+      - summary
+    PolicyAction:
+      type: object
+      description: What a policy did, and why.
+      properties:
+        at:
+          type: string
+          format: date-time
+        kind:
+          type: string
+        reason:
+          type: string
+        summary:
+          type: string
+          default: ''
+        operation:
+          type: string
+          format: uuid
+          nullable: true
+        outcome:
+          type: string
+          description: 'Return the state of its operation; without one: refused, skipped
+            or suggested.'
+          readOnly: true
+      required:
+      - at
+      - kind
+      - operation
+      - outcome
+      - reason
+    PolicyPreview:
+      type: object
+      description: What a policy would do.
+      properties:
+        summary:
+          type: string
+          description: Return what it does, in one line.
+          readOnly: true
+        next_runs:
+          type: array
+          items:
+            type: string
+            format: date-time
+          readOnly: true
+      required:
+      - next_runs
+      - summary
     PortalDatabase:
       type: object
       description: The database of the portal.

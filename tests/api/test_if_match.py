@@ -16,6 +16,7 @@ from tests.support import factories
 
 NOTHING_READABLE_CHANGES = (
     "/inspect/", "/received/", "/test/", "/names/", "/reveal/", "/open/", "/plan/", "/preflight/", "/corrections/",
+    "/policies/preview/",
 )  # fmt: skip
 READ_FROM_A_CLUSTER = ("/adopt/", ">/practice/")
 BODIES = {"/channel/": {"channel": ""}, "/rollback/": {"revision": 1}, "/scale/": {"component": "node", "replicas": 2}}

@@ -18,6 +18,7 @@ from anywhere.operations.models import Operation, State
 from catalog.models import Package, Provider, Repository, Version
 from services.core.models import Revision, Service, Stack, Volume
 from services.metering.models import Price
+from services.policies.models import Policy
 from services.rollouts.models import Rollout
 from services.support.models import SupportRequest
 
@@ -85,6 +86,13 @@ def service(owner: Organization, name: str = "", **fields: Any) -> Service:
     )
     Revision.objects.create(service=row, number=1, version=row.version, kind="install")
     return row
+
+
+def policy(of: Service, **fields: Any) -> Policy:
+    """Return a schedule that scales the service every morning."""
+    spec = {"action": "scale", "cron": "0 8 * * *", "time_zone": "UTC", "component": "server", "replicas": 2}
+    facts = {"kind": "schedule", "spec": spec, "saved_at": timezone.now(), "next_at": timezone.now()}
+    return Policy.objects.create(service=of, **(facts | fields))
 
 
 def repository(owner: Organization, name: str = "", **fields: Any) -> Repository:

@@ -484,6 +484,24 @@ export interface paths {
         patch: operations["clusters_rename"];
         trace?: never;
     };
+    "/api/v1/clusters/{id}/automation/": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** @description Return whether they are paused. */
+        get: operations["clusters_automation"];
+        put?: never;
+        /** @description Pause or continue them. Running operations, and autoscalers in the cluster, go on. */
+        post: operations["clusters_pause_automation"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/clusters/{id}/credential/": {
         parameters: {
             query?: never;
@@ -835,6 +853,24 @@ export interface paths {
         get: operations["audit_list"];
         put?: never;
         post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/organizations/{org}/automation/": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** @description Return whether they are paused. */
+        get: operations["organizations_automation"];
+        put?: never;
+        /** @description Pause or continue them. Running operations, and autoscalers in the clusters, go on. */
+        post: operations["organizations_pause_automation"];
         delete?: never;
         options?: never;
         head?: never;
@@ -1304,6 +1340,42 @@ export interface paths {
         get: operations["volumes_list"];
         put?: never;
         post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/policies/{id}/": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** @description Return the policy with its last and next action. */
+        get: operations["policies_show"];
+        put?: never;
+        post?: never;
+        /** @description Remove the policy. The service keeps its present size. */
+        delete: operations["policies_remove"];
+        options?: never;
+        head?: never;
+        /** @description Replace its spec; a policy that has stopped continues. */
+        patch: operations["policies_change"];
+        trace?: never;
+    };
+    "/api/v1/policies/{id}/continue/": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** @description Let it act again: after three failures, or while it leaves a person's choice alone. */
+        post: operations["policies_continue"];
         delete?: never;
         options?: never;
         head?: never;
@@ -2463,6 +2535,41 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/services/{id}/policies/": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** @description Return its policies, the values that they chose, and what they did last. */
+        get: operations["services_policies"];
+        put?: never;
+        /** @description Add a policy. */
+        post: operations["services_add_policy"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/services/{id}/policies/preview/": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** @description Check a policy, and return what it would do and when. Nothing is saved. */
+        post: operations["services_preview_policy"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/services/{id}/procedures/": {
         parameters: {
             query?: never;
@@ -2909,6 +3016,14 @@ export interface components {
         AcknowledgeRequest: {
             acknowledged: boolean;
         };
+        /** @description A new policy. */
+        AddPolicyRequest: {
+            /** @description The fields of its kind, as docs/how-to/automate-a-service.md lists them. */
+            spec: {
+                [key: string]: unknown;
+            };
+            kind: string;
+        };
         /** @description The main address of a service. */
         AddressRequest: {
             /** @description A Service; {release} stands for the release's name. */
@@ -3158,6 +3273,24 @@ export interface components {
             id: string | null;
             name: string;
         };
+        /** @description The automation of a service. */
+        Automation: {
+            pause: components["schemas"]["Pause"] | null;
+            policies: components["schemas"]["Policy"][];
+            overrides: components["schemas"]["Override"][];
+            /** @description The newest ones. */
+            actions: components["schemas"]["PolicyAction"][];
+            /** @description The kinds of policy that suit the service, each with its choices. */
+            options: {
+                [key: string]: unknown;
+            };
+        };
+        /** @description The switch of an organization or a cluster. A cluster's policies also rest while its organization is paused. */
+        AutomationSwitch: {
+            paused: boolean;
+            /** @description The pause that holds here, if any. */
+            pause: components["schemas"]["Pause"] | null;
+        };
         /** @description One backup. */
         Backup: {
             /** Format: date-time */
@@ -3261,6 +3394,13 @@ export interface components {
         ChangeOrganizationRequest: {
             name?: string;
             consoles?: components["schemas"]["ConsolesEnum"];
+        };
+        /** @description The whole new spec of a policy. */
+        ChangePolicyRequest: {
+            /** @description The fields of its kind, as docs/how-to/automate-a-service.md lists them. */
+            spec: {
+                [key: string]: unknown;
+            };
         };
         /** @description A change of values, plan or version. The values replace all existing values. */
         ChangeRequest: {
@@ -4756,6 +4896,14 @@ export interface components {
             name: string;
             slug?: string;
         };
+        /** @description A value that a policy has put over the person's. Changing the value ends it. */
+        Override: {
+            path: string;
+            kind: string;
+            value: unknown;
+            /** @description The value before any policy changed it. */
+            own: unknown;
+        };
         /** @description The home page: items that need attention, service and alert counts, and recent operations. */
         Overview: {
             needs_attention: components["schemas"]["Attention"][];
@@ -4970,6 +5118,19 @@ export interface components {
             /** @description Share the service under a domain; null stops sharing. Changes the values that its package declares. */
             domain?: components["schemas"]["DomainRequest"] | null;
         };
+        /** @description A pause of all policies. */
+        Pause: {
+            /** @description Return `cluster` or `organization`. */
+            readonly scope: string;
+            /** Format: date-time */
+            since: string;
+            /** Format: email */
+            by?: string | null;
+        };
+        /** @description The switch that pauses all policies. */
+        PauseRequest: {
+            paused: boolean;
+        };
         /** @description A plan: values that override the chart's defaults. */
         Plan: {
             name: string;
@@ -5005,6 +5166,51 @@ export interface components {
             revision?: number;
             replicas?: number;
             component?: string;
+        };
+        /** @description A policy of a service. */
+        Policy: {
+            /** @description Return what it does, in one line. */
+            readonly summary: string;
+            readonly next_runs: string[];
+            /** Format: uuid */
+            id: string;
+            /** Format: uuid */
+            service: string;
+            kind: string;
+            /** @description The fields of its kind, as docs/how-to/automate-a-service.md lists them. */
+            spec: {
+                [key: string]: unknown;
+            };
+            /** @description What it last observed, waits for, or failed on. */
+            note: string;
+            /** @description Failures in a row; the third one stops it. */
+            failures: number;
+            /** Format: date-time */
+            stopped_at: string | null;
+            /** @description It was removed, and is being taken out of the cluster. */
+            is_leaving: boolean;
+            /** @description Return whether it leaves a person's choice alone for now; continuing it ends that. */
+            readonly is_yielding: boolean;
+            readonly last_action: components["schemas"]["PolicyAction"] | null;
+        };
+        /** @description What a policy did, and why. */
+        PolicyAction: {
+            /** Format: date-time */
+            at: string;
+            kind: string;
+            reason: string;
+            /** @default  */
+            summary?: string;
+            /** Format: uuid */
+            operation: string | null;
+            /** @description Return the state of its operation; without one: refused, skipped or suggested. */
+            readonly outcome: string;
+        };
+        /** @description What a policy would do. */
+        PolicyPreview: {
+            /** @description Return what it does, in one line. */
+            readonly summary: string;
+            readonly next_runs: string[];
         };
         /** @description The database of the portal. */
         PortalDatabase: {
@@ -8140,6 +8346,75 @@ export interface operations {
             };
         };
     };
+    clusters_automation: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["AutomationSwitch"];
+                };
+            };
+            /** @description A refusal, with a stable code. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    clusters_pause_automation: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description The same key with the same body replays the first response, for 24 hours. */
+                "Idempotency-Key"?: string;
+                /** @description The ETag of this resource or, for an action, of its parent resource. If the ETag has changed, the response is 412. */
+                "If-Match"?: string;
+            };
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["PauseRequest"];
+            };
+        };
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["AutomationSwitch"];
+                };
+            };
+            /** @description A refusal, with a stable code. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
     clusters_replace_credential: {
         parameters: {
             query?: never;
@@ -9043,6 +9318,75 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["AuditPage"];
+                };
+            };
+            /** @description A refusal, with a stable code. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    organizations_automation: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                org: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["AutomationSwitch"];
+                };
+            };
+            /** @description A refusal, with a stable code. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    organizations_pause_automation: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description The same key with the same body replays the first response, for 24 hours. */
+                "Idempotency-Key"?: string;
+                /** @description The ETag of this resource or, for an action, of its parent resource. If the ETag has changed, the response is 412. */
+                "If-Match"?: string;
+            };
+            path: {
+                org: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["PauseRequest"];
+            };
+        };
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["AutomationSwitch"];
                 };
             };
             /** @description A refusal, with a stable code. */
@@ -10418,6 +10762,144 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["VolumePage"];
+                };
+            };
+            /** @description A refusal, with a stable code. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    policies_show: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Policy"];
+                };
+            };
+            /** @description A refusal, with a stable code. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    policies_remove: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description The ETag of this resource or, for an action, of its parent resource. If the ETag has changed, the response is 412. */
+                "If-Match"?: string;
+            };
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description No response body */
+            204: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+            /** @description A refusal, with a stable code. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    policies_change: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description The ETag of this resource or, for an action, of its parent resource. If the ETag has changed, the response is 412. */
+                "If-Match"?: string;
+            };
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["ChangePolicyRequest"];
+            };
+        };
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Policy"];
+                };
+            };
+            /** @description A refusal, with a stable code. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    policies_continue: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description The same key with the same body replays the first response, for 24 hours. */
+                "Idempotency-Key"?: string;
+                /** @description The ETag of this resource or, for an action, of its parent resource. If the ETag has changed, the response is 412. */
+                "If-Match"?: string;
+            };
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: {
+            content: {
+                "application/json": components["schemas"]["EmptyRequest"];
+            };
+        };
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Policy"];
                 };
             };
             /** @description A refusal, with a stable code. */
@@ -13421,6 +13903,109 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["Operation"];
+                };
+            };
+            /** @description A refusal, with a stable code. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    services_policies: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Automation"];
+                };
+            };
+            /** @description A refusal, with a stable code. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    services_add_policy: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description The same key with the same body replays the first response, for 24 hours. */
+                "Idempotency-Key"?: string;
+                /** @description The ETag of this resource or, for an action, of its parent resource. If the ETag has changed, the response is 412. */
+                "If-Match"?: string;
+            };
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["AddPolicyRequest"];
+            };
+        };
+        responses: {
+            201: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Policy"];
+                };
+            };
+            /** @description A refusal, with a stable code. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    services_preview_policy: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["AddPolicyRequest"];
+            };
+        };
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["PolicyPreview"];
                 };
             };
             /** @description A refusal, with a stable code. */

@@ -16,6 +16,11 @@ export type OperationState = Schemas['OperationStateEnum']
 /** An API error response: application/problem+json. */
 export type ProblemDetails = Omit<Schemas['Problem'], 'type'> & { type?: string }
 
+export type Automation = Schemas['Automation']
+export type AutomationSwitch = Schemas['AutomationSwitch']
+export type Policy = Schemas['Policy']
+export type PolicyAction = Schemas['PolicyAction']
+
 export type Me = Schemas['Me']
 export type Session = Schemas['Session']
 export type ApiToken = Schemas['Token']

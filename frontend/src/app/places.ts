@@ -112,7 +112,12 @@ export const administrationContext: Context = {
 export function settingsSections(org: string): Place[] {
   const params = { org }
   return [
-    { label: 'General', icon: 'settings', link: { to: '/o/$org/settings', params }, names: ['rename', 'consoles'] },
+    {
+      label: 'General',
+      icon: 'settings',
+      link: { to: '/o/$org/settings', params },
+      names: ['rename', 'consoles', 'pause'],
+    },
     { label: 'Members', icon: 'user', link: { to: '/o/$org/settings/members', params }, names: ['people', 'invite'] },
     {
       label: 'Notification channels',

@@ -52,6 +52,10 @@ const always = [
   http.get('*/api/v1/services/:id/history/', () => HttpResponse.json(page([]))),
   http.get('*/api/v1/services/:id/alert-rules/', () => HttpResponse.json({ state: 'none', detail: '', rules: [] })),
   http.get('*/api/v1/services/:id/timeline/', () => HttpResponse.json(problem('x', 'No events', ''), { status: 502 })),
+  http.get('*/api/v1/services/:id/policies/', () =>
+    HttpResponse.json({ pause: null, policies: [], overrides: [], actions: [], options: {} }),
+  ),
+  http.get('*/api/v1/:scope/:id/automation/', () => HttpResponse.json({ paused: false, pause: null })),
   http.get('*/api/v1/services/:id/updates/', () =>
     HttpResponse.json({ automatic: false, window: null, allowed_by: null, problem: '', last: null }),
   ),

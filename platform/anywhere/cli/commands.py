@@ -37,6 +37,7 @@ COMMANDS = {
     "prices": "usage.prices_app",
     "services": "services.app",
     "services connect": "connect.connect",
+    "policies": "policies.app",
     "stacks": "stacks.app",
     "volumes": "volumes.app",
     "alerts": "alerts.app",

@@ -41,10 +41,11 @@ def request(
 
     `summary` describes the request in words, and `subject` is (type, id, name). The newest request wins: queued
     operations on the subject end as superseded, and a running operation is asked to stop; with supersede=False,
-    OperationInProgress is raised instead. `steps` is used when the kind's handler declares no steps. `parent` is the
-    operation that this one is part of; it is resumed when this one ends. `changes` lists, field by field, how the
-    request changes the subject's desired state; there are none when the desired state stays the same. `is_first` means
-    that the subject was created in this transaction, so there is nothing to supersede.
+    OperationInProgress is raised instead, unless a person's request meets a policy's. `steps` is used when the kind's
+    handler declares no steps. `parent` is the operation that this one is part of; it is resumed when this one ends.
+    `changes` lists, field by field, how the request changes the subject's desired state; there are none when the
+    desired state stays the same. `is_first` means that the subject was created in this transaction, so there is nothing
+    to supersede.
     """
     handler = registry.find(kind)
     named = [step(name, title) for name, title in handler.steps or steps]
@@ -68,7 +69,7 @@ def _supersede_others(operation: Operation, supersede: bool) -> None:
         subject_type=operation.subject_type, subject_id=operation.subject_id, state__in=ACTIVE
     )
     for other in others:
-        if not supersede:
+        if not supersede and not (other.policy and operation.requested_by):
             raise errors.operation_in_progress(other.kind, other.pk)
         other.superseded_by = operation.pk
         if other.state == State.QUEUED:

@@ -58,6 +58,7 @@ class Operation(Row):
     subject_id = models.UUIDField(null=True, blank=True)
     subject_name = models.CharField(max_length=120, blank=True)
     requested_by = models.ForeignKey(settings.AUTH_USER_MODEL, null=True, on_delete=models.SET_NULL, related_name="+")
+    policy = models.UUIDField(null=True, blank=True)  # the policy that requested it; any person's request supersedes it
     generation = models.PositiveIntegerField(default=0)
     steps = models.JSONField(default=list)
     workloads = models.JSONField(default=list)

@@ -43,6 +43,7 @@ OF_TASK = {
     "clusters.refresh_due_inventories": OUTBOUND,
     "clusters.upgrade_agents": OUTBOUND,
     "services.evaluate_alert_rules_of": OUTBOUND,
+    "policies.sweep_cluster": OUTBOUND,
     "services.refresh_bindings": OUTBOUND,
     "services.examine_releases": OUTBOUND,
     "catalog.refresh_due_repositories": REPOSITORIES,

@@ -41,6 +41,7 @@ APPS = [  # ours: the routes, tasks and operations of each are found from this l
     "services.metering",
     "services.metrics",
     "services.pages",
+    "services.policies",
     "services.protection",
     "services.rollouts",
     "services.support",

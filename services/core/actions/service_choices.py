@@ -223,7 +223,7 @@ def _scaling_path(service: Service, component: str | None, replicas: int) -> tup
         raise _why_not_scalable(service, component or "", replicas, values)
     applied = effective_values.applied_values(service)
     now = int(find(applied, rule["path"], 1) or 0) if applied else replicas
-    if refusal := _scaling_refusal(rule, now, replicas):
+    if refusal := scaling_refusal(rule, now, replicas):
         raise refusal
     return rule["path"], replicas
 
@@ -238,7 +238,7 @@ def _why_not_scalable(service: Service, component: str, replicas: int, values: M
     return errors.not_scalable(service.package.title, service.name, sizes.replica_paths(values), replicas)
 
 
-def _scaling_refusal(rule: Mapping[str, Any], now: int, replicas: int) -> errors.CannotScale | None:
+def scaling_refusal(rule: Mapping[str, Any], now: int, replicas: int) -> errors.CannotScale | None:
     """Return why a component cannot have this number of replicas; the package's own reason takes precedence."""
     component = str(rule.get("title", rule["component"]))
     allowed, least, most = rule.get("allowed"), rule.get("minimum", 0), rule.get("maximum")

@@ -124,7 +124,8 @@ def start_operation(
     return operation
 
 
-def _lock_present(service: Service) -> Service:
+def lock_present(service: Service) -> Service:
+    """Lock the service until the transaction ends and return its row; raise unless it is present."""
     row = Service.objects.select_for_update(of=("self",)).select_related(
         "organization", "cluster", "package", "version"
     ).get(pk=service.pk)  # fmt: skip
@@ -157,7 +158,7 @@ def save_choice(service: Service, choice: Choice) -> list[dict[str, Any]]:
 @transaction.atomic
 def request_change(service: Service, user: User, body: Mapping[str, Any]) -> Operation:
     """Return the operation that changes values, plan or version."""
-    row = _lock_present(service)
+    row = lock_present(service)
     choice = choice_after_change(row, body)
     check_guards(row, choice)
     hook_seconds = body.get("hook_seconds")
@@ -189,7 +190,7 @@ def _change_summary(service: Service, choice: Choice, hook_seconds: int | None) 
 @transaction.atomic
 def request_rollback(service: Service, user: User, number: int) -> Operation:
     """Return the operation that rolls back to a revision; guards apply to rollbacks too."""
-    row = _lock_present(service)
+    row = lock_present(service)
     choice = choice_after_change(row, {"revision": number})
     check_guards(row, choice)
     return _request_edit(row, user, "rollback", choice, f"Roll back to revision {number}")
@@ -198,7 +199,7 @@ def request_rollback(service: Service, user: User, number: int) -> Operation:
 @transaction.atomic
 def request_scale(service: Service, user: User, component: str | None, replicas: int) -> Operation:
     """Return the operation that scales a component."""
-    row = _lock_present(service)
+    row = lock_present(service)
     parts = [part for part in service_details.scaling(row) if component in (None, "", part["component"])]
     choice = choice_after_change(row, {"component": component, "replicas": replicas})
     check_guards(row, choice)
@@ -213,7 +214,7 @@ def _scale_summary(part: Mapping[str, Any], replicas: int) -> str:
 @transaction.atomic
 def request_procedure(service: Service, user: User, name: str) -> Operation:
     """Return the operation that runs a procedure; raise ProcedureNotFound or OperationInProgress."""
-    row = _lock_present(service)
+    row = lock_present(service)
     offered = procedures.offered(row.version.definition, effective_values.merged_values(row))
     chosen = next((one for one in offered if one["name"] == name), None)
     if chosen is None:
@@ -230,7 +231,7 @@ def request_restart(service: Service, user: User) -> Operation:
     Raise OperationInProgress while another is under way. Raise RestartRefused after an apply that failed: a restart
     would hide that failure, and neither publish the address nor make the revision the current one.
     """
-    row = _lock_present(service)
+    row = lock_present(service)
     if not row.is_installed:
         raise errors.service_not_installed(row.name)
     is_busy = row.operation is not None and row.operation.state in ACTIVE  # refused below, with that reason
@@ -247,7 +248,7 @@ def request_suspend(service: Service, user: User | None, *, force: bool = False)
     Raise OperationInProgress while another is under way, and without `force` ServiceInUse while a running service is
     bound to it.
     """
-    row = _lock_present(service)
+    row = lock_present(service)
     if not row.is_installed:
         raise errors.service_not_installed(row.name)
     users = [other.name for other in bindings.bound_by(row) if other.suspension != Suspension.SUSPENDED]
@@ -259,7 +260,7 @@ def request_suspend(service: Service, user: User | None, *, force: bool = False)
 @transaction.atomic
 def request_resume(service: Service, user: User | None) -> Operation:
     """Return the operation that starts a suspended service again; raise ServiceNotSuspended for any other."""
-    row = _lock_present(service)
+    row = lock_present(service)
     if not row.suspension and row.health_code != suspension.HEALTH_CODE:  # an adopted release may be suspended
         raise errors.service_not_suspended(row.name)
     return _request_suspension(row, user, Suspension.RESUMING)
@@ -282,7 +283,7 @@ def request_retry(service: Service, user: User, ways: Sequence[str] = (), hook_s
     failed stay enabled. `hook_seconds` is the new timeout for hooks. A suspension, or a resumption that has not
     started all workloads, is repeated instead.
     """
-    row = _lock_present(service)
+    row = lock_present(service)
     if row.suspension:
         return _request_suspension(row, user, Suspension(row.suspension))
     _save_hook_seconds(row, hook_seconds)
@@ -309,7 +310,7 @@ def request_uninstall(
     A service that others are bound to also requires `force` (ServiceInUse). With `forget` the service is only removed
     from the list and its objects stay in the cluster; this is for clusters that are permanently unreachable.
     """
-    row = _lock_present(service)
+    row = lock_present(service)
     if not force and (users := [other.name for other in bindings.bound_by(row)]):
         raise errors.service_in_use(row.name, users)
     if delete_data and confirm != row.name:

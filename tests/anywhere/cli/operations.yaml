@@ -51,6 +51,12 @@ commands:
   organizations people: [members_list, organizations_invitations]
   organizations remove: [members_remove]
   organizations role: [members_show, members_change_role]
+  policies continue: [policies_continue]
+  policies list: [services_policies]
+  policies pause: [organizations_automation, organizations_pause_automation, clusters_automation,
+    clusters_pause_automation]
+  policies remove: [policies_remove]
+  policies schedule: [services_add_policy, services_preview_policy]
   prices list: [prices_list]
   prices remove: [prices_remove]
   prices set: [prices_set]
@@ -116,7 +122,7 @@ commands:
 exceptions:
   a command lists them with all their fields: [tokens_show, alerts_show, invitations_show, mutes_show,
     organizations_show, support_show, volumes_show, providers_show_job,
-    packages_show_channel, packages_show_share, prices_show, rollouts_show]
+    packages_show_channel, packages_show_share, prices_show, rollouts_show, policies_show]
   it serves a page of the browser app: [session_show, session_sign_in, session_sign_out, organizations_events,
     organizations_overview, operations_summaries, services_summaries,
     services_totals, services_names, services_objects, packages_icon,
@@ -124,7 +130,7 @@ exceptions:
     clusters_inspect, services_consoles]
   other programs call it: [alerts_receive, providers_chart, providers_chart_index]
   '`services change` sends a patch instead': [services_change]
-  '`anywhere api` is the way': [account_change_password, organizations_change, clusters_replace_credential,
+  '`anywhere api` is the way': [policies_change, account_change_password, organizations_change, clusters_replace_credential,
     packages_remove_channel, packages_shares, services_alert_rules, services_backups, services_protection,
     providers_adoption, providers_publishers,
     providers_installs, providers_export, providers_packages, providers_versions,

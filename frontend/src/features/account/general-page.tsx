@@ -1,6 +1,7 @@
-/** The general settings of an organization: its name, and who may open consoles. */
+/** The general settings of an organization: its name, who may open consoles, and whether policies act. */
 import { useQuery } from '@tanstack/react-query'
 import type { ReactElement } from 'react'
+import { AutomationSwitchCard } from '../../components/automation-switch'
 import { QueryView } from '../../components/states'
 import { useOrg } from '../../lib/session'
 import { organizationQuery } from './api/organizations'
@@ -15,6 +16,7 @@ export function GeneralPage(): ReactElement {
         <>
           <NameCard key={org} organization={organization} />
           <ConsolesCard org={org} />
+          <AutomationSwitchCard org={org} />
         </>
       )}
     </QueryView>

@@ -1,10 +1,13 @@
 /** The Settings tab of a cluster: its name, its credential, and removing it. */
 import type { ReactElement } from 'react'
+import { AutomationSwitchCard } from '../../components/automation-switch'
+import { useOrg } from '../../lib/session'
 import { SettingCard } from './components/setting-card'
 import { useCluster } from './use-cluster'
 
 export function SettingsPage(): ReactElement {
   const { cluster } = useCluster()
+  const org = useOrg()
   return (
     <>
       <SettingCard title="Name" verb="Rename" dialog="rename">
@@ -15,6 +18,7 @@ export function SettingsPage(): ReactElement {
           Replace it when it has expired, or to update the permissions of its account.
         </SettingCard>
       )}
+      <AutomationSwitchCard org={org} cluster={cluster.id} />
       <SettingCard title="Danger zone" verb="Remove" dialog="remove">
         Remove this cluster from Anywhere.
       </SettingCard>

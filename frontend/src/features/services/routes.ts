@@ -105,7 +105,10 @@ export const serviceRoutes = [
         '/configuration',
         lazyRouteComponent(() => import('./settings/configuration-page'), 'ConfigurationPage'),
       ),
-      section('/automation', lazyRouteComponent(smallSections, 'AutomationPage')),
+      section(
+        '/automation',
+        lazyRouteComponent(() => import('./automation/automation-page'), 'AutomationPage'),
+      ),
       section(
         '/networking',
         lazyRouteComponent(() => import('./settings/networking-page'), 'NetworkingPage'),

@@ -45,6 +45,12 @@ const sentences: Record<string, (detail: Detail) => string> = {
   'service.adopt': (d) => `Adopted the Helm release ${it}${on(d)}`,
   'service.label': (d) => (d.labels ? `Set the labels of ${it} to ${d.labels}` : `Removed the labels of ${it}`),
   'service.choose_updates': (d) => `Turned automatic updates of ${it} ${d.automatic ? 'on' : 'off'}`,
+  'service.add_policy': (d) => `Added a policy to ${it}${part(': ', d.summary)}`,
+  'service.change_policy': (d) => `Changed a policy of ${it}${part(': ', d.summary)}`,
+  'service.continue_policy': (d) => `Continued a policy of ${it}${part(': ', d.summary)}`,
+  'service.remove_policy': (d) => `Removed a policy of ${it}${part(': ', d.summary)}`,
+  'automation.pause': () => `Paused all policies of ${it}`,
+  'automation.continue': () => `Continued all policies of ${it}`,
   'service.automatic_update': (d) => `Started an automatic update of ${it}${part(' to ', d.version)}`,
   'service.automatic_rollback': (d) => `Started rolling back ${it}${part(' to ', d.version)} after a failed update`,
   'service.follow_channel': (d) =>

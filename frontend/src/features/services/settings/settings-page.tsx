@@ -5,7 +5,6 @@ import { Button } from '../../../components/button'
 import { SettingsLayout } from '../../../components/settings-layout'
 import { useMayChange } from '../../../lib/session'
 import { SupportCard } from '../../support'
-import { UpdatesCard } from '../components/updates-card'
 import { useDialog } from '../use-dialog'
 import { useService } from '../use-service'
 
@@ -37,10 +36,6 @@ export function SettingsPage(): ReactElement {
       {hasSection ? <Outlet /> : <p className="dim">This section applies only to an installed service.</p>}
     </SettingsLayout>
   )
-}
-
-export function AutomationPage(): ReactElement {
-  return <UpdatesCard {...useService()} />
 }
 
 export function SupportPage(): ReactElement {

@@ -1,0 +1,16 @@
+"""The policies app."""
+
+from django.apps import AppConfig
+
+
+class PoliciesConfig(AppConfig):
+    """Configuration of the policies app."""
+
+    name = "services.policies"
+    label = api_tag = "policies"
+    default_auto_field = "django.db.models.BigAutoField"
+
+    def ready(self) -> None:
+        """Register the alert source and this app's own kinds of policy."""
+        from services.policies import observations  # noqa: F401
+        from services.policies.kinds import schedule  # noqa: F401

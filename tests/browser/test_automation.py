@@ -1,0 +1,56 @@
+"""Policies on a whole portal with a practice cluster: from the page and from the command line."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from datetime import UTC, datetime, timedelta
+from pathlib import Path
+from typing import Any
+
+from playwright.sync_api import expect
+
+from tests.browser.conftest import Api
+from tests.support.browser import Seat
+from tests.support.command_line import CommandLine
+from tests.support.portal import Portal
+
+WAIT = 150_000
+
+
+def test_a_schedule_from_the_page_scales_and_one_from_the_command_line_suspends(
+    api: Api, portal: Portal, sit: Callable[..., Seat], tmp_path: Path
+) -> None:
+    org = api.organization("schedules")
+    cluster = api.practice(org, "try")
+    installs = [api.install(org, "spark", name, cluster) for name in ("days", "nights")]
+    days, nights = (api.finished(one)["subject"]["id"] for one in installs)
+    aw = CommandLine(portal, tmp_path)
+    seat = sit(width=360)
+    page = seat.open(f"/o/{org}/services/{days}/settings/automation")
+    page.get_by_role("button", name="Add a schedule").click()
+    page.get_by_label("Replicas").fill("2")
+    page.get_by_label("Time zone").select_option("UTC")
+    expect(page.get_by_text("Scale workers to 2 at 08:00 on Monday through Friday (UTC).")).to_be_visible()
+    assert seat.overflow() <= 0 and seat.violations("dark") == []
+    soon = f"{datetime.now(UTC) + timedelta(seconds=80):%M %H} * * *"
+    page.get_by_label("Write a cron expression").check()
+    page.get_by_label("Cron expression", exact=True).fill(soon)
+    page.get_by_role("button", name="Save").click()
+    added: Any = aw.json("--org", org, "policies", "schedule", "nights", "suspend", soon, "--time-zone", "UTC")
+    assert len(added["next_runs"]) == 3
+
+    done = page.get_by_role("region", name="Done automatically")
+    expect(done.get_by_role("img", name="Succeeded")).to_be_visible(timeout=WAIT)
+    expect(done).to_contain_text("workers.replicas is 2")
+    aw.wait_for(lambda: api.call("GET", f"services/{nights}/")["health"]["verdict"] == "suspended")
+    assert "Suspend" in aw.run("--org", org, "policies", "history", "nights")
+    aw.run("--org", org, "policies", "remove", "nights", "schedule")
+    assert aw.json("--org", org, "policies", "list", "nights")["policies"] == []
+    assert seat.overflow() <= 0 and seat.violations("light") == []
+
+    page = seat.open(f"/o/{org}/settings")
+    page.get_by_role("button", name="Pause all policies").click()
+    page.get_by_role("button", name="Continue all policies").wait_for()
+    assert "paused" in aw.run("--org", org, "policies", "list", "days")
+    assert aw.json("--org", org, "policies", "pause", "--off") == {"paused": False, "pause": None}
+    assert seat.troubles == []
