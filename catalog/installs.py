@@ -7,8 +7,9 @@ from collections.abc import Iterable, Mapping
 from typing import Any, Protocol
 from uuid import UUID
 
-from django.core.cache import cache
 from django.db.models import QuerySet
+
+from anywhere.lib import optional_cache
 
 MANY = 1_000  # above this many installs, the counts are cached
 KEPT_SECONDS = 60
@@ -41,11 +42,11 @@ def packages(organizations: Iterable[Any] | None = None) -> QuerySet[Any, UUID]:
 
 def counts() -> Mapping[UUID, int]:
     """Return the number of present installs per package; with many installs, the counts may be a minute old."""
-    found: dict[UUID, int] | None = cache.get("catalog.installs")
+    found: dict[UUID, int] | None = optional_cache.get("catalog.installs")
     if found is None:
         found = _source.counts()
         if sum(found.values()) > MANY:
-            cache.set("catalog.installs", found, KEPT_SECONDS)
+            optional_cache.put("catalog.installs", found, KEPT_SECONDS)
     return found
 
 

@@ -12,12 +12,13 @@ from catalog.models import Repository, RepositoryKind
 from catalog.repositories import signatures
 
 STATES = ["new", "ok", "kept", "failing"]
+MAX_URL = 4000  # with its query
 PATTERN = r"^[a-z0-9]([a-z0-9-]*[a-z0-9])?$"
 
 
 class _SettingsIn(In):
     mirror = serializers.CharField(
-        required=False, allow_blank=True, max_length=500, help_text="Used instead of the address."
+        required=False, allow_blank=True, max_length=MAX_URL, help_text="Used instead of the address."
     )
     charts = serializers.ListField(
         child=serializers.RegexField(r"^[a-z0-9][a-z0-9._/-]*$", max_length=200),
@@ -56,13 +57,16 @@ class RepositoryIn(_SettingsIn):
     """A repository to be added."""
 
     name = serializers.RegexField(PATTERN, max_length=40)
-    url = serializers.CharField(max_length=500, help_text="https://example.org/charts or oci://example.org/charts")
+    url = serializers.CharField(
+        max_length=MAX_URL,
+        help_text="https://example.org/charts or oci://example.org/charts. A query is kept secret, like a password.",
+    )
 
 
 class RepositoryChangeIn(_SettingsIn, PartialIn):
     """Changes to a repository; omitted fields are unchanged."""
 
-    url = serializers.CharField(required=False, max_length=500)
+    url = serializers.CharField(required=False, max_length=MAX_URL)
 
 
 class RefreshIn(In):
@@ -140,7 +144,7 @@ class RepositoryOut(Out):
     report = RepositoryReportOut()
 
     def get_signed_in(self, row: Repository) -> bool:
-        """Return whether the repository is accessed with a user name and password."""
+        """Return whether the repository is accessed with a password or a signed query."""
         return row.credentials_blob is not None
 
     def get_own_ca(self, row: Repository) -> bool:

@@ -18,7 +18,7 @@ from anywhere.lib.api.parsers import StrictJSONParser
 from anywhere.lib.api.serializers import page_of
 from anywhere.lib.api.views import ApiRequest, ApiView
 from anywhere.operations.api.serializers import OperationOut
-from catalog import access, errors, selectors
+from catalog import access, errors, icons, selectors
 from catalog.api import serializers as shapes
 from catalog.api.publish_authentication import PUBLISHERS
 from catalog.api.publish_serializers import PublishFileIn, PublishIn
@@ -30,7 +30,7 @@ from catalog.search import browsing, facets
 from catalog.search.words import SearchResult, search, words_of
 from catalog.visibility import Visibility
 
-SANDBOX = "default-src 'none'; style-src 'unsafe-inline'; sandbox"
+SANDBOX = "default-src 'none'; img-src data:; style-src 'unsafe-inline'; sandbox"
 SEARCH = [
     OpenApiParameter("q", str, description="Words to search for; typos are tolerated."),
     OpenApiParameter("name", str, description="Only packages with exactly this name, from any publisher."),
@@ -140,9 +140,10 @@ class Icon(ApiView):
     def get(self, request: ApiRequest, name: str) -> HttpResponse:
         """Return the icon as an SVG, sandboxed by a Content-Security-Policy header."""
         package = access.get_package(request.user, name)
-        drawing = (package.latest.icon if package.latest else "") or icon.letter(package.title)
-        headers = {"Content-Security-Policy": SANDBOX, "Cache-Control": "private, max-age=86400"}
-        return HttpResponse(drawing, content_type="image/svg+xml", headers=headers)
+        drawing = icons.drawing_of(package)
+        seconds = 86400 if drawing else 60  # its icon may be fetched meanwhile
+        headers = {"Content-Security-Policy": SANDBOX, "Cache-Control": f"private, max-age={seconds}"}
+        return HttpResponse(drawing or icon.letter(package.title), content_type="image/svg+xml", headers=headers)
 
 
 class Providers(ApiView):

@@ -22,8 +22,8 @@ from anywhere.kubernetes.errors import GatewayError
 from catalog.charts import cache
 from catalog.errors import InvalidPackage
 from catalog.rules import archive as archives
-from catalog.rules import definition as definitions
 from catalog.rules import (
+    card,
     derive,
     derived_domain,
     derived_form,
@@ -35,6 +35,7 @@ from catalog.rules import (
     release_notes,
     stack,
 )
+from catalog.rules import definition as definitions
 from catalog.rules.archive import ChartFiles
 from catalog.rules.faults import ArchiveRefused
 from catalog.rules.packing import pack
@@ -58,6 +59,8 @@ _MISSING_DATA = re.compile(r"\bnil\b|invalid value; expected|wrong type for valu
 class Chart:
     """The parsed contents of a chart archive."""
 
+    name: str
+    version: str
     metadata: Mapping[str, Any]
     definition: dict[str, Any]
     values: dict[str, Any]
@@ -73,15 +76,11 @@ class Chart:
     required: dict[str, str] = field(default_factory=dict)  # {path: why} of values that it may require
     reach: dict[str, Any] | None = None  # how to connect to a service, derived from the rendered chart
 
-    @property
-    def name(self) -> str:
-        """Return the chart's name."""
-        return str(self.metadata["name"])
-
-    @property
-    def version(self) -> str:
-        """Return the chart's version."""
-        return str(self.metadata["version"])
+    def list_as(self, name: str, version: str) -> None:
+        """Give it the name and the version under which a repository has it; `metadata` keeps those of Chart.yaml."""
+        self.name, self.version = name, version
+        if self.definition.get("derived"):
+            self.definition["title"] = card.title(name, self.metadata)
 
     @property
     def kubernetes(self) -> str:
@@ -127,9 +126,9 @@ def read(data: bytes, definition: Mapping[str, Any] | None = None) -> Chart:
 
 
 def _read(archive: ChartFiles, definition: Mapping[str, Any] | None) -> Chart:
-    metadata = definitions.check_metadata(documents.load(archive.files["Chart.yaml"], "Chart.yaml"), archive.name)
     has_definition = definition is not None or "package.yaml" in archive.files
     repeated: list[str] = []  # the publisher of a third-party chart cannot fix it
+    metadata = definitions.check_metadata(documents.load_metadata(archive.files["Chart.yaml"], repeated))
     values = documents.load_values(
         archive.files.get("values.yaml", b""), "values.yaml", None if has_definition else repeated
     )
@@ -153,6 +152,8 @@ def _read(archive: ChartFiles, definition: Mapping[str, Any] | None) -> Chart:
     if wrong and has_definition:
         raise ArchiveRefused("package.inconsistent", " ".join(wrong[:MAX_PROBLEMS]))
     return Chart(
+        name=metadata["name"],
+        version=metadata["version"],
         metadata=metadata,
         definition=package,
         values=values,
@@ -274,7 +275,7 @@ def explain(path: Path, values: Mapping[str, Any], kubernetes: str) -> Explanati
         try:
             with cache.temporary_file(pack(archive.name, archive.files | template)) as copy:
                 explanation = _explained(copy, values, kubernetes)
-        except (InvalidPackage, ValueError):  # notes that only an install can render, a path too long to be packed
+        except InvalidPackage:  # notes that only an install can render
             return _explained(path, values, kubernetes)
         own, notes = reach.notes_of(explanation.own)
         return Explanation(own, explanation.of_subcharts, notes)

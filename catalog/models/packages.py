@@ -27,6 +27,8 @@ class Provider(Row):
     # Names of repository packages whose public listing an administrator declined. Kept here even while a package is
     # absent, because a package that returns to its repository gets a new row.
     declined = models.JSONField(default=list, db_default=[], blank=True)
+    # {package name: path} of a registry's charts. It also outlives them, so that no other chart takes over a name.
+    chart_paths = models.JSONField(default=dict, db_default={}, blank=True)
 
     def __str__(self) -> str:
         return self.slug
@@ -130,6 +132,19 @@ class Package(Row):
     def reference(self) -> str:
         """Return the unambiguous reference, `provider/name`."""
         return f"{self.provider.slug}/{self.name}"
+
+
+class PackageIcon(models.Model):
+    """The icon that a package's Chart.yaml names by URL, as the portal has fetched it."""
+
+    # No constraint: during an upgrade, the previous portal version deletes packages without knowing this table.
+    package = models.OneToOneField(Package, models.CASCADE, primary_key=True, related_name="+", db_constraint=False)
+    url = models.TextField()
+    drawing = models.TextField(blank=True)  # an SVG; "" until one was fetched
+    due_at = models.DateTimeField(null=True, db_index=True)  # of the next attempt; null once `url` was fetched
+
+    def __str__(self) -> str:
+        return str(self.package_id)
 
 
 class SearchWord(models.Model):

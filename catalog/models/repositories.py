@@ -35,7 +35,7 @@ class Repository(Row):
     plain_http = models.BooleanField(default=False)  # for a registry without TLS
     ca = models.TextField(blank=True)  # PEM certificates, trusted in addition to the system's
     auth_host = models.CharField(max_length=255, blank=True)  # a separate token server that may receive the credentials
-    credentials_blob = SealedField()  # {user, password}
+    credentials_blob = SealedField()  # {user, password, query}, each optional
     verification_key = models.TextField(blank=True)  # PGP or cosign; if set, charts need a valid signature
     # how the last refresh went
     due_at = models.DateTimeField(default=timezone.now)
@@ -54,6 +54,16 @@ class Repository(Row):
 
     def __str__(self) -> str:
         return self.name
+
+    @property
+    def source(self) -> str:
+        """Return the URL to send requests to: the mirror, if there is one."""
+        return str(self.mirror or self.url).rstrip("/")
+
+    @property
+    def query(self) -> str:
+        """Return the query that was given with `source`, such as the signature of an Azure SAS URL."""
+        return str((self.credentials or {}).get("query", ""))
 
     @property
     def key_digest(self) -> str:

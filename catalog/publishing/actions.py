@@ -47,16 +47,20 @@ def publish_archive(
     is_held: bool = False,
     example: Mapping[str, Any] | None = None,
     new_corrections: dict[str, Any] | None = None,
+    listed_as: tuple[str, str] | None = None,
 ) -> Version:
     """Publish a chart archive and return the version; the chart need not be written for this portal.
 
     Idempotent for identical bytes. `listing` applies only when the package is published for the first time. With
     `is_held` the version is not listed: it is a draft, or checked if it also renders on older Kubernetes. `example`
     holds values to render with if the defaults fail; they are not stored. `new_corrections` are stored alongside
-    the chart. Raises InvalidPackage, PackageNameTaken, VersionExists, InvalidCorrections. Renders the chart, so a
-    worker or a command calls it, never a web process.
+    the chart. `listed_as` is the name and version under which a repository has it. Raises InvalidPackage,
+    PackageNameTaken, VersionExists, InvalidCorrections. Renders the chart, so a worker or a command calls it, never a
+    web process.
     """
     chart = reading.read(data, definition)
+    if listed_as:
+        chart.list_as(*listed_as)
     if example:
         chart.examples.append(dict(example))
     name = digest(data)

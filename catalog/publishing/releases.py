@@ -9,7 +9,7 @@ from django.db.models import Q
 
 from anywhere.accounts.actions import write_audit
 from anywhere.accounts.models import User
-from catalog import errors, references
+from catalog import errors, icons, references
 from catalog.models import Listing, Package, PackageKind, ReleaseChannel, Version, VersionState
 from catalog.models.packages import INSTALLABLE, UNLISTED
 from catalog.publishing import corrections
@@ -61,6 +61,7 @@ def order_versions(package: Package) -> None:
         package.updated_at = latest.created_at
     package.weight = BUNDLED_WEIGHT if package.provider.slug == references.PORTAL else 0
     package.save()
+    icons.request(package, latest)
 
 
 @transaction.atomic

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from typing import Any
+from urllib.parse import urlsplit
 
 from django.conf import settings
 from django.db.models import QuerySet, Value
@@ -30,11 +31,19 @@ def source_of(version: Version) -> ChartSource:
     listed = rows.first() if repository else None
     if repository is None or listed is None:
         return ChartSource(provider.slug, address(provider), package.name, needs_login=True, is_portal=True)
-    url = repository.url.rstrip("/")
-    if listed.url.startswith(chart_source.OCI):
-        url = chart_source.registry_of(listed.url, package.name)
-    kept = version.digest if listed.digest not in ("", version.digest) else ""
-    return ChartSource(provider.slug, url, package.name, needs_login=bool(repository.credentials), kept_digest=kept)
+    is_oci = listed.url.startswith(chart_source.OCI)
+    url, chart = chart_source.split_reference(listed.url) if is_oci else (repository.source, package.name)
+    is_home = urlsplit(url).netloc == urlsplit(repository.source).netloc  # an index may point to another's registry
+    return ChartSource(
+        provider.slug,
+        url,
+        chart,
+        needs_login=is_home and "password" in (repository.credentials or {}),
+        kept_digest=version.digest if listed.digest not in ("", version.digest) else "",
+        plain_http=is_oci and repository.plain_http,
+        has_own_ca=bool(repository.ca),
+        has_query=not is_oci and bool(repository.query),
+    )
 
 
 def index(user: User | None, provider: Provider) -> dict[str, Any]:

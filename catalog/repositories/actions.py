@@ -19,9 +19,11 @@ from anywhere.operations import actions as operations
 from anywhere.operations.models import Operation
 from catalog.models import Listing, Package, Provider, Repository, RepositoryKind
 from catalog.repositories import errors, leaving, signatures, verification
-from catalog.repositories.sources import OCI
+from catalog.rules import registry_names
+from catalog.rules.chart_source import OCI
 
 MAX_REPOSITORIES = 100
+MAX_URL = 500
 MAX_PROVIDER_NAME = 40  # the longest name of a provider
 REFRESH_FIELDS = {"url", "mirror", "charts", "plain_http", "ca", "auth_host", "user", "password"}
 ORIGIN = ("url", "mirror", "verification_key")  # the fields that determine where the charts come from
@@ -136,7 +138,7 @@ def remove(row: Repository, actor: User) -> None:
 def _fill(row: Repository, given: Mapping[str, Any]) -> None:
     """Set the columns; raise InvalidRequest, which names every invalid field."""
     problems: dict[str, list[str]] = {}
-    known, trusted = row.credentials or {}, _receivers(row)
+    trusted, source = _receivers(row), urlsplit(row.source).netloc
     checks: dict[str, Callable[[str], Any]] = {
         "url": read_url,
         "mirror": read_url,
@@ -154,32 +156,45 @@ def _fill(row: Repository, given: Mapping[str, Any]) -> None:
     row.kind = RepositoryKind.OCI if row.url.startswith(OCI) else RepositoryKind.HTTP
     if row.mirror and row.mirror.startswith(OCI) != row.url.startswith(OCI):
         problems.setdefault("mirror", ["A mirror must be of the same kind as the address: both oci://, or neither."])
-    if "user" in given or "password" in given:
-        user, password = given.get("user", known.get("user", "")), given.get("password", known.get("password", ""))
-        row.credentials = {"user": user, "password": password} if password else None
-        if user and not password:
-            problems["password"] = ["Enter the password or token of this user."]
-    if known and "password" not in given and not _receivers(row) <= trusted:
-        problems["password"] = ["The stored password is for another address. Enter the one for this address."]
+    query = row.query if urlsplit(row.source).netloc == source else ""
+    if not problems:
+        query = urlsplit(given.get("mirror" if row.mirror else "url", "").strip()).query or query
+    if why := _set_credentials(row, given, query, is_same_host=_receivers(row) <= trusted):
+        problems["password"] = [why]
     if problems:
         raise InvalidRequest(" ".join(messages[0] for messages in problems.values()), fields=problems)
 
 
+def _set_credentials(row: Repository, given: Mapping[str, Any], query: str, *, is_same_host: bool) -> str:
+    """Seal the user, the password and the address's query into the row; return what is wrong with the password."""
+    known = row.credentials or {}
+    user, password = given.get("user", known.get("user", "")), given.get("password", known.get("password", ""))
+    credentials = ({"user": user, "password": password} if password else {}) | ({"query": query} if query else {})
+    if credentials != known:
+        row.credentials = credentials or None
+    if "password" in known and "password" not in given and not is_same_host:
+        return "The stored password is for another address. Enter the one for this address."
+    return "Enter the password or token of this user." if user and not password else ""
+
+
 def _receivers(row: Repository) -> set[tuple[str, ...]]:
     """Return the hosts that receive the credentials: the repository or its mirror, and the authentication host."""
-    place = urlsplit(row.mirror or row.url)
+    place = urlsplit(row.source)
     is_plain = place.scheme == "http" or row.plain_http
     return {(place.netloc, "plain" if is_plain else "tls"), *([(row.auth_host,)] if row.auth_host else [])}
 
 
 def read_url(text: str) -> str:
-    """Return the normalized URL of a repository; raise ValueError if it is invalid."""
-    text = text.strip().rstrip("/").removesuffix("/index.yaml").rstrip("/")
-    parts = urlsplit(text)
-    if parts.query or parts.fragment:
-        raise ValueError("Leave out what follows ? or #. A token goes into the field for the password.")
+    """Return the normalized URL of a repository, without its query; raise ValueError if it is invalid."""
+    text, _, query = text.strip().partition("#")[0].partition("?")
+    text = text.rstrip("/").removesuffix("/index.yaml").rstrip("/")
+    if len(text) > MAX_URL:
+        raise ValueError(f"An address has at most {MAX_URL} characters before its query.")
+    if text.startswith(OCI) and (path := text.removeprefix(OCI).partition("/")[2]):
+        if query or not registry_names.is_path(path):
+            raise ValueError("A registry's path has lowercase letters, digits and . _ - /. Leave out a version or tag.")
     try:
-        target = outgoing.parse("https://" + text.removeprefix(OCI) if text.startswith(OCI) else text)
+        target = outgoing.parse("https://" + text.removeprefix(OCI) if text.startswith(OCI) else f"{text}?{query}")
         outgoing.policy().check_host(target.host)
     except AddressRefused as refused:
         if refused.code == "address.not_a_url":

@@ -7,6 +7,8 @@ from anywhere.lib.errors import ConflictFault, NotFoundFault, UserFault
 from anywhere.lib.outgoing import host_of
 from catalog.errors import WrongSignature
 
+DENIED = (401, 403)
+
 
 def repository_removed() -> NotFoundFault:
     """Return the error of an operation whose repository is gone."""
@@ -19,6 +21,8 @@ class RepositoryFault(UserFault):
     code = "repository.unreachable"
     http_status = 422
     title = "The repository does not answer"
+    retry_after = 0.0  # the seconds that the server asked to wait
+    is_wrong_password = False  # another attempt may lock the account
 
 
 def request_failed(error: http_client.RequestError) -> RepositoryFault:
@@ -39,15 +43,65 @@ def request_failed(error: http_client.RequestError) -> RepositoryFault:
     return RepositoryFault(detail)
 
 
-def repository_status(url: str, status: int) -> RepositoryFault:
+def repository_status(url: str, status: int, retry_after: float | None = None) -> RepositoryFault:
     """Return the error for an unsuccessful HTTP status."""
-    if status in (401, 403):
-        detail = f"{host_of(url)} answered {status}. Check the user and the password or token."
-        return RepositoryFault(detail, code="repository.sign_in", title="Authentication to the repository failed")
-    if status == 404:
-        detail = f"{host_of(url)} answered 404. Check the path of the address."
-        return RepositoryFault(detail, code="repository.not_found", title="There is no repository at this address")
-    return RepositoryFault(f"{host_of(url)} answered {status}. The next refresh retries.", code="repository.status")
+    if status in DENIED:
+        fault = _sign_in(f"{host_of(url)} answered {status}. Check the user and the password, token or signature.")
+    elif status == 404:
+        fault = _not_found(f"{host_of(url)} answered 404. Check the path of the address.")
+    elif status == 429:
+        detail = f"{host_of(url)} limits the number of requests (429). Try later; with a user the limit may be higher."
+        fault = RepositoryFault(detail, code="repository.rate_limit", title="The repository limits requests")
+    elif may_need_tls(url, status):
+        detail = f"{host_of(url)} answered 400 to a request without TLS. Use https://, or leave out --plain-http."
+        fault = RepositoryFault(detail, code="repository.status")
+    else:
+        fault = RepositoryFault(
+            f"{host_of(url)} answered {status}. The next refresh retries.", code="repository.status"
+        )
+    fault.retry_after, fault.is_wrong_password = retry_after or 0.0, status == 401
+    return fault
+
+
+def may_need_tls(url: str, status: int) -> bool:
+    """Return whether a response is what a port with TLS sends to a request without it."""
+    return status == 400 and url.startswith("http:")
+
+
+def _sign_in(detail: str) -> RepositoryFault:
+    return RepositoryFault(detail, code="repository.sign_in", title="The repository denies access")
+
+
+def _not_found(detail: str) -> RepositoryFault:
+    return RepositoryFault(detail, code="repository.not_found", title="There is no repository at this address")
+
+
+def denied_elsewhere(home: str, url: str, status: int) -> RepositoryFault:
+    """Return the error for a refusal by a server to which a repository refers."""
+    return _sign_in(
+        f"{host_of(home)} refers to {host_of(url)}, which answered {status}. "
+        f"A user and password go to {host_of(home)} only; if the repository has moved, use its new address."
+    )
+
+
+def path_denied(home: str, path: str, *, is_signed_in: bool) -> RepositoryFault:
+    """Return the error of a registry that refuses a path without saying whether it exists."""
+    hidden = "does not let this user read it" if is_signed_in else "shows it only with a user and password"
+    return _sign_in(
+        f"{host_of(home)} has no chart at {path}, or {hidden}. "
+        "Check the path; if it leads to several charts, name them: --chart NAME."
+    )
+
+
+def nothing_at(home: str, path: str) -> RepositoryFault:
+    """Return the error for a path at and below which a registry lists nothing."""
+    return _not_found(f"{host_of(home)} lists nothing at or below /{path}. Check the path of the address.")
+
+
+def archive_missing(url: str, name: str) -> RepositoryFault:
+    """Return the error for a listed version whose archive is not there."""
+    detail = f"{name} is listed, but {host_of(url)} does not have its archive. Refresh, or choose another version."
+    return RepositoryFault(detail, code="repository.not_found", title="The repository does not have this chart")
 
 
 def not_an_index(url: str, why: str) -> RepositoryFault:
@@ -70,7 +124,10 @@ def realm_refused(registry: str, host: str) -> RepositoryFault:
 
 def no_charts(url: str) -> RepositoryFault:
     """Return the error for a registry that does not list its charts."""
-    detail = f"{host_of(url)} does not list its charts, and the path is not a chart. Name them: --chart NAME."
+    detail = (
+        f"{host_of(url)} has no chart at this path, and does not list its charts to this user. "
+        "Check the path, or name the charts: --chart NAME."
+    )
     return RepositoryFault(detail, code="repository.charts_unknown", title="Name the charts of this registry")
 
 

@@ -9,6 +9,8 @@ from catalog.models import ListedVersion, Listing, Package, Repository, Version
 from catalog.publishing import actions
 from catalog.repositories import downloads, verification
 from catalog.repositories.errors import another_chart
+from catalog.rules import versions
+from catalog.rules.chart_source import OCI
 
 
 def fetch(package: Package, version: str) -> Version:
@@ -27,14 +29,25 @@ def fetch(package: Package, version: str) -> Version:
     if repository is None or listed is None:
         raise errors.version_not_found(package.name, version, [package.newest])
     data = downloads.download(repository, listed)
-    chart = reading.read(data)
-    if (chart.name, chart.version) != (package.name, version):
-        raise another_chart(str(listed), f"{chart.name} {chart.version}")
+    _check_identity(package, listed, reading.read(data))
     listing = Listing.PUBLIC if repository.is_public else Listing.ORGANIZATION
-    fetched = actions.publish_archive(package.provider, data, listing=listing)
+    fetched = actions.publish_archive(package.provider, data, listing=listing, listed_as=(package.name, version))
     if repository.key_digest:
         verification.record(repository, fetched)
     return fetched
+
+
+def _check_identity(package: Package, listed: ListedVersion, chart: reading.Chart) -> None:
+    """Raise RepositoryFault if the archive is not the chart that was meant.
+
+    As in Helm, Chart.yaml may differ from the path and the tag. But without a digest nothing else shows that a file
+    was replaced, and a package must not turn into another chart.
+    """
+    is_same = chart.name == listed.name and versions.parse(chart.version) == versions.parse(listed.version)
+    is_pinned = bool(listed.digest) or listed.url.startswith(OCI)
+    is_other = chart.name != listed.name and package.versions.exclude(metadata__name=chart.name).exists()
+    if is_other or not (is_same or is_pinned):
+        raise another_chart(str(listed), f"{chart.name} {chart.version}")
 
 
 def fetch_upgrades(repository: Repository) -> list[dict[str, str]]:

@@ -108,6 +108,7 @@ class _Import:
         """Import the items, and return the report."""
         self.cursor.execute(statements.FRESH)
         missing = self._read(items)
+        self.cursor.execute(statements.ONCE_EACH)
         arguments = {
             "repository": self.repository.pk,
             "provider": self.repository.provider_id,
@@ -162,7 +163,7 @@ class _Import:
             (
                 found.name, found.version, f"\\x{mark.hex()}", found.refusal, found.app_version, found.digest,
                 found.url, found.created or r"\N", found.deprecated, found.order, found.summary,
-                found.category, json.dumps(found.keywords),
+                found.category, json.dumps(found.keywords), found.title, found.icon,
             )
         )  # fmt: skip
         self.waiting += 1

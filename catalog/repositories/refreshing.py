@@ -74,10 +74,11 @@ def refresh(repository: Repository, *, accept_removals: bool = False) -> Report:
 
 def _save_failure(repository: Repository, fault: AppError) -> None:
     now, failures = timezone.now(), repository.failures + 1
-    wait = min(EVERY * 2 ** min(failures - 1, 10), LONGEST)
+    requested = timedelta(seconds=fault.retry_after if isinstance(fault, errors.RepositoryFault) else 0)
+    wait = max(_spread(min(EVERY * 2 ** min(failures - 1, 10), LONGEST)), min(requested, LONGEST))
     error = {"code": fault.code, "title": fault.title, "detail": fault.detail}
     rows = importing.with_same_source(repository)
-    rows.update(checked_at=now, due_at=now + _spread(wait), failures=failures, error=error)
+    rows.update(checked_at=now, due_at=now + wait, failures=failures, error=error)
 
 
 def _spread(wait: timedelta) -> timedelta:

@@ -21,12 +21,12 @@ SUGGESTIONS = (
         "prometheus-community", "Prometheus Community", "https://prometheus-community.github.io/helm-charts",
         "Prometheus, Alertmanager and exporters.",
     ),
-    Suggestion("grafana", "Grafana", "https://grafana.github.io/helm-charts", "Grafana, Loki, Tempo and Mimir."),
+    Suggestion(
+        "grafana", "Grafana Community", "https://grafana-community.github.io/helm-charts", "Grafana, Loki and Tempo."
+    ),
     Suggestion("argo", "Argo", "https://argoproj.github.io/argo-helm", "Argo CD, Workflows, Rollouts and Events."),
     Suggestion("jetstack", "Jetstack", "https://charts.jetstack.io", "cert-manager and its helpers."),
-    Suggestion(
-        "ingress-nginx", "Ingress NGINX", "https://kubernetes.github.io/ingress-nginx", "An ingress controller."
-    ),
+    Suggestion("traefik", "Traefik", "https://traefik.github.io/charts", "A controller for Ingress and Gateway API."),
     Suggestion("hashicorp", "HashiCorp", "https://helm.releases.hashicorp.com", "Vault, Consul and Terraform."),
     Suggestion("gitlab", "GitLab", "https://charts.gitlab.io", "GitLab and its runners."),
     Suggestion("jenkins", "Jenkins", "https://charts.jenkins.io", "The build server Jenkins."),

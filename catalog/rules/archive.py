@@ -1,13 +1,19 @@
-"""Safety scan of a chart archive before any other use. An entry that Helm would skip or follow rejects the archive."""
+"""Safety scan of a chart archive before any other use.
+
+It gives the files that Helm loads. What unpacks dangerously, or differently by different programs, rejects the archive.
+"""
 
 from __future__ import annotations
 
+import codecs
 import io
 import re
 import tarfile
 import zlib
+from collections.abc import Mapping
 from dataclasses import dataclass, field
 
+from anywhere.lib.chart_archive import path_in_chart
 from catalog.rules.faults import ArchiveRefused
 
 MAX_PACKED = 16 * 1024 * 1024
@@ -16,11 +22,12 @@ MAX_FILE = 5 * 1024 * 1024
 MAX_ENTRIES = 5_000
 MAX_RATIO = 200
 MAX_LEVELS = 3
-MAX_PATH = 255
+MAX_PATH = 1024
 REQUIRED_VALUES = "ci/required-values.yaml"  # example values that the chart needs in order to render
 EXAMPLE_VALUES = re.compile(r"ci/[^/]*values\.yaml")  # where charts keep values for their tests
-_PATH = re.compile(r"^[^\x00-\x1f\x7f\\]+$")
-_PAX = frozenset({"path", "mtime", "atime", "ctime", "uid", "gid", "uname", "gname", "size", "comment"})
+REPACK = "Pack the chart with `helm package`."
+_CONTROL = re.compile(r"[\x00-\x1f\x7f]")
+_PACKED_SUBCHART = re.compile(r"(charts/[^/_.][^/]*/)*charts/[^/_.][^/]*\.tgz")  # Helm skips _name and .name
 
 
 @dataclass
@@ -61,27 +68,25 @@ def _scan(data: bytes, budget: _Budget, level: int) -> ChartFiles:
         raise ArchiveRefused("archive.nested", f"Charts are nested more than {MAX_LEVELS} levels deep.")
     tar = _unpack(data, budget.bytes)
     archive = ChartFiles("")
-    seen: dict[str, str] = {}
     try:
         with tarfile.open(fileobj=io.BytesIO(tar), mode="r:") as reader:
             for member in reader:
-                path = _path(member, archive)
                 budget.take(member.size)
                 if member.isdir():
                     continue
-                if path.casefold() in seen:
-                    raise ArchiveRefused("archive.duplicate", f"{path[:80]!r} appears twice.")
-                seen[path.casefold()] = path
-                opened = reader.extractfile(member)
-                archive.files[path] = opened.read() if opened else b""
+                _check_headers(member, reader.pax_headers)
+                path, opened = _path(member, archive), reader.extractfile(member)
+                content = opened.read().removeprefix(codecs.BOM_UTF8) if opened else b""
+                if archive.files.setdefault(path, content) != content:
+                    raise ArchiveRefused("archive.duplicate", f"{path[:80]!r} appears twice, with different content.")
     except (tarfile.TarError, EOFError, UnicodeError, ValueError, OverflowError) as exc:
         if isinstance(exc, ArchiveRefused):
             raise
         raise ArchiveRefused("archive.broken", "It is not a tar archive that can be read.") from None
     if "Chart.yaml" not in archive.files:
-        raise ArchiveRefused("archive.no_chart", "There is no Chart.yaml in it.")
+        raise ArchiveRefused("archive.no_chart", "There is no Chart.yaml in its top folder.")
     for path, content in list(archive.files.items()):
-        if re.fullmatch(r"(.*/)?charts/[^/]+\.(tgz|tar\.gz)", path):
+        if _PACKED_SUBCHART.fullmatch(path):
             _scan(content, budget, level + 1)
     return archive
 
@@ -98,28 +103,31 @@ def _unpack(data: bytes, limit: int) -> bytes:
         raise ArchiveRefused("archive.bomb", f"It unpacks to more than {MAX_RATIO} times its size.")
     if not reader.eof:
         raise ArchiveRefused("archive.broken", "It is truncated.")
-    if reader.unused_data:
-        raise ArchiveRefused("archive.trailing_data", "The archive has data after its end.")
+    if reader.unused_data.strip(b"\0"):  # bsdtar pads what it writes to a pipe
+        raise ArchiveRefused("archive.trailing_data", f"It has data after its first gzip stream. {REPACK}")
     return tar
+
+
+def _check_headers(member: tarfile.TarInfo, global_headers: Mapping[str, str]) -> None:
+    """Refuse the PAX headers that Helm and Python read differently; extended attributes and the like are ignored."""
+    if {"path", "size"} & set(global_headers) or any(key.startswith("GNU.sparse.") for key in member.pax_headers):
+        raise ArchiveRefused("archive.header", f"{member.name[:80]!r} is sparse, or has a global name. {REPACK}")
 
 
 def _path(member: tarfile.TarInfo, archive: ChartFiles) -> str:
     """Validate a tar entry and return its path relative to the chart's folder."""
     name = member.name
     shown = repr(name[:80])
-    if not (member.isreg() or member.isdir()) or member.issparse():
-        raise ArchiveRefused("archive.link", f"{shown} is not a regular file.")
-    if set(member.pax_headers) - _PAX:
-        raise ArchiveRefused("archive.header", f"{shown} has headers that a chart does not need.")
-    parts = name.rstrip("/").split("/")
-    if len(name) > MAX_PATH or not _PATH.match(name) or any(part in ("", ".", "..") for part in parts):
+    if not member.isreg() or member.issparse():
+        raise ArchiveRefused("archive.link", f"{shown} is a link or another special file. {REPACK}")
+    parts, path = re.split(r"[/\\]", name), path_in_chart(name)
+    if len(name) > MAX_PATH or _CONTROL.search(name) or ".." in parts or not parts[0] or path.startswith("/"):
         raise ArchiveRefused("archive.path", f"The path {shown} is not allowed.")
     if member.mode & 0o7000:
-        raise ArchiveRefused("archive.mode", f"{shown} has a setuid, setgid or sticky bit.")
+        raise ArchiveRefused("archive.mode", f"{shown} has a setuid, setgid or sticky bit. {REPACK}")
     if member.size > MAX_FILE:
         raise ArchiveRefused("archive.file_too_large", f"{shown} is larger than 5 MiB.")
-    if not archive.name:
-        archive.name = parts[0]
-    if parts[0] != archive.name or (len(parts) == 1 and not member.isdir()):
-        raise ArchiveRefused("archive.path", f"{shown} is outside of the chart's folder.")
-    return "/".join(parts[1:])
+    archive.name = archive.name or parts[0]
+    if parts[0] != archive.name or path == ".":
+        raise ArchiveRefused("archive.path", f"{shown} is outside of the chart's folder. {REPACK}")
+    return path

@@ -19,6 +19,9 @@ class ChartSource(NamedTuple):
     needs_login: bool = False
     is_portal: bool = False  # served by this portal, which authenticates users by API token
     kept_digest: str = ""  # digest of the portal's archive, if the repository has since replaced this version
+    plain_http: bool = False  # a registry without TLS
+    has_own_ca: bool = False
+    has_query: bool = False  # `url` lacks a secret query
 
     @property
     def is_oci(self) -> bool:
@@ -26,6 +29,7 @@ class ChartSource(NamedTuple):
         return self.url.startswith(OCI)
 
 
-def registry_of(url: str, chart: str) -> str:
-    """Return the part before the chart of oci://host/path/chart:tag@digest."""
-    return url.removesuffix(url[url.rfind(f"/{chart}:") :])
+def split_reference(url: str) -> tuple[str, str]:
+    """Return (oci://host/path, chart) of oci://host/path/chart:tag@digest."""
+    registry, _, last = url.rpartition("/")
+    return registry, last.partition("@")[0].partition(":")[0]

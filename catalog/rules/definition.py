@@ -23,6 +23,10 @@ CATEGORIES = {
     "storage": "Storage",
     "observability": "Observability",
     "web": "Web",
+    "networking": "Networking",
+    "security": "Security",
+    "developer-tools": "Developer tools",
+    "cluster-tools": "Cluster tools",
     "other": "Other",
 }
 NAME = re.compile(r"^[a-z0-9]([a-z0-9-]{0,51}[a-z0-9])?$")
@@ -34,7 +38,7 @@ NAMING_VALUES = (
 )  # fmt: skip
 
 
-def check_metadata(metadata: Any, folder: str) -> Mapping[str, Any]:
+def check_metadata(metadata: Any) -> Mapping[str, Any]:
     """Return the Chart.yaml data if it is valid for publishing; raise ArchiveRefused otherwise."""
     if not isinstance(metadata, Mapping):
         raise ArchiveRefused("chart.metadata", "Chart.yaml is not a map.")
@@ -43,14 +47,17 @@ def check_metadata(metadata: Any, folder: str) -> Mapping[str, Any]:
         raise ArchiveRefused(
             "chart.name", "The chart's name is not lowercase letters, digits and dashes (at most 53 characters)."
         )
-    if name != folder:
-        raise ArchiveRefused("chart.name", f"The chart is called {name} but its folder is called {folder[:60]!r}.")
     if not isinstance(version, str) or not is_version(version):
         raise ArchiveRefused("chart.version", "The chart's version is not a semantic version such as 1.2.0.")
-    if metadata.get("apiVersion") not in ("v1", "v2"):
+    if (metadata.get("apiVersion") or "v1") not in ("v1", "v2"):
         raise ArchiveRefused("chart.metadata", "The chart's apiVersion is neither v1 nor v2.")
-    if metadata.get("type", "application") != "application":
+    if metadata.get("type") == "library":
         raise ArchiveRefused("chart.library", "A library chart cannot be installed on its own.")
+    if (metadata.get("type") or "application") != "application":
+        raise ArchiveRefused("chart.metadata", "The chart's type is neither application nor library.")
+    dependencies = metadata.get("dependencies", [])
+    if not isinstance(dependencies, list) or not all(isinstance(entry, Mapping) for entry in dependencies):
+        raise ArchiveRefused("chart.metadata", "The chart's dependencies are not a list of maps.")
     return metadata
 
 

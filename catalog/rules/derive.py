@@ -2,44 +2,31 @@
 
 from __future__ import annotations
 
-import re
 from collections.abc import Iterable, Mapping
 from typing import Any
 from urllib.parse import urlsplit
 
 from anywhere.kubernetes.kinds import REPLICATED, pod_count
 from anywhere.kubernetes.objects import hook_events
-from catalog.rules.definition import CATEGORIES
+from catalog.rules import card
 from catalog.rules.derived_form import REPLICA_KEYS, is_count
 from catalog.rules.requests import workload_kinds
-
-_CATEGORY_HINTS = {
-    "databases": "database sql postgres mysql mariadb mongo couchdb cassandra db",
-    "streaming": "kafka streaming queue broker messaging rabbitmq nats pulsar",
-    "caches": "cache redis valkey memcached",
-    "compute": "spark flink notebook jupyter batch",
-    "machine-learning": "ml mlflow model inference serving triton vllm",
-    "storage": "storage s3 object minio seaweedfs",
-    "observability": "monitoring metrics logs prometheus grafana tracing",
-    "web": "web http nginx proxy cms wordpress ingress",
-}
 
 
 def definition_of(metadata: Mapping[str, Any], values: Mapping[str, Any]) -> dict[str, Any]:
     """Return a definition built from the chart's metadata, with one plan: the chart's default values."""
     name = str(metadata["name"])
-    annotations = metadata.get("annotations") if isinstance(metadata.get("annotations"), Mapping) else {}
     requires: dict[str, Any] = {}
     if isinstance(metadata.get("kubeVersion"), str):
         requires["kubernetes"] = metadata["kubeVersion"]
     summary = " ".join(str(metadata.get("description") or f"The chart {name}.").split())
     return {
         "apiVersion": "anywhere/v1",
-        "title": name.replace("-", " ").title(),
+        "title": card.title(name, metadata),
         "summary": summary[:300],
-        "category": category(metadata, dict(annotations or {})),
+        "category": card.category(name, metadata),
         "keywords": [str(keyword)[:40] for keyword in _list(metadata.get("keywords"))[:20]],
-        "license": str(dict(annotations or {}).get("artifacthub.io/license", ""))[:60],
+        "license": card.license_of(metadata),
         "links": _links(metadata),
         "maintainer": _maintainer(metadata),
         "plans": [
@@ -64,17 +51,6 @@ def definition_of(metadata: Mapping[str, Any], values: Mapping[str, Any]) -> dic
 
 def _list(value: Any) -> list[Any]:
     return value if isinstance(value, list) else []
-
-
-def category(metadata: Mapping[str, Any], annotations: Mapping[str, Any]) -> str:
-    """Infer the category from a chart's name, keywords and annotations."""
-    given_category = str(annotations.get("category") or annotations.get("artifacthub.io/category") or "").lower()
-    terms = {given_category, *re.findall(r"[a-z0-9]+", f"{metadata.get('name')} {given_category}".lower())}
-    terms |= {str(keyword).lower() for keyword in _list(metadata.get("keywords"))}
-    for category, hints in _CATEGORY_HINTS.items():
-        if category in terms or terms & set(hints.split()):
-            return category
-    return "other" if "other" in CATEGORIES else "web"
 
 
 def _links(metadata: Mapping[str, Any]) -> list[dict[str, str]]:

@@ -23,6 +23,11 @@ def load_values(text: str | bytes, name: str, warnings: list[str] | None = None)
     return found
 
 
+def load_metadata(text: bytes, warnings: list[str]) -> Any:
+    """Load a Chart.yaml as `load` does, with the types that Helm gives its fields."""
+    return _read(helm_yaml.load_metadata, text, "Chart.yaml", warnings)
+
+
 def _read(reader: Callable[..., Any], text: str | bytes, name: str, warnings: list[str] | None) -> Any:
     found: list[str] | None = None if warnings is None else []
     try:

@@ -7,14 +7,15 @@ from collections.abc import Mapping
 from dataclasses import dataclass, field
 from datetime import UTC
 from typing import Any
+from urllib.parse import urlsplit
 
 from anywhere.lib.times import format_time, require_time
-from catalog.rules import derive
+from catalog.rules import card
 from catalog.rules.definition import NAME
 from catalog.rules.versions import is_version, parse
 
 MAX_NAME, MAX_VERSION, MAX_URL = 100, 100, 2000
-LIBRARY = "library"
+LIBRARY, NO_CHART = "library", "no_chart"
 REFUSALS = {
     "unreadable": "Its entry in the index cannot be read.",
     "name": "Its name is not lowercase letters, digits and dashes (at most 53 characters).",
@@ -22,6 +23,9 @@ REFUSALS = {
     "url": "The index does not say where its chart is.",
     "repeated": "The index has this version twice; the first one counts.",
     "unknown": "The registry has no chart of this name, or does not show it. Check the name, and user and password.",
+    "not_read": "The registry lists it, but does not send it intact. The next refresh retries.",
+    "no_version": "None of its tags is a version such as 1.2.0.",
+    NO_CHART: "It is a container image or another artifact, not a chart.",
     LIBRARY: "It is a library chart and cannot be installed on its own.",
 }
 _DIGEST = re.compile(r"(?:sha256:)?([0-9a-f]{64})")
@@ -41,6 +45,8 @@ class Listed:
     url: str = ""
     created: str | None = None
     deprecated: bool = False
+    title: str = ""
+    icon: str = ""  # its URL
     summary: str = ""
     category: str = "other"
     keywords: list[str] = field(default_factory=list)
@@ -54,8 +60,7 @@ class Listed:
 def read(name: str, data: Mapping[str, Any]) -> Listed:
     """Parse an entry; `data` has the keys of a Chart.yaml, plus urls, digest and created."""
     version, urls = text(data.get("version"), MAX_VERSION), data.get("urls")
-    url = urls[0] if isinstance(urls, list) and urls and isinstance(urls[0], str) else ""
-    found = Listed(text(name, MAX_NAME), version, url=url if len(url) <= MAX_URL and url.isprintable() else "")
+    found = Listed(text(name, MAX_NAME), version, url=_url(urls[0]) if isinstance(urls, list) and urls else "")
     if data.get("type") == "library":
         found.refusal = LIBRARY
     elif not NAME.fullmatch(name):
@@ -66,7 +71,6 @@ def read(name: str, data: Mapping[str, Any]) -> Listed:
         found.refusal = "url"
     if found.refusal:
         return found
-    notes = data.get("annotations") if isinstance(data.get("annotations"), Mapping) else {}
     keywords = data.get("keywords")
     digest = _DIGEST.fullmatch(text(data.get("digest"), 80))
     found.app_version = text(data.get("appVersion"), MAX_VERSION)
@@ -74,9 +78,21 @@ def read(name: str, data: Mapping[str, Any]) -> Listed:
     found.created = _time(text(data.get("created"), 40))
     found.deprecated = data.get("deprecated") in (True, "true", "True")
     found.summary = text(data.get("description"), 300) or f"The chart {name}."
-    found.category = derive.category({**data, "name": name}, dict(notes or {}))
+    found.category = card.category(name, data)
+    found.title, found.icon = text(card.title(name, data), 80), _url(data.get("icon"))
     found.keywords = [text(word, 40) for word in keywords[:20]] if isinstance(keywords, list) else []
     return found
+
+
+def _url(value: Any) -> str:
+    """Return a value that can be stored and parsed as a URL, else ""."""
+    if not isinstance(value, str) or len(value) > MAX_URL or not value.isprintable():
+        return ""
+    try:
+        urlsplit(value)
+    except ValueError:
+        return ""
+    return value
 
 
 def text(value: Any, limit: int) -> str:

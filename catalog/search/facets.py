@@ -6,9 +6,9 @@ from collections import Counter
 from collections.abc import Collection, Iterable
 from typing import Any, NamedTuple
 
-from django.core.cache import cache
 from django.db.models import Count, Q, QuerySet
 
+from anywhere.lib import optional_cache
 from catalog.models import Package
 from catalog.rules.definition import CATEGORIES
 from catalog.visibility import PUBLIC, Visibility
@@ -74,12 +74,12 @@ def of_catalogue(visibility: Visibility) -> list[Cell]:
 
     Counts are computed per provider and shared by all users, so the first page need not count 100 000 packages.
     """
-    counts = cache.get("catalog.facets")
+    counts = optional_cache.get("catalog.facets")
     if counts is None:
         rows = Package.objects.exclude(newest="").annotate(is_public=PUBLIC)
         counts = list(_counted(rows, "provider", "is_public", *_FIELDS))
         if sum(row[-1] for row in counts) > LARGE:
-            cache.set("catalog.facets", counts, KEPT_SECONDS)
+            optional_cache.put("catalog.facets", counts, KEPT_SECONDS)
     found = [_cell(*cell) for provider, is_public, *cell in counts if is_public or provider in visibility.providers]
     granted = visibility.packages().filter(pk__in=visibility.granted)
     return found + cells(granted.exclude(PUBLIC).exclude(provider__in=visibility.providers))

@@ -428,11 +428,15 @@ paths:
           type: string
           enum:
           - caches
+          - cluster-tools
           - compute
           - databases
+          - developer-tools
           - machine-learning
+          - networking
           - observability
           - other
+          - security
           - storage
           - streaming
           - web
@@ -10783,6 +10787,10 @@ components:
       - storage
       - observability
       - web
+      - networking
+      - security
+      - developer-tools
+      - cluster-tools
       - other
       type: string
     Cause:
@@ -16746,8 +16754,8 @@ components:
           type: boolean
         signed_in:
           type: boolean
-          description: Return whether the repository is accessed with a user name
-            and password.
+          description: Return whether the repository is accessed with a password or
+            a signed query.
           readOnly: true
         own_ca:
           type: boolean
@@ -16817,7 +16825,7 @@ components:
         mirror:
           type: string
           description: Used instead of the address.
-          maxLength: 500
+          maxLength: 4000
         charts:
           type: array
           items:
@@ -16858,7 +16866,7 @@ components:
         url:
           type: string
           minLength: 1
-          maxLength: 500
+          maxLength: 4000
       minProperties: 1
       additionalProperties: false
     RepositoryError:
@@ -16966,7 +16974,7 @@ components:
         mirror:
           type: string
           description: Used instead of the address.
-          maxLength: 500
+          maxLength: 4000
         charts:
           type: array
           items:
@@ -17012,8 +17020,9 @@ components:
         url:
           type: string
           minLength: 1
-          description: https://example.org/charts or oci://example.org/charts
-          maxLength: 500
+          description: https://example.org/charts or oci://example.org/charts. A query
+            is kept secret, like a password.
+          maxLength: 4000
       required:
       - name
       - url

@@ -11,6 +11,7 @@ from frontend import build_frontend, install_node_packages
 from node import provide_node
 from packages import install_packages, make_environment
 from paths import Paths, here
+from registry import provide_registry
 
 COMMANDS = ("run", "test", "tools", "helm", "node")
 
@@ -49,6 +50,7 @@ def steps_for(command: str, paths: Paths) -> list[Step]:
     if command == "test":
         steps.append(Step("Browser app's packages", partial(node_for_tests, paths)))
         steps.append(Step("Chromium", provide_chromium))
+        steps.append(Step("OCI registry", partial(provide_registry, paths.bin)))
     return steps
 
 

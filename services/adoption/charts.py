@@ -60,11 +60,15 @@ def _known(
 
     Versions that a repository lists are fetched only if no stored version matches.
     """
-    packages = access.packages_of(organization).filter(kind=PackageKind.PACKAGE, name=name)
-    is_number = Q(version=number) | Q(version__startswith=f"{number}+")
+    is_named = Q(name=name) | Q(name__endswith=f"-{name}", provider__is_repository=True)  # team-api, in a registry
+    packages = access.packages_of(organization).filter(is_named, kind=PackageKind.PACKAGE)
+    plain = number.removeprefix("v")  # a tag may differ from Chart.yaml in the v
+    is_number = Q(version__in=(plain, f"v{plain}")) | Q(version__startswith=f"{number}+")
     rows = Version.objects.filter(is_number, package__in=packages, state__in=INSTALLABLE).select_related("package")
     values = documents.load_values(files["values.yaml"], "values.yaml")
-    for row in chain(rows.order_by("-position")[:MAX_COMPARED], _fetch_listed(packages, name, is_number)):
+    for row in chain(rows.order_by("-position")[:MAX_COMPARED], _fetch_listed(packages, is_number)):
+        if row.metadata.get("name", name) != name:
+            continue
         if not _is_verified(row) or (subcharts and not has_subcharts(cache.fetch(row.digest))):
             continue
         has_values = bool(subcharts) or row.values == values  # Helm merges subchart values into the stored values
@@ -82,14 +86,21 @@ def _is_verified(version: Version) -> bool:
     return True
 
 
-def _fetch_listed(packages: QuerySet[Package], name: str, is_number: Q) -> Iterator[Version]:
+def _fetch_listed(packages: QuerySet[Package], is_number: Q) -> Iterator[Version]:
     """Lazily fetch and yield the listed versions with this version number that have not been fetched yet."""
+    candidates = packages.filter(provider__is_repository=True).select_related("provider__organization")
+    by_key = {(package.provider_id, package.name): package for package in candidates}
     rows = ListedVersion.objects.filter(
-        is_number, repository__provider__in=packages.values("provider"), name=name, gone=False, refusal=""
+        is_number,
+        repository__provider__in={provider for provider, _ in by_key},
+        name__in={name for _, name in by_key},
+        gone=False,
+        refusal="",
     )
-    for provider, number in rows.order_by("id").values_list("repository__provider", "version")[:MAX_COMPARED]:
-        package = packages.select_related("provider__organization").get(provider=provider)
-        if package.versions.filter(version=number).exists():
+    listed = rows.order_by("id").values_list("repository__provider", "name", "version")
+    for provider, name, number in listed[:MAX_COMPARED]:
+        package = by_key.get((provider, name))
+        if package is None or package.versions.filter(version=number).exists():
             continue
         try:
             yield fetching.fetch(package, number)

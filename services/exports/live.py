@@ -5,8 +5,6 @@ from __future__ import annotations
 from collections.abc import Mapping
 from dataclasses import replace
 
-from django.core.cache import cache
-
 from anywhere import __version__
 from anywhere.clusters.connection import access_of
 from anywhere.clusters.errors import ClusterNotReady
@@ -14,6 +12,7 @@ from anywhere.clusters.gateways import Gateways, open_cluster
 from anywhere.helm.errors import InvalidChart
 from anywhere.kubernetes.errors import GatewayError
 from anywhere.kubernetes.gateway import Object
+from anywhere.lib import optional_cache
 from anywhere.lib.encryption import version_of
 from catalog.charts.reading import NO_CLUSTER
 from catalog.publishing import served_charts
@@ -40,10 +39,10 @@ def describe(service: Service) -> ReleaseDescription:
     wanted = _release(service, revision, secrets)
     paths = description.paths_to_omit(wanted.values, secrets)
     key = f"exports.{__version__}.{revision.pk}.{version_of(revision.secrets_blob)}"
-    found = cache.get(key)
+    found = optional_cache.get(key)
     if found is None:
         found = _find_secrets(service, wanted, {path: secrets.get(path) for path in paths})
-        cache.set(key, found, KEPT_SECONDS)
+        optional_cache.put(key, found, KEPT_SECONDS)
     left_out, ignored = found
     return ReleaseDescription(
         name=service.name,

@@ -6,12 +6,11 @@ from collections.abc import Iterator
 from datetime import datetime
 from typing import Any, NamedTuple
 
-from django.core.cache import cache
 from django.db.models import Min, Q, QuerySet
 from django.utils import timezone
 
 from anywhere.accounts.models import Organization
-from anywhere.lib import csv_text
+from anywhere.lib import csv_text, optional_cache
 from catalog.models import Package, Provider
 from services.metering.models import Price, UsageSpan
 from services.metering.rules import bill
@@ -125,11 +124,11 @@ def _answer(lines: dict[Any, bill.BillLine], first: datetime, month: str) -> dic
 def _first_usage(owner: Organization | Provider, rows: QuerySet[UsageSpan]) -> datetime:
     """Return the start of the oldest span, cached for a day, or the current time if there is no span."""
     key = f"metering.first.{owner.pk}"
-    first: datetime | None = cache.get(key)
+    first: datetime | None = optional_cache.get(key)
     if first is None:
         first = rows.aggregate(first=Min("start"))["first"]
         if first is not None:
-            cache.set(key, first, KEPT_SECONDS)
+            optional_cache.put(key, first, KEPT_SECONDS)
     return first or timezone.now()
 
 

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import base64
+import socket
 
 import pytest
 from django.core.files.uploadedfile import SimpleUploadedFile
@@ -187,7 +188,7 @@ def test_an_owner_publishes_an_archive_and_gets_the_operation(client, team, form
     [
         ("!!!", 400, "request.invalid"),
         (base64.b64encode(b"no archive").decode(), 422, "archive.broken"),
-        (base64.b64encode(chart(name="other")).decode(), 422, "chart.name"),
+        (base64.b64encode(chart(metadata="name: Web App")).decode(), 422, "chart.name"),
     ],
 )
 def test_a_hostile_archive_is_refused_at_once(client, team, archive, status, code):
@@ -212,3 +213,12 @@ def test_an_owner_makes_a_provider(client, alice):
     assert (made.status_code, made.json()["organization"]) == (201, "acme")
     again = client.post("/api/v1/providers/", {"organization": "acme", "slug": "team", "name": "Team"})
     assert (again.status_code, again.json()["code"]) == (409, "provider.slug_taken")
+
+
+def test_the_catalogue_answers_while_valkey_is_down(client, some, settings):
+    with socket.socket() as deaf:
+        deaf.bind(("127.0.0.1", 0))
+        location = f"redis://127.0.0.1:{deaf.getsockname()[1]}"
+        settings.CACHES = {"default": {"BACKEND": "django.core.cache.backends.redis.RedisCache", "LOCATION": location}}
+        for place in ("", "?q=kafka", "?grouped=true", "kafka/"):
+            assert client.get(PACKAGES + place).status_code == 200, place

@@ -15,6 +15,7 @@ from anywhere.lib.api import parsers
 from anywhere.lib.errors import AppError
 from catalog.rules import (
     config_files,
+    http_headers,
     icon,
     index,
     kube_versions,
@@ -117,6 +118,19 @@ PARSERS = {
         (index.UnexpectedLayout, index.Unreadable),
     ),
     "index, whole": Parser(lambda text: list(index.read_whole(text.encode())), INDEX, ENTRIES, (index.Unreadable,)),
+    "index, aliases": Parser(
+        lambda text: index.check_no_aliases(text.encode()), "a: &b 1\nc: *b\n", YAML, (index.UnexpectedLayout,)
+    ),
+    "WWW-Authenticate": Parser(
+        http_headers.challenges, 'Bearer realm="https://a.example",service=b', ("a§", "=", '"', "\\", " ", ",")
+    ),
+    "Link": Parser(http_headers.next_link, '</v2/a/tags/list?last=b>; rel="next"', ("<", ">", "a", ";", " ", "rel=")),
+    "Retry-After": Parser(
+        lambda text: http_headers.retry_after(text, NOW), "Thu, 01 Jan 2026 00:00:00 GMT", ("9", " ", ":", ",", "+")
+    ),
+    "fetched icon": Parser(
+        lambda text: icon.framed(b"\xff\xd8\xff" + text.encode()), "a\0\2", ("\0", "a", "\2", "<svg")
+    ),
     "version": Parser(versions.is_version, "v1.2.3-rc.1+b5", ("1", ".", "-", "+", "a", "0", ".1")),
     "kubeVersion": Parser(lambda text: kube_versions.nearest_allowed("1.33.0", text), ">=1.25.0-0 <1.30 || ^2", RANGE),
     "range of versions": Parser(lambda text: ranges.is_in_range("17.2", text), ">=17 <18 || 19", RANGE, (ValueError,)),

@@ -3381,7 +3381,7 @@ export interface components {
             count: number;
         };
         /** @enum {string} */
-        CategoryEnum: "databases" | "streaming" | "caches" | "compute" | "machine-learning" | "storage" | "observability" | "web" | "other";
+        CategoryEnum: "databases" | "streaming" | "caches" | "compute" | "machine-learning" | "storage" | "observability" | "web" | "networking" | "security" | "developer-tools" | "cluster-tools" | "other";
         /** @description The object at fault and the message that the cluster reported. */
         Cause: {
             kind: string;
@@ -5700,7 +5700,7 @@ export interface components {
             mirror: string;
             charts: string[];
             everybody: boolean;
-            /** @description Return whether the repository is accessed with a user name and password. */
+            /** @description Return whether the repository is accessed with a password or a signed query. */
             readonly signed_in: boolean;
             /** @description Return whether the repository has a custom certificate authority. */
             readonly own_ca: boolean;
@@ -5812,7 +5812,7 @@ export interface components {
             /** @description Everybody on this portal finds its packages; administrators set this. */
             everybody?: boolean;
             name: string;
-            /** @description https://example.org/charts or oci://example.org/charts */
+            /** @description https://example.org/charts or oci://example.org/charts. A query is kept secret, like a password. */
             url: string;
         };
         /** @enum {string} */
@@ -7305,7 +7305,7 @@ export interface operations {
             query?: {
                 /** @description Can be repeated. */
                 badge?: ("curated" | "deprecated" | "signed" | "verified")[];
-                category?: "caches" | "compute" | "databases" | "machine-learning" | "observability" | "other" | "storage" | "streaming" | "web";
+                category?: "caches" | "cluster-tools" | "compute" | "databases" | "developer-tools" | "machine-learning" | "networking" | "observability" | "other" | "security" | "storage" | "streaming" | "web";
                 /** @description `next` or `previous` of a page, or the cursor in it. */
                 cursor?: string;
                 /** @description One card for all packages of a name, with the number of publishers. */

@@ -9,7 +9,7 @@ import { PageHead, Tabs } from './page'
 /** The catalogue's categories that each view shows. */
 const kinds = {
   Data: ['databases', 'streaming', 'caches', 'storage'],
-  Apps: ['web', 'observability', 'other'],
+  Apps: ['web', 'observability', 'networking', 'security', 'developer-tools', 'cluster-tools', 'other'],
   Models: ['machine-learning'],
   Compute: ['compute'],
 }

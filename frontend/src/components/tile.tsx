@@ -10,6 +10,8 @@ const hues: Record<string, string> = {
   observability: 'observe',
   storage: 'cache',
   web: 'stream',
+  networking: 'stream',
+  security: 'database',
 }
 const known: Record<string, string> = { postgresql: 'databases', kafka: 'streaming', valkey: 'caches' }
 

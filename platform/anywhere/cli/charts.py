@@ -2,16 +2,20 @@
 
 from __future__ import annotations
 
+import io
 import re
+import tarfile
+import zlib
 from collections.abc import Iterator, Mapping
 from pathlib import Path
 from typing import Any
 
 from anywhere.cli import errors
 from anywhere.lib import helm_yaml, text_files
-from anywhere.lib.chart_archive import pack
+from anywhere.lib.chart_archive import files_of, pack
 
 ALWAYS_IGNORED = (".git/", "templates/.?*")  # the second is Helm's default rule
+_SUBCHART = re.compile(r"charts/[^/]+(/Chart\.yaml|\.tgz)")
 
 
 def archive(path: Path) -> bytes:
@@ -27,7 +31,7 @@ def _packed(folder: Path) -> bytes:
         raise errors.unreadable("This is not a chart", str(folder), "There is no Chart.yaml in it.")
     files = {name: path.read_bytes() for name, path in _files(folder)}
     try:
-        metadata = helm_yaml.load(text_files.decode(files["Chart.yaml"]))
+        metadata = helm_yaml.load_metadata(text_files.decode(files["Chart.yaml"]))
     except (helm_yaml.BadYaml, text_files.NotText) as error:
         raise errors.unreadable("The chart cannot be read", str(folder / "Chart.yaml"), error) from None
     chart = metadata if isinstance(metadata, Mapping) else {}
@@ -40,7 +44,18 @@ def _missing_dependencies(chart: Mapping[str, Any], files: Mapping[str, bytes]) 
     """Return the names of subcharts that Chart.yaml lists and `charts/` does not have."""
     listed = chart.get("dependencies")
     names = [str(one.get("name")) for one in listed if isinstance(one, Mapping)] if isinstance(listed, list) else []
-    return [name for name in names if not any(re.match(rf"charts/{re.escape(name)}(/|-\d)", path) for path in files)]
+    present = {_subchart_name(path, data) for path, data in files.items() if _SUBCHART.fullmatch(path)}
+    return [name for name in names if name not in present]
+
+
+def _subchart_name(path: str, data: bytes) -> str:
+    """Return the name in a subchart's Chart.yaml: Helm ignores what its folder or its archive is called."""
+    try:
+        if path.endswith(".tgz"):
+            data = next(content for name, content in files_of(io.BytesIO(data)) if name == "Chart.yaml")
+        return str(helm_yaml.load_metadata(text_files.decode(data))["name"])
+    except (tarfile.TarError, zlib.error, OSError, EOFError, StopIteration, ValueError, LookupError, TypeError):
+        return ""
 
 
 def _files(folder: Path) -> Iterator[tuple[str, Path]]:

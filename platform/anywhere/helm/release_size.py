@@ -5,11 +5,12 @@ from __future__ import annotations
 import base64
 import gzip
 import json
-import tarfile
 from collections.abc import Mapping, Sequence
 from functools import lru_cache
 from pathlib import Path
 from typing import Any
+
+from anywhere.lib.chart_archive import files_of
 
 LIMIT = 1024 * 1024
 _WORST = 1.5  # base64 overhead on incompressible data, plus a margin for the rest of the record
@@ -47,10 +48,4 @@ def _size_of_files(chart: Path, modified: int) -> int:
 
 def _files(chart: Path) -> list[bytes]:
     """Return the contents of the files of a packaged chart without those of its subcharts."""
-    found = []
-    with tarfile.open(chart, "r:gz") as archive:
-        for member in archive:
-            if member.isfile() and member.name.split("/")[1:2] != ["charts"]:
-                opened = archive.extractfile(member)
-                found.append(opened.read() if opened else b"")
-    return found
+    return [data for path, data in files_of(chart) if not path.startswith("charts/")]

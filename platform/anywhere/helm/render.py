@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import json
 import re
-import tarfile
 import tempfile
 from collections.abc import Iterator, Sequence
 from contextlib import contextmanager
@@ -20,6 +19,7 @@ from anywhere.helm.gateway import Explanation, ReleaseRequest
 from anywhere.helm.install_order import install_order
 from anywhere.kubernetes.errors import Forbidden, GatewayError, Stopped, TlsFailed, Unauthorized, Unreachable
 from anywhere.kubernetes.gateway import Object
+from anywhere.lib.chart_archive import files_of
 
 CLUSTER_ERRORS = (Forbidden, TlsFailed, Unauthorized, Unreachable)  # rendering errors that the chart did not cause
 _RELEASE = re.compile(r"[a-z0-9]([-a-z0-9]{0,51}[a-z0-9])?\Z")
@@ -53,29 +53,19 @@ def uses_lookup(request: ReleaseRequest) -> bool:
 @lru_cache(1024)
 def _has_lookup(chart: Path) -> bool:
     """Return whether a chart file contains `lookup`; packaged subcharts are not opened and are assumed to."""
-    with tarfile.open(chart) as archive:
-        files = [entry for entry in archive if entry.isfile()]
-        packed = any(entry.name.endswith(".tgz") for entry in files)
-        return packed or any(b"lookup" in _read(archive, entry) for entry in files)
+    return any(path.endswith(".tgz") or b"lookup" in data for path, data in files_of(chart))
 
 
 @lru_cache(1024)
 def has_definitions(chart: Path) -> bool:
     """Return whether a chart may have CRDs in `crds/`, which Helm applies before it renders."""
-    with tarfile.open(chart) as archive:
-        return any("/crds/" in name or name.endswith(".tgz") for name in archive.getnames())
+    return any("/crds/" in f"/{path}" or path.endswith(".tgz") for path, _ in files_of(chart))
 
 
 @lru_cache(1024)
 def has_subcharts(chart: Path) -> bool:
     """Return whether a chart has anything in `charts/`."""
-    with tarfile.open(chart) as archive:
-        return any(name.split("/")[1:2] == ["charts"] for name in archive.getnames())
-
-
-def _read(archive: tarfile.TarFile, entry: tarfile.TarInfo) -> bytes:
-    file = archive.extractfile(entry)
-    return file.read() if file else b""
+    return any(path.startswith("charts/") for path, _ in files_of(chart))
 
 
 def render(

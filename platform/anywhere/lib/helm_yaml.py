@@ -36,6 +36,8 @@ _BETWEEN_DIGITS = re.compile(r"(?<=[0-9])_(?=[0-9])")
 _ESCAPED = re.compile(
     "[\x7f-\xa0\u2028\u2029\ud800-\udfff\ufeff\ufffe\uffff]"
 )  # line breaks of YAML 1.1, and characters it forbids
+_METADATA_TEXTS = ("apiVersion", "name", "version", "appVersion", "kubeVersion", "description", "type", "home", "icon")
+_METADATA_OTHERS = ("keywords", "sources", "maintainers", "annotations", "dependencies", "deprecated")
 _LONGEST = 1e21  # from here on Go writes whole numbers with an exponent
 
 
@@ -129,6 +131,22 @@ def load_values(text: str, *, limits: YamlLimits = LIMITS, warnings: list[str] |
             raise NoValues('It should be names with values, such as "replicas: 3".', 1)
         merge_values(values, document or {})
     return values
+
+
+def load_metadata(text: str, *, warnings: list[str] | None = None) -> Any:
+    """Return a Chart.yaml as Helm reads it into its struct; raise BadYaml.
+
+    Only the first document counts, the case of a key does not, and a number or a boolean is taken for a string.
+    """
+    document = next(load_all(text, warnings=[] if warnings is None else warnings), None)
+    if not isinstance(document, dict):
+        return document
+    names = {name.lower(): name for name in (*_METADATA_TEXTS, *_METADATA_OTHERS)}
+    metadata = {names.get(key.lower(), key): value for key, value in document.items() if value is not None}
+    for name in _METADATA_TEXTS:
+        if isinstance(metadata.get(name), int | float):
+            metadata[name] = _key(metadata[name], yaml.Event())
+    return metadata
 
 
 def to_json(values: Any) -> str:

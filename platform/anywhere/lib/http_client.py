@@ -8,6 +8,7 @@ from __future__ import annotations
 
 import socket
 import ssl
+import string
 import threading
 import time
 import zlib
@@ -15,7 +16,7 @@ from collections.abc import Iterator, Mapping
 from contextlib import ExitStack, contextmanager, suppress
 from dataclasses import dataclass, field
 from typing import TYPE_CHECKING, Any
-from urllib.parse import urljoin
+from urllib.parse import quote, urljoin
 
 from anywhere.lib import outgoing
 from anywhere.lib.addresses import AddressRefused, host_in_url
@@ -92,7 +93,8 @@ class HttpClient:
     ) -> Iterator[Response]:
         """Yield the response, whatever its status; it and its body of at most `limit` bytes raise RequestError.
 
-        An Authorization header in `headers` goes to the origin of `url` only.
+        An Authorization header in `headers` goes to the origin of `url` only. With an Accept-Encoding other than
+        gzip, the body is returned as it is sent, whatever its Content-Encoding says.
         """
         deadline = time.monotonic() + self.seconds
         given = {"User-Agent": "Anywhere", "Accept-Encoding": "gzip", **(headers or {})}
@@ -107,7 +109,8 @@ class HttpClient:
                     response = self._send(method, target, given | login, body, _Exchange(stack, deadline))
                 location = response.headers.get("Location")
                 if not (self.redirects and location and response.status_code in REDIRECTS):
-                    yield Response(response.status_code, response.headers, url, _body(response, url, limit, deadline))
+                    chunks = _body(response, url, limit, deadline, is_unpacked=given["Accept-Encoding"] == "gzip")
+                    yield Response(response.status_code, response.headers, url, chunks)
                     return
             url = _following(url, location)
         raise BadRedirect(url, "redirects too many times.")
@@ -204,9 +207,14 @@ def _proxy_refused(target: outgoing.Destination, status: str) -> RequestError:
     return RequestError(target.netloc, f"cannot be reached: the proxy answered {status}.")
 
 
+def resolve(base: str, reference: str) -> str:
+    """Return the URL that a reference leads to, with spaces and letters outside of ASCII escaped; raise ValueError."""
+    return quote(urljoin(base, reference), safe=string.punctuation)
+
+
 def _following(url: str, location: str) -> str:
     try:
-        following = urljoin(url, location)
+        following = resolve(url, location)
     except ValueError:
         raise BadRedirect(url, "redirects to an address that cannot be read.") from None
     if url.lower().startswith("https:") and not following.lower().startswith("https:"):
@@ -214,9 +222,9 @@ def _following(url: str, location: str) -> str:
     return following
 
 
-def _body(response: httpx.Response, url: str, limit: int, deadline: float) -> Iterator[bytes]:
+def _body(response: httpx.Response, url: str, limit: int, deadline: float, *, is_unpacked: bool) -> Iterator[bytes]:
     chunks, size = response.iter_raw(), 0
-    if response.headers.get("Content-Encoding", "").lower() == "gzip":
+    if is_unpacked and response.headers.get("Content-Encoding", "").lower() == "gzip":
         chunks = _unpacked(chunks)
     with _translated(url, deadline):
         for chunk in chunks:

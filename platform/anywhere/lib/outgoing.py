@@ -22,6 +22,7 @@ from anywhere.lib.addresses import AddressPolicy, AddressRefused
 Origin = tuple[str, int, bool]
 
 PLAIN_PORT, TLS_PORT = 80, 443
+MAX_URL = 16_000  # a signed URL of S3 with a session token has several thousand characters
 REFUSED = {"address.loopback": "This address is the portal's own machine."}  # wording that mentions no cluster
 _AUTHORITY = re.compile(r"^(?:[^/?#]*//)?([^/?#]*)")
 
@@ -78,7 +79,7 @@ def policy(*, allow_private: bool = True) -> AddressPolicy:
 def parse(url: str) -> Destination:
     """Return the target of a URL; raise AddressRefused for any other text."""
     malformed = AddressRefused("This is not an address like https://example.com/path.", code="address.not_a_url")
-    if len(url) > 2000 or not url.isprintable() or not url.isascii() or " " in url:
+    if len(url) > MAX_URL or not url.isprintable() or not url.isascii() or " " in url:
         raise malformed
     try:
         parts = urlsplit(url)

@@ -47,6 +47,7 @@ OF_TASK = {
     "services.refresh_bindings": OUTBOUND,
     "services.examine_releases": OUTBOUND,
     "catalog.refresh_due_repositories": REPOSITORIES,
+    "catalog.fetch_due_icons": REPOSITORIES,
 }
 
 

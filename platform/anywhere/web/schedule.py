@@ -16,6 +16,7 @@ BEAT_SCHEDULE = {
     "upgrade-agents": {"task": "clusters.upgrade_agents", "schedule": Every(60.0)},
     "expire-joins": {"task": "clusters.expire_joins", "schedule": Every(30.0)},
     "refresh-repositories": {"task": "catalog.refresh_due_repositories", "schedule": Every(60.0)},
+    "fetch-icons": {"task": "catalog.fetch_due_icons", "schedule": Every(15.0)},
     "evaluate-alerts": {"task": "alerts.evaluate", "schedule": Every(10.0)},
     "evaluate-alert-rules": {"task": "services.evaluate_alert_rules", "schedule": Every(30.0)},
     "repeat-open-alerts": {"task": "alerts.repeat_open_alerts", "schedule": Every(60.0)},

@@ -6,22 +6,15 @@ import hashlib
 from collections.abc import Callable
 from typing import Any
 
-from django.core.cache import cache
-from redis.exceptions import RedisError
+from anywhere.lib import optional_cache
 
 
 def get_or_read(key: str, seconds: int, read: Callable[[], dict[str, Any]]) -> dict[str, Any]:
     """Return the cached result, or read and cache it; a result in the state "unreachable" is not cached."""
     name = hashlib.sha256(key.encode()).hexdigest()
-    try:
-        if (found := cache.get(name)) is not None:
-            return dict(found)
-    except (RedisError, OSError):
-        return read()
+    if (found := optional_cache.get(name)) is not None:
+        return dict(found)
     found = read()
     if found["state"] != "unreachable":
-        try:
-            cache.set(name, found, seconds)
-        except (RedisError, OSError):
-            return found
+        optional_cache.put(name, found, seconds)
     return found

@@ -17,6 +17,8 @@ from services.exports.rules.description import Export, LeftOut, ReleaseDescripti
 _JQ_KEY = re.compile(r"[A-Za-z_][A-Za-z0-9_]*\Z")
 _VALUES_KEY = "values.yaml"
 _TOKEN = "The repository is on this portal: its password is an API token of yours, and any user name will do."
+_QUERY = "The repository's address has a secret query, such as a signature. Append it to the address: ?…"
+_CA = "CA_FILE is a file with the certificate of the repository's certificate authority, in PEM."
 _HANDOVER_NOTE = (
     "{0} and Anywhere would undo each other's changes. Once {0} manages the release, remove its entry here: {1}"
 )
@@ -25,23 +27,27 @@ _HANDOVER_NOTE = (
 def export(release: ReleaseDescription, tool: str) -> Export:
     """Return the release as a file for one of TOOLS."""
     made = TOOLS[tool](release)
-    return replace(made, notes=[_TOKEN, *made.notes]) if release.source.is_portal else made
+    source = release.source
+    access = {_TOKEN: source.is_portal, _QUERY: source.has_query, _CA: source.has_own_ca}
+    return replace(made, notes=[*(note for note, applies in access.items() if applies), *made.notes])
 
 
 def helm(release: ReleaseDescription) -> Export:
     """Return a values file, and the command that applies it to the release."""
     source, file_name = release.source, f"{release.name}-values.yaml"
     chart = shlex.quote(f"{source.url}/{source.chart}" if source.is_oci else f"{source.name}/{source.chart}")
-    add = f"helm repo add {source.name} {shlex.quote(source.url)}"
+    transport = " --plain-http" * source.plain_http + " --ca-file CA_FILE" * source.has_own_ca
+    add = f"helm repo add {source.name} {shlex.quote(source.url)}{transport}"
     commands = [ShellCommand("Add the repository", add)] if not source.is_oci else []
     if source.needs_login:
-        login = f"helm registry login {shlex.quote(urlsplit(source.url).netloc)}" if source.is_oci else add
+        host = shlex.quote(urlsplit(source.url).netloc)
+        login = f"helm registry login {host}{transport}" if source.is_oci else add
         sign_in = f"{login} --username USER --password-stdin < PASSWORD_FILE"
         commands = [ShellCommand("Sign in to the repository", sign_in)]
     reuse = " --reset-then-reuse-values" if release.left_out else ""
     upgrade = (
         f"helm upgrade {release.name} {chart} --version {shlex.quote(release.version)} --namespace {release.namespace}"
-        f"{reuse} --values {file_name}"
+        f"{transport if source.is_oci else ''}{reuse} --values {file_name}"
     )
     commands.append(ShellCommand("Apply the file to the release", upgrade))
     notes = []
@@ -80,10 +86,15 @@ def argocd(release: ReleaseDescription) -> Export:
             "existing Secret in the values if the chart can take one, or add the values with a plugin for secrets."
         )
     commands = []
+    if source.has_own_ca:
+        trust = f"argocd cert add-tls {shlex.quote(urlsplit(source.url).hostname or '')} --from CA_FILE"
+        commands.append(ShellCommand("Trust the repository's certificate authority", trust))
+    kind = " --enable-oci" * source.is_oci + " --insecure-oci-force-http" * source.plain_http
+    add = f"argocd repo add {shlex.quote(source.url.removeprefix('oci://'))} --type helm --name {source.name}{kind}"
     if source.needs_login:
-        kind = " --enable-oci" if source.is_oci else ""
-        add = f"argocd repo add {shlex.quote(source.url.removeprefix('oci://'))} --type helm --name {source.name}{kind}"
         commands.append(ShellCommand("Sign in to the repository; it asks for the password", f"{add} --username USER"))
+    elif source.plain_http:
+        commands.append(ShellCommand("Add the repository", add))
     commands.append(ShellCommand("Show what a sync would change", f"argocd app diff {release.name}"))
     application = {
         "apiVersion": "argoproj.io/v1alpha1",
@@ -102,7 +113,13 @@ def flux(release: ReleaseDescription) -> Export:
     repository: dict[str, Any] = {"interval": "1h", "url": source.url}
     if source.is_oci:
         repository["type"] = "oci"
+    if source.plain_http:
+        repository["insecure"] = True
     commands = []
+    if source.has_own_ca:
+        repository["certSecretRef"] = {"name": f"{source.name}-ca"}
+        make = f"kubectl create secret generic {source.name}-ca --namespace {release.namespace}"
+        commands.append(ShellCommand("Let Flux trust the repository", f"{make} --from-file=ca.crt=CA_FILE"))
     if source.needs_login:
         login = f"{source.name}-login"
         repository["secretRef"] = {"name": login}
@@ -158,7 +175,11 @@ def terraform(release: ReleaseDescription) -> Export:
         "version": release.version,
     }
     lines, variables = [f"  {key:<10} = {_quoted(value)}" for key, value in arguments.items()], []
-    commands = []
+    commands, notes = [], [_handover_note(release, "Terraform")]
+    if source.plain_http:
+        notes.insert(0, "The registry has no TLS. Check that your version of the Helm provider can reach such a one.")
+    if source.has_own_ca:
+        lines += ["", '  repository_ca_file = "CA_FILE"']
     if source.needs_login:
         variables += ["repository_username", "repository_password"]
         lines += ["", *(f"  {variable} = var.{variable}" for variable in variables)]
@@ -177,7 +198,7 @@ def terraform(release: ReleaseDescription) -> Export:
     resource = "\n".join([f'resource "helm_release" "{name}" {{', *lines, "}"])
     commands.append(ShellCommand("Show what would change", "terraform plan"))
     text = _head(release) + "\n\n".join([*declared, imported, resource]) + "\n"
-    return Export(f"{release.name}.tf", text, commands, [_handover_note(release, "Terraform")])
+    return Export(f"{release.name}.tf", text, commands, notes)
 
 
 TOOLS: Mapping[str, Callable[[ReleaseDescription], Export]] = {

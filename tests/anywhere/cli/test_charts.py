@@ -7,7 +7,7 @@ import pytest
 from anywhere.cli.charts import archive, is_ignored
 from anywhere.cli.errors import CliError, dependencies_missing
 from catalog.rules.archive import scan
-from tests.catalog.archives import CHART, DEPLOYMENT, VALUES
+from tests.catalog.archives import CHART, DEPLOYMENT, VALUES, chart
 
 
 @pytest.fixture
@@ -52,7 +52,7 @@ def test_an_invalid_chart_path_or_missing_dependency_is_reported(folder, tmp_pat
         archive(folder)
     assert refused.value.detail == dependencies_missing(["common"], str(folder)).detail
     (folder / "charts").mkdir()
-    (folder / "charts/common-1.2.0.tgz").write_bytes(b"x")
+    (folder / "charts/vendored.tgz").write_bytes(chart(metadata=CHART.replace("name: web", "name: common")))
     assert archive(folder)
 
 

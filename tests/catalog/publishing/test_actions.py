@@ -108,7 +108,7 @@ def test_the_card_shows_the_newest_stable_version_regardless_of_publishing_order
     [
         ({}, CHART.replace("name: web", "name: .."), "chart.name"),
         ({}, CHART.replace("name: web", "name: a/b"), "chart.name"),
-        ({}, CHART.replace("name: web", "name: other"), "chart.name"),
+        ({}, CHART + "dependencies: [a]\n", "chart.metadata"),
         ({}, CHART.replace("1.0.0", "latest"), "chart.version"),
         ({}, CHART + "type: library\n", "chart.library"),
         ({}, "a: &a [*a]", "yaml.unsafe"),

@@ -7,9 +7,11 @@ from urllib.parse import urlsplit
 
 import pytest
 
+from anywhere.accounts.models import AuditEntry
 from anywhere.operations import runner
 from anywhere.operations.models import Operation
 from catalog.models import Package, Provider, Repository
+from catalog.publishing.served_charts import source_of
 from catalog.repositories import fetching
 from tests.catalog.repositories.test_refreshing import at
 from tests.support import factories
@@ -153,6 +155,18 @@ def test_changing_the_host_requires_the_password_again(api, charts, registry, ch
     assert api.patch(address, {**elsewhere, "password": "another"}).status_code == 200
 
 
+def test_the_query_of_an_address_is_a_secret_that_stays_with_its_host(api, charts, registry):
+    charts.query = "sv=1&sig=hush%2B"
+    charts.publish(at("1.0.0"))
+    assert add(api, name="charts", url=f"{charts.url}/index.yaml?{charts.query}")["state"] == "succeeded"
+    address = f"/api/v1/repositories/{Repository.objects.get().pk}/"
+    assert api.patch(address, {"url": charts.url, "mirror": ""}).json()["signed_in"]
+    source = source_of(fetching.fetch(Package.objects.get(), "1.0.0"))
+    assert (source.url, source.has_query, source.needs_login) == (charts.url, True, False)
+    assert "hush" not in str([list(model.objects.values()) for model in (Repository, Operation, AuditEntry)])
+    assert not api.patch(address, {"mirror": registry.url}).json()["signed_in"]
+
+
 def test_removing_a_repository_removes_its_packages(api, charts):
     charts.publish(at("1.0.0"))
     add(api, name="charts", url=charts.url)
@@ -197,7 +211,7 @@ def test_a_different_repository_of_the_same_name_does_not_upgrade_packages_of_th
     [
         ({"url": "ftp://example.org"}, "url"),
         ({"url": "https://me:hush@example.org"}, "url"),
-        ({"url": "https://example.org/charts?token=1"}, "url"),
+        ({"url": "oci://example.org/charts/web:1.0.0"}, "url"),
         ({"url": "http://metadata.google.internal/"}, "url"),
         ({"ca": "no certificate"}, "ca"),
         ({"verification_key": "no key"}, "verification_key"),

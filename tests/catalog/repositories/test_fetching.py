@@ -84,10 +84,10 @@ def test_an_installed_package_gets_its_upgrade_fetched_and_outlives_its_reposito
     assert Package.objects.get(name="web").pk == package.pk
 
 
-def test_a_path_relative_to_a_signed_address_keeps_its_signature(charts, repository):
+def test_an_archive_that_is_only_beside_a_redirected_index_is_found_there(charts, repository):
     charts.publish(at("1.0.0"))
     charts.files["/store/index.yaml"] = charts.files["/index.yaml"]
-    charts.files["/store/web-1.0.0.tgz"] = charts.files["/web-1.0.0.tgz"]
+    charts.files["/store/web-1.0.0.tgz"] = charts.files.pop("/web-1.0.0.tgz")
     charts.redirects["/index.yaml"] = "/store/index.yaml?signature=abc"
     refresh(repository(charts.url))
     fetching.fetch(Package.objects.get(), "1.0.0")

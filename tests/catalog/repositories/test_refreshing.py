@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import json
+from datetime import timedelta
 from importlib import import_module
 
 import pytest
@@ -252,6 +253,26 @@ def test_a_failing_repository_keeps_its_packages_and_is_refreshed_with_backoff(c
     assert Package.objects.count() == 1
 
 
+def test_a_short_retry_after_is_waited_for_and_a_long_one_postpones_the_next_refresh(charts, repository):
+    charts.publish(at("1.0.0"))
+    charts.next_answers = [
+        (429, {"Retry-After": "0"}, b""),
+        (503, {"Retry-After": "Thu, 01 Jan 2026 00:00:00 GMT"}, b""),
+    ]
+    assert refresh(row := repository(charts.url)).packages == 1
+    charts.next_answers = [(429, {"Retry-After": "21600"}, b"")]
+    with pytest.raises(RepositoryFault) as refused:
+        refresh(row)
+    row.refresh_from_db()
+    assert (refused.value.code, row.due_at - row.checked_at) == ("repository.rate_limit", timedelta(hours=6))
+
+
+def test_entries_and_packages_that_repeat_do_not_block_the_others(charts, repository):
+    entry = "  - version: 1.0.0\n    urls: [a.tgz]\n"
+    charts.files["/index.yaml"] = f"entries:\n  web:\n{entry * 3}  other:\n{entry}  web:\n{entry}".encode()
+    assert refresh(repository(charts.url)).packages == 2
+
+
 def test_due_repositories_are_read_once(charts, repository):
     charts.publish(at("1.0.0"))
     row = repository(charts.url)
@@ -269,7 +290,7 @@ def test_credentials_go_to_their_own_host_only(charts, repository):
     Repository.objects.update(validators={})
     with pytest.raises(RepositoryFault) as refused:
         refresh(row)
-    assert refused.value.code == "repository.sign_in"
+    assert refused.value.code == "repository.sign_in" and "refers to localhost" in refused.value.detail
     assert "authorization" in charts.requests[-2].headers
     assert "authorization" not in charts.requests[-1].headers
 

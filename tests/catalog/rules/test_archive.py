@@ -33,29 +33,33 @@ def test_a_plain_chart_is_read():
     [
         (entry("web/../../etc/passwd", b"x"), "archive.path"),
         (entry("/etc/passwd", b"x"), "archive.path"),
-        (entry("web/./x", b"x"), "archive.path"),
         (entry("web//x", b"x"), "archive.path"),
         (entry("other/x", b"x"), "archive.path"),
         (entry("x", b"x"), "archive.path"),
-        (entry("web/a\\b", b"x"), "archive.path"),
+        (entry("web\\..\\b", b"x"), "archive.path"),
         (entry("web/a\nb", b"x"), "archive.path"),
-        (entry("web/" + "x" * 300, b"x"), "archive.path"),
+        (entry("web/" + "x" * 1100, b"x"), "archive.path"),
         (entry("web/link", type=tarfile.SYMTYPE, linkname="/etc/passwd"), "archive.link"),
         (entry("web/link", type=tarfile.LNKTYPE, linkname="web/Chart.yaml"), "archive.link"),
         (entry("web/pipe", type=tarfile.FIFOTYPE), "archive.link"),
         (entry("web/device", type=tarfile.CHRTYPE), "archive.link"),
         (entry("web/run", b"x", mode=0o4755), "archive.mode"),
         (entry("web/Chart.yaml", b"x"), "archive.duplicate"),
-        (entry("web/chart.YAML", b"x"), "archive.duplicate"),
         (entry("web/big", random.Random(1).randbytes(5 * 1024 * 1024 + 1)), "archive.file_too_large"),
         (entry("web/x", b"x", pax_headers={"GNU.sparse.major": "1"}), "archive.header"),
-        (entry("web/x", b"x", pax_headers={"SCHILY.xattr.user.a": "b"}), "archive.header"),
     ],
 )
 def test_an_entry_that_is_not_a_regular_file_inside_the_chart_is_refused(extra, code):
     with pytest.raises(ArchiveRefused) as refused:
         scan(tar([GOOD, extra]))
     assert refused.value.code == code
+
+
+def test_a_global_header_that_renames_files_is_refused():
+    header = tarfile.TarInfo.create_pax_global_header({"path": "web/Chart.yaml"})
+    with pytest.raises(ArchiveRefused) as refused:
+        scan(gzip.compress(header + gzip.decompress(tar([entry("web/other", CHART.encode())]))))
+    assert refused.value.code == "archive.header"
 
 
 def test_bombs_are_refused():

@@ -15,7 +15,7 @@ import yaml
 from jsonschema import Draft202012Validator
 
 from anywhere.lib.helm_yaml import load_values
-from catalog.rules.chart_source import ChartSource, registry_of
+from catalog.rules.chart_source import ChartSource, split_reference
 from services.exports.rules.description import (
     Ignored,
     LeftOut,
@@ -91,6 +91,23 @@ def test_flux_takes_the_release_over_under_its_names():
     assert spec["values"] == ODD
     assert objects(export(release(source=REGISTRY), "flux").text)[0]["spec"]["type"] == "oci"
     assert objects(export(release(source=PRIVATE), "flux").text)[0]["spec"]["secretRef"] == {"name": "acme-login"}
+
+
+def test_a_registry_without_tls_is_reached_by_each_tool():
+    plain = release(source=REGISTRY._replace(plain_http=True, needs_login=True))
+    assert ["--plain-http" in command.text for command in export(plain, "helm").commands] == [True, True]
+    assert objects(export(plain, "flux").text)[0]["spec"]["insecure"] is True
+    assert "--enable-oci --insecure-oci-force-http" in commands(export(plain, "argocd"))
+    assert "no TLS" in export(plain, "terraform").notes[0]
+
+
+@pytest.mark.parametrize("source", [PUBLIC, REGISTRY])
+@pytest.mark.parametrize("tool", TOOLS)
+def test_each_tool_is_given_the_certificate_authority(tool, source):
+    made = export(release(source=source._replace(has_own_ca=True, has_query=True)), tool)
+    assert "CA_FILE" in made.text + commands(made)
+    assert "secret query" in made.notes[0] and "CA_FILE" in made.notes[1]
+    assert tool != "flux" or objects(made.text)[0]["spec"]["certSecretRef"] == {"name": "acme-ca"}
 
 
 def test_argo_cd_keeps_what_depends_on_secrets():
@@ -189,4 +206,4 @@ def test_differences_are_named_as_the_cluster_has_them():
 
 
 def test_the_address_of_a_registry_ends_before_the_chart():
-    assert registry_of("oci://host:5000/a/web:1.0.0@sha256:ab", "web") == "oci://host:5000/a"
+    assert split_reference("oci://host:5000/a/web:1.0.0@sha256:ab") == ("oci://host:5000/a", "web")

@@ -15,6 +15,10 @@ const categories: NonNullable<Corrections['category']>[] = [
   'storage',
   'observability',
   'web',
+  'networking',
+  'security',
+  'developer-tools',
+  'cluster-tools',
   'other',
 ]
 

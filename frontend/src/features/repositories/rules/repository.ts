@@ -45,7 +45,7 @@ export const formOf = (row: Repository): RepositoryForm => ({
 
 /** A name derived from the URL: the main label of its host, or the last segment of a registry path. */
 export function nameOf(url: string): string {
-  const [, host = '', path = ''] = /^[a-z]+:\/\/([^/]+)\/?(.*?)\/*$/.exec(url.trim()) ?? []
+  const [, host = '', path = ''] = /^[a-z]+:\/\/([^/]+)\/?(.*?)\/*$/.exec(url.trim().replace(/[?#].*/, '')) ?? []
   const labels = host.replace(/:\d+$/, '').split('.')
   const generic = /^(www|charts?|helm|hub|registry|registry-1|releases|github|io|com|org|net|localhost|\d+)$/
   const word = url.startsWith('oci:')
