@@ -10,7 +10,7 @@ SETTINGS := DATABASE_URL=$${DATABASE_URL:-postgresql://anywhere@127.0.0.1/anywhe
 	ANYWHERE_SECRET_KEY=$${ANYWHERE_SECRET_KEY:-only-to-read-the-code}
 
 .DEFAULT_GOAL := help
-.PHONY: help run test long-test slice-test unit cluster-test faults-test charts-test package-test portal-test tools lint types bench schema lock image
+.PHONY: help run test long-test slice-test unit cluster-test faults-test charts-test package-test portal-test tools lint types bench schema lock image check-images
 
 help: ## List the targets
 	@grep -hE '^[a-z-]+:.*## ' $(MAKEFILE_LIST) | awk -F ':.*## ' '{printf "  make %-14s %s\n", $$1, $$2}'
@@ -77,3 +77,6 @@ lock: ## Pin the Python packages again (needs uv)
 
 image: ## Build the container image with buildah
 	scripts/build-image
+
+check-images: tools ## Ask the public registries, or the mirror REGISTRY, for every image; prints the digests to pin
+	@$(PY) -m scripts.images check $(if $(REGISTRY),--registry $(REGISTRY))

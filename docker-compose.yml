@@ -1,13 +1,13 @@
 # Anywhere with containers, for trying it out or running it on one machine:
-#   ANYWHERE_ADMIN_PASSWORD=… docker compose up --build
+#   ANYWHERE_ADMIN_PASSWORD=… docker compose up --build    the password is needed at the first start only
 #   ANYWHERE_PRACTICE=0 docker compose up --build    without the practice cluster
 #   ANYWHERE_GATE_HOST=0.0.0.0 ANYWHERE_GATE_URL=http://THIS-MACHINE:8002 docker compose up    for agents of clusters elsewhere
 #   docker compose --profile cluster up          with a k3s beside it; its kubeconfig: docker compose cp k3s:/output/kubeconfig.yaml .
 name: anywhere
 
 x-portal: &portal
-  image: ${ANYWHERE_IMAGE:-anywhere/anywhere:0.1.0}
-  build: {context: ., args: {ANYWHERE_PRACTICE: "${ANYWHERE_PRACTICE:-1}"}}
+  image: ${ANYWHERE_IMAGE:-localhost/anywhere:compose}
+  pull_policy: never  # `prepare` builds it, once for all
   restart: unless-stopped
   init: true
   read_only: true
@@ -57,12 +57,13 @@ services:
   # Makes the keys once, brings the database up to date, makes the first administrator, publishes the packages; then ends.
   prepare:
     <<: *portal
+    build: {context: ., args: {ANYWHERE_PRACTICE: "${ANYWHERE_PRACTICE:-1}"}}
     command: [prepare, --keys]
     restart: "no"
     environment:
       <<: *environment
       ANYWHERE_ADMIN_EMAIL: ${ANYWHERE_ADMIN_EMAIL:-admin@anywhere.local}
-      ANYWHERE_ADMIN_PASSWORD: ${ANYWHERE_ADMIN_PASSWORD:?give the first administrator a password of 10 characters or more}
+      ANYWHERE_ADMIN_PASSWORD: ${ANYWHERE_ADMIN_PASSWORD:-}
     depends_on:
       postgres: {condition: service_healthy}
       valkey: {condition: service_healthy}

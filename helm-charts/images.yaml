@@ -4,9 +4,10 @@
 #   published       where the image's own project lists or pushes it
 #   dockerfile      how it is built there: what a chart may rely on, and what the stand-in of the tests follows
 #   architectures   of amd64 and arm64
-#   user            the ID of the user that it is meant to run as
+#   user            the ID of the user that it is meant to run as, unless any will do
 images:
-  - image: docker.io/library/postgres
+  - &postgres
+    image: docker.io/library/postgres
     tags: ["18.6", "17.12"]
     used_by: [postgresql]
     published: https://github.com/docker-library/official-images/blob/master/library/postgres
@@ -14,7 +15,8 @@ images:
     architectures: [amd64, arm64]
     user: 999
     license: PostgreSQL
-  - image: docker.io/valkey/valkey
+  - &valkey
+    image: docker.io/valkey/valkey
     tags: ["9.1.2", "8.1.11"]
     used_by: [valkey]
     published: https://github.com/valkey-io/valkey-container/blob/mainline/versions.json
@@ -126,3 +128,19 @@ images:
     architectures: [amd64, arm64]
     user: 59000
     license: MIT
+  - image: docker.io/library/python
+    tags: ["3.13-slim"]
+    used_by: [agent, Dockerfile]
+    published: https://github.com/docker-library/official-images/blob/master/library/python
+    dockerfile: https://github.com/docker-library/python/blob/master/Dockerfile-linux.template
+    architectures: [amd64, arm64]
+    license: PSF-2.0
+  - {<<: *postgres, tags: ["18"], used_by: [docker-compose.yml]}
+  - {<<: *valkey, tags: ["9.1"], used_by: [docker-compose.yml]}
+  - image: docker.io/rancher/k3s
+    tags: ["v1.36.3-k3s1"]
+    used_by: [docker-compose.yml]
+    published: https://github.com/k3s-io/k3s/releases
+    dockerfile: https://github.com/k3s-io/k3s/blob/main/package/Dockerfile
+    architectures: [amd64, arm64]
+    license: Apache-2.0

@@ -1,6 +1,7 @@
 # The URL that users open in their browser. Required.
 publicUrl: ""
 
+# Required: no image is published, and the chart refuses this name on Docker Hub. Build one and push it to your own registry.
 image:
   registry: docker.io
   repository: anywhere/anywhere

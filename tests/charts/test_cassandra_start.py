@@ -35,7 +35,8 @@ def start(tmp_path: Path) -> Callable[..., dict[str, str]]:
         text = script if joined or is_alone else script.replace("[ -e $data/joined ] || enter", ":")
         environment = {
             "PATH": f"{tmp_path}:/usr/bin:/bin", "HOSTNAME": f"rows-{ordinal}", "DOMAIN": "rows-headless",
-            "RACKS": str(racks), "ZONE": zone, "DATACENTER": "here", "POD_IP": "192.0.2.9", "CPUS": "3", "MEBIBYTES": "2048",
+            "RACKS": str(racks), "ZONE": zone, "DATACENTER": "here", "POD_IP": "192.0.2.9",
+            "CPUS": "3", "MEBIBYTES": "2048",
             "CASSANDRA_CONF": f"{tmp_path}/conf", "CASSANDRA_LOG_DIR": f"{tmp_path}/logs",
         }  # fmt: skip
         answer = subprocess.run(

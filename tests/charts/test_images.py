@@ -1,47 +1,80 @@
-"""The list of images can be compared with what the registries have."""
+"""The list of images is complete and has its sources, and `make check-images` compares it with a registry."""
 
-import importlib.util
+import hashlib
 import json
-import sys
-import threading
-from collections.abc import Iterator
-from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
-from types import ModuleType
+import re
+import socket
+from collections.abc import Callable, Iterator
+from http.server import BaseHTTPRequestHandler
+from pathlib import Path
+from urllib.parse import parse_qs, urlsplit
 
-import httpx2 as httpx
 import pytest
+import yaml
+from django.conf import settings
 
-from tests.charts.chart import REPOSITORY
+from scripts import images
+from tests.charts.chart import REPOSITORY, ROOT
+from tests.support.compose import compose_services
+from tests.support.http_server import listening
+
+ENTRIES = yaml.safe_load(images.LIST.read_text())["images"]
+INDEX, MANIFEST = (f"application/vnd.oci.image.{kind}.v1+json" for kind in ("index", "manifest"))
+STORED: dict[str, dict] = {}
+Run = Callable[..., tuple[int, list[str]]]
 
 
-@pytest.fixture(scope="module")
-def images() -> ModuleType:
-    """Return the script, imported as a module."""
-    spec = importlib.util.spec_from_file_location("images", REPOSITORY / "scripts/images.py")
-    module = sys.modules["images"] = importlib.util.module_from_spec(spec)
-    spec.loader.exec_module(module)
-    return module
+def stored(document: dict) -> str:
+    """Put a document into the registry and return its digest."""
+    digest = f"sha256:{hashlib.sha256(json.dumps(document).encode()).hexdigest()}"
+    STORED[digest] = document
+    return digest
+
+
+def built(architecture: str, user: str) -> str:
+    """Return the digest of an image for one architecture."""
+    config = stored({"architecture": architecture, "os": "linux", "config": {"User": user}})
+    return stored({"mediaType": MANIFEST, "config": {"digest": config}})
+
+
+def index(user: str, *architectures: str) -> str:
+    """Return the digest of an image for several architectures, with the attestation that BuildKit adds."""
+    attestation = {"digest": built("unknown", ""), "platform": {"os": "unknown", "architecture": "unknown"}}
+    variants = [{"digest": built(one, user), "platform": {"os": "linux", "architecture": one}} for one in architectures]
+    return stored({"mediaType": INDEX, "manifests": [attestation, *variants]})
+
+
+TAGS = {
+    "18.6": index("999:999", "arm64", "amd64"),
+    "18.10-alpine": index("70", "amd64", "arm64"),
+    "18.10": built("amd64", ""),
+    "19.1": index("postgres", "amd64", "arm64"),
+}
 
 
 class Registry(BaseHTTPRequestHandler):
-    """A registry that requires a token and returns tags in two pages."""
+    """Like Docker Hub: a token for each repository, 401 for an unknown one, blobs elsewhere, tags in pages."""
 
     def do_GET(self) -> None:
-        if self.path.startswith("/token?"):
-            assert "scope=repository%3Alibrary%2Fpostgres%3Apull" in self.path
-            return self.answer(200, {"token": "anonymous"})
-        if self.headers.get("Authorization") != "Bearer anonymous":
-            realm = f'Bearer realm="http://127.0.0.1:{self.server.server_address[1]}/token",service="here"'
-            return self.answer(401, {}, {"WWW-Authenticate": realm})
-        if self.path.startswith("/v2/library/postgres/tags/list") and "last" not in self.path:
-            more = {"Link": '</v2/library/postgres/tags/list?last=18.6>; rel="next"'}
-            return self.answer(200, {"tags": ["18.6", "18", "latest", "18.10-alpine"]}, more)
-        if self.path.startswith("/v2/library/postgres/tags/list"):
-            return self.answer(200, {"tags": ["18.10", "19.1", "9.6"]})
-        if self.path == "/v2/library/postgres/manifests/18.6":
-            assert "application/vnd.oci.image.index.v1+json" in self.headers["Accept"]
-            return self.answer(200, {}, {"Docker-Content-Digest": "sha256:abc"})
-        return self.answer(404, {})
+        address = urlsplit(self.path)
+        query, last = parse_qs(address.query), address.path.rpartition("/")[2]
+        if address.path == "/token":
+            self.answer(200, {"token": f"{query['service'][0]} {query['scope'][0]}"})
+        elif address.path.startswith("/storage/"):
+            self.answer(200, STORED[last])
+        elif self.headers.get("Authorization") != "Bearer here repository:library/postgres:pull":
+            self.answer(
+                401, {}, {"WWW-Authenticate": f'Bearer realm="http://{self.headers["Host"]}/token",service="here"'}
+            )
+        elif "/blobs/" in address.path:
+            self.answer(307, {}, {"Location": f"/storage/{last}"})
+        elif last == "list" and "last" not in query:
+            self.answer(200, {"tags": [*TAGS][:2]}, {"Link": f'<{address.path}?last=18.10-alpine>; rel="next"'})
+        elif last == "list":
+            self.answer(200, {"tags": [*TAGS][2:]})
+        else:
+            found = STORED.get(TAGS.get(last, last), {})
+            self.answer(*((200, found) if found and found["mediaType"] in self.headers["Accept"] else (404, {})))
 
     def answer(self, code: int, body: dict, headers: dict[str, str] | None = None) -> None:
         """Send a document."""
@@ -57,31 +90,90 @@ class Registry(BaseHTTPRequestHandler):
 
 
 @pytest.fixture
-def registry() -> Iterator[str]:
-    """Return the address of the registry."""
-    server = ThreadingHTTPServer(("127.0.0.1", 0), Registry)
-    threading.Thread(target=server.serve_forever, daemon=True).start()
-    yield f"http://127.0.0.1:{server.server_address[1]}"
-    server.shutdown()
+def run(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> Iterator[Run]:
+    """Return a function that runs a command for one image of the registry, and returns its status and lines."""
+
+    def command(name: str, *tags: str, image: str = "docker.io/library/postgres") -> tuple[int, list[str]]:
+        entry = {"image": image, "tags": tags, "architectures": ["amd64", "arm64"], "user": 999}
+        (tmp_path / "images.yaml").write_text(json.dumps({"images": [entry]}))
+        status = images.main([name, "--registry", address], tmp_path / "images.yaml")
+        return status, capsys.readouterr().out.splitlines()
+
+    with listening(Registry) as address:
+        yield command
 
 
-def test_newer_tags_have_the_same_shape(images: ModuleType) -> None:
+def test_a_check_prints_the_digest_of_the_index_the_architectures_and_the_user(run: Run) -> None:
+    assert run("check", "18.6", "19.1") == (0, [
+        f"✓ docker.io/library/postgres:18.6@{TAGS['18.6']} amd64,arm64; user 999:999",
+        f"✓ docker.io/library/postgres:19.1@{TAGS['19.1']} amd64,arm64; user postgres",
+    ])  # fmt: skip
+
+
+@pytest.mark.parametrize(
+    ("image", "tag", "fault"),
+    [
+        ("docker.io/library/postgres", "18.7", "18.7 is not published"),
+        ("docker.io/prom/jmx-exporter", "1.5.0", "1.5.0 is not published"),
+        ("docker.io/library/postgres", "18.10", "amd64; user root; not built for arm64"),
+        ("docker.io/library/postgres", "18.10-alpine", "user 70; its user is not 999"),
+    ],
+)
+def test_a_check_fails_for_an_image_that_is_not_as_listed(run: Run, image: str, tag: str, fault: str) -> None:
+    status, lines = run("check", tag, "18.6", image=image)
+    assert (status, len(lines)) == (1, 2)
+    assert lines[0].startswith(f"✗ {image}:") and lines[0].endswith(fault)
+
+
+def test_a_registry_that_is_not_reached_is_reported_once_and_no_image_is_called_missing(
+    capsys: pytest.CaptureFixture[str],
+) -> None:
+    with socket.socket() as closed:
+        closed.bind(("127.0.0.1", 0))
+        address = f"http://127.0.0.1:{closed.getsockname()[1]}"
+        assert images.main(["check", "--registry", address]) == 2
+    printed = capsys.readouterr()
+    failure, advice = printed.err.splitlines()
+    assert failure.startswith(f"{address} could not be queried") and failure.endswith(f"not checked: {len(ENTRIES)}.")
+    assert "internet access" in advice and not printed.out
+
+
+def test_newer_tags_are_read_from_all_pages(run: Run) -> None:
+    assert run("newer", "18.6") == (1, ["docker.io/library/postgres:18.6 newer: 19.1, 18.10"])
+    assert run("newer", "19.1") == (0, ["docker.io/library/postgres:19.1 is the newest"])
+
+
+def test_newer_tags_have_the_same_shape() -> None:
     there = ["18.6", "18.10", "18.10-alpine", "19.1", "17.99", "latest", "18", "v18.11"]
     assert images.newer("18.6", there) == ["19.1", "18.10"]
     assert images.newer("v3.5.3", ["v3.5.3", "3.6.0", "v3.5.10"]) == ["v3.5.10"]
     assert images.newer("2026-10-05", ["2026-11-02", "2026-10-05"]) == ["2026-11-02"]
 
 
-def test_a_registry_is_queried_with_a_token_through_all_pages(images: ModuleType, registry: str) -> None:
-    with httpx.Client() as client:
-        here = images.Registry(registry, client)
-        assert here.tags("library/postgres") == ["18.6", "18", "latest", "18.10-alpine", "18.10", "19.1", "9.6"]
-        assert here.digest("library/postgres", "18.6") == "sha256:abc"
-        with pytest.raises(images.RegistryUnreachable):
-            here.digest("library/postgres", "1.0")
+def test_every_tag_is_listed_once_with_its_registry_and_its_sources() -> None:
+    names = [f"{entry['image']}:{tag}" for entry in ENTRIES for tag in entry["tags"]]
+    assert len(set(names)) == len(names)
+    for entry in ENTRIES:
+        assert "." in entry["image"].partition("/")[0] and entry["tags"] and entry["architectures"]
+        assert entry["published"].startswith("https://") and entry["dockerfile"].startswith("https://")
 
 
-def test_every_image_is_listed_once_with_its_registry(images: ModuleType) -> None:
-    found = images.listed()
-    assert len({(image.registry, image.repository) for image in found}) == len(found)
-    assert all("." in image.registry and image.tags for image in found)
+def image_values(values: object) -> Iterator[dict]:
+    """Yield the maps among these values that name an image."""
+    if isinstance(values, dict) and values.get("repository") and "tag" in values:
+        yield values
+    elif isinstance(values, dict | list):
+        for inner in values.values() if isinstance(values, dict) else values:
+            yield from image_values(inner)
+
+
+def test_every_image_that_the_project_names_is_listed() -> None:
+    listed = {f"{entry['image']}:{tag}" for entry in ENTRIES for tag in entry["tags"]}
+    named = {one["image"] for one in compose_services().values() if one.get("pull_policy") != "never"}
+    named |= {settings.AGENT_IMAGE, *re.findall(r"ARG BASE=(\S+)", (REPOSITORY / "Dockerfile").read_text())}
+    assert named <= listed
+    files = [*(one.with_name("values.yaml") for one in ROOT.glob("*/package.yaml")), *ROOT.glob("*/plans/*.yaml")]
+    for file in [*files, *ROOT.glob("stacks/*.yaml")]:
+        for image in image_values(yaml.load(file.read_text(), yaml.CSafeLoader)):
+            name = f"{image.get('registry', '')}/{image['repository']}:{image['tag']}"  # no tag: the server's version
+            assert any(one.endswith(name) if image["tag"] else one.startswith(name) for one in listed), (file, name)

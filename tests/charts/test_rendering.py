@@ -362,10 +362,9 @@ def test_a_mirror_replaces_the_registry_and_a_digest_pins_the_image(chart: Chart
 def test_images_are_in_the_list_of_images_and_never_the_latest(chart: Chart) -> None:
     listed = {f"{entry['image']}:{tag}" for entry in _images(chart) for tag in entry["tags"]}
     for name, objects in chart.rendered.items():
-        if name == "everything-values.yaml":
-            continue
         images = {c["image"].split("@")[0] for _, pod in pod_specs(objects) for c in containers(pod)}
-        assert images <= listed, images - listed
+        mirrored = {re.sub("^[^/]+", "registry.test/mirror", image) for image in listed}
+        assert images <= listed | mirrored, (name, images - listed - mirrored)
     assert not [image for image in listed if image.endswith(":latest")]
     server = _images(chart)[0]
     versions = chart.property("serverVersion")["examples"]

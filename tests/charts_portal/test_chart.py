@@ -204,7 +204,7 @@ def test_the_tunnel_port_is_open_only_to_the_release(helm: Path) -> None:
 def test_a_digest_wins_over_a_tag(helm: Path) -> None:
     digest = "sha256:" + "0" * 64
     pod = pods_of(rendered(helm, "--set", f"image.digest={digest},image.tag=x"))[0]
-    assert pod["containers"][0]["image"] == f"docker.io/anywhere/anywhere@{digest}"
+    assert pod["containers"][0]["image"] == f"registry.example.com/anywhere/anywhere@{digest}"
 
 
 @pytest.mark.parametrize("service", ["-web", "anywhere"])
@@ -229,6 +229,7 @@ def test_each_service_selects_exactly_one_process(helm: Path, service: str) -> N
         ("redis.url=", "redis: give url"),
         ("web.replicas=0", "replicas"),
         ("worker.replicas=many", "replicas"),
+        ("image.registry=docker.io", "none is published"),
         ("image.digest=sha256:1", "digest"),
         ("image.pullPolicy=Sometimes", "pullPolicy"),
         ("administrator.email=nobody", "email"),

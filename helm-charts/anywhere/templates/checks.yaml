@@ -1,3 +1,4 @@
 {{- if not .Values.publicUrl }}{{ fail "publicUrl is empty: give the address people will open, such as https://anywhere.example.com" }}{{ end }}
 {{- if not (or .Values.database.url .Values.database.existingSecret) }}{{ fail "database: give url, or existingSecret with the address of a PostgreSQL" }}{{ end }}
 {{- if not (or .Values.redis.url .Values.redis.existingSecret) }}{{ fail "redis: give url, or existingSecret with the address of a Valkey or Redis" }}{{ end }}
+{{- if and (has .Values.image.registry (list "docker.io" "index.docker.io" "registry-1.docker.io")) (eq .Values.image.repository "anywhere/anywhere") (ne .Values.image.pullPolicy "Never") }}{{ fail "image: none is published, and anywhere/anywhere on Docker Hub is not this project's. Build the Dockerfile, push it to your registry, and give image.registry and image.repository" }}{{ end }}

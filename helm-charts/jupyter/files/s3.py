@@ -34,7 +34,7 @@ def signed(verb, bucket, key="", query=None, body=b""):
     scheme, host, path = address(bucket, key)
     parameters = sorted((query or {}).items())
     canonical_query = "&".join("=".join(urllib.parse.quote(word, safe="-_.~") for word in pair) for pair in parameters)
-    now = datetime.now(timezone.utc).strftime("%Y%m%dT%H%M%SZ")  # noqa: UP017  (Python 3.10 has no UTC)
+    now = datetime.now(timezone.utc).strftime("%Y%m%dT%H%M%SZ")
     content, region = hashlib.sha256(body).hexdigest(), known("region", "us-east-1")
     scope = f"{now[:8]}/{region}/s3/aws4_request"
     headers = {"host": host, "x-amz-content-sha256": content, "x-amz-date": now}

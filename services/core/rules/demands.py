@@ -7,8 +7,9 @@ from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, field
 from typing import Any, NamedTuple
 
+from anywhere.clusters.rules.inventory import ARCHITECTURE_LABEL
 from anywhere.kubernetes import kinds
-from anywhere.kubernetes.objects import is_hook
+from anywhere.kubernetes.objects import is_hook, mappings_at
 from anywhere.lib import pod_resources, quantities
 from catalog.rules.requests import autoscaler_minimums, minimum_replicas
 
@@ -28,6 +29,7 @@ class PodDemand:
     cpu: float
     memory: float
     gpu: float
+    architectures: frozenset[str] | None = None  # None: any
 
 
 @dataclass
@@ -131,7 +133,28 @@ def from_objects(objects: Sequence[Object]) -> Demands:
 def _pod(obj: Object, spec: Mapping[str, Any], count: int) -> PodDemand:
     requested = pod_resources.requests(spec)
     cpu, memory = (float(requested.get(name, 0)) for name in ("cpu", "memory"))
-    return PodDemand(obj["kind"], name_of(obj), count, cpu, memory, pod_resources.gpus(requested))
+    return PodDemand(obj["kind"], name_of(obj), count, cpu, memory, pod_resources.gpus(requested), _architectures(spec))
+
+
+def _architectures(spec: Mapping[str, Any]) -> frozenset[str] | None:
+    """Return the architectures that a pod's node selector and required node affinity leave; None if they name none."""
+    selector = spec.get("nodeSelector")
+    selected = selector.get(ARCHITECTURE_LABEL) if isinstance(selector, Mapping) else None
+    limits = [frozenset([str(selected)])] if selected else []
+    required = ("affinity", "nodeAffinity", "requiredDuringSchedulingIgnoredDuringExecution", "nodeSelectorTerms")
+    terms = [
+        [
+            str(value)
+            for one in mappings_at(term, "matchExpressions")
+            if (one.get("key"), one.get("operator")) == (ARCHITECTURE_LABEL, "In")
+            and isinstance(one.get("values"), list)
+            for value in one["values"]
+        ]
+        for term in mappings_at(spec, *required)
+    ]
+    if terms and all(terms):  # a node may match any one term
+        limits.append(frozenset(value for term in terms for value in term))
+    return frozenset.intersection(*limits) if limits else None
 
 
 def _others(obj: Object, demands: Demands) -> None:

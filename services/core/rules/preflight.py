@@ -19,7 +19,7 @@ BY_INVENTORY = frozenset(
     f"preflight.{name}"
     for name in (
         "version", "storage_class_missing", "no_default_storage_class", "no_storage", "ingress_class_missing",
-        "no_ingress", "no_room", "pod_too_large",
+        "no_ingress", "no_room", "pod_too_large", "architecture",
     )
 )  # fmt: skip
 
@@ -77,6 +77,7 @@ def assess(
         return found
     needs = demands.from_objects(objects)
     found += _version(facts, requires)
+    found += _architectures(needs, facts.inventory)
     found += _storage(needs, facts) + network_findings(needs, facts.inventory)
     if not upgrade:
         found += _capacity(needs, facts)
@@ -168,6 +169,17 @@ def _version(facts: Facts, requires: Mapping[str, Any]) -> list[Finding]:
     if wanted.startswith(">=") and len(minimum) == 2 and len(have) == 2 and have < minimum:
         return [preflight_findings.old_kubernetes(".".join(seen[:2]), ".".join(map(str, minimum)))]
     return []
+
+
+def _architectures(needs: demands.Demands, inventory: Mapping[str, Any]) -> list[Finding]:
+    present = {str(node.get("architecture") or "") for node in inventory.get("nodes") or []}
+    if not present or "" in present:
+        return []
+    return [
+        preflight_findings.architecture_missing(pod.name, sorted(pod.architectures), sorted(present))
+        for pod in needs.pods
+        if pod.count and pod.architectures and not pod.architectures & present
+    ][:1]
 
 
 def _storage(needs: demands.Demands, facts: Facts) -> list[Finding]:

@@ -283,6 +283,15 @@ def pod_too_large(pod: str, shortages: Sequence[str]) -> Finding:
     )  # fmt: skip
 
 
+def architecture_missing(pod: str, wanted: Iterable[str], present: Iterable[str]) -> Finding:
+    """Return the finding of a pod that runs on none of the cluster's processors."""
+    return Finding(
+        "error", "preflight.architecture", f"{pod} runs on {' or '.join(wanted)} only",
+        f"The nodes of this cluster are {' and '.join(present)}.",
+        "Add such a node, choose another cluster, or name an image that is built for these nodes.",
+    )  # fmt: skip
+
+
 def quota_exceeded(detail: str) -> Finding:
     """Return the finding of a quota with too little left."""
     return Finding("error", "preflight.quota", "The namespace's quota is too small", detail, _SMALLER, "namespace")

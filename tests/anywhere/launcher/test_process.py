@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from pathlib import Path
 from typing import Any
 
@@ -81,6 +82,16 @@ def test_compose_gives_the_proxy_to_each_of_our_processes() -> None:
     for name in OURS:
         given = [services[name]["environment"][key] for key in ("HTTPS_PROXY", "HTTP_PROXY", "NO_PROXY")]
         assert given == ["http://a:3128", "http://b:3128", ".corp"]
+
+
+def test_compose_builds_the_image_once_and_never_pulls_it() -> None:
+    ours = [compose_services()[name] for name in OURS]
+    assert {(one["image"], one["pull_policy"]) for one in ours} == {("localhost/anywhere:compose", "never")}
+    assert [name for name, one in OURS.items() if "build" in one] == ["prepare"]
+
+
+def test_no_command_of_compose_requires_a_variable() -> None:
+    assert not re.search(r"\$\{\w+:?\?", (ROOT / "docker-compose.yml").read_text())
 
 
 def test_compose_gives_our_processes_no_privileges() -> None:

@@ -9,6 +9,7 @@ from kubernetes import client
 from pyspark.sql import Row
 from pyspark.sql.connect.session import SparkSession
 
+from tests.cluster.charts import maven
 from tests.cluster.charts.release import SLOW, Release, eventually
 
 # The smallest sizes that work: one worker with one core.
@@ -55,22 +56,7 @@ http.server.ThreadingHTTPServer(("", 8000), Jars).serve_forever()
 
 def serve_jars(api: client.CoreV1Api, namespace: str) -> str:
     """Start a Maven repository with the jars of the connectors image and return its address."""
-    safe = {"allowPrivilegeEscalation": False, "capabilities": {"drop": ["ALL"]}}
-    container = {
-        "name": "mirror", "image": "docker.io/apache/spark:4.1.4-connectors", "command": ["python3", "-c", MIRROR],
-        "securityContext": safe, "resources": {"requests": {"cpu": "50m", "memory": "64Mi"}},
-    }  # fmt: skip
-    pod = {
-        "metadata": {"name": "maven", "labels": {"app": "maven"}},
-        "spec": {
-            "containers": [container], "automountServiceAccountToken": False,
-            "securityContext": {"runAsNonRoot": True, "runAsUser": 185, "seccompProfile": {"type": "RuntimeDefault"}},
-        },
-    }  # fmt: skip
-    api.create_namespaced_pod(namespace, pod)
-    service = {"metadata": {"name": "maven"}, "spec": {"selector": {"app": "maven"}, "ports": [{"port": 8000}]}}
-    api.create_namespaced_service(namespace, service)
-    return f"http://maven.{namespace}.svc.cluster.local:8000/maven2"
+    return maven.serve(api, namespace, "docker.io/apache/spark:4.1.4-connectors", ["python3", "-c", MIRROR])
 
 
 def uri(release: Release, token: str | None = None) -> str:

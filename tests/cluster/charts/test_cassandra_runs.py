@@ -8,6 +8,7 @@ import pytest
 from cassandra import Unauthorized
 from cassandra.cluster import NoHostAvailable
 
+from tests.cluster.charts import maven
 from tests.cluster.charts.cassandra_client import CHEAP, connected
 from tests.cluster.charts.release import Release
 
@@ -121,9 +122,8 @@ def test_a_reinstall_keeps_the_data_and_accepts_a_new_password(rows: Release) ->
 
 def test_metrics_exist_for_every_alert(rows: Release) -> None:
     password = rows.binding()["password"]
-    rows.bring_up(
-        {**NAMED, "auth": {"username": USER, "password": password}, "metrics": {"enabled": True}}, seconds=900
-    )
+    metrics = maven.jmx_metrics(rows.api, rows.namespace)
+    rows.bring_up({**NAMED, "auth": {"username": USER, "password": password}, **metrics}, seconds=900)
     with connected(rows) as session:
         session.execute("INSERT INTO word (id, text) VALUES (3, 'third')")
         assert len(list(session.execute("SELECT * FROM word"))) == 3

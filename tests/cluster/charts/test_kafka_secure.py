@@ -9,6 +9,7 @@ from confluent_kafka import Consumer, KafkaError, KafkaException, Producer
 from confluent_kafka.admin import AdminClient
 from kubernetes import client
 
+from tests.cluster.charts import maven
 from tests.cluster.charts.certificates import Authority
 from tests.cluster.charts.kafka_client import free_ports, login, make_topic
 from tests.cluster.charts.kafka_ledger import PARTITIONS, check, numbering, wait_until_whole
@@ -39,7 +40,7 @@ def secure(release: Callable[[str, str], Release], authority: Authority) -> Rele
         **free_ports(made),
         "auth": {"mechanism": "SCRAM-SHA-512"},
         "tls": {"enabled": True, "secret": "kafka-tls"},
-        "metrics": {"enabled": True},
+        **maven.jmx_metrics(made.api, made.namespace),
         "topics": {"declared": [{"name": name, "partitions": 1} for name in ("orders", "clicks-eu", "secrets")]},
         "users": [{"name": "shop", "topics": ["orders", "clicks*"], "may": ["read", "write"], "groups": ["shop"]}],
     }
@@ -135,6 +136,17 @@ def test_the_exporter_serves_every_required_metric(secure: Release) -> None:
     assert values["kafka_replica_manager_underreplicatedpartitions"] == 0
     assert values["kafka_broker_messagesin_total"] >= 3
     assert 'kafka_log_size_bytes{partition="0",topic="orders"}' in found
+
+
+def test_a_failed_download_of_the_exporter_costs_the_metrics_only(
+    secure: Release, release: Callable[[str, str], Release]
+) -> None:
+    repository = secure.external["metrics"]["download"]["repository"] + "/empty"
+    made = release("unmeasured", "kafka")
+    made.bring_up({"metrics": {"enabled": True, "download": {"repository": repository}}}, seconds=900)
+    log = made.api.read_namespaced_pod_log("unmeasured-0", made.namespace, container="metrics")
+    assert f"not downloaded from {repository}" in log and "404" in log
+    made.uninstall()
 
 
 def test_the_log_of_the_job_holds_no_password(secure: Release) -> None:

@@ -4,6 +4,7 @@ import base64
 import contextlib
 import io
 import json
+import re
 import secrets
 from collections.abc import Callable, Iterator
 from pathlib import Path
@@ -35,9 +36,14 @@ seq 0 {RECORDS - 1} | /opt/kafka/bin/kafka-console-producer.sh --bootstrap-serve
   --command-config /tmp/client.properties --command-property acks=all --topic events
 """
 CELL = (
-    "import os; from pyspark.sql import SparkSession; spark = SparkSession.builder.getOrCreate(); "
+    "import os, pyspark; from pyspark.sql import SparkSession; spark = SparkSession.builder.getOrCreate(); "
     "place = f\"s3a://{os.environ['S3_BUCKET']}/made\"; spark.range(100).write.mode('overwrite').parquet(place); "
     "print('SUM', spark.read.parquet(place).selectExpr('sum(id)').first()[0])"
+)
+FUNCTIONS_CELL = (
+    "from pyspark.sql import functions as f; twice = f.udf(lambda n: 2 * n, 'long'); "
+    "thrice = f.pandas_udf(lambda column: 3 * column, 'long'); "
+    "print('FUNCTIONS', *spark.range(100).select(f.sum(twice('id')), f.sum(thrice('id'))).first())"
 )
 
 
@@ -158,7 +164,20 @@ def pages() -> Iterator[Callable[[str, str], Page]]:
         yield to
 
 
-def test_a_cell_of_the_notebook_stack_uses_spark_and_the_object_store(
+def run_cell(page: Page, code: str) -> str:
+    """Run code in the last cell of the open notebook; return its output, or its traceback."""
+    cells = page.locator(".jp-Notebook .jp-Cell")
+    cell = cells.nth(cells.count() - 1)
+    cell.locator(".cm-content").click()
+    page.keyboard.insert_text(code)
+    page.keyboard.press("Shift+Enter")
+    cell.locator(".jp-InputPrompt", has_text=re.compile(r"\d")).wait_for()
+    output = cell.locator(".jp-OutputArea")
+    output.locator(".jp-OutputArea-output").first.wait_for()
+    return output.inner_text()
+
+
+def test_cells_of_the_notebook_stack_use_spark_the_object_store_and_python_functions(
     aw: CommandLine,
     kubectl: Kubectl,
     name: str,
@@ -177,10 +196,7 @@ def test_a_cell_of_the_notebook_stack_uses_spark_and_the_object_store(
     page.locator("#login_submit").click()
     page.locator(".jp-LauncherCard[data-category='Notebook']").first.click()
     page.locator(".jp-Notebook-ExecutionIndicator[data-status='idle']").first.wait_for()
-    page.locator(".jp-Notebook .jp-Cell .cm-content").first.click()
-    page.keyboard.insert_text(CELL)
-    page.keyboard.press("Shift+Enter")
-    page.locator(".jp-OutputArea-output", has_text="SUM 4950").wait_for()
-    assert images_of_spark(kubectl, name) == {OFFICIAL}
+    assert "SUM 4950" in run_cell(page, CELL)
+    assert "FUNCTIONS 9900 14850" in run_cell(page, FUNCTIONS_CELL)
     aw.run("stacks", "uninstall", name, "--delete-data", "--confirm", name, "--wait", seconds=700)
     assert kubectl("-n", name, "get", "pvc", "-o", "name") == ""

@@ -9,13 +9,15 @@ import shlex
 import subprocess
 from collections.abc import Callable, Iterator, Mapping
 from concurrent.futures import Future, ThreadPoolExecutor
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from typing import Any
 
 import pytest
 import yaml
+from kubernetes import client, config
 
 from tests.charts.chart import ROOT, find_helm
+from tests.cluster.charts import maven
 from tests.cluster.path.told import Told, install_monitoring, telling_portal
 from tests.support.waiting import wait_for
 
@@ -174,9 +176,13 @@ def _run(told: Told, kubectl: Callable[..., str], fault: Fault) -> None:
     """Install the package in its own namespace, then break and repair it."""
     name = f"{os.environ.get('ANYWHERE_CLUSTER_PREFIX', 't')}-{secrets.token_hex(3)}"
     try:
+        if fault.package in ("kafka", "cassandra"):
+            kubectl("create", "namespace", f"{name}-maven")
+            metrics = maven.jmx_metrics(client.CoreV1Api(config.new_client_from_config()), f"{name}-maven")
+            fault = replace(fault, values={**fault.values, **metrics})
         _tell(told, kubectl, fault, name)
     finally:
-        kubectl("delete", "namespace", name, "--wait=false", "--ignore-not-found", check=False)
+        kubectl("delete", "namespace", name, f"{name}-maven", "--wait=false", "--ignore-not-found", check=False)
 
 
 def _tell(told: Told, kubectl: Callable[..., str], fault: Fault, name: str) -> None:

@@ -33,7 +33,7 @@ def compose(image: str) -> dict[str, dict[str, Any]]:
     described = compose_services(ANYWHERE_ADMIN_PASSWORD=PASSWORD)
     services = {name: one for name, one in described.items() if "profiles" not in one}
     for name, one in services.items():
-        one["image"] = SERVERS.get(name, f"docker.io/anywhere/anywhere:{image}")
+        one["image"] = SERVERS.get(name, f"registry.test/anywhere/anywhere:{image}")
     return services
 
 

@@ -83,6 +83,7 @@ def portal(place: Place) -> Place:
         place.install(name, place.charts / chart, "-f", str(place.charts / chart / "plans" / "small.yaml"))
     settings = {
         "publicUrl": f"http://{HOST}",
+        "image.registry": "registry.test",
         "image.tag": place.tag,
         "database.existingSecret": "portal-db-binding",
         "redis.existingSecret": "portal-broker-binding",

@@ -13,6 +13,7 @@ from anywhere.lib.quantities import number
 Object = Mapping[str, Any]
 GATEWAY_API = kinds.named("HTTPRoute").api_version
 ROLE_LABEL = "node-role.kubernetes.io/"
+ARCHITECTURE_LABEL = "kubernetes.io/arch"
 ZONE_LABELS = ("topology.kubernetes.io/zone", "failure-domain.beta.kubernetes.io/zone")
 DEFAULT_CLASS = ("storageclass.kubernetes.io/is-default-class", "storageclass.beta.kubernetes.io/is-default-class")
 DEFAULT_INGRESS = "ingressclass.kubernetes.io/is-default-class"
@@ -57,6 +58,7 @@ def nodes(raw_nodes: Sequence[Object], raw_pods: Iterable[Object] | None) -> lis
         {
             "name": name_of(node),
             "zone": next((labels(node)[key] for key in ZONE_LABELS if key in labels(node)), ""),
+            "architecture": labels(node).get(ARCHITECTURE_LABEL, ""),
             "ready": is_condition_true(node, "Ready"),
             "roles": sorted(key.removeprefix(ROLE_LABEL) for key in labels(node) if key.startswith(ROLE_LABEL)),
             "unschedulable": repels_pods(node),

@@ -12,6 +12,7 @@ from django.core.management import call_command
 from django.core.management.base import BaseCommand, CommandError
 
 from anywhere.accounts.actions import ensure_first_administrator
+from anywhere.accounts.models import User
 from anywhere.clusters.models import Credential
 from anywhere.lib import env
 from anywhere.lib.encryption import CannotDecrypt
@@ -53,17 +54,20 @@ class Command(BaseCommand):
         )
 
     def handle(self, *args: Any, **options: Any) -> None:
-        """Prepare the portal; CommandError when no password is given."""
+        """Prepare the portal; CommandError when the first administrator is needed and no password is given."""
         charts = Path(options["charts"])
         if options["only_charts"]:
             self._publish(charts)
             return
         email = env.text("ANYWHERE_ADMIN_EMAIL", "admin@anywhere.local")
         password = env.text("ANYWHERE_ADMIN_PASSWORD", "")
-        if not password:
-            raise CommandError("ANYWHERE_ADMIN_PASSWORD (or ANYWHERE_ADMIN_PASSWORD_FILE) is not set.")
         if options["migrate"]:
             call_command("migrate", interactive=False, verbosity=1, stdout=self.stderr)
+        if not password and not User.objects.filter(is_staff=True).exists():
+            raise CommandError(
+                "There is no administrator yet. Set ANYWHERE_ADMIN_PASSWORD (or ANYWHERE_ADMIN_PASSWORD_FILE) to "
+                "their password, of 10 characters or more."
+            )
         if not env.flag("ANYWHERE_ACCEPT_LOST_KEYS"):
             check_keys()
         stored_secrets.hide_named_values()

@@ -58,6 +58,30 @@ def test_a_workload_with_enough_capacity_has_no_findings():
     assert (found, verdict(found)) == ([], "fits")
 
 
+def affinity(*terms: list[str] | None) -> dict[str, Any]:
+    other = {"key": "disk", "operator": "Exists"}
+    rules = [{"key": "kubernetes.io/arch", "operator": "In", "values": term} if term else other for term in terms]
+    required = {"nodeSelectorTerms": [{"matchExpressions": [rule]} for rule in rules]}
+    return {"affinity": {"nodeAffinity": {"requiredDuringSchedulingIgnoredDuringExecution": required}}}
+
+
+@pytest.mark.parametrize(
+    ("pod", "architectures", "expected"),
+    [
+        (affinity(["amd64"]), ["arm64"], ["preflight.architecture"]),
+        ({"nodeSelector": {"kubernetes.io/arch": "amd64"}}, ["arm64"], ["preflight.architecture"]),
+        (affinity(["amd64"]), ["arm64", "amd64"], []),
+        (affinity(["amd64"], ["arm64"]), ["arm64"], []),
+        (affinity(["amd64"], None), ["arm64"], []),
+        (affinity(["amd64"]), ["arm64", ""], []),
+        ({"nodeSelector": ["amd64"], "affinity": "amd64"}, ["arm64"], []),
+    ],
+)
+def test_a_pod_needs_a_node_of_its_architecture(pod: dict, architectures: list[str], expected: list[str]):
+    nodes = [node(architecture=architecture) for architecture in architectures]
+    assert codes([workload(pod=pod)], facts(inventory=inventory(nodes=nodes))) == expected
+
+
 def test_a_pod_larger_than_every_node_names_what_is_lacking():
     [finding] = assess([workload(memory="64Gi")], facts(), {})
     assert (finding.code, finding.level) == ("preflight.pod_too_large", "error")
