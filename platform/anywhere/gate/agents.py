@@ -8,13 +8,14 @@ import logging
 import secrets
 import time
 from collections import Counter
-from collections.abc import Awaitable, Callable
+from collections.abc import AsyncIterator, Awaitable, Callable
 from contextlib import ExitStack, suppress
 from dataclasses import dataclass, field, replace
 from functools import partial
 
 import aiohttp
 from aiohttp import web
+from redis.exceptions import RedisError
 
 from anywhere.gate.proxy_url import proxy_url
 from anywhere.gate.tunnel import HEAD, HELLO, LARGEST_MESSAGE, Stream, StreamBroken, Tunnel
@@ -32,7 +33,8 @@ VERIFY_SECONDS = 15.0  # timeout for the cluster to verify the agent's token
 PROVED_SECONDS = 3600.0  # how long a verified token keeps an agent connected; equals the token's lifetime
 MOST_WAITING = 1000  # unauthenticated agents; enough for all agents to reconnect at once
 MOST_WAITING_EACH = 4  # unauthenticated agents per cluster
-MOST_EACH = 4  # authenticated agents per cluster; a rolling update has two
+MOST_EACH = 6  # authenticated agents per cluster; a rolling update has up to four
+QUIET_SECONDS = 4.0  # an agent with open streams is pinged after such a silence, and has as long to answer
 MOST_CHECKS = 64  # concurrent token verifications
 MOST_STREAMS = 1000  # per agent
 LONGEST_REASON = 120  # the reason in a WebSocket close frame is limited to 123 bytes
@@ -81,7 +83,8 @@ class Agents:
     """This gate's tunnels by cluster, newest last: the newest gets new streams, older ones finish theirs.
 
     `look_up` returns a cluster's ExpectedAgent. `on_change` is called with the agent's digest when an agent is
-    admitted, and with "" when a cluster's last agent disconnects.
+    admitted, and with "" when a cluster's last agent disconnects. `elsewhere` returns another gate that holds an agent
+    of a cluster, or "".
     """
 
     def __init__(
@@ -89,11 +92,13 @@ class Agents:
         look_up: Callable[[str], Awaitable[ExpectedAgent | None]],
         on_change: Callable[[str, str], Awaitable[None]],
         proxy: str,
+        elsewhere: Callable[[str], Awaitable[str]],
     ) -> None:
         self.tunnels: dict[str, list[Tunnel]] = {}
         self._unverified: dict[str, Tunnel] = {}  # keyed by a random name that only the verification knows
         self._look_up = look_up
         self._on_change = on_change
+        self._elsewhere = elsewhere
         self._proxy = proxy  # the address of this process's own proxy
         self._waiting: Counter[str] = Counter()
         self._checks = asyncio.Semaphore(MOST_CHECKS)
@@ -110,7 +115,7 @@ class Agents:
             expected = await self._look_up(cluster)
             if expected is None:
                 return web.Response(status=404, text="No cluster with this ID has an agent.\n")
-            socket = web.WebSocketResponse(max_msg_size=LARGEST_MESSAGE + 1, compress=False)
+            socket = web.WebSocketResponse(max_msg_size=LARGEST_MESSAGE + 1, compress=False, autoping=False)
             await socket.prepare(request)
             await self._hold(Visit(cluster, expected, socket, waiting.close))
             return socket
@@ -127,13 +132,45 @@ class Agents:
         tunnel = Tunnel(visit.socket.send_bytes)
         admitting = asyncio.create_task(self._admit(visit, tunnel))
         try:
-            await tunnel.run(_receive(visit, tunnel))
+            await tunnel.run(_receive(visit, tunnel, self._messages(visit, tunnel)))
         except ConnectionError as error:
             logger.info("agent.lost", extra={"cluster": visit.cluster, "reason": str(error)})
         finally:
             admitting.cancel()
             await asyncio.gather(admitting, return_exceptions=True)
             await self._forget(visit.cluster, tunnel)
+
+    async def _messages(self, visit: Visit, tunnel: Tunnel) -> AsyncIterator[aiohttp.WSMessage]:
+        """Yield an agent's messages; raise StreamBroken when it stops answering and another agent can take over.
+
+        A node that loses power closes no connection. A cluster's only agent gets the tunnel's longer limit.
+        """
+        is_pinged = False
+        while True:
+            try:
+                message = await visit.socket.receive(QUIET_SECONDS)
+            except TimeoutError:
+                if is_pinged and await self._has_other(visit.cluster, tunnel):
+                    raise StreamBroken("it does not answer, and another agent takes over") from None
+                if tunnel.streams and not is_pinged:
+                    is_pinged = True
+                    with suppress(TimeoutError):  # the connection's buffer is full
+                        await asyncio.wait_for(visit.socket.ping(), QUIET_SECONDS)
+                continue
+            is_pinged = False
+            if message.type in (aiohttp.WSMsgType.CLOSE, aiohttp.WSMsgType.CLOSING, aiohttp.WSMsgType.CLOSED):
+                return
+            if message.type is aiohttp.WSMsgType.PING:  # of a load balancer
+                await visit.socket.pong(message.data)
+            elif message.type is not aiohttp.WSMsgType.PONG:
+                yield message
+
+    async def _has_other(self, cluster: str, tunnel: Tunnel) -> bool:
+        with suppress(RedisError):
+            return any(one is not tunnel for one in self.tunnels.get(cluster, [])) or bool(
+                await self._elsewhere(cluster)
+            )
+        return False
 
     async def _admit(self, visit: Visit, tunnel: Tunnel) -> None:
         """Accept the agent once it has authenticated, for as long as it can authenticate again.
@@ -230,9 +267,9 @@ class Agents:
         await asyncio.gather(*(socket.close(code=1001, message=reason.encode()) for socket in sockets))
 
 
-async def _receive(visit: Visit, tunnel: Tunnel) -> None:
+async def _receive(visit: Visit, tunnel: Tunnel, messages: AsyncIterator[aiohttp.WSMessage]) -> None:
     has_sent_hello = False
-    async for message in visit.socket:
+    async for message in messages:
         if message.type is not aiohttp.WSMsgType.BINARY:
             raise StreamBroken("the agent sends something else")
         if has_sent_hello:

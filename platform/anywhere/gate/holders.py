@@ -15,6 +15,7 @@ EVERY_SECONDS = 10.0
 GATES = "tunnels:gates"  # address of a gate's proxy → its last heartbeat, as Unix time
 HOLDERS = "tunnels:holders"  # cluster → address of the gate that holds its agent, or held it last
 LEFT = "tunnels:left"  # cluster → when its agent left
+HELD = "tunnels:held"  # followed by a gate's address: its clusters, whose other agent may be at another gate
 DIGESTS = "tunnels:digests"  # cluster → digest of the code of its agent
 
 
@@ -38,6 +39,7 @@ class Holders:
 
     def __init__(self, redis_url: str, address: str) -> None:
         self.address = address
+        self._held = f"{HELD}:{address}"
         self._redis = Redis.from_url(redis_url, decode_responses=True, socket_timeout=5, socket_connect_timeout=5)
         self._digests: dict[str, str] = {}  # of the agents connected to this gate, even if Redis lacks them
 
@@ -52,6 +54,7 @@ class Holders:
             for address in [address for address, lived in gates.items() if time.time() - int(lived) > KEPT_SECONDS]:
                 pipeline.hdel(GATES, address)
             pipeline.hset(GATES, self.address, _now())
+            pipeline.delete(self._held)
             await pipeline.execute()
 
     async def take(self, cluster: str, digest: str) -> None:
@@ -65,11 +68,19 @@ class Holders:
             pipeline.hset(HOLDERS, cluster, self.address)
             pipeline.hset(DIGESTS, cluster, digest)
             pipeline.hdel(LEFT, cluster)
+            pipeline.sadd(self._held, cluster)
+            pipeline.expire(self._held, KEPT_SECONDS)
             await pipeline.execute()
 
     async def renew(self) -> None:
         """Send this gate's heartbeat and reconcile its agents in Redis, which may have been down or flushed."""
-        await self._redis.hset(GATES, self.address, _now())
+        async with self._redis.pipeline() as pipeline:
+            pipeline.hset(GATES, self.address, _now())
+            pipeline.delete(self._held)
+            if self._digests:
+                pipeline.sadd(self._held, *self._digests)
+                pipeline.expire(self._held, KEPT_SECONDS)
+            await pipeline.execute()
         gates, holders = await self._redis.hgetall(GATES), await self._redis.hgetall(HOLDERS)
         for cluster, digest in list(self._digests.items()):
             holder = holders.get(cluster, "")
@@ -82,6 +93,7 @@ class Holders:
     async def leave(self, cluster: str) -> None:
         """Record that the cluster's agent has disconnected, unless it moved to another gate."""
         self._digests.pop(cluster, None)
+        await self._redis.srem(self._held, cluster)
         if await self._redis.hget(HOLDERS, cluster) == self.address:
             async with self._redis.pipeline(transaction=False) as pipeline:
                 pipeline.hdel(HOLDERS, cluster)
@@ -99,11 +111,15 @@ class Holders:
             await self._redis.hdel(name, cluster)
 
     async def find(self, cluster: str) -> str:
-        """Return the address of another gate's proxy that holds the cluster's agent, "" when none does."""
-        address = await self._redis.hget(HOLDERS, cluster)
-        if not address or address == self.address:
-            return ""
-        return str(address) if _is_alive(await self._redis.hget(GATES, address)) else ""
+        """Return the address of another gate's proxy that holds an agent of the cluster, "" when none does."""
+        gates, holder = await self._redis.hgetall(GATES), await self._redis.hget(HOLDERS, cluster)
+        others = [str(address) for address, lived in gates.items() if address != self.address and _is_alive(lived)]
+        if holder in others:
+            return str(holder)
+        for address in others:
+            if await self._redis.sismember(f"{HELD}:{address}", cluster):
+                return address
+        return ""
 
     async def seen_at(self, cluster: str) -> datetime | None:
         """Return when an agent of the cluster was connected last; None when that is not known."""

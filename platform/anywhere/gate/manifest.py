@@ -15,9 +15,10 @@ from anywhere.kubernetes import kinds
 
 NAMESPACE = "anywhere-system"
 LABELS = {"app.kubernetes.io/name": "anywhere", "app.kubernetes.io/managed-by": "anywhere"}
-FILES = {"agent.py": Path(agent.__file__), "tunnel.py": Path(tunnel.__file__)}
+FILES = {"agent.py": Path(agent.__file__), "tunnel.py": Path(tunnel.__file__), "manifest.py": Path(__file__)}
 CODE_DIGEST = agent.digest()
 USER = 65532
+EVICTION_SECONDS = 20  # on a lost node; the default is 300
 
 Object = dict[str, Any]
 
@@ -69,13 +70,13 @@ def program(cluster_id: object, namespace: str = NAMESPACE, *, image: str = "") 
     deployment = _object("Deployment", name, namespace)
     labels = {"app.kubernetes.io/name": "anywhere-agent", "app.kubernetes.io/instance": name}
     deployment["spec"] = {
-        "replicas": 1,
+        "replicas": 2,
         "revisionHistoryLimit": 1,
         "strategy": {"type": "RollingUpdate", "rollingUpdate": {"maxSurge": 1, "maxUnavailable": 0}},
         "selector": {"matchLabels": labels},
         "template": {
             "metadata": {"labels": labels, "annotations": {"anywhere/code": CODE_DIGEST}},
-            "spec": _pod(name, image or settings.AGENT_IMAGE),
+            "spec": _pod(name, image or settings.AGENT_IMAGE) | _placement(labels),
         },
     }
     return code, deployment
@@ -84,6 +85,17 @@ def program(cluster_id: object, namespace: str = NAMESPACE, *, image: str = "") 
 def _object(kind: str, name: str, namespace: str) -> Object:
     metadata = {"name": name, "namespace": namespace, "labels": dict(LABELS)}
     return {**kinds.type_meta(kind), "metadata": metadata}
+
+
+def _placement(labels: dict[str, str]) -> Object:
+    """Return what puts the pods of one revision on different nodes where there are several, and moves them quickly."""
+    spread = {
+        "topologyKey": "kubernetes.io/hostname", "maxSkew": 1, "whenUnsatisfiable": "ScheduleAnyway",
+        "labelSelector": {"matchLabels": labels}, "matchLabelKeys": ["pod-template-hash"],
+    }  # fmt: skip
+    lost = {"operator": "Exists", "effect": "NoExecute", "tolerationSeconds": EVICTION_SECONDS}
+    tolerations = [{"key": f"node.kubernetes.io/{state}", **lost} for state in ("not-ready", "unreachable")]
+    return {"topologySpreadConstraints": [spread], "tolerations": tolerations}
 
 
 def _pod(name: str, image: str) -> Object:
@@ -111,7 +123,7 @@ def _pod(name: str, image: str) -> Object:
                 "env": [{"name": "PYTHONDONTWRITEBYTECODE", "value": "1"}],
                 "envFrom": [{"secretRef": {"name": name}}],
                 "readinessProbe": {"exec": {"command": ["test", "-f", str(agent.CONNECTED)]}, "periodSeconds": 3},
-                "resources": {"requests": {"cpu": "10m", "memory": "32Mi"}, "limits": {"memory": "128Mi"}},
+                "resources": {"requests": {"cpu": "100m", "memory": "32Mi"}, "limits": {"memory": "128Mi"}},
                 "securityContext": {
                     "allowPrivilegeEscalation": False,
                     "readOnlyRootFilesystem": True,

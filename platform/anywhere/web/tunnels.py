@@ -27,8 +27,8 @@ class Tunnels:
 
     def __init__(self, redis_url: str, host: str, port: int) -> None:
         self._host, self._port = host, port
-        self.agents = Agents(self._look_up, self._note, f"http://{_own_address(host)}:{port}")
         self.holders = Holders(redis_url, f"{_own_address(host)}:{port}")
+        self.agents = Agents(self._look_up, self._note, f"http://{self.holders.address}", self.holders.find)
         self._proxy = Proxy(self.agents, self.holders)
 
     def add_to(self, app: web.Application) -> None:

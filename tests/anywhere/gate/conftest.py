@@ -38,7 +38,7 @@ class Gate:
         self.server = await asyncio.start_server(self._connect, "127.0.0.1", 0)
         self.address = f"127.0.0.1:{self.server.sockets[0].getsockname()[1]}"
         self.holders = Holders(settings.REDIS_URL, self.address)
-        self.agents = Agents(self._look_up, self._note, f"http://{self.address}")
+        self.agents = Agents(self._look_up, self._note, f"http://{self.address}", self.holders.find)
         self.proxy = Proxy(self.agents, self.holders)
         app = web.Application()
         app.router.add_get("/agent/{cluster}", self.agents.serve)

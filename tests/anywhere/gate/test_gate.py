@@ -6,6 +6,7 @@ import asyncio
 import logging
 import re
 import secrets
+from contextlib import closing
 
 import aiohttp
 import pytest
@@ -30,7 +31,7 @@ from tests.support.waiting import PATIENCE, wait_for_async
 def redis_of_its_own(monkeypatch: pytest.MonkeyPatch) -> None:
     """Give each test its own names in Redis."""
     mark = secrets.token_hex(4)
-    for name in ("GATES", "HOLDERS", "LEFT", "DIGESTS"):
+    for name in ("GATES", "HOLDERS", "LEFT", "DIGESTS", "HELD"):
         monkeypatch.setattr(holders, name, f"test:{mark}:{name}")
 
 
@@ -186,6 +187,58 @@ async def test_the_newest_agent_gets_new_streams_and_the_older_one_finishes_its_
     assert await version(world, gate) == "v1.36.3"
 
 
+async def agent_on_a_node(world: World, gate: Gate) -> asyncio.Event:
+    """Connect an agent; once the returned event is set, its connection stays open and carries nothing."""
+    is_lost = asyncio.Event()
+
+    async def copy(reader: asyncio.StreamReader, writer: asyncio.StreamWriter) -> None:
+        while data := await reader.read(65536):
+            if not is_lost.is_set():
+                writer.write(data)
+
+    async def relay(reader: asyncio.StreamReader, writer: asyncio.StreamWriter) -> None:
+        world.running.append(asyncio.current_task())
+        there, to_there = await asyncio.open_connection("127.0.0.1", gate.web.port)
+        with closing(writer), closing(to_there):
+            await asyncio.gather(copy(reader, to_there), copy(there, writer))
+
+    with closing(await asyncio.start_server(relay, "127.0.0.1", 0)) as node:
+        address = f"http://127.0.0.1:{node.sockets[0].getsockname()[1]}/agent/one"
+        await wait_for_async(world.agent(gate, GATE=address).exists)
+    return is_lost
+
+
+@pytest.mark.parametrize("gates", [1, 2])
+async def test_the_other_agent_takes_over_from_one_whose_node_is_lost(world, monkeypatch, gates):
+    monkeypatch.setattr(agents, "QUIET_SECONDS", 0.3)
+    gate = await world.gate()
+    await wait_for_async(world.agent(gate if gates == 1 else await world.gate()).exists)
+    is_lost = await agent_on_a_node(world, gate)
+    lost = gate.agents.tunnels["one"][-1]
+    with KubernetesClient(world.via(gate)) as client:
+        await asyncio.to_thread(client.version)
+        assert len(lost.streams) == 1
+        is_lost.set()
+        assert (await asyncio.to_thread(client.version)).git_version == "v1.36.3"
+    assert lost.reason
+
+
+async def test_an_agent_that_is_only_quiet_stays_and_so_does_the_last_one(world, monkeypatch):
+    monkeypatch.setattr(agents, "QUIET_SECONDS", 0.5)
+    gate = await world.gate()
+    await wait_for_async(world.agent(gate).exists)
+    is_lost = await agent_on_a_node(world, gate)
+    newest = gate.agents.tunnels["one"][-1]
+    async with ClusterStream(world.via(gate)) as stream:
+        await stream.get("/version")
+        await asyncio.sleep(1.5)
+        world.running[0].cancel()
+        await wait_for_async(lambda: gate.agents.tunnels["one"] == [newest])
+        is_lost.set()
+        await asyncio.sleep(1.5)
+        assert gate.agents.tunnels["one"] == [newest] and newest.streams
+
+
 async def test_one_token_holds_only_a_few_connections(world, monkeypatch):
     monkeypatch.setattr(agents, "MOST_EACH", 2)
     gate = await world.gate()
@@ -230,7 +283,7 @@ async def test_an_older_gate_does_not_overwrite_the_record_of_a_newer_agent(worl
     await older.holders.take("one", "a")
     await newer.holders.take("one", "b")
     await older.holders.renew()
-    assert await older.holders.find("one") == newer.address and await newer.holders.find("one") == ""
+    assert await older.holders.find("one") == newer.address and holders.connected_agents() == {"one": "b"}
     await older.holders.leave("one")
     assert await older.holders.find("one") == newer.address
     assert holders.connected_agents() == {"one": "b"}

@@ -28,6 +28,15 @@ def test_the_agent_has_no_permissions_and_the_strictest_pod():
     assert pod["securityContext"]["runAsNonRoot"]
 
 
+def test_two_pods_prefer_different_nodes_and_leave_a_lost_one_soon():
+    spec = by_kind()["Deployment"]["spec"]
+    pod = spec["template"]["spec"]
+    [spread] = pod["topologySpreadConstraints"]
+    assert (spec["replicas"], spread["labelSelector"]) == (2, spec["selector"])
+    assert (spread["topologyKey"], spread["whenUnsatisfiable"]) == ("kubernetes.io/hostname", "ScheduleAnyway")
+    assert [one["tolerationSeconds"] < 60 for one in pod["tolerations"]] == [True, True]
+
+
 def test_settings_are_kept_in_a_secret_and_a_change_restarts_the_pod():
     plain, behind = by_kind(), by_kind(proxy="http://me:pass@proxy:3128", no_proxy="10.0.0.0/8", ca="PEM")
     data = {key: base64.b64decode(value).decode() for key, value in behind["Secret"]["data"].items()}

@@ -118,7 +118,7 @@ def test_an_older_agent_is_upgraded_through_its_own_tunnel_and_keeps_its_proxy_s
         return kubectl("-n", space, "get", "pods", "-l", f"app.kubernetes.io/instance={called}", "-o", noted).split()
 
     aw.wait_for(lambda: "earlier" in versions(), 60, "an earlier agent starts")
-    aw.wait_for(lambda: versions() == [manifest.CODE_DIGEST], 240, "the agent of this portal is the only one")
+    aw.wait_for(lambda: versions() == [manifest.CODE_DIGEST] * 2, 240, "only agents of this portal run")
     digest = ("python3", "-c", "from anywhere.gate.agent import digest; print(digest())")
     assert kubectl("-n", space, "exec", f"deployment/{called}", "--", *digest).strip() == manifest.CODE_DIGEST
     aw.json("install", "valkey", name, "--cluster", name, "--namespace", name, "--wait")
