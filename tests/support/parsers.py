@@ -97,7 +97,10 @@ PARSERS = {
     ),
     "path of a value": Parser(values.keys_of, "a.b\\.c", (".", "\\", "a")),
     "kubeconfig": Parser(
-        kubeconfig.read, KUBECONFIG, ("- name: c§\n  context: {cluster: c, user: u}\n", *YAML), (AppError,)
+        kubeconfig.read,
+        KUBECONFIG,
+        ("- name: c§\n  context: {cluster: c, user: u}\n", "```\n", "<<E", *YAML),
+        (AppError,),
     ),
     "certificates": Parser(
         lambda text: certificates.read_authority(text, "ca", NOW),

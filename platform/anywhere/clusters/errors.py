@@ -38,7 +38,7 @@ class KubeconfigTooLarge(KubeconfigRefused):
 
 
 class UnsafeYaml(KubeconfigRefused):
-    """The YAML uses features that a kubeconfig does not need and that can be used in attacks."""
+    """The YAML is too large or too deeply nested once its aliases are expanded."""
 
     code = "yaml.unsafe"
     title = "This YAML is refused"

@@ -12,7 +12,7 @@ import json
 import math
 import re
 import struct
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 from dataclasses import dataclass, field
 from typing import Any
 
@@ -103,11 +103,13 @@ def load(text: str, *, limits: YamlLimits = LIMITS, warnings: list[str] | None =
     return found[0] if found else None
 
 
-def load_all(text: str, *, limits: YamlLimits = LIMITS, warnings: list[str] | None = None) -> Iterator[Any]:
-    """Yield the data of each document of a text, as `load` does."""
+def load_all(
+    text: str, *, limits: YamlLimits = LIMITS, warnings: list[str] | None = None, plain: Callable[[str], Any] = scalar
+) -> Iterator[Any]:
+    """Yield the data of each document of a text, as `load` does; `plain` gives the value of a plain scalar."""
     if len(text) > limits.size:
         raise BadYaml(f"It is larger than {limits.size // 1024**2} MB.", code="yaml.unsafe")
-    builder = _Builder(limits, warnings)
+    builder = _Builder(limits, warnings, plain)
     try:
         for event in yaml.parse(text, Loader=getattr(yaml, "CSafeLoader", yaml.SafeLoader)):
             if isinstance(event, yaml.NodeEvent):
@@ -116,7 +118,7 @@ def load_all(text: str, *, limits: YamlLimits = LIMITS, warnings: list[str] | No
                 builder.close(event)
             elif isinstance(event, yaml.DocumentEndEvent):
                 yield builder.root
-                builder = _Builder(limits, warnings)
+                builder = _Builder(limits, warnings, plain)
     except yaml.YAMLError as error:
         raise _explained(error, text) from None
     except (UnicodeError, RecursionError):
@@ -223,8 +225,8 @@ class _Open:
 class _Builder:
     """Builds one document from libyaml's events, so that limits are checked before anything is expanded."""
 
-    def __init__(self, limits: YamlLimits, warnings: list[str] | None) -> None:
-        self.limits, self.warnings = limits, warnings
+    def __init__(self, limits: YamlLimits, warnings: list[str] | None, plain: Callable[[str], Any]) -> None:
+        self.limits, self.warnings, self.plain = limits, warnings, plain
         self.root: Any = None
         self.count = 0  # number of values, including expanded aliases
         self.open: list[_Open] = []
@@ -300,7 +302,7 @@ class _Builder:
 
     def _scalar(self, event: yaml.ScalarEvent) -> Any:
         try:
-            value = _tagged(event) if event.tag else scalar(event.value) if event.implicit[0] else event.value
+            value = _tagged(event) if event.tag else self.plain(event.value) if event.implicit[0] else event.value
         except BadYaml as error:
             raise BadYaml(error.reason, _line(event)) from None
         if isinstance(value, str) and "\x00" in value:

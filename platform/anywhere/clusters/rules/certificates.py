@@ -19,7 +19,7 @@ from cryptography.hazmat.primitives.serialization import Encoding, PublicFormat
 from anywhere.clusters.errors import KubeconfigRefused
 
 MIN_RSA_BITS = 2048
-MAX_CA_CERTIFICATES = 50
+MAX_CA_CERTIFICATES = 300  # an operating system's bundle has about 150
 _BLOCK = re.compile(r"-----BEGIN ([A-Z0-9 ]+)-----\s(?:(?!-----BEGIN ).)*?-----END \1-----", re.S)
 
 
@@ -44,9 +44,12 @@ class ClientCertificate:
 def decode(text: str, path: str) -> str:
     """Decode a base64 value to text; raise KubeconfigRefused naming the field."""
     try:
-        return base64.b64decode("".join(text.split()), validate=True).decode("ascii")
+        return base64.b64decode("".join(text.split()), validate=True).decode("latin-1")
     except (binascii.Error, ValueError):
-        raise _refused("bad_base64", f"{path} is not base64 of PEM text.", path) from None
+        why = (
+            "Encode the PEM text in base64." if "-----BEGIN" in text else "It may have been cut off when it was copied."
+        )
+        raise _refused("bad_base64", f"{path} is not base64. {why}", path) from None
 
 
 def read_authority(text: str, path: str, now: datetime) -> Authority:
@@ -54,11 +57,9 @@ def read_authority(text: str, path: str, now: datetime) -> Authority:
     blocks = _blocks(text, path)
     if any("PRIVATE KEY" in kind for kind, _ in blocks):
         raise _refused("key_in_ca", f"{path} holds a private key. Only CA certificates belong there.", path)
-    if any(kind != "CERTIFICATE" for kind, _ in blocks):
-        raise _refused("extra_pem", f"{path} has data other than certificates.", path)
     if len(blocks) > MAX_CA_CERTIFICATES:
         raise _refused("extra_pem", f"{path} holds more than {MAX_CA_CERTIFICATES} certificates.", path)
-    certificates = [_certificate(block, path) for _, block in blocks]
+    certificates = _certificates(blocks, path)
     for certificate in certificates:
         _check_strength(certificate.public_key(), path)
     if all(certificate.not_valid_after_utc <= now for certificate in certificates):
@@ -72,10 +73,7 @@ def read_authority(text: str, path: str, now: datetime) -> Authority:
 def read_client(certificate_text: str, key_text: str, path: str, now: datetime) -> ClientCertificate:
     """Return the client certificate and its key; raise KubeconfigRefused when they do not match."""
     certificate_path, key_path = f"{path}.client-certificate-data", f"{path}.client-key-data"
-    blocks = _blocks(certificate_text, certificate_path)
-    if any(kind != "CERTIFICATE" for kind, _ in blocks):
-        raise _refused("extra_pem", f"{certificate_path} has data other than certificates.", certificate_path)
-    chain = [_certificate(block, certificate_path) for _, block in blocks]
+    chain = _certificates(_blocks(certificate_text, certificate_path), certificate_path)
     leaf = chain[0]
     if leaf.not_valid_after_utc <= now:
         raise _refused(
@@ -111,17 +109,21 @@ def _blocks(text: str, path: str) -> Sequence[tuple[str, str]]:
     return blocks
 
 
-def _certificate(block: str, path: str) -> x509.Certificate:
+def _certificates(blocks: Sequence[tuple[str, str]], path: str) -> list[x509.Certificate]:
+    """Return the certificates among PEM blocks; kubectl skips the others too."""
     try:
-        return x509.load_pem_x509_certificate(block.encode())
+        found = [x509.load_pem_x509_certificate(block.encode()) for kind, block in blocks if kind == "CERTIFICATE"]
     except ValueError:
         raise _refused("bad_certificate", f"A certificate in {path} cannot be read.", path) from None
+    if not found:
+        raise _refused("bad_pem", f"{path} holds no certificate.", path)
+    return found
 
 
 def _key(text: str, path: str) -> serialization.SSHCertPrivateKeyTypes:
-    blocks = [(kind, block) for kind, block in _blocks(text, path) if kind != "EC PARAMETERS"]
-    if len(blocks) != 1 or "PRIVATE KEY" not in blocks[0][0]:
-        raise _refused("extra_pem", f"{path} must hold one private key and nothing else.", path)
+    blocks = [(kind, block) for kind, block in _blocks(text, path) if kind.endswith("PRIVATE KEY")]
+    if not blocks:
+        raise _refused("bad_pem", f"{path} holds no private key.", path)
     if "ENCRYPTED" in blocks[0][0] or "ENCRYPTED" in blocks[0][1].split("\n\n", 1)[0]:
         raise _refused("encrypted_key", f"The key in {path} is encrypted. Store it without a passphrase.", path)
     try:

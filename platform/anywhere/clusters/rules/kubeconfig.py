@@ -6,19 +6,20 @@ no file is opened, no name is resolved.
 
 from __future__ import annotations
 
-import unicodedata
 from collections.abc import Mapping
 from dataclasses import dataclass, field
 from datetime import datetime
 from typing import Any
 
-from anywhere.clusters.errors import KubeconfigRefused, KubeconfigTooLarge
-from anywhere.clusters.rules import strict_yaml
+from anywhere.clusters.errors import KubeconfigRefused
+from anywhere.clusters.rules import kubeconfig_text
 from anywhere.clusters.rules.kubeconfig_record import Context, Kubeconfig, record, refuse, text_of
+from anywhere.clusters.rules.kubeconfig_text import EXPORT_HINT
 from anywhere.lib.addresses import AddressPolicy
 
-MAX_BYTES = 1024 * 1024
-MAX_ENTRIES = 100
+MAX_ENTRIES = 2000
+MAX_NAME = 500
+MOST_NAMED = 10
 _KNOWN_TOP = frozenset({"apiVersion", "kind", "clusters", "users", "contexts", "current-context"})
 _KNOWN_CLUSTER = frozenset(
     {"server", "certificate-authority-data", "certificate-authority", "insecure-skip-tls-verify", "proxy-url"}
@@ -82,12 +83,16 @@ class Document:
     def _context(self, name: str | None) -> Context:
         if name is None:
             raise self._refused(
-                "context_required", "The kubeconfig has several contexts and no current one. Choose one."
+                "context_required", f"The kubeconfig has several contexts and no current one. {self._choices()}"
             )
         for context in self.contexts:
             if context.name == name:
                 return context
-        raise self._refused("context_unknown", f"The kubeconfig has no context {name!r}.")
+        raise self._refused("context_unknown", f"The kubeconfig has no context {name[:MAX_NAME]!r}. {self._choices()}")
+
+    def _choices(self) -> str:
+        more = f" and {len(self.contexts) - MOST_NAMED} more" if len(self.contexts) > MOST_NAMED else ""
+        return f"Choose one of {', '.join(one.name for one in self.contexts[:MOST_NAMED])}{more}."
 
     def _refused(self, reason: str, detail: str) -> KubeconfigRefused:
         return refuse(reason, detail, "context", contexts=[vars(one) for one in self.contexts])
@@ -107,24 +112,26 @@ def parse(
 
 def read(text: str | bytes) -> Document:
     """Parse a kubeconfig into a Document, validating its size, characters, YAML features and structure."""
-    document = strict_yaml.load(_clean(text))
+    document = kubeconfig_text.load(text)
     if not isinstance(document, dict):
-        raise refuse("not_a_kubeconfig", "The text is not a kubeconfig: it has no clusters, users and contexts.")
-    if document.get("kind", "Config") != "Config" or not isinstance(document.get("clusters"), list):
+        raise refuse("not_a_kubeconfig", f"The text is not a kubeconfig: it has no clusters. {EXPORT_HINT}")
+    if document.get("kind") == "Secret":
         raise refuse(
-            "not_a_kubeconfig", "The text is not a kubeconfig: its kind must be Config with a list of clusters."
+            "not_a_kubeconfig", "The text is a Secret. Use only the value under data that holds the kubeconfig."
         )
-    dropped = [key for key in document if key not in _KNOWN_TOP]
+    if (document.get("kind") or "Config") != "Config" or not isinstance(document.get("clusters"), list):
+        raise refuse("not_a_kubeconfig", f"The text is not a kubeconfig with a list of clusters. {EXPORT_HINT}")
+    dropped = [key[:100] for key in document if key not in _KNOWN_TOP]
     clusters = _entries(document, "clusters", "cluster", _KNOWN_CLUSTER, dropped)
     users = _entries(document, "users", "user", _KNOWN_USER, dropped)
     contexts = _entries(document, "contexts", "context", frozenset({"cluster", "user", "namespace"}), dropped)
     lines = [
         Context(
             name=name,
-            cluster=text_of(entry, "cluster", f"contexts[{name}]"),
-            user=text_of(entry, "user", f"contexts[{name}]"),
-            namespace=text_of(entry, "namespace", f"contexts[{name}]"),
-            server=text_of(clusters.get(text_of(entry, "cluster", name), {}), "server", f"clusters of {name}"),
+            cluster=text_of(entry, "cluster", f"contexts[{name}]")[:MAX_NAME],  # an alias repeats a text at no cost
+            user=text_of(entry, "user", f"contexts[{name}]")[:MAX_NAME],
+            namespace=text_of(entry, "namespace", f"contexts[{name}]")[:MAX_NAME],
+            server=text_of(clusters.get(text_of(entry, "cluster", name), {}), "server", name)[:MAX_NAME],
         )
         for name, entry in contexts.items()
     ]
@@ -142,41 +149,25 @@ def read(text: str | bytes) -> Document:
     )
 
 
-def _clean(text: str | bytes) -> str:
-    size = len(text) if isinstance(text, bytes) else len(text.encode("utf-8", "surrogatepass"))
-    if size > MAX_BYTES:
-        raise KubeconfigTooLarge(
-            f"The document has {size // 1024} KiB; a kubeconfig has at most {MAX_BYTES // 1024} KiB."
-        )
-    try:
-        plain = text.decode("utf-8") if isinstance(text, bytes) else text.encode("utf-8").decode("utf-8")
-    except UnicodeError:
-        raise refuse("encoding", "The text is not UTF-8. Save the kubeconfig as UTF-8.") from None
-    plain = plain.removeprefix("\ufeff").replace("\r\n", "\n")
-    for number, line in enumerate(plain.split("\n"), 1):
-        odd = next((c for c in line if c != "\t" and unicodedata.category(c) in {"Cc", "Cf", "Cs"}), None)
-        if odd is not None:
-            raise refuse("characters", f"Line {number} holds the invisible character U+{ord(odd):04X}.")
-    if not plain.strip():
-        raise refuse("not_a_kubeconfig", "The text is empty.")
-    return plain
-
-
 def _entries(
     document: Mapping[str, Any], plural: str, inner: str, known: frozenset[str], dropped: list[str]
 ) -> dict[str, Mapping[str, Any]]:
     entries = document.get(plural) or []
     if not isinstance(entries, list) or len(entries) > MAX_ENTRIES:
-        raise refuse("not_a_kubeconfig", f"{plural} must be a list of at most {MAX_ENTRIES} entries.", plural)
+        raise refuse(
+            "not_a_kubeconfig", f"{plural} must be a list of at most {MAX_ENTRIES} entries. {EXPORT_HINT}", plural
+        )
     found: dict[str, Mapping[str, Any]] = {}
     for entry in entries:
-        name = entry.get("name") if isinstance(entry, dict) else None
+        if entry is None or (isinstance(entry, dict) and not entry.get("name")):
+            continue  # nothing can refer to it
+        name = entry["name"] if isinstance(entry, dict) else None
         body = entry.get(inner) if isinstance(entry, dict) else None
-        if not isinstance(name, str) or not isinstance(body, dict | None) or len(name) > 500:
+        if not isinstance(name, str) or not isinstance(body, dict | None) or len(name) > MAX_NAME:
             raise refuse("not_a_kubeconfig", f"An entry of {plural} has no name, or no {inner}.", plural)
         if name in found:
             raise refuse("duplicate_name", f"{plural} has two entries named {name!r}.", plural)
-        dropped += [f"{plural}[].{key}" for key in entry if key not in {"name", inner}]
-        dropped += [f"{plural}[].{inner}.{key}" for key in body or {} if key not in known]
+        dropped += [f"{plural}[].{key[:100]}" for key in entry if key not in {"name", inner}]
+        dropped += [f"{plural}[].{inner}.{key[:100]}" for key in body or {} if key not in known]
         found[name] = body or {}
     return found

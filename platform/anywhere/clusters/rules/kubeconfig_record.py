@@ -24,9 +24,10 @@ TOKEN_HINT = (
     "--serviceaccount=kube-system:anywhere-setup; kubectl -n kube-system create token anywhere-setup --duration=1h. "
     "Put that token under users[].user.token, and delete the account when the cluster is connected."
 )
-_TRUE = frozenset({"true", "True", "TRUE", "yes", "on", "1"})
-_FALSE = frozenset({"false", "False", "FALSE", "no", "off", "0"})
-_TOKEN = re.compile(r"[A-Za-z0-9._~+/=:-]+\Z")
+_TRUE = frozenset({"true", "True", "TRUE", "y", "Y", "yes", "Yes", "YES", "on", "On", "ON", "1"})
+_FALSE = frozenset({"false", "False", "FALSE", "n", "N", "no", "No", "NO", "off", "Off", "OFF", "0"})
+_TOKEN = re.compile(r"[!-~]+\Z")
+_REDACTED = ("DATA+OMITTED", "REDACTED")  # what kubectl prints without --raw
 
 
 @dataclass(frozen=True)
@@ -77,9 +78,15 @@ def record(
     """Return the record of a context's cluster and user; KubeconfigRefused and AddressRefused say what is wrong."""
     _refuse_user(user)
     _refuse_paths(cluster, user)
+    if hidden := next((key for key, value in (*cluster.items(), *user.items()) if value in _REDACTED), None):
+        detail = f"kubectl has hidden {hidden}. Print the kubeconfig with: kubectl config view --raw --flatten --minify"
+        raise refuse("redacted", detail, hidden)
     if cluster.get("proxy-url"):
-        raise refuse("proxy_not_allowed", "proxy-url is not supported. The portal connects directly.", "proxy-url")
-    server = parse_server(text_of(cluster, "server", "cluster"))
+        raise refuse(
+            "proxy_not_allowed", f"proxy-url is not supported: the portal connects directly. {JOIN_HINT}", "proxy-url"
+        )
+    address = text_of(cluster, "server", "cluster")
+    server = parse_server(f"https://{address}" if address and "://" not in address else address)
     policy.check(server)
     insecure = _flag(cluster, "insecure-skip-tls-verify")
     ca_text = text_of(cluster, "certificate-authority-data", "cluster")
@@ -111,17 +118,17 @@ def record(
 
 
 def _refuse_user(user: Mapping[str, Any]) -> None:
-    if "exec" in user:
+    if user.get("exec") is not None:
         raise refuse(
             "exec_not_allowed", f"The kubeconfig runs a program to sign in. It is not run. {JOIN_HINT}", "exec"
         )
-    if "auth-provider" in user:
+    if user.get("auth-provider") is not None:
         raise refuse(
             "auth_provider_not_allowed", f"The kubeconfig signs in by an auth-provider. {JOIN_HINT}", "auth-provider"
         )
     if user.get("username") or user.get("password"):
         raise refuse("password_not_allowed", "A user name with a password is not accepted. " + TOKEN_HINT, "password")
-    acting = [key for key in user if key in {"as", "as-groups", "as-uid", "as-user-extra"}]
+    acting = [key for key in user if key in {"as", "as-groups", "as-uid", "as-user-extra"} and user[key]]
     if acting:
         raise refuse(
             "impersonation_not_allowed", f"{acting[0]} impersonates another user, which is not accepted.", acting[0]
@@ -136,7 +143,7 @@ def _refuse_paths(cluster: Mapping[str, Any], user: Mapping[str, Any]) -> None:
         (user, "tokenFile", "token"),
     )
     for entry, path_key, data_key in pairs:
-        if entry.get(path_key) is None:
+        if not entry.get(path_key):
             continue
         if entry.get(data_key):
             raise refuse(

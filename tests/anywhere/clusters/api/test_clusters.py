@@ -74,7 +74,7 @@ REFUSED = [
     (text({"tokenFile": "/etc/hostname"}), 400, "kubeconfig.path_not_allowed"),
     (text(None, {"server": "https://169.254.169.254"}), 400, "address.metadata"),
     (text(None, {"server": "https://127.0.0.1:6443"}), 400, "address.loopback"),
-    ("a: &a [x]\nb: *a\n", 400, "yaml.unsafe"),
+    ("[" * 30 + "]" * 30, 400, "yaml.unsafe"),
     ("a" * (1024 * 1024 + 1), 413, "kubeconfig.too_large"),
     ("", 400, "request.invalid"),
 ]

@@ -2,7 +2,10 @@
 
 from __future__ import annotations
 
+import json
+import textwrap
 import time
+from collections.abc import Callable
 from datetime import timedelta
 from typing import Any
 
@@ -64,7 +67,7 @@ def test_k1_exec_plugins_are_refused_with_an_alternative(version: str) -> None:
         "provideClusterInfo": True,
     }
     assert code_of(text({"exec": plugin})) == "kubeconfig.exec_not_allowed"
-    assert code_of(text({"exec": None, "token": TOKEN})) == "kubeconfig.exec_not_allowed"
+    assert code_of(text({"exec": {}, "token": TOKEN})) == "kubeconfig.exec_not_allowed"
     with pytest.raises(KubeconfigRefused, match="kubectl"):
         parse(text({"exec": plugin}))
 
@@ -186,30 +189,15 @@ def test_k9_large_documents_are_refused_before_they_are_parsed() -> None:
 
 
 def test_k9_too_many_entries_are_refused() -> None:
-    many = [{"name": str(n), "cluster": {"server": "https://x.example"}} for n in range(101)]
+    many = [{"name": str(n), "cluster": {"server": "https://x.example"}} for n in range(kubeconfig.MAX_ENTRIES + 1)]
     assert code_of(text(clusters=many)) == "kubeconfig.not_a_kubeconfig"
 
 
-BOMB = "a: &a [x,x,x,x]\nb: &b [*a,*a,*a,*a]\nc: &c [*b,*b,*b,*b]\nd: [*c,*c,*c,*c]\n"
+BOMB = "a0: &a0 [x]\n" + "".join(f"a{n + 1}: &a{n + 1} [{f'*a{n},' * 9}]\n" for n in range(9))
 
 
-@pytest.mark.parametrize(
-    "source",
-    [
-        BOMB,
-        "a: &a\n  b: *a\n",
-        "[" * 5000,
-        "[" * 21 + "]" * 21,
-        "a: !!python/object/apply:os.system [id]",
-        "a: !!str x",
-        "a: 1\na: 2\n",
-        "kind: Config\n---\nkind: Config\n",
-        "base: {a: 1}\nx:\n  <<: {b: 1}\n",
-        "? [a]\n: b\n",
-        "[" + "1," * 20_001 + "]",
-    ],
-)
-def test_k10_yaml_that_hides_something_is_refused(source: str) -> None:
+@pytest.mark.parametrize("source", [BOMB, "[" * 5000, "[" * 22 + "]" * 22, "[" + "1," * 100_001 + "]"], ids=len)
+def test_k10_yaml_that_expands_too_far_is_refused(source: str) -> None:
     assert code_of(source) == "yaml.unsafe"
 
 
@@ -223,6 +211,8 @@ def test_k10_yaml_that_hides_something_is_refused(source: str) -> None:
         ("kind: Con\u202efig", "kubeconfig.characters"),
         ("kind: Con\u200bfig", "kubeconfig.characters"),
         ("kind: [", "yaml.invalid"),
+        (f"token: *{TOKEN}", "yaml.invalid"),
+        ("a: !!python/object/apply:os.system [id]", "kubeconfig.not_a_kubeconfig"),
         ("\tkind: x", "yaml.invalid"),
         ("9" * 5000, "kubeconfig.not_a_kubeconfig"),
         ("", "kubeconfig.not_a_kubeconfig"),
@@ -249,6 +239,31 @@ def test_k11_line_ends_of_other_systems_are_fine() -> None:
     assert parse("\ufeff" + text()).token == TOKEN
 
 
+WRAPPINGS: dict[str, Callable[[str], str]] = {
+    "fence": lambda plain: f"Here it is: thanks\n```yaml\n{plain}```\nBye: *me*",
+    "unclosed fence": lambda plain: f"~~~\n{plain}",
+    "terraform": lambda plain: f"kubeconfig = <<-EOT\n{textwrap.indent(plain, '    ')}\n  EOT\n",
+    "shell": lambda plain: f"cat <<'EOF' > config\n{plain}EOF\n",
+    "base64": b64,
+    "base64 in lines": lambda plain: "\r\n".join(textwrap.wrap(b64(plain), 76)),
+    "quoted": json.dumps,
+    "quoted base64": lambda plain: json.dumps(b64(plain)),
+    "response of an API": lambda plain: json.dumps({"kubeconfig": b64(plain)}),
+    "no-break spaces in a fence": lambda plain: "```\n" + plain.replace(" ", "\xa0") + "```",
+}
+
+
+@pytest.mark.parametrize("wrapping", WRAPPINGS)
+def test_a_kubeconfig_is_read_in_the_wrapping_in_which_it_was_pasted(wrapping: str) -> None:
+    plain = text()
+    assert parse(WRAPPINGS[wrapping](plain)) == parse(plain)
+
+
+def test_an_error_in_a_fence_names_the_line_as_it_was_pasted() -> None:
+    with pytest.raises(KubeconfigRefused, match="line 4"):
+        parse("Look:\n```\nkind: Config\n\tclusters: []\n```")
+
+
 def user_of(pem: str, key: str) -> dict[str, str]:
     return {"client-certificate-data": b64(pem), "client-key-data": b64(key)}
 
@@ -265,7 +280,8 @@ def test_k12_broken_material_is_refused_with_its_own_code() -> None:
             None,
             {"certificate-authority-data": b64("-----BEGIN CERTIFICATE-----\nAAAA\n-----END CERTIFICATE-----\n")},
         ),
-        "kubeconfig.extra_pem": text(user_of(pem + key, key)),
+        "kubeconfig.extra_pem": text(None, {"certificate-authority-data": b64(pem * 301)}),
+        "kubeconfig.redacted": text({"token": "REDACTED"}),
         "kubeconfig.key_mismatch": text(user_of(pem, other)),
         "kubeconfig.encrypted_key": text(user_of(pem, locked)),
         "kubeconfig.bad_key": text(user_of(pem, "-----BEGIN PRIVATE KEY-----\nAAAA\n-----END PRIVATE KEY-----\n")),

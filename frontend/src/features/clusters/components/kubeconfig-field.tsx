@@ -7,6 +7,8 @@ import { textOf } from '../../../lib/text-file'
 import type { Inspection } from '../api/inspect-kubeconfig'
 import { choicesOf, contextsOf, type KubeconfigPreview, previewKubeconfig } from '../rules/kubeconfig'
 
+const mostRadios = 6
+
 /** The preview for a state: the previous one stays, dimmed, while the next one loads. */
 export function previewOf(inspection: Inspection, context: string | null): KubeconfigPreview | null {
   if (inspection.kind === 'read') return previewKubeconfig(inspection.answer, context)
@@ -110,7 +112,27 @@ export function KubeconfigField({
           )}
         </span>
       </div>
-      {choices.length > 1 && (
+      {choices.length > mostRadios && (
+        <div className="field">
+          <label htmlFor={`${id}-context`}>Which context?</label>
+          <select
+            id={`${id}-context`}
+            className="in"
+            value={choices.find((choice) => choice.chosen)?.name ?? ''}
+            onChange={(event) => onContext(event.target.value)}
+          >
+            <option value="" disabled>
+              Choose one of {choices.length}
+            </option>
+            {choices.map((choice) => (
+              <option key={choice.name} value={choice.name}>
+                {choice.name}
+              </option>
+            ))}
+          </select>
+        </div>
+      )}
+      {choices.length > 1 && choices.length <= mostRadios && (
         <fieldset className="pick" aria-label="Context">
           <span className="lab">
             <b>Which context?</b>

@@ -22,7 +22,7 @@ export const clusterTexts = {
   measured: 'CPU and memory usage is measured',
   withoutGpu: 'GPU services do not fit here',
   empty: 'No cluster yet',
-  kubeconfigTooLarge: 'This is larger than 1 MiB. A kubeconfig is a few kilobytes: choose the right file.',
+  kubeconfigTooLarge: 'This is larger than 1 MiB. Use what this prints: kubectl config view --raw --flatten --minify',
   validFor: (time: string) => `valid for ${time}`,
   reachable: 'Reachable',
   notReachable: 'Unreachable',
