@@ -13,7 +13,7 @@ from anywhere.clusters.connection import access_of
 from anywhere.clusters.gateways import Gateways, open_cluster
 from anywhere.clusters.models import Cluster
 from anywhere.helm import storage
-from anywhere.helm.found_releases import FoundRelease, chart_of, list_releases, read_record
+from anywhere.helm.found_releases import FoundRelease, chart_of, list_releases, read_record, status_of
 from anywhere.kubernetes.errors import GatewayError
 from anywhere.kubernetes.release_health import service_health
 from anywhere.lib.log_context import ContextPool
@@ -79,7 +79,7 @@ def _details(gateways: Gateways, release: FoundRelease) -> dict[str, str]:
     notes = [*([refusal.detail] if refusal else []), *([errors.managed_by(tool)] if tool else [])]
     return {
         "chart": chart.name, "version": chart.version, "app_version": chart.app_version,
-        "health": health.verdict, "reason": health.reason, "note": " ".join(notes),
+        "health": health.verdict, "reason": health.reason, "note": " ".join(notes), "status": status_of(record),
     }  # fmt: skip
 
 

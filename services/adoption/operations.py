@@ -22,6 +22,7 @@ from anywhere.helm.found_releases import (
     list_releases,
     read_record,
     set_owner,
+    status_of,
     values_of,
 )
 from anywhere.helm.gateway import DEPLOYED
@@ -53,6 +54,8 @@ def adopt(run: Run) -> None:
         with run.step("read"):
             release = _find(gateways, cluster, run.input["name"], run.input["namespace"], run.input["service"])
             record = read_record(gateways.kubernetes, release)
+            if status_of(record) != DEPLOYED:
+                raise errors.release_not_deployed(release.name, status_of(record))
             if refusal := refusal_of(release, record):
                 raise refusal
             stored = storage.manifest_of(record)
@@ -69,15 +72,13 @@ def adopt(run: Run) -> None:
 
 
 def _find(gateways: Gateways, cluster: Cluster, name: str, namespace: str, service: str) -> FoundRelease:
-    """Return the release; raise ReleaseNotOwned when a portal manages it, ReleaseNotDeployed for a broken one."""
+    """Return the release; raise ReleaseNotOwned when a portal manages it."""
     rows = list_releases(gateways.kubernetes, namespace)
     found = next((one for one in rows if one.name == name), None)
     if found is None:
         raise errors.release_not_there(name, namespace)
     if found.owner not in ("", service) and not ownership.unmanaged_owners([found.owner], cluster.organization_id):
         raise errors.release_of_a_portal(name, namespace)
-    if found.status != DEPLOYED:
-        raise errors.release_not_deployed(name, found.status)
     return found
 
 

@@ -17,7 +17,7 @@ from anywhere.kubernetes.errors import BadResponse, Forbidden
 from anywhere.kubernetes.gateway import KubernetesGateway, Object, Ref
 from anywhere.lib import helm_yaml
 
-MAX_RECORDS = 5_000  # limit for listing; a cluster keeps ten records per release
+MAX_RECORDS = 50_000  # limit for listing; a cluster keeps ten records per release
 SECRET, CONFIG_MAP = "Secret", "ConfigMap"  # where Helm keeps its records; HELM_DRIVER chooses
 _SUBCHART = re.compile(r"(?m)^# Source: [^/\s]+/charts/([^/\s]+)/")
 
@@ -83,7 +83,8 @@ def _records(kubernetes: KubernetesGateway, kind: str, namespace: str | None) ->
     query = {"labelSelector": "owner=helm", "limit": "500"}
     while True:
         page = kubernetes.request("GET", path, query=query, accept=storage.METADATA_LIST) or {}
-        rows += [item.get("metadata") or {} for item in page.get("items") or []]
+        metas = (item.get("metadata") or {} for item in page.get("items") or [])
+        rows += [{"namespace": meta.get("namespace", ""), "labels": meta.get("labels")} for meta in metas]
         token = (page.get("metadata") or {}).get("continue")
         if not token or len(rows) >= MAX_RECORDS:
             return rows
@@ -98,6 +99,11 @@ def read_record(kubernetes: KubernetesGateway, release: FoundRelease) -> Object:
         text = str((stored.get("data") or {}).get("release", ""))
         stored = {"data": {"release": base64.b64encode(text.encode())}}
     return storage.decode(stored)
+
+
+def status_of(record: Mapping[str, Any]) -> str:
+    """Return the status that Helm acts on; after a repair by hand, the label may have another."""
+    return str((record.get("info") or {}).get("status") or "unknown")
 
 
 def chart_of(record: Mapping[str, Any]) -> StoredChart:

@@ -40,7 +40,7 @@ def decode(secret: Mapping[str, Any]) -> Object:
     """Return the release record inside a storage Secret; BadResponse when it is not one."""
     try:
         outer = base64.b64decode((secret.get("data") or {})["release"], validate=True)
-        packed = base64.b64decode(outer, validate=True)
+        packed = base64.b64decode(outer.translate(None, b"\r\n"), validate=True)  # as Go: `base64` wraps lines
         if packed[:2] == b"\x1f\x8b":
             with gzip.GzipFile(fileobj=io.BytesIO(packed)) as file:
                 packed = file.read(MAX_RECORD + 1)
