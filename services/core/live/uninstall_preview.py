@@ -10,13 +10,15 @@ from anywhere.clusters.connection import access_of
 from anywhere.clusters.errors import ClusterNotReady
 from anywhere.clusters.gateways import open_cluster
 from anywhere.kubernetes.errors import GatewayError
+from anywhere.kubernetes.gateway import KubernetesGateway
 from services.core.errors import ReleaseNotOwned
 from services.core.models import Service
-from services.core.operations import ownership, uninstall_scope, volumes
+from services.core.operations import ownership, permissions, uninstall_scope, volumes
 from services.core.operations.uninstall_scope import ReleaseObject, UninstallScope
 
 NEVER_INSTALLED = "It was never installed: only its entry is removed."
 NO_RELEASE = "The cluster no longer has a release of it. The list shows what was last seen."
+GRANT = "Permissions granted to the portal for it. Delete them afterwards:"
 UNREADABLE = "The cluster cannot be read at present. The list shows what was last seen."
 
 
@@ -33,7 +35,7 @@ def preview_uninstall(services: Sequence[Service]) -> dict[str, Any]:
     return {
         "deleted": _combined(part.deleted for part in parts),
         "data": _combined(part.data for part in parts),
-        "kept": _combined(part.kept for part in parts),
+        "kept": list(dict.fromkeys(_combined(part.kept for part in parts))),
         "notes": notes,
         "is_current": all(is_current for _, _, is_current in found),
     }
@@ -51,13 +53,23 @@ def _preview(service: Service) -> tuple[UninstallScope, str, bool]:
         return _last_seen(service), f"{UNREADABLE} {service.cluster.unreachable_reason}".strip(), False
     try:
         with open_cluster(access_of(service.cluster)) as gateways:
+            granted = _grant_objects(service, gateways.kubernetes)
             if not ownership.check_owner(gateways.helm, service):
-                return UninstallScope(data=volumes.find_remaining(gateways, service)), NO_RELEASE, True
-            return uninstall_scope.read(gateways, service.name, service.namespace), "", True
+                return UninstallScope(data=volumes.find_remaining(gateways, service), kept=granted), NO_RELEASE, True
+            scope = uninstall_scope.read(gateways, service.name, service.namespace)
+            return replace(scope, kept=scope.kept + granted), "", True
     except ReleaseNotOwned as other:
         return UninstallScope(), f"{other.detail} It is not changed.", True
     except (GatewayError, ClusterNotReady) as error:
         return _last_seen(service), f"{UNREADABLE} {error.detail}", False
+
+
+def _grant_objects(service: Service, kubernetes: KubernetesGateway) -> list[ReleaseObject]:
+    return [
+        ReleaseObject(kind, grant.name, note=f"{GRANT} {grant.deletion_command}")
+        for grant in permissions.grants_for(service, kubernetes)
+        for kind in grant.kinds
+    ]
 
 
 def _last_seen(service: Service) -> UninstallScope:

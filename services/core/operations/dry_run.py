@@ -76,6 +76,8 @@ def _ask(
         return _of_unknown_kind(kubernetes, place, answer, error, defined.get((version, kind)))
     answer = replace(answer, is_namespaced=bool(sent["metadata"].get("namespace")))
     is_elsewhere = bool(place.instead) and sent["metadata"].get("namespace") == place.instead
+    if question.is_transient and not answer.is_namespaced and (refusal := _hook_refusal(kubernetes, answer)):
+        return refusal
     try:
         if question.part_of or question.is_transient or is_elsewhere or not sent["metadata"].get("name"):
             return replace(answer, stored=kubernetes.create(sent, dry_run=True))
@@ -89,6 +91,15 @@ def _ask(
     is_there = bool(stored["metadata"].get("resourceVersion"))
     live = _live_object(kubernetes, sent) if is_there and question.needs_owner else None
     return replace(answer, stored=stored, is_there=is_there, live=live)
+
+
+def _hook_refusal(kubernetes: KubernetesGateway, answer: DryRunResult) -> DryRunResult | None:
+    """Return a refusal if Helm may not replace a hook: a dry run only creates it, which no grant limits to names."""
+    plural, _, group = answer.resource.partition(".")
+    name = (answer.question.obj.get("metadata") or {}).get("name")
+    if not name or kubernetes.can_i("delete", group, plural, name=name):
+        return None
+    return replace(answer, code="cluster.forbidden", detail=f'cannot delete resource "{plural}" in API group "{group}"')
 
 
 def _live_object(kubernetes: KubernetesGateway, obj: Object) -> Object | None:

@@ -1,14 +1,20 @@
-"""Waiting for permissions: an operation that lacks only permissions continues once their manifest is applied."""
+"""Grants: an operation that lacks only permissions waits for their manifest, and an uninstall names what it added."""
 
 from __future__ import annotations
 
 from collections.abc import Sequence
 
+import yaml
+
+from anywhere.clusters import applied_grants
 from anywhere.clusters.rules import grants
 from anywhere.clusters.rules.findings import Finding
+from anywhere.clusters.selectors import portal_account
 from anywhere.kubernetes.gateway import KubernetesGateway
 from anywhere.operations.errors import CheckAgain
+from anywhere.operations.models import Operation
 from anywhere.operations.run import Run
+from services.core.models import Service
 
 LIMIT_SECONDS = 60 * 60
 CHECK_SECONDS = 10
@@ -37,6 +43,20 @@ def wait_for(run: Run, errors: Sequence[Finding]) -> None:
         STEP, f"Waiting for permissions. {errors[0].detail} {errors[0].fix} It then continues automatically.", manifest
     )
     raise CheckAgain(CHECK_SECONDS)
+
+
+def grants_for(service: Service, kubernetes: KubernetesGateway | None) -> list[grants.Grant]:
+    """Return the grants that were made for a service or its stack; without its cluster, those that it asked for."""
+    releases = {service.name, service.namespace} if service.stack_id else {service.name}
+    waited = Operation.objects.filter(subject_type="service", subject_id=service.pk, memory__has_key="lacking")
+    asked = [
+        obj
+        for manifest in set(waited.values_list("memory__lacking", flat=True))
+        if kubernetes is None or _are_granted(kubernetes, manifest)
+        for obj in yaml.safe_load_all(manifest)
+    ]
+    listed = applied_grants.find(kubernetes, service.cluster, releases) if kubernetes else []
+    return sorted({*listed, *grants.among(asked, portal_account(service.cluster)[1])})
 
 
 def _is_time_left(run: Run) -> bool:

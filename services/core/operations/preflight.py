@@ -122,7 +122,7 @@ def findings(
         cluster, gateways.kubernetes, facts, lambda known: rules.assess(objects, known, requires, upgrade)
     )
     found = _with_manifest(
-        cluster, wanted.release, found, admission.missing_permissions(answers, denied, wanted.namespace)
+        cluster, wanted.release, found, admission.missing_permissions(answers, denied, wanted.namespace, objects)
     )
     found += ingress_checks.findings(gateways.kubernetes, objects, wanted.namespace)
     found += _remarks(wanted, objects, upgrade)
@@ -196,8 +196,8 @@ def findings_for_stack(
     found = fresh_inventory.assess(
         cluster, gateways.kubernetes, facts, lambda known: rules.assess_together(requested, known)
     )
-    found = _with_manifest(cluster, namespace, found, admission.missing_permissions(answers))
     together = [obj for _, _, objects in parts for obj in objects]
+    found = _with_manifest(cluster, namespace, found, admission.missing_permissions(answers, objects=together))
     published = ingress_checks.findings(gateways.kubernetes, together, namespace)
     remarks = [
         replace(one, title=f"{title}: {one.title}")

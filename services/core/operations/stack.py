@@ -274,6 +274,11 @@ def uninstall_stack(run: Run) -> None:
         Stack.objects.filter(pk=stack.pk).update(state=StackState.UNINSTALLED)
     kept = [claim for service in stack_details.members(stack) for claim in service.data_kept]
     run.result = {"data_kept": kept, "data_deleted": bool(run.input.get("delete_data")) and not kept}
+    results = Operation.objects.filter(parent=run.operation, result__has_key="left").values_list(
+        "result__left", flat=True
+    )
+    for sentence in sorted({sentence for left in results for sentence in left}):
+        run.log(sentence, level="warning")
 
 
 def _drop_planned(stack: Stack, service: Service) -> None:

@@ -14,7 +14,7 @@ from anywhere.clusters.gateways import Gateways
 from anywhere.clusters.operations import inventory
 from anywhere.helm.storage import CLAIM
 from anywhere.kubernetes.errors import GatewayError
-from anywhere.kubernetes.gateway import Ref
+from anywhere.kubernetes.gateway import KubernetesGateway, Ref
 from anywhere.kubernetes.kinds import POD_KINDS
 from anywhere.lib.encryption import CannotDecrypt
 from anywhere.operations.registry import handler
@@ -25,6 +25,7 @@ from services.core.operations import (
     desired_release,
     failures,
     ownership,
+    permissions,
     recovery,
     uninstall_scope,
     volumes,
@@ -66,10 +67,20 @@ def uninstall(run: Run) -> None:
             binding_copies.delete_unused(gateways, service, is_leaving=True)
         with run.step("data"):
             kept, is_lost = _keep_or_delete_volumes(run, gateways, service, delete_data)
+        granted = _name_grants(run, service, gateways.kubernetes)
     is_deleted = delete_data and not kept and not run.checkpoint.get("somebody_elses")
     _save_uninstalled(run, service, kept, release=ReleaseState.NONE, is_deleted=is_deleted)
     inventory.read_soon(service.cluster_id)
-    run.result = {"data_kept": _volume_rows(kept), "data_deleted": is_deleted or is_lost}
+    run.result = {"data_kept": _volume_rows(kept), "data_deleted": is_deleted or is_lost, **granted}
+
+
+def _name_grants(run: Run, service: Service, kubernetes: KubernetesGateway | None) -> dict[str, list[str]]:
+    """Warn of the grants that outlive the service; return them as `left` for the result, if there are any."""
+    doubt = "" if kubernetes else "If the manifest for its permissions was applied: "
+    left = [doubt + grant.advice() for grant in permissions.grants_for(service, kubernetes)]
+    for sentence in left:
+        run.log(sentence, level="warning")
+    return {"left": left} if left else {}
 
 
 def _uninstall_release(run: Run, gateways: Gateways, service: Service) -> None:
@@ -101,7 +112,7 @@ def _delete_service(run: Run, service: Service) -> None:
     if service.is_installed:
         run.log(f"The objects in {service.namespace} on {service.cluster.name} were not changed.", level="warning")
     _save_uninstalled(run, service, [], release=ReleaseState(service.release))
-    run.result = {"data_kept": [], "data_deleted": False}
+    run.result = {"data_kept": [], "data_deleted": False, **_name_grants(run, service, None)}
 
 
 def _save_uninstalled(

@@ -11,9 +11,10 @@ from collections.abc import Callable, Container, Iterable, Mapping, Sequence
 from dataclasses import dataclass
 from typing import Any
 
-from anywhere.clusters.rules.access import WRITE
+from anywhere.clusters.rules.access import READ, WRITE
 from anywhere.clusters.rules.findings import Finding
 from anywhere.clusters.rules.grants import MissingPermissions, Permission
+from anywhere.kubernetes.objects import text_at
 from services.core.rules import preflight_findings
 
 Object = Mapping[str, Any]
@@ -189,18 +190,22 @@ def denied_permission(message: str) -> Permission | None:
 
 
 def missing_permissions(
-    answers: Iterable[DryRunResult], denied: Iterable[Permission] = (), namespace: str = ""
+    answers: Iterable[DryRunResult],
+    denied: Iterable[Permission] = (),
+    namespace: str = "",
+    objects: Sequence[Object] = (),
 ) -> MissingPermissions:
     """Return the permissions the account needs to create the forbidden objects, plus the `denied` permissions.
 
-    `namespace` is the release's. Creating a role requires the permissions it grants; binding a role requires `bind`.
+    `namespace` is the release's, `objects` are its objects and hooks. Creating a role requires the permissions it
+    grants; binding a role requires `bind`.
     """
     lacking = MissingPermissions()
     for answer in answers:
         if finding_code(answer) != "preflight.forbidden":
             continue
         plural, _, group = answer.resource.partition(".")
-        policies = [{"apiGroups": [group], "resources": [plural], "verbs": list(WRITE)}]
+        policies = [{"apiGroups": [group], "resources": [plural], **one} for one in _verbs(answer, objects)]
         if answer.kind in ("Role", "ClusterRole"):
             policies += [dict(rule) for rule in answer.question.obj.get("rules") or []]
         if bound := answer.question.obj.get("roleRef") if answer.kind.endswith("RoleBinding") else None:
@@ -218,6 +223,19 @@ def missing_permissions(
             wanted = lacking.elsewhere.setdefault(permission.namespace, [])
         wanted.append(policy | ({"resourceNames": [permission.name]} if permission.name else {}))
     return lacking
+
+
+def _verbs(answer: DryRunResult, objects: Sequence[Object]) -> list[dict[str, list[str]]]:
+    """Return the verbs for an object's kind; outside namespaces, only the release's own objects may be changed.
+
+    Kubernetes cannot limit `create` to names.
+    """
+    same = [one for one in (answer.question.obj, *objects) if one.get("kind") == answer.kind]
+    names = sorted({name for one in same if (name := text_at(one, "metadata", "name"))})
+    if answer.is_namespaced:
+        return [{"verbs": list(WRITE)}]
+    by_name = [{"resourceNames": names, "verbs": ["update", "patch", "delete"]}] if names else []
+    return [{"verbs": [*READ, "create"]}, *by_name]
 
 
 def _permission_text(answer: DryRunResult) -> str:

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from anywhere.clusters import practice, selectors
+from anywhere.clusters import applied_grants, practice, selectors
 from anywhere.clusters.connection import access_of
 from anywhere.clusters.errors import ClusterNotReady
 from anywhere.clusters.models import Cluster, ClusterState, Credential
@@ -59,7 +59,8 @@ def _delete_account(run: Run, cluster: Cluster) -> str:
         return f"The portal's account {name} was kept: {other.name} uses it too."
     try:
         with run.connect(access_of(cluster)) as gateways:
-            left = _delete_what_is_ours(gateways.kubernetes, cluster, credential)
+            granted = [grant.advice() for grant in applied_grants.find(gateways.kubernetes, cluster)]
+            left = " ".join([_delete_what_is_ours(gateways.kubernetes, cluster, credential), *granted]).strip()
     except (GatewayError, ClusterNotReady) as error:
         run.raise_if_cancelled()
         run.log(f"The portal's account was not deleted: {error.detail}", level="warning", step="account")

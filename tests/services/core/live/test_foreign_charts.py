@@ -9,10 +9,12 @@ import pytest
 import yaml
 
 from anywhere.clusters.rules import grants
+from anywhere.operations import actions as operations
 from anywhere.operations.models import Operation
 from catalog.models import Version
 from catalog.publishing.actions import publish_archive
 from services.core.actions import service_requests
+from services.core.live.uninstall_preview import preview_uninstall
 from services.core.models import Service
 from tests.catalog.archives import CHART, chart
 from tests.practice.session import Session
@@ -147,6 +149,45 @@ def test_one_manifest_has_the_permissions_of_a_lookup_and_of_objects(service, pu
     assert {("list", "nodes"), ("create", "serviceaccounts")} <= permissions
 
 
+def cluster_role(name: str, annotations: str = "") -> str:
+    meta = f"{{name: {name}, annotations: {{{annotations}}}}}"
+    return f"apiVersion: rbac.authorization.k8s.io/v1\nkind: ClusterRole\nmetadata: {meta}\nrules: []"
+
+
+def test_a_grant_changes_only_objects_of_its_release_and_is_named_by_the_uninstall(service, practice, publish, limited):
+    limited()
+    files = {"templates/b.yaml": cluster_role("viewer")}
+    installed, operation = request_install(service, publish(files))
+    first = awaited_manifest(operation)
+    assert {one.name for one in grants.permissions_of(first) if one.verb in ("update", "patch", "delete")} == {"viewer"}
+    grant(practice, first)
+    assert finish(operation).state == "succeeded", operation.error
+    hook = cluster_role("migration", "helm.sh/hook: pre-upgrade")
+    upgrade = request_upgrade(installed, publish({**files, "templates/c.yaml": hook}, "1.1.0"))
+    second = awaited_manifest(upgrade)
+    grant(practice, second)
+    assert finish(upgrade).state == "succeeded", upgrade.error
+    names = sorted(next(yaml.safe_load_all(one))["metadata"]["name"] for one in (first, second))
+    Operation.objects.update(memory={})  # as for a manifest that was copied from preflight
+    installed.refresh_from_db()
+    kept = {(one.kind, one.name) for one in preview_uninstall([installed])["kept"]}
+    assert kept >= {(kind, name) for kind in ("ClusterRole", "ClusterRoleBinding") for name in names}
+    ended = finish(service_requests.request_uninstall(installed, installed.requested_by, delete_data=False, confirm=""))
+    assert ended.result["left"] == [grants.Grant(name, "").advice() for name in names]
+
+
+def test_a_service_that_was_never_installed_names_the_grant_that_it_asked_for(service, publish, limited):
+    limited()
+    waiting, operation = request_install(service, publish({"templates/b.yaml": cluster_role("viewer")}))
+    name = next(yaml.safe_load_all(awaited_manifest(operation)))["metadata"]["name"]
+    operations.cancel(operation)
+    finish(operation)
+    [left] = finish(
+        service_requests.request_uninstall(waiting, waiting.requested_by, delete_data=False, confirm="")
+    ).result["left"]
+    assert left.endswith(f"kubectl delete clusterrole,clusterrolebinding {name}")
+
+
 def test_a_forbidden_lookup_does_not_refuse_the_plan_of_an_upgrade(service, publish, limited):
     limited()
     installed, operation = request_install(service, publish({}))
@@ -168,7 +209,9 @@ def test_an_upgrade_waits_for_the_right_to_change_definitions(service, practice,
     assert [one["code"] for one in plan_of(installed, newer)["warnings"]] == ["preflight.forbidden"]
     upgrade = request_upgrade(installed, newer)
     manifest = awaited_manifest(upgrade)
-    assert {one.name for one in grants.permissions_of(manifest)} == {"gadgets.example.com"}
+    assert {one.name for one in grants.permissions_of(manifest) if one.resource != "clusterrolebindings"} == {
+        "gadgets.example.com"
+    }
     grant(practice, manifest)
     assert finish(upgrade).state == "succeeded", upgrade.error
     assert len(practice.get(f"{DEFINITIONS}/gadgets.example.com")["spec"]["versions"]) == 2

@@ -111,6 +111,7 @@ def test_the_permissions_of_a_manifest_are_asked_for_where_it_grants_them():
     found = list(grants.permissions_of(grants.manifest("db", "portal", "anywhere", lacking, "shop")))
     assert found == [
         ("get", "", "nodes", "", ""),
+        ("list", "rbac.authorization.k8s.io", "clusterrolebindings", "", ""),
         ("bind", "x", "roles", "shop", "a"),
         ("bind", "x", "roles", "shop", "b"),
     ]

@@ -77,10 +77,11 @@ def test_one_manifest_grants_all_that_is_missing_also_what_roles_pass_on() -> No
     made = list(yaml.safe_load_all(grants.manifest("db", "portal-1", "system", lacking, "")))
     assert [obj["kind"] for obj in made] == ["ClusterRole", "ClusterRoleBinding"]
     assert [rule.get("resources") for rule in made[0]["rules"]] == [
-        ["clusterroles"], None, ["clusterrolebindings"], ["clusterroles"], ["cronjobs"],
+        ["clusterroles"], ["clusterroles"], None, ["clusterrolebindings"], ["clusterrolebindings"], ["clusterroles"],
+        ["cronjobs"], ["clusterrolebindings"],
     ]  # fmt: skip
-    assert made[0]["rules"][1] == metrics
-    assert (made[0]["rules"][3]["resourceNames"], made[0]["rules"][3]["verbs"]) == (["view"], ["bind"])
+    assert made[0]["rules"][2] == metrics
+    assert (made[0]["rules"][5]["resourceNames"], made[0]["rules"][5]["verbs"]) == (["view"], ["bind"])
 
 
 def test_an_account_of_one_namespace_gets_permissions_on_namespaced_kinds_there_alone() -> None:
@@ -91,7 +92,7 @@ def test_an_account_of_one_namespace_gets_permissions_on_namespaced_kinds_there_
         ("ClusterRole", None), ("ClusterRoleBinding", None), ("Role", "team"), ("RoleBinding", "team"),
     ]  # fmt: skip
     assert [rule["resources"] for obj in made for rule in obj.get("rules", [])] == [
-        ["customresourcedefinitions"], ["cronjobs"],
+        ["customresourcedefinitions"], ["customresourcedefinitions"], ["clusterrolebindings"], ["cronjobs"],
     ]  # fmt: skip
 
 
