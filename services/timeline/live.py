@@ -19,7 +19,7 @@ from services.core.live.response_cache import get_or_read
 from services.core.models import Service
 from services.core.rules.containers import Container, ContainerRun
 from services.core.rules.grid import Grid
-from services.timeline import errors
+from services.timeline import errors, oom_kills
 from services.timeline.rules import CountedLog, LogCounts, spikes
 from services.timeline.selectors import Entry, entry
 
@@ -37,7 +37,8 @@ COUNTED = f"Log lines are counted from what the nodes still keep: {LIMIT}. The p
 def read_log_counts(service: Service, start: float, end: float) -> dict[str, Any]:
     """Return {state, detail, step, times, lines, errors, known_from, entries} for a time range.
 
-    `entries` are timeline entries for the periods with many more errors than usual.
+    `entries` are timeline entries for the periods with many more errors than usual, and for processes that were
+    killed for memory.
 
     A cluster that cannot be read is reported in `state`, not raised as an error.
     """
@@ -54,14 +55,16 @@ def _grid(start: float, end: float) -> Grid:
 def _read(service: Service, grid: Grid) -> dict[str, Any]:
     counts = LogCounts(grid)
     state, detail = "ready", COUNTED
+    kills: list[Entry] = []
     try:
-        asyncio.run(_count(service, access_of(service.cluster), counts))
+        kills = asyncio.run(_count(service, access_of(service.cluster), counts))
     except AppError as error:
         state, detail = "unreachable", error.detail
     found = counts.document()
     if state == "ready" and all(count is None for count in found["lines"]):
         state, detail = "no_lines", NOT_KEPT
-    return {"state": state, "detail": detail, **found, "entries": [_entry(one, grid.step) for one in spikes(found)]}
+    entries = [_entry(one, grid.step) for one in spikes(found)]
+    return {"state": state, "detail": detail, **found, "entries": entries + kills}
 
 
 def _entry(spike: dict[str, int], step: int) -> Entry:
@@ -71,8 +74,8 @@ def _entry(spike: dict[str, int], step: int) -> Entry:
     return entry("log", spike["at"], at, until, title, severity="warning", detail=usual, count=spike["count"])
 
 
-async def _count(service: Service, access: ClusterAccess, counts: LogCounts) -> None:
-    """Count the lines of all containers, also of their runs before the last restart."""
+async def _count(service: Service, access: ClusterAccess, counts: LogCounts) -> list[Entry]:
+    """Count the lines of all containers, also of their runs before the last restart; return their OOM kills."""
     ends = asyncio.get_running_loop().time() + SECONDS
     async with ClusterStream(access) as cluster:
         pods = ServicePods(cluster, service)
@@ -83,7 +86,17 @@ async def _count(service: Service, access: ClusterAccess, counts: LogCounts) -> 
             raise errors.pods_not_listed() from None
         logs = _logs(pods.containers.values(), counts.grid.start)
         reading = _Reading(cluster, pods.path, counts, MOST_LINES // max(len(logs), 1), ends)
-        await asyncio.gather(*(reading.count(one, run) for one, run in logs))
+        start = datetime.fromtimestamp(counts.grid.start, UTC)
+        end = min(datetime.fromtimestamp(counts.grid.end + counts.grid.step, UTC), datetime.now(UTC))
+        running = [one for one, run in logs if not run.ended and one.started < format_time(end)]
+        running = [] if service.cluster.is_practice else running  # its containers are simulated
+        kills, _ = await asyncio.gather(
+            asyncio.gather(*(oom_kills.count(cluster, pods.path, one) for one in running)),
+            asyncio.gather(*(reading.count(one, run) for one, run in logs)),
+        )
+    found = zip(running, kills, strict=True)
+    entries = (oom_kills.entry_of(one, n, reading.killed_at.get(one.place, []), start, end) for one, n in found if n)
+    return [one for one in entries if one]
 
 
 def _logs(containers: Iterable[Container], start: int) -> list[tuple[Container, ContainerRun]]:
@@ -105,6 +118,7 @@ class _Reading:
     def __init__(self, cluster: ClusterStream, path: str, counts: LogCounts, most: int, ends: float) -> None:
         self.cluster, self.path, self.counts, self.most, self.ends = cluster, path, counts, most, ends
         self._turn = asyncio.Semaphore(AT_ONCE)
+        self.killed_at: dict[tuple[str, str], list[str]] = {}
         grid = counts.grid
         self._is_until_now = datetime.now(UTC).timestamp() < grid.end + 2 * grid.step
         self._query = {
@@ -124,6 +138,8 @@ class _Reading:
             is_whole = False
         except (NotFound, Invalid):
             return
+        if not run.is_previous:
+            self.killed_at[one.place] = log.killed_at
         if log.first is not None:
             self.counts.begin(log.first, is_cut=self._is_until_now and log.read >= self.most)
         if not is_whole:

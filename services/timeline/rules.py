@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from dataclasses import dataclass
 from statistics import median
 from typing import Any
@@ -14,6 +15,7 @@ from services.logs.rules.lines import LineCutter, split_time
 KEPT_BYTES = 256  # per line: the timestamp and the start of the text, which has the level
 FEWEST_ERRORS = 5  # minimum errors in a bucket for a spike
 TIMES_USUAL = 5  # minimum multiple of the usual count for a spike
+_KILLED = re.compile(r"signal:? (9\b|killed)|SIGKILL|\bKilled\b|(code|status):? (137|-9)\b")
 
 
 class LogCounts:
@@ -83,6 +85,7 @@ class CountedLog:
         self.first: int | None = None
         self._cutter = LineCutter(KEPT_BYTES)
         self._level = ""
+        self.killed_at: list[str] = []  # the times of lines that report a killed process
 
     def feed(self, chunk: bytes) -> bool:
         """Count the lines in a chunk, and return whether later lines can still fall within the grid."""
@@ -92,6 +95,8 @@ class CountedLog:
             self.read += 1
             if not time:
                 continue
+            if _KILLED.search(text):
+                self.killed_at.append(time)
             self.last = self.counts.place_of(time)
             self.first = self.last if self.first is None else self.first
             self.counts.add(self.last, self._level)

@@ -36,7 +36,7 @@ def timeline(
     until: Annotated[str, typer.Option(help="End time, in the same formats; now when left out.")] = "",
     kind: Annotated[
         list[EntryKind] | None,
-        typer.Option(help="Only this kind; may be repeated. Log errors are counted only with --kind log."),
+        typer.Option(help="Only this kind; may be repeated. `log` has log errors and OOM kills."),
     ] = None,
     cluster: Cluster = "",
     namespace: Namespace = "",
@@ -49,7 +49,7 @@ def timeline(
     }
     client = connected()
     service = client.service(name, cluster, namespace)
-    answer = client.get(f"services/{service['id']}/timeline/", **span, kind=[str(one) for one in kind or []])
+    answer = client.get(f"services/{service['id']}/timeline/", **span, kind=[str(one) for one in kind or EntryKind])
     if output.options.json:
         output.document(answer)
         return

@@ -40,6 +40,7 @@ class Container:
         None  # the run before the last restart; the latest run until the container starts again
     )
     secret_names: tuple[str, ...] = ()  # the Secrets that its pod uses
+    started: str = ""  # while it runs
 
     @property
     def place(self) -> tuple[str, str]:
@@ -113,6 +114,7 @@ def _container(pod: Raw, name: str, status: Raw, is_failing: bool, cause: str) -
     return Container(
         pod=name_of(pod),
         secret_names=_secret_names(pod),
+        started=text_at(running, "startedAt"),
         name=name,
         state="running" if running else "ended" if ended else "waiting",
         reason=text_at(status, "state", "waiting", "reason") or text_at(ended, "reason"),

@@ -26,8 +26,8 @@ cluster), Kubernetes events, and restarts of containers. Events with the same re
 into one entry with a count. Health, operations, alerts, and events together with restarts are limited to {MOST} entries
 each; `cut` lists the kinds that were truncated: request a shorter range.
 
-`kind=log` adds how many lines and errors the service logged. Only this kind queries the cluster, which may take
-some seconds.
+`kind=log` adds how many lines and errors the service logged, and processes that were killed for memory inside a
+running container. Only this kind queries the cluster, which may take some seconds.
 """
 
 
