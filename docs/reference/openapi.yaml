@@ -9086,8 +9086,8 @@ paths:
         into one entry with a count. Health, operations, alerts, and events together with restarts are limited to 300 entries
         each; `cut` lists the kinds that were truncated: request a shorter range.
 
-        `kind=log` adds how many lines and errors the service logged. Only this kind queries the cluster, which may take
-        some seconds.
+        `kind=log` adds how many lines and errors the service logged, and processes that were killed for memory inside a
+        running container. Only this kind queries the cluster, which may take some seconds.
       parameters:
       - in: query
         name: from
@@ -19602,6 +19602,10 @@ components:
           type: number
           format: double
           nullable: true
+        shares_disk:
+          type: boolean
+          description: The volume is a folder on a node's disk, and the figures are
+            those of that disk.
       required:
       - capacity
       - name

@@ -2771,8 +2771,8 @@ export interface paths {
          *     into one entry with a count. Health, operations, alerts, and events together with restarts are limited to 300 entries
          *     each; `cut` lists the kinds that were truncated: request a shorter range.
          *
-         *     `kind=log` adds how many lines and errors the service logged. Only this kind queries the cluster, which may take
-         *     some seconds.
+         *     `kind=log` adds how many lines and errors the service logged, and processes that were killed for memory inside a
+         *     running container. Only this kind queries the cluster, which may take some seconds.
          */
         get: operations["services_timeline"];
         put?: never;
@@ -6825,6 +6825,8 @@ export interface components {
             used: number | null;
             /** Format: double */
             capacity: number | null;
+            /** @description The volume is a folder on a node's disk, and the figures are those of that disk. */
+            shares_disk?: boolean;
         };
         /** @description A cluster's status as last checked by the watcher. */
         Watched: {

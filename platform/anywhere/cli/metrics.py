@@ -82,13 +82,17 @@ def _print_now(name: str, answer: dict[str, Any]) -> None:
         (title, *(format_measure(now[key][part], unit) for part in ("used", "requested", "limit")))
         for title, key, unit in (("CPU", "cpu", "cores"), ("Memory", "memory", "bytes"))
     ]
-    rows += [(one["name"], format_measure(one["used"], "bytes"), "", format_measure(one["capacity"], "bytes"))
+    rows += [(_volume_name(one), format_measure(one["used"], "bytes"), "", format_measure(one["capacity"], "bytes"))
              for one in now["volumes"]]  # fmt: skip
     rows.append(("Restarts", format_measure(now["restarts"], "count"), "", ""))
     output.table(("WHAT", "USED", "REQUESTED", "LIMIT"), rows, "")
     if answer["panels"]:
         output.out.print(f"\nPanels: {', '.join(one['id'] for one in answer['panels'])}", soft_wrap=True)
         output.out.print(f"Show one: anywhere metrics {name} --panel {answer['panels'][0]['id']}", soft_wrap=True)
+
+
+def _volume_name(volume: dict[str, Any]) -> str:
+    return f"{volume['name']} (shares the node's disk)" if volume.get("shares_disk") else str(volume["name"])
 
 
 def _print_panel(panel: dict[str, Any], span: str) -> None:

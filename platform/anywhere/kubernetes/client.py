@@ -7,6 +7,7 @@ from typing import TYPE_CHECKING, Any, Self
 from urllib.parse import quote, urlencode
 
 from anywhere.kubernetes import exec as commands
+from anywhere.kubernetes import forwarded_request, kinds, service_ports, service_routes
 from anywhere.kubernetes.access import never_cancelled
 from anywhere.kubernetes.connection import Call
 from anywhere.kubernetes.discovery import Discovery
@@ -249,12 +250,33 @@ class KubernetesClient:
         proxy = named("Service").resource.path(quote(namespace, safe=""), quote(service, safe=":"), "proxy")
         target = proxy + quote(path, safe="/")
         headers = {"Accept": "application/json", "Accept-Encoding": "identity", **self._headers()}
-        call = Call(seconds, self.cancelled, max_bytes)
-        if as_form:
-            answer = self._post_form(target, headers | {"Content-Type": FORM}, dict(query), call)
-        else:
-            answer = self._send("GET", target + ("?" + urlencode(query) if query else ""), headers, None, call)
+
+        def by_proxy(limit: float) -> Answer:
+            call = Call(limit, self.cancelled, max_bytes)
+            if as_form:
+                return self._post_form(target, headers | {"Content-Type": FORM}, dict(query), call)
+            return self._send("GET", target + ("?" + urlencode(query) if query else ""), headers, None, call)
+
+        def by_forwarding(limit: float) -> Answer:
+            call = Call(limit, self.cancelled, max_bytes)
+            _, name, port = service.split(":")
+            request = forwarded_request.encode(name, quote(path, safe="/"), urlencode(query), as_form=as_form)
+            forward = self._forward_path(namespace, name, int(port), call)
+            return forwarded_request.send(self.transport, forward, self._headers(), request, call)
+
+        answer = service_routes.send((self.transport.key, namespace, service), seconds, by_proxy, by_forwarding)
+        if answer.status >= 300:
+            raise error_of(answer, "GET")
         return decode_numbers(answer.body)
+
+    def _forward_path(self, namespace: str, service: str, port: int, call: Call) -> str:
+        """Return the portforward subresource of a ready pod behind a port of a Service."""
+        found = self.request("GET", kinds.path("Service", namespace, service), timeout=call.remaining())
+        query = {"labelSelector": f"{service_ports.LABEL}={service}"}
+        slices = self._pages(kinds.path("EndpointSlice", namespace), query, call, None)
+        for pod, number in service_ports.ready_pods(slices, service_ports.port_name(_object(found), port)):
+            return f"{kinds.path('Pod', namespace, quote(pod, safe=''))}/portforward?ports={number}"
+        raise Unreachable(f"No ready pod serves port {port} of the Service {service}.")
 
     def _post_form(self, target: str, headers: Mapping[str, str], form: dict[str, str], call: Call) -> Answer:
         """POST a query as a form and return the response; retry when the response is truncated.

@@ -184,9 +184,10 @@ class KubernetesGateway(Protocol):
 
         `as_form` POSTs the query as a form, so that a long query neither exceeds a URL length limit nor fills the
         cluster's audit log. A POST needs the permission `create`, a GET needs `get`.
-        `service` is written "http:name:port", exactly as in the RBAC rule for services/proxy. Raise Forbidden without
-        that permission, NotFound without the service, Unreachable when no pod responds behind it, Invalid when the
-        service itself refuses the request, and TooLarge or TimedOut beyond the limits.
+        `service` is written "http:name:port", exactly as in the RBAC rule for services/proxy. Where that proxy is
+        forbidden or does not reach the pod, the port is forwarded. Raise Forbidden when neither is allowed, NotFound
+        without the service, Unreachable when no pod responds behind it, Invalid when the service itself refuses the
+        request, and TooLarge or TimedOut beyond the limits.
         """
         ...
 

@@ -11,9 +11,10 @@ The load on Prometheus is the same; a cluster with 200 services needs five or si
 from __future__ import annotations
 
 import time
-from collections.abc import Mapping, Sequence
+from collections.abc import Collection, Mapping, Sequence
 from datetime import UTC, datetime, timedelta
 from typing import Any
+from uuid import UUID
 
 from django.db import transaction
 from django.db.models import Q
@@ -35,7 +36,7 @@ from services.alerting.rules.firing import Active
 from services.alerting.rules.wording import describe
 from services.alerting.selectors.alert_rules import offers_metrics, others_by_namespace, rules_of, watched
 from services.core.models import Service, Verdict
-from services.metrics.rules import scoping
+from services.metrics.rules import scoping, shared_disks
 from services.metrics.rules.members import members_of
 from services.metrics.selectors.monitoring import Endpoint, endpoint_of
 
@@ -47,6 +48,8 @@ OBJECTS_EVERY = timedelta(minutes=5)
 FORGOTTEN = timedelta(minutes=15)  # an alert without data ends after this long if the service is healthy
 KIND = "monitoring.coreos.com/v1/prometheusrules"
 NO_PERMISSION = "The portal may not query Prometheus for alerts. Replace the credential on the cluster's page."
+CLAIM = "persistentvolumeclaim"
+SIZES = 'max by (persistentvolumeclaim) (kubelet_volume_stats_capacity_bytes{{namespace="{}"}})'
 Key = tuple[Service, Rule]
 
 
@@ -105,7 +108,19 @@ class _Round:
                 refused.setdefault(str(service.pk), {})[rule.name] = answer
         self.row.refused, self.row.longest = refused, self.batcher.longest
         self.row.evaluated_at, self.row.problem = self.now, ""
-        self._write(states)
+        self._write(states, self._sharing_disks({service.pk for service, rule, _ in states if _is_of_volumes(rule)}))
+
+    def _sharing_disks(self, ids: Collection[UUID]) -> set[UUID]:
+        """Return those of the services whose volumes all share a node's disk."""
+        rows = Service.objects.filter(pk__in=ids).values_list("pk", "namespace", "objects_seen")
+        claims = [(id_, space, own) for id_, space, seen in rows if (own := (seen or {}).get("claims"))]
+        answers = self.batcher.ask([SIZES.format(space) for _, space, _ in claims]) if claims else []
+        found = set()
+        for (id_, _, own), answer in zip(claims, answers, strict=True):
+            sizes = {} if isinstance(answer, str) else {labels.get(CLAIM, ""): size for labels, size in answer}
+            if len(shared_disks.shared(own, sizes, self.cluster.inventory)) == len(own):
+                found.add(id_)
+        return found
 
     def _with_limits(self, requested: Sequence[Key]) -> list[str]:
         """Return the expressions, with the pods' container limits filled into those that read limits."""
@@ -198,9 +213,9 @@ class _Round:
         return text
 
     @transaction.atomic
-    def _write(self, states: Sequence[tuple[Service, Rule, Active]]) -> None:
+    def _write(self, states: Sequence[tuple[Service, Rule, Active]], sharing: Collection[UUID]) -> None:
         self.row.save()
-        rows = [_row(service, rule, state) for service, rule, state in states]
+        rows = [_row(service, rule, state, service.pk in sharing) for service, rule, state in states]
         kept = Q(pk__in=[])
         for row in rows:
             kept |= Q(service=row.service_id, rule=row.rule)
@@ -215,8 +230,12 @@ def _active(row: ActiveRule) -> Active:
     return Active(tuple(row.series), row.fires, row.missing_since.timestamp() if row.missing_since else None)
 
 
-def _row(service: Service, rule: Rule, state: Active) -> ActiveRule:
-    title, detail, next_ = describe(service.name, rule, state)
+def _is_of_volumes(rule: Rule) -> bool:
+    return "kubelet_volume_stats_" in rule.expression
+
+
+def _row(service: Service, rule: Rule, state: Active, shares_disk: bool) -> ActiveRule:
+    title, detail, next_ = describe(service.name, rule, state, shares_disk=shares_disk and _is_of_volumes(rule))
     return ActiveRule(
         service=service, rule=rule.name, fires=state.fires, since=datetime.fromtimestamp(state.since, UTC),
         missing_since=datetime.fromtimestamp(state.missing_since, UTC) if state.missing_since else None,

@@ -9,15 +9,18 @@ from typing import Any
 from services.alerting.rules.alert_rules import Rule
 from services.alerting.rules.annotations import render
 from services.alerting.rules.firing import Active
+from services.metrics.rules.shared_disks import ADVICE, SHARES
 
 MAX_NAMED = 5  # series in one text
 HIDDEN_LABELS = ("namespace", "job", "instance", "endpoint", "prometheus")
 
 
-def describe(service: str, rule: Rule, state: Active) -> tuple[str, str, str]:
-    """Return title, detail and what to do."""
+def describe(service: str, rule: Rule, state: Active, *, shares_disk: bool = False) -> tuple[str, str, str]:
+    """Return title, detail and what to do; `shares_disk`: the rule measures a volume that shares a node's disk."""
     first = state.series[0]
     summary = _rendered(rule.summary, rule, first)
+    if shares_disk:
+        return f"{service}: {summary.rstrip('.')} (it {SHARES})", _cause(rule, state), ADVICE
     return f"{service}: {summary.rstrip('.')}", _cause(rule, state), _rendered(rule.help, rule, first)
 
 

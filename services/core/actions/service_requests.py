@@ -53,6 +53,8 @@ def request_install(
         raise errors.InvalidServiceName.of_field("name", problem)
     if problem := names.problem_with_namespace(namespace):
         raise errors.InvalidServiceName.of_field("namespace", problem)
+    if problem := names.problem_with_place(version.package.provider.slug, version.package.name, namespace):
+        raise errors.InvalidServiceName.of_field("namespace", problem)
     check_labels(labels or {})
     values = values_of_new(version, plan, values or {})
     choice = validated_choice(version, plan, values, secrets_of_predecessor(cluster, namespace, name, version, values))

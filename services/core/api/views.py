@@ -96,13 +96,14 @@ class Services(ApiView):
         organization = organizations.get_organization(request.user, org, to="change")
         body = self.read(shapes.InstallIn)
         cluster = clusters.get_cluster_by_name(organization, body["cluster"])
+        version = catalog.get_chart(request.user, body["package"], body.get("version", ""))
         _, operation = service_requests.request_install(
             organization,
             request.user,
             cluster=cluster,
-            version=catalog.get_chart(request.user, body["package"], body.get("version", "")),
+            version=version,
             name=body["name"],
-            namespace=body.get("namespace") or name_suggestions.namespace_for(cluster, body["name"]),
+            namespace=body.get("namespace") or name_suggestions.namespace_for(cluster, body["name"], version.package),
             plan=body.get("plan"),
             values=body.get("values"),
             hook_seconds=body.get("hook_seconds"),

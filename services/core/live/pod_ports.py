@@ -2,19 +2,16 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable
 from dataclasses import dataclass
 
 from anywhere.kubernetes import kinds
 from anywhere.kubernetes.errors import NotFound
-from anywhere.kubernetes.gateway import Object
-from anywhere.kubernetes.objects import mapping_at, mappings_at, number_at, text_at, value_at
+from anywhere.kubernetes.objects import text_at
+from anywhere.kubernetes.service_ports import LABEL, port_name, ready_pods
 from anywhere.kubernetes.watch import ClusterStream
 from services.core import errors
 from services.core.live.pods import OwnPods
 from services.core.models import Service
-
-LABEL = "kubernetes.io/service-name"
 
 
 @dataclass(frozen=True)
@@ -59,21 +56,3 @@ class PodPorts:
             if self._members.has(pod):
                 return PodAddress(path, number, pod_name, text_at(pod, "status", "podIP"))
         raise errors.no_ready_pod(self.service.name, port)
-
-
-def port_name(service: Object, port: int) -> str | None:
-    """Return the name of a Kubernetes Service's port: "" if it is unnamed, None if the Service lacks the port."""
-    found = (one for one in mappings_at(service, "spec", "ports") if number_at(one, "port") == port)
-    return next((text_at(one, "name") for one in found), None)
-
-
-def ready_pods(slices: Iterable[Object], name: str | None) -> list[tuple[str, int]]:
-    """Return (pod, its own port) for each ready endpoint behind the port of this name, in order of their names."""
-    found: dict[str, int] = {}
-    for one in slices:
-        number = next((number_at(p, "port") for p in mappings_at(one, "ports") if text_at(p, "name") == name), 0)
-        for endpoint in mappings_at(one, "endpoints") if number else ():
-            target = mapping_at(endpoint, "targetRef")
-            if value_at(endpoint, "conditions", "ready") is not False and text_at(target, "kind") == "Pod":
-                found[text_at(target, "name")] = number
-    return sorted(found.items())

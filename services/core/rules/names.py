@@ -6,11 +6,14 @@ import re
 from collections.abc import Container
 from itertools import count
 
+from anywhere.clusters.rules.access import METRICS_NAMESPACE
+
 # A release name goes into labels and object names with suffixes, so Helm allows 53 characters; a namespace 63.
 NAME_LIMIT, NAMESPACE_LIMIT = 53, 63
 _LABEL = re.compile(r"^[a-z0-9]([-a-z0-9]*[a-z0-9])?$")
 # Charts write names unquoted, and YAML parses these as booleans, null or numbers.
 _NO_TEXT = re.compile(r"^(y|n|yes|no|on|off|true|false|null|[0-9]+|[0-9]+e[0-9]+|0x[0-9a-f]+|0o?[0-7]+)$")
+MONITORING = ("anywhere", "monitoring")  # provider and package
 _RESERVED = frozenset({"kube-system", "kube-public", "kube-node-lease", "anywhere-system"})
 
 
@@ -40,6 +43,21 @@ def problem_with_namespace(namespace: str) -> str | None:
     if not namespace or len(namespace) > NAMESPACE_LIMIT or not _LABEL.fullmatch(namespace):
         return "Use up to 63 lowercase letters, digits and hyphens; begin and end with a letter or digit."
     return _problem_with_yaml(namespace)
+
+
+def required_namespace(provider: str, package: str) -> str:
+    """Return the only namespace in which a package works, or ""."""
+    return METRICS_NAMESPACE if (provider, package) == MONITORING else ""
+
+
+def problem_with_place(provider: str, package: str, namespace: str) -> str | None:
+    """Return why a package does not work in a namespace, or None."""
+    if required_namespace(provider, package) in ("", namespace):
+        return None
+    return (
+        f"Monitoring works only in the namespace {METRICS_NAMESPACE}: only there may it read nodes and pods. "
+        "Install it there, as Install monitoring on the cluster's page and `anywhere clusters monitoring --install` do."
+    )
 
 
 def is_reserved(namespace: str) -> bool:

@@ -28,8 +28,10 @@ class KeptData:
     plan: str
 
 
-def namespace_for(cluster: Cluster | None, name: str) -> str:
+def namespace_for(cluster: Cluster | None, name: str, package: Package | None = None) -> str:
     """Return the namespace to suggest: the only one that may be used, else one named like the service."""
+    if package and (required := rules.required_namespace(package.provider.slug, package.name)):
+        return required
     if cluster is not None and cluster.access_mode == "namespace":
         return cluster.namespace
     return name
@@ -52,11 +54,17 @@ def suggest_names(
     meant = references.find(Package.objects.all(), [package])[package] if package else []
     former = Q(service__name=chosen, service__package__in=meant)
     kept = _kept_data(organization, former, "service__plan", where, namespace)
-    space = namespace or _suggested_namespace(where, chosen, kept)
+    package_id = (meant[0].provider.slug, meant[0].name) if len(meant) == 1 else ("", "")
+    required = rules.required_namespace(*package_id)
+    space = namespace or required or _suggested_namespace(where, chosen, kept)
     reason = rules.problem_with_name(chosen)
     if reason is None and where is not None:
         reason = _detail(free_names.name_conflict(where, space, [chosen]))
-    return _document(where, suggested, chosen, space, reason, kept)
+    document = _document(where, suggested, chosen, space, reason, kept)
+    if required:
+        problem = rules.problem_with_place(*package_id, space) or document["namespace"]["reason"]
+        document["namespace"] |= {"suggested": required, "reason": problem}
+    return document
 
 
 def _kept_data(

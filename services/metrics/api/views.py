@@ -71,6 +71,9 @@ class VolumeUseOut(Out):
     name = serializers.CharField()
     used = serializers.FloatField(allow_null=True)
     capacity = serializers.FloatField(allow_null=True)
+    shares_disk = serializers.BooleanField(
+        required=False, help_text="The volume is a folder on a node's disk, and the figures are those of that disk."
+    )
 
 
 class NowOut(Out):

@@ -20,12 +20,14 @@ from services.core.live.response_cache import get_or_read
 from services.core.models import Service
 from services.core.rules.grid import Grid, Values
 from services.core.selectors.effective_values import merged_values
+from services.metrics.live.monitoring import misplaced
 from services.metrics.live.prometheus import QueryResult, Source
 from services.metrics.live.usage import RESOURCES, Usage, active_pods, read_usage, usage_of, volumes
 from services.metrics.live.volume_use import Fill, measure
 from services.metrics.rules.hints import why_empty
 from services.metrics.rules.members import Members, members_of
 from services.metrics.rules.panels import SIZE_OF, Panel, common_panels, package_panels, series_label
+from services.metrics.rules.shared_disks import SHARES
 from services.metrics.selectors.marks import marks
 from services.metrics.selectors.monitoring import Endpoint, endpoint_of, neighbours
 
@@ -80,9 +82,11 @@ def _read(service: Service, grid: Grid, wanted: Collection[str], meanwhile: Call
             has_series = any(one.series for answered in answers for one in answered)
             measured = {} if has_series else _measured(gateways.kubernetes, service, members)
     except (GatewayError, ClusterNotReady) as error:
-        return _result("unreachable", error.detail, endpoint, [], _now(seen, usage, {}, {}))
+        return _result("unreachable", error.detail, endpoint, [], _now(service, usage, {}, {}))
     shown = [_shown(panel, answered, usage, grid) for panel, answered in zip(panels, answers, strict=True)]
-    now = _now(seen, usage, {panel["id"]: panel for panel in shown}, measured)
+    now = _now(service, usage, {panel["id"]: panel for panel in shown}, measured)
+    shared = {volume["name"] for volume in now["volumes"] if volume["shares_disk"]}
+    shown = [_of_shared_disks(panel, shared) if panel["id"] == "disk" and shared else panel for panel in shown]
     state, detail = _state(service, endpoint, members, grid.step, [one for answered in answers for one in answered])
     shown = [panel for panel in shown if not wanted or panel["id"] in wanted]
     own = [one for panel, answered in zip(panels, answers, strict=True) if panel.of_package for one in answered]
@@ -137,6 +141,8 @@ def _state(
     """Return the overall state and a sentence that explains it."""
     if endpoint is None:
         return "not_installed", NOT_INSTALLED
+    if (why := misplaced(service.cluster, endpoint)) and not any(one.series for one in answers):
+        return "unreachable", why
     errors = [one.error for one in answers if one.error]
     if errors and len(errors) == len([one for one in answers if not one.problem]):
         return "unreachable", _why(errors[0], endpoint)
@@ -181,12 +187,22 @@ def _shown(panel: Panel, answers: Sequence[QueryResult], usage: Usage, grid: Gri
     }  # fmt: skip
 
 
+def _of_shared_disks(panel: Mapping[str, Any], claims: Collection[str]) -> dict[str, Any]:
+    """Return the disk panel with the series of these claims named as what they are: those of a node's disk."""
+    labels = {claim: f"{claim} ({SHARES})" for claim in claims}
+    labels |= {SIZE_OF + claim: f"{SIZE_OF}the node's disk ({claim})" for claim in claims}
+    series = [{**one, "label": labels.get(one["label"], one["label"])} for one in panel["series"]]
+    help_ = f"{panel['help']} For one that {SHARES}, this includes everything else on that disk."
+    is_all = all(one["label"] in labels for one in panel["series"])
+    return {**panel, "title": "Node's disk" if is_all else panel["title"], "help": help_, "series": series}
+
+
 def _short(error: GatewayError | None) -> str:
     return TOO_SLOW if isinstance(error, Stopped) else (error.detail if error else "")
 
 
 def _now(
-    seen: Mapping[str, Any], usage: Usage, panels: Mapping[str, Mapping[str, Any]], measured: Mapping[str, Fill]
+    service: Service, usage: Usage, panels: Mapping[str, Mapping[str, Any]], measured: Mapping[str, Fill]
 ) -> dict[str, Any]:
     """Return the current usage; if the cluster has no resource metrics, use the last values of the plots."""
     last = {name: _last_values(panel) for name, panel in panels.items() if name in ("cpu", "memory", "disk")}
@@ -197,7 +213,7 @@ def _now(
             found[resource]["used"] = sum(last[resource].values())
     sizes = _last_values(panels["disk"], of_limits=True) if "disk" in panels else {}
     plotted = {claim: (used, sizes.get(SIZE_OF + claim, 0.0)) for claim, used in last.get("disk", {}).items()}
-    return {**found, "restarts": usage["restarts"], "volumes": volumes(seen.get("claims") or [], plotted or measured)}
+    return {**found, "restarts": usage["restarts"], "volumes": volumes(service, plotted or measured)}
 
 
 def _last_values(panel: Mapping[str, Any], *, of_limits: bool = False) -> dict[str, float]:

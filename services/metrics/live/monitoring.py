@@ -27,7 +27,7 @@ NO_PERMISSIONS = (
     "The portal's account in this cluster may not query Prometheus, as it was created before monitoring was supported. "
     "Replace the credential of the cluster."
 )
-OTHER_NAME = "The portal's account in this cluster may only query a Prometheus with a standard name."
+OTHER_NAME = "The portal's account in this cluster may not forward ports, which a Prometheus of this name needs."
 ONE_NAMESPACE = "The cluster is connected for one namespace, and monitoring needs its nodes."
 
 
@@ -39,6 +39,8 @@ def read_monitoring(cluster: Cluster) -> dict[str, Any]:
     operation = service.operation if service else None
     if not cluster.prometheus and operation is not None and operation.state in ACTIVE:
         return _shown("installing", INSTALLING, endpoint, service, operation=str(operation.pk))
+    if why := misplaced(cluster, endpoint):
+        return _shown("unreachable", why, endpoint, service)
     try:
         with open_cluster(access_of(cluster)) as gateways:
             if endpoint is not None:
@@ -52,6 +54,16 @@ def read_monitoring(cluster: Cluster) -> dict[str, Any]:
             return _shown("not_installed", NOT_INSTALLED, found=found)
     except (GatewayError, ClusterNotReady) as error:
         return _shown("unreachable", error.detail, endpoint, service)
+
+
+def misplaced(cluster: Cluster, endpoint: Endpoint | None) -> str:
+    """Return what to do about monitoring that an earlier version installed in another namespace; else ""."""
+    if cluster.prometheus or endpoint is None or endpoint.namespace == OWN_PROMETHEUS.namespace:
+        return ""
+    return (
+        f"{endpoint.service} is in the namespace {endpoint.namespace}, where it may not read nodes and pods, so it "
+        "collects nothing. Uninstall it, then install monitoring on the cluster's page."
+    )
 
 
 def api_servers(cluster: Cluster) -> list[str]:

@@ -11,7 +11,9 @@ from anywhere.kubernetes.gateway import KubernetesGateway, Object, Objects
 from anywhere.kubernetes.objects import mapping_at, mappings_at, name_of, number_at, text_at
 from anywhere.lib import pod_resources
 from anywhere.lib.quantities import number
+from services.core.models import Service
 from services.metrics.live.volume_use import Fill
+from services.metrics.rules import shared_disks
 from services.metrics.rules.members import Members
 
 RESOURCES = ("cpu", "memory")
@@ -66,14 +68,17 @@ def _lines(resource: str, pods: Objects) -> list[tuple[str, float]]:
     ]
 
 
-def volumes(claims: Sequence[Mapping[str, Any]], fills: Mapping[str, Fill]) -> list[dict[str, Any]]:
-    """Return [{name, used, capacity}] of the volume claims that were seen."""
+def volumes(service: Service, fills: Mapping[str, Fill]) -> list[dict[str, Any]]:
+    """Return [{name, used, capacity, shares_disk}] of the volume claims that were seen."""
+    claims = (service.objects_seen or {}).get("claims") or []
+    sizes = {name: size for name, (_, size) in fills.items()}
+    shared = shared_disks.shared(claims, sizes, service.cluster.inventory) if claims else set()
     found = []
     for claim in claims:
         used, size = fills.get(claim["name"], (None, 0.0))
-        # A volume that is a folder on a larger disk reports the usage of the whole disk.
-        capacity = max(size, number(claim.get("size") or None))
-        found.append({"name": claim["name"], "used": used, "capacity": capacity or None})
+        is_shared = claim["name"] in shared
+        capacity = size if is_shared and size else max(size, number(claim.get("size") or None))
+        found.append({"name": claim["name"], "used": used, "capacity": capacity or None, "shares_disk": is_shared})
     return found
 
 

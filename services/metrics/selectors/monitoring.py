@@ -11,8 +11,9 @@ from anywhere.clusters import selectors as clusters
 from anywhere.clusters.models import Cluster
 from anywhere.clusters.rules.access import METRICS_NAMESPACE
 from services.core.models import Service, ServiceState
+from services.core.rules.names import MONITORING
 
-PACKAGE, PROVIDER = "monitoring", "anywhere"
+PROVIDER, PACKAGE = MONITORING
 PORT = 9090
 
 

@@ -22,6 +22,14 @@ Kubectl = Callable[..., str]
 
 
 @pytest.fixture
+def name(kubectl: Kubectl) -> Iterator[str]:
+    """Return the name of the service and of its namespace, the only one in which monitoring is installed."""
+    kubectl("delete", "namespace", "monitoring", "--ignore-not-found")
+    yield "monitoring"
+    kubectl("delete", "namespace", "monitoring", "--ignore-not-found")
+
+
+@pytest.fixture
 def port(aw: CommandLine, kubectl: Kubectl, kubeconfig: str, name: str, tmp_path: Path) -> Iterator[int]:
     """Return Traefik's HTTPS port for the Ingresses of the class named after the service."""
     number = free_ports()

@@ -17,6 +17,7 @@ from services.alerting.models import ActiveRule, RuleRound
 from services.alerting.selectors import alert_rules as selectors
 from services.alerting.selectors.rule_observations import NO_ANSWER, NO_DATA
 from services.core.models import Service
+from services.metrics.rules.shared_disks import ADVICE, SHARES
 from tests.support import factories, fakes
 from tests.support.prometheus import FakePrometheus
 
@@ -305,3 +306,14 @@ def test_a_query_that_fails_now_and_then_does_not_keep_an_alert_from_firing(worl
         world.prometheus.broken = {"cache_up"}
         world.wait()
     assert Alert.objects.get().state == "open"
+
+
+@pytest.mark.parametrize(("size", "shares"), [(4.8 * 2**30, False), (200 * 2**30, True)])
+def test_a_full_volume_that_shares_the_disk_of_its_node_says_so(world, size, shares):
+    world.service.objects_seen = {"claims": [{"name": "data-0", "size": "5Gi", "storage_class": "any"}]}
+    world.service.save()
+    world.prometheus.series["kubelet_volume_stats_used_bytes"] = [({}, 10.0)]
+    world.prometheus.series["kubelet_volume_stats_capacity_bytes"] = [({"persistentvolumeclaim": "data-0"}, size)]
+    world.wait(minutes=4)
+    alert = Alert.objects.get()
+    assert (SHARES in alert.title, alert.next) == (shares, ADVICE if shares else "Let it grow.")

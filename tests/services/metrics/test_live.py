@@ -97,7 +97,7 @@ def test_series_lie_on_the_grid_beside_requests_and_limits(there):
     assert found["now"] == {
         "cpu": {"used": 0.5, "requested": 0.5, "limit": None},
         "memory": {"used": 0.5, "requested": 2.0**30, "limit": 2.0**31},
-        "restarts": 3, "volumes": [{"name": "data-db-0", "used": 0.5, "capacity": 2.0**31}],
+        "restarts": 3, "volumes": [{"name": "data-db-0", "used": 0.5, "capacity": 2.0**31, "shares_disk": False}],
     }  # fmt: skip
 
 
@@ -111,7 +111,7 @@ def test_without_monitoring_only_current_usage_is_shown(there):
     assert (found["state"], found["panels"], found["source"]) == ("not_installed", [], "")
     assert "Install it" in found["detail"]
     assert found["now"]["cpu"] == {"used": None, "requested": 0.5, "limit": None}
-    assert found["now"]["volumes"] == [{"name": "data-db-0", "used": None, "capacity": 2.0**31}]
+    assert found["now"]["volumes"] == [{"name": "data-db-0", "used": None, "capacity": 2.0**31, "shares_disk": False}]
 
 
 def df(blocks):
@@ -155,7 +155,8 @@ def test_without_monitoring_a_container_tells_how_full_its_volume_is(there, answ
     made, ran = with_volume(there, *answers)
     found = read(made)
     assert found["state"] == "not_installed" and ran == [["df", "-Pk", "/var/my data"]] * len(answers)
-    assert found["now"]["volumes"] == [{"name": "data-db-0", "used": used, "capacity": capacity}]
+    volume = {"name": "data-db-0", "used": used, "capacity": capacity, "shares_disk": capacity == 2**36}
+    assert found["now"]["volumes"] == [volume]
 
 
 def test_current_usage_is_read_once_for_all_ranges_and_panels(there, settings, monkeypatch):
@@ -179,7 +180,10 @@ def test_no_command_runs_while_prometheus_has_values(there):
 
     made, ran = with_volume(prometheus(there, answer))
     made.cluster.prometheus = OWN_PROMETHEUS.as_dict()
-    assert read(made)["now"]["volumes"] == [{"name": "data-db-0", "used": 2**35, "capacity": 2**36}] and not ran
+    found = read(made)
+    assert found["now"]["volumes"] == [{"name": "data-db-0", "used": 2**35, "capacity": 2**36, "shares_disk": True}]
+    [disk] = [panel for panel in found["panels"] if panel["id"] == "disk"]
+    assert all("node's disk" in one["label"] for one in disk["series"]) and not ran
 
 
 def test_the_cluster_itself_tells_what_is_used(there):

@@ -6,7 +6,8 @@ import pytest
 
 from anywhere.clusters.models import Credential
 from services.core.models import Service
-from services.metrics.live.monitoring import NO_PERMISSIONS
+from services.metrics.live.monitoring import NO_PERMISSIONS, misplaced
+from services.metrics.selectors.monitoring import Endpoint
 from tests.support import factories, fakes
 
 pytestmark = pytest.mark.django_db
@@ -87,6 +88,24 @@ def test_it_is_installed_by_one_request_and_only_once(place):
     assert place.ask()[1]["state"] == "unreachable"
     place.there.services["monitoring", "http:prometheus:9090"] = answers
     assert place.ask()[1]["state"] == "ready"
+
+
+def test_from_the_catalogue_it_goes_into_the_namespace_where_it_works(place):
+    factories.package("monitoring", factories.provider(slug="anywhere"))
+    services = f"/api/v1/organizations/{place.organization.slug}/services/"
+    checked = place.client.post(
+        f"{services}names/", {"package": "monitoring", "namespace": "charts"}, format="json"
+    ).json()
+    body = {"package": "monitoring", "name": "charts", "cluster": "one"}
+    refused = place.client.post(services, {**body, "namespace": "charts"}, format="json").json()
+    assert checked["namespace"]["suggested"] == "monitoring"
+    assert refused["fields"] == {"namespace": [checked["namespace"]["reason"]]}
+    assert place.client.post(services, body, format="json").status_code == 202
+    Service.objects.update(operation=None)
+    place.there.services["monitoring", "http:charts:9090"] = answers
+    assert place.ask()[1]["state"] == "ready"
+    Service.objects.update(namespace="charts")  # as earlier versions allowed
+    assert place.ask()[1]["detail"] == misplaced(place.cluster, Endpoint("charts", "charts", 9090)) != ""
 
 
 def test_a_namespace_restricted_connection_cannot_install_monitoring(place):

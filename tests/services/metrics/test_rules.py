@@ -6,6 +6,7 @@ import pytest
 
 from catalog.rules import promql
 from services.core.rules.grid import LONGEST, MOST_POINTS, RANGES, Grid
+from services.metrics.rules import shared_disks
 from services.metrics.rules.members import Members, members_of
 from services.metrics.rules.panels import common_panels, package_panels, series_label
 
@@ -85,3 +86,11 @@ def test_a_panel_keeps_its_id_whatever_its_title():
 def test_a_series_is_called_by_its_labels():
     assert series_label("{{pod}} of {{ topic }}", {"pod": "db-0", "topic": "<b>"}) == "db-0 of <b>"
     assert series_label("{{pod}}", {}) == "value"
+
+
+def test_a_volume_shares_a_disk_by_its_provisioner_or_by_the_size_of_its_file_system():
+    inventory = {"storage_classes": [{"name": "local", "provisioner": "rancher.io/local-path"}]}
+    classes = {"own": "ssd", "unmeasured": "ssd", "larger": "ssd", "on-a-small-node": "local"}
+    claims = [{"name": name, "size": "100", "storage_class": class_} for name, class_ in classes.items()]
+    sizes = {"own": 98.0, "larger": 250.0, "on-a-small-node": 40.0}
+    assert shared_disks.shared(claims, sizes, inventory) == {"larger", "on-a-small-node"}

@@ -123,8 +123,8 @@ _NAMESPACED = (
         ("",),
         ("services/proxy",),
         ("get", "create"),
-        "Plots and alerts come from Prometheus in the cluster, queried through the API server. Only these Services "
-        "can be queried; create is for queries too long for a URL.",
+        "Plots and alerts come from Prometheus in the cluster, queried through the API server. Other Services "
+        "are queried by port forwarding; create is for queries too long for a URL.",
         resource_names=PROMETHEUS,
     ),
     AccessRule(

@@ -16,7 +16,8 @@ import { metricsQuery } from '../api/get-metrics'
 import { UsageMeters } from '../metrics/components/current-usage-card'
 import { Panel } from '../metrics/components/panel'
 import { usePalette } from '../metrics/palette'
-import { fullVolumes } from '../metrics/rules/usage'
+import { metricTexts } from '../metrics/rules/texts'
+import { fullNodeDisk, fullVolumes } from '../metrics/rules/usage'
 import { hasPlots } from '../metrics/rules/view'
 import { serviceTexts } from '../rules/texts'
 
@@ -31,7 +32,9 @@ const usageQuery = (service: Service) => ({
 export function VolumeNote({ service, org }: { service: Service; org: string }): ReactElement | null {
   const { data } = useQuery(usageQuery(service))
   const mayChange = useMayChange()
-  const title = data && fullVolumes(data.now.volumes)
+  const volumes = data?.now.volumes ?? []
+  const own = fullVolumes(volumes)
+  const title = own ?? fullNodeDisk(volumes)
   if (!title) return null
   return (
     <section className="note v-degraded" role="status">
@@ -40,9 +43,9 @@ export function VolumeNote({ service, org }: { service: Service; org: string }):
         <p className="break">
           <b>{title}</b>
         </p>
-        <p className="dim">When it is full the service cannot write.</p>
+        <p className="dim">{own ? metricTexts.cannotWrite : metricTexts.freeTheNode}</p>
       </div>
-      {mayChange && (
+      {mayChange && own && (
         <ButtonLink small to="/o/$org/services/$id/settings/plan" params={{ org, id: service.id }}>
           Expand storage
         </ButtonLink>

@@ -5,7 +5,7 @@ import { isOffScale, scaleOf } from './scale'
 import { markAt, screenReaderText, sentence, summaryOf } from './summary'
 import { metricTexts } from './texts'
 import { axisLabel, formatValue } from './units'
-import { fullVolumes, usageLines } from './usage'
+import { fullNodeDisk, fullVolumes, usageLines } from './usage'
 import { pollInterval } from './view'
 
 const GiB = 1024 ** 3
@@ -176,4 +176,9 @@ test('volumes are reported from 80 percent full, the fullest first', () => {
   expect(fullVolumes([volume('a', 79.9), volume('b', null)])).toBeNull()
   expect(fullVolumes([volume('a', 80)])).toBe(metricTexts.volumeFull('a', 80))
   expect(fullVolumes([volume('a', 81), volume('b', 99.9)])).toBe(metricTexts.volumesFull(['b', 'a'], 'b', 99))
+})
+
+test('a full disk of a node is not called a full volume', () => {
+  const volumes = [{ name: 'a', used: 85, capacity: 100, shares_disk: true }]
+  expect([fullVolumes(volumes), fullNodeDisk(volumes)]).toEqual([null, metricTexts.nodeDiskFull('a', 85)])
 })

@@ -9,6 +9,10 @@ export const metricTexts = {
   volumeFull: (name: string, percent: number) => `${name} is ${percent} % full`,
   volumesFull: (names: string[], fullest: string, percent: number) =>
     `${formatList(names)} are nearly full; ${fullest} is at ${percent} %`,
+  sharesDisk: (name: string) => `${name} (shares the node's disk)`,
+  nodeDiskFull: (name: string, percent: number) => `${name} shares the node's disk, which is ${percent} % full`,
+  cannotWrite: 'When it is full the service cannot write.',
+  freeTheNode: 'This counts everything on that disk. Free space on the node: expanding the volume does not help.',
   range: (least: string, most: string) => `Min ${least}, max ${most}`,
   now: 'Now',
   cpu: 'CPU',

@@ -36,14 +36,24 @@ export function usageLines({ cpu, memory, volumes }: MetricsNow): UsageLine[] {
   return [
     line(metricTexts.cpu, cpu, cores),
     line(metricTexts.memory, memory, bytes),
-    ...shown.map(({ name, used, capacity }) => line(name, { used, requested: null, limit: capacity }, bytes)),
+    ...shown.map(({ name, used, capacity, shares_disk }) =>
+      line(shares_disk ? metricTexts.sharesDisk(name) : name, { used, requested: null, limit: capacity }, bytes),
+    ),
     ...(others ? [{ title: metricTexts.moreVolumes(others), text: 'less full', part: null }] : []),
   ]
 }
 
-/** "data-orders-0 is 91 % full"; null while every volume has free space. Never rounded up. */
+const nearlyFull = (volumes: VolumeUsage[]) => byShare(volumes).filter((one) => shareOf(one) >= volumeWarningRatio)
+
+/** The warning for the fullest node's disk that a volume shares; null while all have free space. */
+export function fullNodeDisk(volumes: VolumeUsage[]): string | null {
+  const first = nearlyFull(volumes).find((volume) => volume.shares_disk)
+  return first ? metricTexts.nodeDiskFull(first.name, Math.floor(shareOf(first) * 100)) : null
+}
+
+/** "data-orders-0 is 91 % full"; null while every volume with its own disk has free space. Never rounded up. */
 export function fullVolumes(volumes: VolumeUsage[]): string | null {
-  const full = byShare(volumes).filter((volume) => shareOf(volume) >= volumeWarningRatio)
+  const full = nearlyFull(volumes).filter((volume) => !volume.shares_disk)
   const [first] = full
   if (!first) return null
   const percent = Math.floor(shareOf(first) * 100)

@@ -1,0 +1,80 @@
+"""One HTTP request to a port of a pod, which the API server forwards over a WebSocket."""
+
+from __future__ import annotations
+
+import http.client
+import io
+from collections.abc import Mapping
+from contextlib import suppress
+from typing import Any
+
+import websocket
+
+from anywhere.kubernetes.connection import Call
+from anywhere.kubernetes.errors import GatewayError, Unreachable
+from anywhere.kubernetes.port_forward import BROKEN, DATA, ERROR, LARGEST_WRITE, PROTOCOL
+from anywhere.kubernetes.responses import Answer
+from anywhere.kubernetes.transport import Transport
+
+
+class _Received(io.RawIOBase):
+    """The bytes that the pod sends, as the socket that `http.client` reads."""
+
+    def __init__(self, socket: websocket.WebSocket) -> None:
+        self._socket = socket
+        self._greeted: set[int] = set()  # channels whose first message, which repeats the port, has arrived
+        self._data, self._has_ended = b"", False
+
+    def makefile(self, _: str) -> io.BufferedReader:
+        """Return the bytes as a file."""
+        return io.BufferedReader(self)
+
+    def readable(self) -> bool:
+        """Return True."""
+        return True
+
+    def readinto(self, buffer: Any) -> int:
+        """Read the next bytes; none once the pod has closed the connection."""
+        while not self._data and not self._has_ended:
+            opcode, message = self._socket.recv_data()
+            if opcode == websocket.ABNF.OPCODE_CLOSE or not message:
+                self._has_ended = True
+            elif message[0] not in self._greeted:
+                self._greeted.add(message[0])
+            elif message[0] == ERROR:
+                raise Unreachable("Nothing answers on this port of the pod.", code="pod.port_closed")
+            else:
+                self._data = message[1:]
+        size = min(len(buffer), len(self._data))
+        buffer[:size], self._data = self._data[:size], self._data[size:]
+        return size
+
+
+def send(transport: Transport, forward: str, headers: Mapping[str, str], request: bytes, call: Call) -> Answer:
+    """Return the pod's response; `forward` is its portforward subresource with the port.
+
+    `headers` go to the API server alone: the pod never sees the credential.
+    """
+    socket = transport.open_websocket(forward, headers, (PROTOCOL,), call)
+    with call:
+        try:
+            for start in range(0, len(request), LARGEST_WRITE):
+                socket.send_binary(bytes([DATA]) + request[start : start + LARGEST_WRITE])
+            with http.client.HTTPResponse(_Received(socket)) as response:  # type: ignore[arg-type]  # needs makefile only
+                response.begin()
+                # In pieces, since one read would allocate as much as the pod announces.
+                return Answer(response.status, {}, b"".join(iter(lambda: response.read(LARGEST_WRITE), b"")))
+        except (websocket.WebSocketException, http.client.HTTPException, OSError) as exc:
+            raise Unreachable(BROKEN) from exc
+        finally:
+            with suppress(GatewayError, websocket.WebSocketException, OSError):
+                socket.send_close()
+            socket.shutdown()
+
+
+def encode(host: str, path: str, query: str, *, as_form: bool) -> bytes:
+    """Return a GET with the query, or a POST with it as a form."""
+    first = f"POST {path}" if as_form else f"GET {path}?{query}"
+    form = ["Content-Type: application/x-www-form-urlencoded", f"Content-Length: {len(query)}"] if as_form else []
+    head = [f"{first} HTTP/1.1", f"Host: {host}", "Accept: application/json", "Connection: close", *form]
+    return "\r\n".join([*head, "", query if as_form else ""]).encode()
