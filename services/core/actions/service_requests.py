@@ -256,7 +256,7 @@ def request_suspend(service: Service, user: User | None, *, force: bool = False)
     users = [other.name for other in bindings.bound_by(row) if other.suspension != Suspension.SUSPENDED]
     if users and not force:
         raise errors.service_in_use(row.name, users, "Suspend")
-    return _request_suspension(row, user, Suspension.SUSPENDED)
+    return _request_suspension(row, user, "suspend", Suspension.SUSPENDED)
 
 
 @transaction.atomic
@@ -265,12 +265,12 @@ def request_resume(service: Service, user: User | None) -> Operation:
     row = lock_present(service)
     if not row.suspension and row.health_code != suspension.HEALTH_CODE:  # an adopted release may be suspended
         raise errors.service_not_suspended(row.name)
-    return _request_suspension(row, user, Suspension.RESUMING)
+    return _request_suspension(row, user, "resume", Suspension.RESUMING)
 
 
-def _request_suspension(service: Service, user: User | None, wanted: Suspension) -> Operation:
+def _request_suspension(service: Service, user: User | None, kind: str, wanted: Suspension) -> Operation:
     """Save what is wanted and start its operation, which supersedes only its opposite."""
-    kind, opposite = ("suspend", "resume") if wanted == Suspension.SUSPENDED else ("resume", "suspend")
+    opposite = "resume" if kind == "suspend" else "suspend"
     service.suspension = wanted
     service.save(update_fields=["suspension"])
     supersede = service.operation is not None and service.operation.kind == opposite

@@ -98,5 +98,6 @@ def set_paused(organization: Organization, cluster: Cluster | None, user: User, 
     else:
         is_changed = Pause.objects.filter(organization=organization, cluster=cluster).delete()[0] > 0
     if is_changed:
-        action = "automation.pause" if paused else "automation.continue"
-        write_audit(organization, user, action, cluster or organization)
+        write_audit(
+            organization, user, "automation.pause" if paused else "automation.continue", cluster or organization
+        )

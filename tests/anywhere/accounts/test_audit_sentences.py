@@ -46,12 +46,14 @@ def arguments(called: Function, parameter: str, everything: list[Function]) -> s
 
 
 def strings(value: ast.expr, inside: Function, everything: list[Function]) -> set[str]:
-    """Return the strings that an expression can be: a literal, a parameter, or a prefix followed by a parameter."""
+    """Return the strings that an expression can be: a literal, a parameter, a choice, or a prefix and a parameter."""
     match value:
         case ast.Constant(str(text)):
             return {text}
         case ast.Name(name):
             return arguments(inside, name, everything)
+        case ast.IfExp(_, one, other):
+            return strings(one, inside, everything) | strings(other, inside, everything)
         case ast.JoinedStr([ast.Constant(str(prefix)), ast.FormattedValue(rest)]):
             return {prefix + text for text in strings(rest, inside, everything)}
     raise AssertionError(f"{inside.path}:{value.lineno}: write the action so that this test can read it")

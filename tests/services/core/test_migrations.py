@@ -23,7 +23,7 @@ def test_a_service_that_was_scaled_before_keeps_its_size():
     facts = {"service": service, "version": service.version}
     Revision.objects.create(number=2, kind="scale", values={"replicas": 3}, **facts)
     Revision.objects.create(number=3, kind="change", values={"replicas": 3, "zone": "b"}, **facts)
-    newest = MigrationExecutor(connection).loader.graph.leaf_nodes("services")
+    newest = MigrationExecutor(connection).loader.graph.leaf_nodes()
     try:
         MigrationExecutor(connection).migrate([("services", "0004_row_changes")])
     finally:

@@ -432,8 +432,11 @@ describe('pod roles, resource requests and procedures of the package', () => {
 })
 
 test.each([
-  [{ health: { ...service.health, verdict: 'healthy' as const } }, ['Restart', 'Scale', 'Mute alerts']],
-  [{ desired: { ...service.desired, generation: 2 } }, ['Retry', 'Restart', 'Scale', 'Roll back', 'Mute alerts']],
+  [{ health: { ...service.health, verdict: 'healthy' as const } }, ['Restart', 'Suspend', 'Scale', 'Mute alerts']],
+  [
+    { desired: { ...service.desired, generation: 2 } },
+    ['Retry', 'Restart', 'Suspend', 'Scale', 'Roll back', 'Mute alerts'],
+  ],
 ])('Retry and Roll back are offered only when they apply', async (over, offered) => {
   given(over)
   answer('get', 'services/s1/history/', listOf([{ revision: 1, status: 'superseded', can_roll_back: true }]))

@@ -58,7 +58,7 @@ def find(monkeypatch):
 
 async def test_the_first_ready_pod_answers_on_its_own_port(find):
     slices = slice_of(endpoint("b"), endpoint("a", ready=False)), slice_of(endpoint("c", ready=None), port=4000)
-    assert await find(*slices) == PodAddress(f"{NAMESPACE}/pods/b", 3000)
+    assert await find(*slices) == PodAddress(f"{NAMESPACE}/pods/b", 3000, name="b")
 
 
 async def test_deleted_and_foreign_pods_are_skipped(find):
