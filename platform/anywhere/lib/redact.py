@@ -60,6 +60,7 @@ _CAUSES = frozenset(  # words that say what is the matter with a secret
     "no none null true false failed error permission authentication authorization credentials".split()
 )
 _URL_PASSWORD = r"(://[^\s/:@]*:)([^\s/\"]+)@"
+_VALUE = r"(?![$/<{%|>\[]|(?:true|false|null|none)\b)([^\s\"',;&]{4,})"  # no reference, path or switch
 _EMBEDDED = tuple(  # in a value or a file, where the last group is the secret
     re.compile(pattern)
     for pattern in (
@@ -68,10 +69,19 @@ _EMBEDDED = tuple(  # in a value or a file, where the last group is the secret
         r"^[\w.-]+:(\S+)@(?:tcp|unix)\(",  # the address of a MySQL server in Go
         r"(?:hooks\.slack\.com/services|discord(?:app)?\.com/api/webhooks)/([\w/-]+)",
         r"\b(?:Bearer|Basic) ((?=[A-Za-z]*[0-9=_.-])[\w.~+/=-]{8,})",
-        r"(?i)(?:password|passwd|pwd|secret|token|(?:api|secret|access)[-_]?key)[\"']?[ \t]*[:=][ \t]*[\"']?"
-        r"(?![$/<{%|>\[]|(?:true|false|null|none)\b)([^\s\"',;&]{4,})",
+        r"\A(?:Token|ApiKey|Splunk) ([\w.~+/=-]{8,})\Z",  # an Authorization header
+        r"(?i)(?:pass(?:word|wd|phrase)|(?<!proxy)_pass|pwd|secret|token|key_base"
+        r"|(?:api|secret|access|account|private|encryption|signing|master|licen[cs]e)[-_]?key)"
+        rf"[\"']?[ \t]*[:=][ \t]*[\"']?{_VALUE}",
+        rf"(?i)(?:\brequirepass|\bmasterauth|--[a-z-]{{0,30}}password) [\"']?(?!-){_VALUE}",
+        r"(?i)<(?:\w{0,30}password|secret_access_key)>([^\s<]{4,})<",
+        r"(?i)\b(?:password|identified (?:with \w{1,40} )?by) '(?![$%:])([^'\n]{4,200})'",  # SQL
+        r"(?i)[?&](?:sig|(?:x-amz-|x-goog-)?signature)=([^\s\"'&]{8,})",  # a signed URL
+        r"jdbc:oracle:\w{1,10}:\w{1,128}/([^\s@]{4,200})@",
+        r'"auth": ?"([A-Za-z0-9+/=]{12,})"',  # Docker's config.json
+        r"\b((?:gh[pousr]_|github_pat_|glpat-|xox[abp]-|[sr]k_live_|AGE-SECRET-KEY-)[\w-]{20,})",
         f"({_JWT})",
-        r"(?s)(-----BEGIN [A-Z ]*PRIVATE KEY-----.*)",
+        r"(?s)(-----BEGIN [A-Z ]*PRIVATE KEY(?: BLOCK)?-----.*)",
     )
 )
 # Each pattern starts at few positions or reads a bounded length there, so that a long line without spaces is still

@@ -18,12 +18,13 @@ _MISSING = object()
 _WORD = re.compile(r"[A-Z]+(?![a-z])|[A-Z]?[a-z]+")
 
 # These patterns read a name as its words in lowercase: "smtp password" for smtpPassword and SMTP_PASSWORD.
-_PASSWORD = re.compile(r"pass(word|wd|phrase)\b|\bpass$|(pw|pwd)$")
+_PASSWORD = re.compile(r"pass(word|wd|phrase)\b|\b(require)?pass$|(pw|pwd|masterauth)$")
 _SECRET = re.compile(
-    r"(secret|token|credentials?|\bdsn|\bsalt|\bpepper|key base|connection string)$"
+    r"(secret|token|credentials?|\bdsn|\bsalt|\bpepper|key base|secret value|connection string)$"
     r"|(api|secret|private|access|encryption|signing|master|licen[cs]e|auth|app|session|jwt|hmac|shared|account) ?key$"
 )
 _MAP_OF_SECRETS = re.compile(r"(passwords|tokens|secrets|api keys|secret env( vars)?|secret data|string data)$")
+_LIST_OF_SECRETS = re.compile(r"(passwords|tokens|api keys)$")  # a list of "secrets" has names of Secrets
 _REFERENCE = re.compile(
     r"\b(existing|ref|refs|pull|bindings?)\b|secret keys$|(password|token|user|username)( secret)? key$"
     r"|\b(tls|ssl|ca|certs?|certificate|config|env|from|credentials?|password|token) secrets?$"
@@ -91,7 +92,8 @@ def _is_named_secret(leaf: Leaf) -> bool:
         return False
     if type(leaf.value) is int:
         return leaf.value >= 1000 and leaf.name.endswith("password")
-    is_entry = isinstance(leaf.keys[-1], str) and any(_MAP_OF_SECRETS.search(name) for name in above[-1:])
+    holder = _MAP_OF_SECRETS if isinstance(leaf.keys[-1], str) else _LIST_OF_SECRETS
+    is_entry = any(holder.search(name) for name in above[-1:])
     is_entry = is_entry and not _PUBLIC.search(leaf.name) and not _REFERENCE.search(leaf.name)
     return _is_text(leaf.value) and (is_entry or _is_secret_name(leaf.name))
 

@@ -5,7 +5,7 @@ import time
 import pytest
 
 from catalog.rules.values import MASK, move_secrets
-from services.core.rules.found_secrets import after_edit, in_objects, in_values
+from services.core.rules.found_secrets import after_edit, in_objects, in_values, texts_of
 
 
 def paths(values, objects=(), definition=None, schema=None):
@@ -27,10 +27,42 @@ def secret(**entries):
         "jwtSecret",
         "apikey",
         "SENTRY_DSN",
+        "requirepass",
+        "CLIENT_SECRET_VALUE",
     ],
 )
 def test_a_name_makes_a_secret_in_a_map_and_in_a_list(name):
     assert paths({"a": {name: "swordfish"}, "b": [{"name": name, "value": "swordfish"}]}) == [f"a.{name}", "b.0.value"]
+
+
+@pytest.mark.parametrize(
+    "text",
+    [
+        "DB_PASS=§",
+        "ENCRYPTION_KEY=§",
+        "SECRET_KEY_BASE=§",
+        "passphrase: §",
+        "maxmemory 1g\nrequirepass §\n",
+        "run --admin-password § --verbose",
+        "AccountName=shop;AccountKey=§;",
+        "https://shop.example/files?sv=1&sig=§&se=2",
+        "https://shop.example/files?X-Amz-Signature=§",
+        "Token §",
+        "<user><password>§</password></user>",
+        "CREATE USER shop WITH PASSWORD '§';",
+        "CREATE USER shop IDENTIFIED BY '§';",
+        "jdbc:oracle:thin:shop/§@db:1521/shop",
+        '{"auths": {"registry.example": {"auth": "§"}}}',
+    ],
+)
+def test_a_text_that_holds_a_password_is_secret_and_the_password_is_masked_in_logs(text):
+    text = text.replace("§", "sw0rdfishXk29")
+    assert paths({"a": [text]}) == ["a.0"]
+    assert "sw0rdfishXk29" in texts_of([text])
+
+
+def test_a_list_of_tokens_and_a_token_of_a_known_form_are_secret():
+    assert paths({"apiKeys": ["swordfish"], "a": "glpat-" + "x" * 20}) == ["apiKeys.0", "a"]
 
 
 @pytest.mark.parametrize(
@@ -41,6 +73,8 @@ def test_a_name_makes_a_secret_in_a_map_and_in_a_list(name):
         {"env": {"PASSWORD_FILE": "/run/db", "ALLOW_EMPTY_PASSWORD": "yes", "TOKEN": "$(OTHER)", "MAX_TOKEN": 4096}},
         {"secretKeys": {"adminPasswordKey": "admin"}, "tolerations": [{"key": "gpu", "value": "a100"}]},
         {"url": "postgres://app@db:5432/app", "other": "postgres://app:${PASSWORD}@db", "file": "token: /run/token"},
+        {"secrets": ["database"], "args": ["--password --verbose", "--password $OWN"], "sql": "PASSWORD '${OWN}'"},
+        {"config": "proxy_pass: http://web", "hint": "Token for the shop", "file": '{"auth": "none"}'},
     ],
 )
 def test_references_and_settings_stay_visible(values):
@@ -76,7 +110,9 @@ def test_masks_that_cannot_be_told_apart_keep_no_secret_when_one_is_removed():
     assert move_secrets({"args.0": "one", "args.1": "two"}, {"args": [MASK, MASK]}, {"args": [MASK]}) == {}
 
 
-@pytest.mark.parametrize("part", ["a", "A", "://a:", "password", "password ", "Bearer a", "eyJ", "/a", "a:", "{{"])
+@pytest.mark.parametrize(
+    "part", ["a", "A", "://a:", "password", "password ", "Bearer a", "eyJ", "/a", "a:", "{{", "--", "<password>"]
+)
 def test_a_long_value_is_searched_in_linear_time(part):
     began = time.process_time()
     paths({"a": part * 100_000}, [secret(a=part * 100_000)])
