@@ -43,7 +43,8 @@ class Refused(Exception):
 def digest() -> str:
     """Return the digest of the agent's code and manifest, by which the portal knows whether it is up to date."""
     files = (pathlib.Path(__file__).with_name(name) for name in ("agent.py", "tunnel.py", "manifest.py"))
-    return hashlib.sha256(b"".join(file.read_bytes() for file in files)).hexdigest()[:16]
+    # A pod of an earlier Deployment gets this code too, but mounts no manifest.py. It must still connect.
+    return hashlib.sha256(b"".join(file.read_bytes() for file in files if file.exists())).hexdigest()[:16]
 
 
 def frame(kind: int, data: bytes) -> bytes:

@@ -73,3 +73,6 @@ def test_the_code_runs_without_the_portal_and_its_packages(tmp_path):
     ]
     told = subprocess.run(command, cwd=tmp_path, capture_output=True, text=True, check=True)
     assert told.stdout.strip() == manifest.CODE_DIGEST
+    (folder / "manifest.py").unlink()  # as in a pod of an earlier Deployment, which must connect to be replaced
+    told = subprocess.run(command, cwd=tmp_path, capture_output=True, text=True, check=True)
+    assert told.stdout.strip() != manifest.CODE_DIGEST
