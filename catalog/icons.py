@@ -5,6 +5,7 @@ from __future__ import annotations
 import base64
 import logging
 import time
+from contextlib import suppress
 from datetime import timedelta
 from urllib.parse import unquote_to_bytes
 
@@ -13,7 +14,7 @@ from django.db.models.functions import RowNumber
 from django.utils import timezone
 
 from anywhere.lib import outgoing
-from anywhere.lib.http_client import HttpClient, RequestError, resolve
+from anywhere.lib.http_client import REDIRECTS, HttpClient, RequestError, resolve
 from anywhere.operations import shares
 from anywhere.operations.task_queues import REPOSITORIES
 from catalog.models import Package, PackageIcon, Repository, Version
@@ -66,14 +67,16 @@ def fetch_due() -> None:
 
 def _download(url: str, repository: Repository | None) -> bytes:
     """Return the image, or b"". A chart is a stranger's text: of private addresses it may name only its repository."""
-    try:
+    with suppress(RequestError, ValueError):
         if url.startswith("data:"):
             kind, _, data = url.partition(",")
             return base64.b64decode(data) if kind.endswith(";base64") else unquote_to_bytes(data)
-        is_home = repository is not None and outgoing.host_of(url) == outgoing.host_of(repository.source)
-        ca = repository.ca if repository else ""
-        client = HttpClient(DEADLINE_SECONDS, MAX_REDIRECTS, allow_private=is_home, ca=ca)
-        with client.request("GET", resolve("", url), limit=icon.MAX_IMAGE) as response:
-            return response.read_all() if response.status == 200 else b""
-    except (RequestError, ValueError):
-        return b""
+        home, ca = (outgoing.host_of(repository.source), repository.ca) if repository else (None, "")
+        url, ends = resolve("", url), time.monotonic() + DEADLINE_SECONDS
+        for _ in range(MAX_REDIRECTS + 1):  # each is judged on its own, or one from the repository could lead anywhere
+            client = HttpClient(ends - time.monotonic(), allow_private=outgoing.host_of(url) == home, ca=ca)
+            with client.request("GET", url, limit=icon.MAX_IMAGE) as response:
+                if response.status not in REDIRECTS:
+                    return response.read_all() if response.status == 200 else b""
+                url = resolve(url, response.headers.get("Location", ""))
+    return b""

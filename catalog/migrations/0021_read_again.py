@@ -26,7 +26,11 @@ ON CONFLICT DO NOTHING
 def one_path_each(apps, schema_editor):
     for repository in apps.get_model("catalog", "Repository").objects.filter(kind="oci").select_related("provider"):
         paths = defaultdict(dict)
-        rows = repository.versions.filter(url__startswith="oci://").exclude(refusal="repeated").order_by("gone", "id")
+        rows = (
+            repository.versions.filter(url__startswith="oci://")
+            .exclude(refusal__in=("repeated", "name"))
+            .order_by("gone", "id")
+        )
         for name, version, url in rows.values_list("name", "version", "url"):
             paths[name][version] = urlsplit(url).path.strip("/").partition(":")[0]
         provider = repository.provider
@@ -61,7 +65,6 @@ def _keep_one(apps, repository, name, paths):
 
 
 class Migration(migrations.Migration):
-
     dependencies = [
         ("catalog", "0020_icons_and_chart_paths"),
         ("services", "0001_initial"),

@@ -138,7 +138,7 @@ def remove(row: Repository, actor: User) -> None:
 def _fill(row: Repository, given: Mapping[str, Any]) -> None:
     """Set the columns; raise InvalidRequest, which names every invalid field."""
     problems: dict[str, list[str]] = {}
-    trusted, source = _receivers(row), urlsplit(row.source).netloc
+    trusted, origin = _receivers(row), urlsplit(row.source)[:2]
     checks: dict[str, Callable[[str], Any]] = {
         "url": read_url,
         "mirror": read_url,
@@ -156,7 +156,7 @@ def _fill(row: Repository, given: Mapping[str, Any]) -> None:
     row.kind = RepositoryKind.OCI if row.url.startswith(OCI) else RepositoryKind.HTTP
     if row.mirror and row.mirror.startswith(OCI) != row.url.startswith(OCI):
         problems.setdefault("mirror", ["A mirror must be of the same kind as the address: both oci://, or neither."])
-    query = row.query if urlsplit(row.source).netloc == source else ""
+    query = row.query if urlsplit(row.source)[:2] == origin else ""
     if not problems:
         query = urlsplit(given.get("mirror" if row.mirror else "url", "").strip()).query or query
     if why := _set_credentials(row, given, query, is_same_host=_receivers(row) <= trusted):

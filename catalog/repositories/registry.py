@@ -29,6 +29,7 @@ HOSTS = {"docker.io": DOCKER_HUB, "index.docker.io": DOCKER_HUB}  # names under 
 SIGN_IN_HOSTS = {DOCKER_HUB: "auth.docker.io", "registry.gitlab.com": "gitlab.com"}  # separate authentication hosts
 SMALL = 4 * 1024 * 1024
 MAX_PAGES = 500
+MAX_LIST = 16 * 1024 * 1024  # bytes of all its pages together, which are held in memory
 MAX_ATTACHED = 20
 MAX_CHILDREN = 3  # manifests of an index that are searched for a chart
 NO_LIST = (400, 404, 405, 501)
@@ -146,18 +147,22 @@ class OciRegistry:
         Like Helm, it asks for no page size: registries refuse sizes above their own limit.
         """
         items: list[str] = []
+        size = 0
         for _ in range(MAX_PAGES):
-            with self._get(path, scope, limit=64 * 1024 * 1024) as answer:
+            with self._get(path, scope, limit=MAX_LIST) as answer:
                 if answer.status in NO_LIST and not (items or errors.may_need_tls(answer.url, answer.status)):
                     return None
-                page = _json(self.client.checked(answer).read_all(), self.host).get(key)
+                text = self.client.checked(answer).read_all()
                 link = http_headers.next_link(answer.headers.get("Link", ""))
+            if (size := size + len(text)) > MAX_LIST:
+                break
+            page = _json(text, self.host).get(key)
             items += [item for item in page if isinstance(item, str)] if isinstance(page, list) else []
             if not link:
                 return items
             following = urlsplit(urljoin(path, link))  # its host may be one behind a reverse proxy
             path = f"{following.path}?{following.query}"
-        raise errors.not_a_chart(self.host, f"its list has more than {MAX_PAGES} pages.")
+        raise errors.not_a_chart(self.host, f"its list has more than {MAX_PAGES} pages or {MAX_LIST // 1024**2} MB.")
 
     @contextmanager
     def _get(

@@ -65,8 +65,9 @@ def chart_urls(repository: Repository, url: str) -> list[str]:
 
 
 def _below(base: str, url: str) -> str:
-    joined, query = urlsplit(resolve(base, url)), urlsplit(base).query
-    return urlunsplit(joined._replace(query=query) if query and not urlsplit(url).netloc else joined)
+    joined, home = urlsplit(resolve(base, url)), urlsplit(base)
+    is_relative = joined[:2] == home[:2] and not urlsplit(url).netloc
+    return urlunsplit(joined._replace(query=home.query) if home.query and is_relative else joined)
 
 
 @contextmanager

@@ -12,7 +12,7 @@ from anywhere.operations import runner
 from anywhere.operations.models import Operation
 from catalog.models import Package, Provider, Repository
 from catalog.publishing.served_charts import source_of
-from catalog.repositories import fetching
+from catalog.repositories import actions, fetching, sources
 from tests.catalog.repositories.test_refreshing import at
 from tests.support import factories
 from tests.support.chart_repository import HttpRepository, served
@@ -165,6 +165,13 @@ def test_the_query_of_an_address_is_a_secret_that_stays_with_its_host(api, chart
     assert (source.url, source.has_query, source.needs_login) == (charts.url, True, False)
     assert "hush" not in str([list(model.objects.values()) for model in (Repository, Operation, AuditEntry)])
     assert not api.patch(address, {"mirror": registry.url}).json()["signed_in"]
+
+
+def test_the_query_goes_neither_to_another_host_nor_without_tls(repository):
+    row = repository("https://charts.example.org", credentials={"query": "sig=hush"})
+    assert sources.chart_urls(row, "web.tgz") == ["https://charts.example.org/web.tgz?sig=hush"]
+    assert "hush" not in str(sources.chart_urls(row, "http:////other.example.org/web.tgz"))
+    assert actions.change(row, factories.user(), url="http://charts.example.org").query == ""
 
 
 def test_removing_a_repository_removes_its_packages(api, charts):

@@ -9,6 +9,8 @@ from xml.etree import ElementTree
 import pytest
 from django.utils import timezone
 
+from anywhere.lib import outgoing
+from anywhere.lib.addresses import AddressPolicy
 from catalog import icons
 from catalog.models import Package, PackageIcon
 from catalog.publishing.actions import publish_archive
@@ -82,3 +84,18 @@ def test_the_address_policy_applies_and_a_failure_is_retried_later(charts, repos
     row = PackageIcon.objects.get()
     assert (row.drawing, [request.path for request in charts.requests]) == ("", ["/index.yaml"])
     assert row.due_at > timezone.now()
+
+
+def test_of_private_addresses_only_the_repository_is_asked_even_after_a_redirect(
+    charts, registry, repository, monkeypatch
+):
+    charts.files["/a.svg"] = SVG
+    charts.redirects = {"/here": "/a.svg", "/there": f"{registry.url}/a.svg"}
+    for name, url in {"web": f"{charts.url}/here", "db": f"{charts.url}/there", "shop": registry.url}.items():
+        charts.publish(at("1.0.0", name, icon=url))
+    refresh(repository(charts.url))
+    # Loopback stands for a private network.
+    monkeypatch.setattr(outgoing, "policy", lambda allow_private: AddressPolicy(allow_loopback=allow_private))
+    icons.fetch_due()
+    assert [row.package.name for row in PackageIcon.objects.exclude(drawing="")] == ["web"]
+    assert registry.requests == []

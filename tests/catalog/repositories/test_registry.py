@@ -238,6 +238,24 @@ def test_a_wrong_password_is_tried_once(registry, repository):
     assert sum("authorization" in request.headers for request in registry.requests) == 1
 
 
+def test_the_pages_of_a_list_have_one_limit_of_size(registry, repository, monkeypatch):
+    monkeypatch.setattr("catalog.repositories.registry.MAX_LIST", 100)
+    registry.tags["team/web"] = {f"1.0.{number}": "" for number in range(40)}
+    row = repository(address(registry, "team"), plain_http=True, charts=["web"])
+    with pytest.raises(RepositoryFault, match="its list has more than"):
+        refresh(row)
+
+
+def test_a_name_that_an_earlier_release_refused_is_not_kept(registry, repository):
+    registry.push("team/my_web", at("1.0.0"))
+    refresh(row := repository(address(registry, "team"), plain_http=True))
+    Package.objects.all().delete()
+    ListedVersion.objects.update(name="my_web", refusal="name", mark=bytes(16))
+    import_module("catalog.migrations.0021_read_again").one_path_each(apps, None)
+    refresh(row)
+    assert newest() == {"my-web": "1.0.0"}
+
+
 def test_docker_hub_is_known_by_its_short_name():
     row = Repository(url="oci://docker.io/team")
     assert sources.registry_of(row, "docker.io").client.home == "https://registry-1.docker.io"
