@@ -12,10 +12,9 @@ from collections.abc import Sequence
 from contextlib import aclosing, suppress
 from datetime import UTC, datetime
 
-from django.core.cache import cache
-
 from anywhere.kubernetes.errors import GatewayError
 from anywhere.kubernetes.watch import ClusterStream
+from anywhere.lib import optional_cache
 from anywhere.lib.times import parse_time
 from services.core.rules.containers import Container
 from services.timeline.selectors import Entry, entry
@@ -54,7 +53,9 @@ def entry_of(container: Container, kills: int, logged: Sequence[str], start: dat
     began = parse_time(container.started) or start
     times = [time for time in map(parse_time, logged) if time and began <= time <= end]
     place, now = f"oom:{container.pod}/{container.name}", datetime.now(UTC)
-    seen = cache.get_or_set(f"{place}:{container.run and container.run.id}:{kills}", now, KEPT_SECONDS) or now
+    key = f"{place}:{container.run and container.run.id}:{kills}"
+    seen: datetime = optional_cache.get(key) or now
+    optional_cache.put(key, seen, KEPT_SECONDS)
     if seen < start:
         return None
     at, until = (times[0], times[-1]) if times else (max(began, start), min(seen, end))

@@ -114,7 +114,10 @@ class _Round:
         """Return those of the services whose volumes all share a node's disk."""
         rows = Service.objects.filter(pk__in=ids).values_list("pk", "namespace", "objects_seen")
         claims = [(id_, space, own) for id_, space, seen in rows if (own := (seen or {}).get("claims"))]
-        answers = self.batcher.ask([SIZES.format(space) for _, space, _ in claims]) if claims else []
+        try:
+            answers = self.batcher.ask([SIZES.format(space) for _, space, _ in claims])
+        except GatewayError:  # the sizes only choose words, and must not cost the round its alerts
+            answers = [[] for _ in claims]
         found = set()
         for (id_, _, own), answer in zip(claims, answers, strict=True):
             sizes = {} if isinstance(answer, str) else {labels.get(CLAIM, ""): size for labels, size in answer}

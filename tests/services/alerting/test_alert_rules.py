@@ -317,3 +317,19 @@ def test_a_full_volume_that_shares_the_disk_of_its_node_says_so(world, size, sha
     world.wait(minutes=4)
     alert = Alert.objects.get()
     assert (SHARES in alert.title, alert.next) == (shares, ADVICE if shares else "Let it grow.")
+
+
+def test_an_alert_opens_although_the_sizes_of_volumes_cannot_be_read(world, monkeypatch):
+    world.service.objects_seen = {"claims": [{"name": "data-0", "size": "5Gi", "storage_class": "any"}]}
+    world.service.save()
+    world.prometheus.series["kubelet_volume_stats_used_bytes"] = [({}, 10.0)]
+    ask = alert_rules.QueryBatcher.ask
+
+    def without_sizes(batcher, expressions):
+        if any("capacity_bytes" in one for one in expressions):
+            raise Unreachable("The round's time is over.")
+        return ask(batcher, expressions)
+
+    monkeypatch.setattr(alert_rules.QueryBatcher, "ask", without_sizes)
+    world.wait(minutes=4)
+    assert world.alerts() == {"cache: A volume is full": "open"}

@@ -5,8 +5,11 @@ from __future__ import annotations
 from contextlib import asynccontextmanager
 from datetime import UTC, datetime, timedelta
 from types import SimpleNamespace
+from unittest.mock import Mock
 
 import pytest
+from django.core.cache import cache
+from redis.exceptions import RedisError
 
 from anywhere.kubernetes.errors import Forbidden
 from anywhere.lib.times import format_time
@@ -57,3 +60,10 @@ def test_a_kill_is_at_its_log_line_or_else_before_it_was_first_counted(settings)
     silent = oom_kills.entry_of(running, 1, [], now - 3 * HOUR, now)
     assert (logged["at"], logged["until"], silent["at"], silent["until"]) == (killed, killed, now - 2 * HOUR, now)
     assert oom_kills.entry_of(running, 1, [], now + HOUR, now + 2 * HOUR) is None
+
+
+def test_a_kill_is_shown_while_the_cache_is_down(monkeypatch):
+    for name in ("get", "set"):
+        monkeypatch.setattr(cache, name, Mock(side_effect=RedisError))
+    now = datetime.now(UTC)
+    assert oom_kills.entry_of(container(now - HOUR), 2, [], now - HOUR, now)["count"] == 2
