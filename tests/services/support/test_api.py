@@ -105,6 +105,13 @@ def test_the_provider_is_alerted_until_it_answers(service, beta, helper):
     assert [one.is_failing for one in collect(known, timezone.now()) if one.key == mine[0].key] == [False]
 
 
+def test_a_message_is_in_the_audit_trail_without_its_text(service, beta, helper):
+    address = f"/api/v1/providers/team/support/{ask(beta, service).json()['id']}/messages/"
+    factories.client(helper).post(address, {"text": "Give it a larger disk."}, format="json")
+    [entry] = AuditEntry.objects.filter(action="service.support_message", organization=service.organization).values()
+    assert "'from_provider': True" in str(entry) and "larger" not in str(entry)
+
+
 def test_a_package_from_a_repository_has_no_support(beta, service):
     repository = factories.repository(service.organization, "charts")
     other = factories.service(service.organization, package=factories.package("redis", repository.provider))
