@@ -5,7 +5,7 @@ from __future__ import annotations
 import re
 
 _FILE = re.compile(r"(?i)(^|[._-])(conf|config|cnf|cfg|ini|properties|env|toml)$")
-_SECTION = re.compile(r"\[+\s*([^\[\]]+?)\s*\]+\s*([#;].*)?\Z")
+_SECTION = re.compile(r"\[+([^\[\]]+)\]+\s*([#;].*)?\Z")
 _ENTRY = re.compile(r"(?:export\s+)?([A-Za-z_][\w.-]*)\s*=\s*(.*)\Z|([A-Za-z_][\w.-]*):(?!//)\s*(\S.*)\Z")
 _QUOTED = re.compile(r"""(["'])((?:\\.|(?!\1)[^\\])*)\1\s*([#;].*)?\Z""")
 _PLACEHOLDER = re.compile(r"\$[{(]|\A\$\w+\Z|\{\{|%\(|\A<.*>\Z|\A@")  # a placeholder that is substituted later
@@ -26,7 +26,7 @@ def entries(text: str) -> dict[str, str]:
     section = ""
     for line in map(str.strip, text[:MAX_CHARACTERS].splitlines()):
         if heading := _SECTION.match(line):
-            section = f"{heading[1]}."
+            section = f"{heading[1].strip()}."
         elif entry := _ENTRY.match(line):
             name, value = (entry[1], entry[2]) if entry[1] else (entry[3], entry[4])
             found[section + name] = _plain(value)

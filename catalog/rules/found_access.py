@@ -43,10 +43,12 @@ _INNER_PORT = re.compile(
 )
 _WEB_NAME = re.compile(r"(?i)(^|[^a-z])(https?|web|ui|dashboard|console)($|[^a-z])")
 _COMMAND = re.compile(  # the command that NOTES.txt gives for reading a password
-    r"get\s+secrets?[/\s]+(?P<before>[^|`\n)]*?)-o\s*=?\s*(?:jsonpath|go-template)=?"
+    r"get\s+secrets?[/\s]++(?P<before>[^|`\n)]{0,300}?)-o\s*=?\s*(?:jsonpath|go-template)=?"
     r"\s*[\"'{ ]*\.data\.(?P<key>[\w.\\-]+)"
 )
-_NOTES_USER = re.compile(r"(?im)^\W*(?:echo\W+)?(?:user ?name|user|login)\W*[:=]\s*[\"'`]?([\w.@-]{2,40})[\"'`]?\s*$")
+_NOTES_USER = re.compile(
+    r"(?im)^[^\w\n]*(?:echo\W+)?(?:user ?name|user|login)\W*[:=]\s*[\"'`]?([\w.@-]{2,40})[\"'`]?\s*$"
+)
 _SASL_USER = re.compile(r"(?i)LoginModule required\s+username=\\?[\"']([\w.@-]{2,40})")
 _FIRST_OF_LIST = re.compile(r"cut -d ?[\"']?,[\"']? -f ?1")
 _CONFIG_PASSWORD = re.compile(r"(?i)(^|[._-])((default|admin|root|super)[._-]?(user[._-]?)?)?pass(word|wd)?$")

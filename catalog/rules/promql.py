@@ -133,7 +133,7 @@ def _has_alternatives(pattern: str) -> bool:
     if "\\" in pattern or "(?" in pattern:
         return True
     depth = 0
-    for sign in re.sub(r"\[[^\]]*\]", "", pattern):
+    for sign in re.sub(r"\[[^\]]*(?:\]|\Z)", "", pattern):
         depth += (sign == "(") - (sign == ")")
         if depth < 0 or (sign == "|" and depth == 0):
             return True

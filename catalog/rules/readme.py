@@ -14,7 +14,7 @@ _TAGS = {
     "a", "b", "blockquote", "br", "code", "del", "dd", "dl", "dt", "em", "h1", "h2", "h3", "h4", "h5", "h6", "hr", "i",
     "kbd", "li", "ol", "p", "pre", "s", "strong", "sub", "sup", "table", "tbody", "td", "th", "thead", "tr", "ul",
 }  # fmt: skip
-_COMMENT = re.compile(r"^<!--.*?-->[ ]*\n?", re.MULTILINE | re.DOTALL)
+_COMMENT = re.compile(r"^<!--(?:(?!^<!--).)*?-->[ ]*\n?", re.MULTILINE | re.DOTALL)
 _ATTRIBUTES: dict[str, set[str]] = {"a": {"href", "title"}, "code": {"class"}, "td": {"align"}, "th": {"align"}}
 
 

@@ -37,8 +37,9 @@ def measure() -> Iterator[Result]:
 
 
 def _timings(parser: Any, token: str, place: int) -> tuple[float, float]:
-    short, long = (_text(parser.sample, token, place, size) for size in (SIZE, 10 * SIZE))
-    return min(_seconds(parser, short) for _ in range(2)), _seconds(parser, long)
+    texts = (_text(parser.sample, token, place, size) for size in (SIZE, 10 * SIZE))
+    short, long = (min(_seconds(parser, text) for _ in range(2)) for text in texts)
+    return short, long
 
 
 def _text(sample: str, token: str, place: int, size: int) -> str:

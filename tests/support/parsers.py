@@ -10,11 +10,12 @@ from datetime import UTC, datetime
 
 from anywhere.clusters.rules import certificates, kubeconfig, log_link
 from anywhere.helm import provenance
-from anywhere.lib import addresses, helm_set, helm_yaml, outgoing, quantities, redact, text_files, times
+from anywhere.lib import addresses, chart_findings, helm_set, helm_yaml, outgoing, quantities, redact, text_files, times
 from anywhere.lib.api import parsers
 from anywhere.lib.errors import AppError
 from catalog.rules import (
     config_files,
+    found_access,
     http_headers,
     icon,
     index,
@@ -29,7 +30,7 @@ from catalog.rules import (
     versions,
 )
 from services.alerting.rules import annotations
-from services.core.rules import admission
+from services.core.rules import admission, refused_apply
 from services.logs.rules import cursor, levels
 
 
@@ -138,9 +139,9 @@ PARSERS = {
     "kubeVersion": Parser(lambda text: kube_versions.nearest_allowed("1.33.0", text), ">=1.25.0-0 <1.30 || ^2", RANGE),
     "range of versions": Parser(lambda text: ranges.is_in_range("17.2", text), ">=17 <18 || 19", RANGE, (ValueError,)),
     "README": Parser(
-        readme.html,
+        readme.html.__wrapped__,
         "A *b* [c](https://d.example)\n\n| a |\n|---|\n| b |\n",
-        ("*a", "[", "](", "> ", "- ", "`", "<!--", "<", "|", "\n", " "),
+        ("*a", "[", "](", "> ", "- ", "`", "<!--", "<!--\n", "<", "|", "\n", " "),
     ),
     "changelog": Parser(
         lambda text: release_notes.of_chart({"version": "1.2.3"}, text),
@@ -153,7 +154,22 @@ PARSERS = {
         ("<g>", "<", " ", "on", "url(", "<!--", "&", '"'),
     ),
     "configuration file": Parser(
-        config_files.entries, "[security]\nuser = admin ; me\n", ("k§ = 1\n", "[", " ", "=", "a", '"', ";", "\n")
+        config_files.entries, "[security]\nuser = admin ; me\n[ a\n", ("k§ = 1\n", "[", " ", "=", "a", '"', ";", "\n")
+    ),
+    "notes of a chart": Parser(
+        lambda text: found_access.find_access([], notes=text),
+        'Username: admin\nkubectl get secret -n a b -o jsonpath="{.data.password}"\n',
+        ("\n", " ", ":", "a", "user", "get secret ", "kubectl ", "-n ", "{"),
+    ),
+    "place in a message": Parser(
+        lambda text: chart_findings.located("error", text),
+        "web/templates/a.yaml: error converting: yaml: line 12",
+        ("a", "a/", ".", "a.yaml", "a.yaml ", " ", ":", "/"),
+    ),
+    "refusal of Helm": Parser(
+        lambda text: refused_apply.explain("", "", text),
+        'cannot patch "a" with kind Job: Job.batch "a" is invalid: spec.template',
+        ("a", "a.", 'a "', '"', " ", "-"),
     ),
     "pattern of a field": Parser(
         pattern.describe_pattern, "^[a-z0-9-]{1,20}$", ("[", "a-z", "\\", "{", "1", "(", "-", "]")

@@ -7,8 +7,9 @@ from typing import Any, Literal
 
 Level = Literal["error", "warning"]
 _PLACE = re.compile(
-    r"(?P<file>(?:[\w.-]+/)*[\w.-]+\.(?:ya?ml|tpl|json|md|txt))"  # web/templates/a.yaml
-    r"(?::(?P<line>\d+)|[):]* ?(?:Line|[\w :]*yaml: line) (?P<word>\d+))?"  # :12, ": Line 12", ": … yaml: line 12"
+    r"(?<![\w.-])(?<![\w.-]/)(?P<file>(?:[\w.-]+/)*[\w.-]+\.(?:ya?ml|tpl|json|md|txt))"  # web/templates/a.yaml
+    # :12, ": Line 12", ": … yaml: line 12"
+    r"(?::(?P<line>\d+)|[):]{0,9} ?(?:Line|[\w :]{0,200}yaml: line) (?P<word>\d+))?"
 )
 
 

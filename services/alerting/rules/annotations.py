@@ -11,7 +11,7 @@ import re
 from collections.abc import Callable, Mapping, Sequence
 from decimal import Decimal
 
-_BLOCK = re.compile(r"\{\{-?\s*([^{}]*?)\s*-?\}\}")
+_BLOCK = re.compile(r"\{\{([^{}]*)\}\}")
 _LABEL = re.compile(r"(?:\$labels|\.Labels)\.([a-zA-Z_]\w*)")
 _PRINTF = re.compile(r'printf "([^"%]*)%(?:\.(\d))?([fegsv])((?:[^"%]|%%)*)"')
 _LARGE, _BINARY = ("k", "M", "G", "T", "P", "E", "Z", "Y"), ("ki", "Mi", "Gi", "Ti", "Pi", "Ei", "Zi", "Yi")
@@ -22,7 +22,7 @@ def render(template: str, labels: Mapping[str, str], value: float) -> str:
     """Return the text for one series."""
 
     def put(found: re.Match[str]) -> str:
-        result = _evaluate(found[1], labels, value)
+        result = _evaluate(found[1].removeprefix("-").removesuffix("-"), labels, value)
         return found[0] if result is None else result
 
     return _BLOCK.sub(put, template)

@@ -59,7 +59,7 @@ def _shown(service: Service, rule: Rule, active: ActiveRule | None, refused: str
         state, detail = "off", NO_STATE_METRICS
     elif active:
         state, detail = "firing" if active.fires else "pending", active.detail
-    summary = re.sub(r"\{\{.*?\}\}", "…", rule.summary)
+    summary = re.sub(r"\{\{[^{}]*\}\}", "…", rule.summary)
     return {
         "name": rule.name, "summary": summary, "severity": rule.severity, "seconds": int(rule.seconds),
         "state": state, "detail": detail, "setting": "metrics.enabled" if detail == METRICS_OFF else "",

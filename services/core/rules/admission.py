@@ -20,7 +20,7 @@ from services.core.rules import preflight_findings
 Object = Mapping[str, Any]
 MOST_NAMED = 5
 _LEAD = re.compile(r"^.*? is (?:forbidden|invalid): |^failed to create typed patch object \([^)]*\): ", re.S)
-_POD_SECURITY = re.compile(r'violates PodSecurity "([^":]+)[^"]*": (.*)', re.S)
+_POD_SECURITY = re.compile(r'violates PodSecurity "([^":]++)[^"]*": (.*)', re.S)
 _QUOTA = re.compile(r"(?:exceeded|failed) quota: ([^,:]+)[,:] (.*)", re.S)
 _LIMIT_RANGE = re.compile(r"(?:minimum|maximum) \S+ usage per |limit to request ratio per ")
 _NO_PERMISSION = re.compile(r"\bcannot (\w+) (?:resource|path)|attempting to grant RBAC permissions")

@@ -16,9 +16,9 @@ RETRY_OPTIONS = {  # the options of a retry, with their wording in its summary
 Action = Mapping[str, str]
 
 # Error messages of the API server and Helm; see k8s.io/apimachinery/pkg/api/errors and helm's pkg/action/validate.go.
-_EXISTS = re.compile(r'(\w+) "([^"]+)" in namespace "([^"]*)" exists and cannot be imported')
+_EXISTS = re.compile(r'\b(\w+) "([^"]+)" in namespace "([^"]*)" exists and cannot be imported')
 _OTHER_RELEASE = re.compile(r'"meta\.helm\.sh/release-name" must equal "[^"]*": current value is "([^"]+)"')
-_INVALID = re.compile(r'(\w+)(?:\.[\w.-]+)? "([^"]+)" is invalid: ([\w.\[\]]+)')
+_INVALID = re.compile(r'(?<![\w.-])(\w+)(?:\.[\w.-]+)? "([^"]+)" is invalid: ([\w.\[\]]+)')
 _FORBIDDEN = re.compile(
     r'User "([^"]+)" cannot (\w+) resource "([^"]+)" in API group "([^"]*)"(?: in the namespace "([^"]+)")?'
 )

@@ -14,8 +14,8 @@ GRACE_SECONDS = 8.0
 CHANGE = {"action": "change", "title": "Ask for less", "detail": "Choose a smaller plan or lower requests."}
 RETRY = {"action": "retry", "title": "Retry", "detail": "After the cluster has free capacity."}
 
-_NODES = re.compile(r"(\d+)/(\d+) nodes? (?:are|is) available")
-_SHORT = re.compile(r"(\d+) Insufficient ([\w./-]+)")
+_NODES = re.compile(r"\b(\d+)/(\d+) nodes? (?:are|is) available")
+_SHORT = re.compile(r"\b(\d+) Insufficient ([\w./-]+)")
 _CLAIM = re.compile(r"unbound immediate PersistentVolumeClaims|persistentvolumeclaim \"[^\"]*\" not found", re.I)
 _VOLUME = re.compile(r"volume node affinity conflict|didn't find available persistent volumes", re.I)
 _TRANSIENT = re.compile(
