@@ -12,9 +12,11 @@ from anywhere.operations import runner
 from tests.catalog.archives import chart
 from tests.support import factories, receivers
 from tests.support.chart_repository import HttpRepository, served
+from tests.support.command_line import CommandLine
 from tests.support.company_proxy import company_proxy
 from tests.support.names import resolve_only
 from tests.support.odd_server import make_certificates
+from tests.support.portal import running_portal
 
 NAME = "outside.example.org"
 ACME = "/api/v1/organizations/acme"
@@ -66,6 +68,29 @@ def test_a_webhook_is_delivered(api, outside):
     [request] = hook.requests
     Webhook(channel["settings"]["secret"]).verify(request.body, request.headers)
     assert (request.path, request.headers["host"], "proxy-authorization" in request.headers) == ("/in", NAME, False)
+
+
+@pytest.mark.long
+def test_every_process_of_a_portal_takes_the_proxy_from_the_environment(tmp_path):
+    ca, certificate = make_certificates(tmp_path, NAME)
+    (tmp_path / "ca.pem").write_bytes(ca)
+    with served(HttpRepository()) as charts, receivers.hook() as hook, ExitStack() as stack:
+        charts.publish(chart())
+        ports = {f"{NAME}:443": urlsplit(charts.url).port, f"{NAME}:8443": urlsplit(hook.url).port}
+        environment = {
+            "HTTPS_PROXY": stack.enter_context(company_proxy("127.0.0.1", ports, certificate)),
+            "SSL_CERT_FILE": str(tmp_path / "ca.pem"),
+            "RES_OPTIONS": "attempts:0",  # no name server is asked
+        }
+        portal = stack.enter_context(running_portal(**environment))
+        command, client = CommandLine(portal, tmp_path), portal.client()
+        command.run("repositories", "add", "charts", f"https://{NAME}")
+        assert command.json("catalog", "show", "charts/web")["version"] == "1.0.0"
+        [organization] = client.get("/api/v1/organizations/").json()["results"]
+        body = {"name": "Hook", "kind": "webhook", "settings": {"url": f"https://{NAME}:8443/in"}}
+        channel = client.post(f"/api/v1/organizations/{organization['slug']}/channels/", json=body).json()
+        assert client.post(f"/api/v1/channels/{channel['id']}/test/").json()["delivered"] is True
+    assert [request.path for request in (*charts.requests, *hook.requests)] == ["/index.yaml", "/web-1.0.0.tgz", "/in"]
 
 
 def test_a_channel_reaches_a_private_address_only_if_the_operator_allows_or_sets_it(api, outside, settings):

@@ -11,7 +11,7 @@ from typing import Any, TypeVar
 import pytest
 
 T = TypeVar("T")
-FEW = 8  # no choice has more options, so these seeds take each option at least once
+FEW = 9  # no choice has more options, so these seeds take each option at least once
 SEEDS = [*range(FEW), *(pytest.param(seed, marks=pytest.mark.long) for seed in range(FEW, 60))]
 
 
