@@ -34,6 +34,8 @@ def request_failed(error: http_client.RequestError) -> RepositoryFault:
         case http_client.NotTrusted():
             detail += " Specify its CA if private."
             return RepositoryFault(detail, code="repository.certificate", title="The certificate is not trusted")
+        case http_client.NoTls():
+            detail += " Use http://, or --plain-http for a registry."
         case http_client.BadRedirect():
             return RepositoryFault(
                 detail, code="repository.redirect", title="The repository's redirect is not followed"

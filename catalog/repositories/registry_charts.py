@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import hashlib
 import json
-from collections.abc import Iterator, Mapping
+from collections.abc import Callable, Iterator, Mapping
 from dataclasses import dataclass, field, replace
 from typing import Any
 from urllib.parse import urlsplit
@@ -53,7 +53,7 @@ def read(repository: Repository, registry: OciRegistry) -> list[Tag]:
     names = {path: name for name, path in assigned.items()}
     found: dict[str, list[Tag]] = {}
     faults = []
-    for path in _paths(registry, root, repository.charts):
+    for path in _paths(registry, root, repository.charts, lambda: _has_chart(found[root])):
         reader = _PathReader(repository, registry, f"{OCI}{place.netloc}/{path}", path, names.get(path, ""))
         try:
             found[path] = reader.tags()
@@ -65,25 +65,33 @@ def read(repository: Repository, registry: OciRegistry) -> list[Tag]:
             found[path] = [*reader.known.values(), reader.refused(why)]
     if len(faults) == len(found):
         raise faults[0]
-    with_charts = [path for path, tags in found.items() if any(not tag.refusal for tag in tags)]
+    with_charts = [path for path, tags in found.items() if _has_chart(tags)]
     assigned = registry_names.assign(with_charts, root, assigned)
     provider.update(chart_paths=assigned)
     names = {path: name for name, path in assigned.items()}
     return [replace(tag, name=names[path]) if tag.version else tag for path, tags in found.items() for tag in tags]
 
 
-def _paths(registry: OciRegistry, root: str, charts: list[str]) -> list[str]:
-    """Return the paths to read: those that the owner named, else `root` if it has tags, else those below it."""
+def _has_chart(tags: list[Tag]) -> bool:
+    return any(not tag.refusal for tag in tags)
+
+
+def _paths(registry: OciRegistry, root: str, charts: list[str], is_root_a_chart: Callable[[], bool]) -> Iterator[str]:
+    """Yield the paths to read: those that the owner named, else `root`, and those below it unless it is a chart."""
     if charts:
-        return list(dict.fromkeys(f"{root}/{chart}".strip("/") for chart in charts))
-    refusal = errors.no_charts(registry.client.home)
+        yield from dict.fromkeys(f"{root}/{chart}".strip("/") for chart in charts)
+        return
+    refusal, has_tags = errors.no_charts(registry.client.home), False
     try:
-        if root and registry.tags(root):
-            return [root]
+        has_tags = bool(root and registry.tags(root))
     except RepositoryFault as fault:
         if not _is_of_one_path(fault):
             raise
         refusal = fault
+    if has_tags:
+        yield root
+        if is_root_a_chart():
+            return
     try:
         paths = registry.catalog()
     except RepositoryFault as fault:
@@ -91,9 +99,10 @@ def _paths(registry: OciRegistry, root: str, charts: list[str]) -> list[str]:
         if not is_denied or (fault.is_wrong_password and not root):
             raise
         paths = None
-    if below := [path for path in paths or [] if not root or path.startswith(f"{root}/")]:
-        return below
-    raise errors.nothing_at(registry.client.home, root) if paths else refusal
+    below = [path for path in paths or [] if not root or path.startswith(f"{root}/")]
+    if not (below or has_tags):
+        raise errors.nothing_at(registry.client.home, root) if paths else refusal
+    yield from below
 
 
 def _is_of_one_path(fault: RepositoryFault) -> bool:
@@ -130,7 +139,7 @@ class _PathReader:
         if self.rows.filter(name=images.listed().name, mark=images.mark).exists():  # not read again until a tag is new
             return [images]
         found = list(self._versions(tags))
-        if any(not tag.refusal for tag in found):
+        if _has_chart(found):
             return found
         return [images if all(tag.refusal == NO_CHART for tag in found) else self.refused("not_read")]
 

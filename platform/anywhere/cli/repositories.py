@@ -206,7 +206,8 @@ def _print_report(report: dict[str, Any]) -> None:
         if count:
             write(f"  {label.format(count)}")
     for refusal in report["refusals"][:10]:
-        write(f"    {refusal['package']} {refusal['version']}: {refusal['detail']}", soft_wrap=True)
+        entry = f"{refusal['package']} {refusal['version']}".rstrip()
+        write(f"    {entry}: {refusal['detail']}", soft_wrap=True)
     if report["kept"]:
         write(report["kept"], soft_wrap=True)
         write("  anywhere repositories refresh NAME --accept-removals")

@@ -51,6 +51,10 @@ class NotTrusted(RequestError):
     """The server's certificate fails verification."""
 
 
+class NoTls(RequestError):
+    """The server answers a TLS handshake with something else, such as plain HTTP."""
+
+
 class BadRedirect(RequestError):
     """A redirect drops TLS, or is one too many."""
 
@@ -267,4 +271,6 @@ def _translated(url: str, deadline: float) -> Iterator[None]:
         if isinstance(cause, ssl.SSLCertVerificationError):
             reason = f"has a certificate that is not trusted: {cause.verify_message.rstrip('.')}."
             raise NotTrusted(url, reason) from None
+        if isinstance(cause, ssl.SSLError) and cause.reason in ("WRONG_VERSION_NUMBER", "RECORD_LAYER_FAILURE"):
+            raise NoTls(url, "does not use TLS at this port.") from None
         raise RequestError(url, f"does not answer, or closed the connection ({type(cause).__name__}).") from None

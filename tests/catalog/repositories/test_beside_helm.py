@@ -36,6 +36,7 @@ LAYOUTS = {
     "with aliases": yaml.dump,
     "JSON": json.dumps,
     "four spaces": lambda index: plain(index, indent=4),
+    "mixed indents": lambda index: plain(index).replace("entries:\n", "entries:\n  none:\n    - {}\n"),
     "with comments": lambda index: re.sub(r"(?m)^( +(?:urls|version):)", r"# a comment\n\n\1", plain(index)),
     "quoted keys": lambda index: re.sub(r"(?m)^( +)(urls|version):", r'\1"\2":', plain(index)),
     "flow entries": lambda index: (
@@ -135,4 +136,6 @@ def test_a_registry_is_read_as_by_helm(helm, tmp_path, registry, charts, seed):
     pulled = Helm(helm, tmp_path).pull(f"{host}/{path}", f"--version={version}", "--plain-http", *options)
     registry.next_answers = list(busy)
     start = path.rpartition("/")[0] if registry.lists else path
+    if choices.has("an image at the address") and start not in ("", path):
+        registry.push_image(start, "2.0.0")
     check_same(add(f"{host}/{start}", plain_http=True, **fields), version, pulled, choices)

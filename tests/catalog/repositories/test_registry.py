@@ -304,3 +304,8 @@ def test_a_chart_needs_a_cosign_signature_where_the_repository_has_a_key(registr
     for version, why in {"1.1.0": wrong, "1.2.0": wrong, "1.3.0": missing, "1.5.0": missing}.items():
         with pytest.raises(WrongSignature, match=why):
             fetching.fetch(package, version)
+
+
+def test_a_registry_without_tls_is_named_as_such(registry, repository):
+    with pytest.raises(RepositoryFault, match="does not use TLS at this port. Use http://, or --plain-http"):
+        refresh(repository(registry.url.replace("http:", "oci:"), plain_http=False))
