@@ -24,7 +24,7 @@ CHARTS, PATH = "tests/cluster/charts/test_", "tests/cluster/path/test_"
 TOO_LONG = (f"{PATH}package_alerts.py::test_panels_get_data_and_a_fault_fires_an_alert[spark-job]",)  # 20 minutes
 # Images, by their folders; one that is built on another follows it.
 MODELS = "mlserver mlserver-model"
-MONITORING = "prometheus postgres-exporter haproxy"
+MONITORING = "prometheus postgres-exporter haproxy maven"
 
 
 @dataclass(frozen=True)
@@ -97,8 +97,8 @@ SUITES = (
     ],
     [
         Slice("kafka-apart", charts("kafka_apart")),
-        Slice("kafka-failures", charts("kafka_survives", "kafka_secure"), "prometheus"),
-        Slice("kafka-others", (*charts("kafka"), *plans("kafka"))),
+        Slice("kafka-failures", charts("kafka_survives", "kafka_secure"), "prometheus maven"),
+        Slice("kafka-others", (*charts("kafka"), *plans("kafka")), "maven"),
     ],
     [
         Slice("object-store-failures", charts("object_store_survives")),
@@ -107,8 +107,8 @@ SUITES = (
     [
         Slice("cassandra-failures", charts("cassandra_survives"), "cassandra"),
         Slice("cassandra-nodes", charts("cassandra_grows", "cassandra_power"), "cassandra"),
-        Slice("cassandra-plans", plans("cassandra"), "cassandra"),
-        Slice("cassandra-others", charts("cassandra"), "cassandra"),
+        Slice("cassandra-plans", plans("cassandra"), "cassandra maven"),
+        Slice("cassandra-others", charts("cassandra"), "cassandra maven"),
     ],
     [
         Slice("spark-failures", charts("spark_survives"), "spark spark-connectors"),
@@ -131,7 +131,7 @@ SUITES = (
         Slice("monitoring-notices", path("alerts")),
         Slice("monitoring-node", path("node_alert")),
         Slice("monitoring-basic", path("package_alerts"), MONITORING),
-        Slice("monitoring-java", alerts("cassandra", "spark"), "prometheus cassandra spark"),
+        Slice("monitoring-java", alerts("cassandra", "spark"), "prometheus cassandra spark maven"),
         Slice("monitoring-python", alerts("jupyter", "model-server"), f"prometheus jupyter {MODELS}"),
     ],
     [Slice("package", ("tests/package/",)), Slice("portal-chart", ("tests/cluster/portal/",))],

@@ -158,6 +158,17 @@ def test_every_tag_is_listed_once_with_its_registry_and_its_sources() -> None:
         assert entry["published"].startswith("https://") and entry["dockerfile"].startswith("https://")
 
 
+def test_the_stand_in_of_a_listed_image_names_its_dockerfile() -> None:
+    dockerfiles = {f"{entry['image']}:{tag}": entry["dockerfile"] for entry in ENTRIES for tag in entry["tags"]}
+    folder = REPOSITORY / "tests/cluster/images"
+    texts = dict.fromkeys(dockerfiles, (folder / "README.md").read_text())  # for those that are not built here
+    for tags in folder.glob("*/tags"):
+        names = {line.split()[0] for line in tags.read_text().splitlines()} & texts.keys()
+        texts |= dict.fromkeys(names, tags.with_name("Containerfile").read_text())
+    only_compose = {one["image"] for one in compose_services().values()}  # its test runs the charts' images
+    assert [name for name, text in texts.items() if dockerfiles[name] not in text and name not in only_compose] == []
+
+
 def image_values(values: object) -> Iterator[dict]:
     """Yield the maps among these values that name an image."""
     if isinstance(values, dict) and values.get("repository") and "tag" in values:

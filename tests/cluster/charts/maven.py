@@ -6,6 +6,8 @@ from kubernetes import client
 
 from tests.cluster.charts.release import SLOW, eventually
 
+JMX_CHARTS = ("cassandra", "kafka")
+
 
 def serve(api: client.CoreV1Api, namespace: str, image: str, command: list[str] | None = None) -> str:
     """Start a repository that listens on port 8000; return its address when it is ready."""

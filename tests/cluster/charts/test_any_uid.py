@@ -10,7 +10,7 @@ from kubernetes import client
 
 from catalog.rules.values import overlay
 from tests.charts.chart import CHARTS
-from tests.cluster.charts import model_client, postgresql_client
+from tests.cluster.charts import maven, model_client, postgresql_client
 from tests.cluster.charts.cassandra_client import CHEAP
 from tests.cluster.charts.release import SLOW, Release, eventually
 from tests.cluster.charts.sizes import LESS
@@ -25,9 +25,9 @@ NUMBERS = {"metrics": {"enabled": True}}
 MODEL = {"version": "2", "weight": 100, "claim": "trained", "path": "2/model.joblib"}
 # The small plans, shrunk further, with each chart's optional images.
 VALUES = {
-    "cassandra": {**CHEAP, **NUMBERS},
+    "cassandra": CHEAP,
     "jupyter": {"resources": {"cpu": "50m", "memory": "512Mi"}, **NUMBERS},
-    "kafka": {"persistence": {"size": "1Gi"}, **NUMBERS},
+    "kafka": {"persistence": {"size": "1Gi"}},
     "model-server": {
         "modelName": model_client.MODEL,
         "models": [MODEL],
@@ -118,6 +118,12 @@ def files(release: Callable[[str, str], Release], platform: None) -> Release:
     return made
 
 
+@pytest.fixture(scope="module")
+def jmx_metrics(api: client.CoreV1Api, namespace: str) -> dict:
+    """Return the values that switch on the metrics of Kafka and Cassandra."""
+    return maven.jmx_metrics(api, namespace)
+
+
 def bring_up(made: Release, chart: str, more: dict) -> None:
     """Install a chart with the values for such a platform, after its dependencies."""
     if chart == "model-server":
@@ -129,9 +135,11 @@ def bring_up(made: Release, chart: str, more: dict) -> None:
     ("chart", "more"), SHAPES, ids=[f"{chart}{', larger' if more else ''}" for chart, more in SHAPES]
 )
 def test_a_chart_runs_with_platform_assigned_user_ids(
-    chart: str, more: dict, release: Callable[[str, str], Release], files: Release
+    chart: str, more: dict, release: Callable[[str, str], Release], files: Release, request: pytest.FixtureRequest
 ) -> None:
     made = release(f"larger-{chart}" if more else chart, chart)
+    if chart in maven.JMX_CHARTS:
+        more = overlay([more, request.getfixturevalue("jmx_metrics")])
     bring_up(made, chart, more)
     found = pods(made)
     assert found and all(given(pod) for pod in found)

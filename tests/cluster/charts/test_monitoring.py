@@ -17,7 +17,7 @@ import yaml
 from kubernetes import client
 
 from tests.charts.chart import CHARTS, ROOT, has, only
-from tests.cluster.charts import postgresql_client
+from tests.cluster.charts import maven, postgresql_client
 from tests.cluster.charts.release import Release, eventually
 from tests.cluster.charts.valkey_client import by_proxy
 
@@ -123,6 +123,7 @@ def running(release: Callable[[str, str], Release]) -> dict[str, Release]:
     outside = {
         "valkey": {"service": {"type": "NodePort"}, "networkPolicy": {"clients": "anywhere"}},
         "postgresql": postgresql_client.reachable(found["postgresql"]),
+        "kafka": maven.jmx_metrics(found["kafka"].api, found["kafka"].namespace),
     }
     for name, made in found.items():
         made.bring_up({"metrics": {"enabled": True}, **outside.get(name, {})})

@@ -176,7 +176,7 @@ def _run(told: Told, kubectl: Callable[..., str], fault: Fault) -> None:
     """Install the package in its own namespace, then break and repair it."""
     name = f"{os.environ.get('ANYWHERE_CLUSTER_PREFIX', 't')}-{secrets.token_hex(3)}"
     try:
-        if fault.package in ("kafka", "cassandra"):
+        if fault.package in maven.JMX_CHARTS:
             kubectl("create", "namespace", f"{name}-maven")
             metrics = maven.jmx_metrics(client.CoreV1Api(config.new_client_from_config()), f"{name}-maven")
             fault = replace(fault, values={**fault.values, **metrics})
