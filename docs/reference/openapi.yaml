@@ -7755,6 +7755,108 @@ paths:
               schema:
                 $ref: '#/components/schemas/Problem'
           description: A refusal, with a stable code.
+  /api/v1/services/{id}/delete-data/:
+    post:
+      operationId: services_delete_data
+      description: Return the operation that deletes the volumes and passwords of
+        an uninstalled service now.
+      parameters:
+      - in: header
+        name: Idempotency-Key
+        schema:
+          type: string
+          minLength: 1
+          maxLength: 200
+          pattern: ^[ -~]+$
+        description: The same key with the same body replays the first response, for
+          24 hours.
+      - in: header
+        name: If-Match
+        schema:
+          type: string
+        description: The ETag of this resource or, for an action, of its parent resource.
+          If the ETag has changed, the response is 412.
+      - in: path
+        name: id
+        schema:
+          type: string
+          format: uuid
+        required: true
+      tags:
+      - services
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: '#/components/schemas/DeleteDataRequest'
+        required: true
+      security:
+      - token: []
+      - cookieAuth: []
+      responses:
+        '202':
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/Operation'
+          description: ''
+        default:
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+          description: A refusal, with a stable code.
+  /api/v1/services/{id}/deletion-protection/:
+    post:
+      operationId: services_protect
+      description: Turn it on or off. While it is on, neither the service nor its
+        stack or cluster can be removed.
+      parameters:
+      - in: header
+        name: Idempotency-Key
+        schema:
+          type: string
+          minLength: 1
+          maxLength: 200
+          pattern: ^[ -~]+$
+        description: The same key with the same body replays the first response, for
+          24 hours.
+      - in: header
+        name: If-Match
+        schema:
+          type: string
+        description: The ETag of this resource or, for an action, of its parent resource.
+          If the ETag has changed, the response is 412.
+      - in: path
+        name: id
+        schema:
+          type: string
+          format: uuid
+        required: true
+      tags:
+      - services
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: '#/components/schemas/DeletionProtectionRequest'
+        required: true
+      security:
+      - token: []
+      - cookieAuth: []
+      responses:
+        '200':
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/Service'
+          description: ''
+        default:
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+          description: A refusal, with a stable code.
   /api/v1/services/{id}/events/:
     get:
       operationId: services_events
@@ -8662,6 +8764,56 @@ paths:
               schema:
                 $ref: '#/components/schemas/Problem'
           description: A refusal, with a stable code.
+  /api/v1/services/{id}/restore/:
+    post:
+      operationId: services_restore
+      description: Return the operation that installs the service again, with its
+        data, values and passwords.
+      parameters:
+      - in: header
+        name: Idempotency-Key
+        schema:
+          type: string
+          minLength: 1
+          maxLength: 200
+          pattern: ^[ -~]+$
+        description: The same key with the same body replays the first response, for
+          24 hours.
+      - in: header
+        name: If-Match
+        schema:
+          type: string
+        description: The ETag of this resource or, for an action, of its parent resource.
+          If the ETag has changed, the response is 412.
+      - in: path
+        name: id
+        schema:
+          type: string
+          format: uuid
+        required: true
+      tags:
+      - services
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: '#/components/schemas/EmptyRequest'
+      security:
+      - token: []
+      - cookieAuth: []
+      responses:
+        '202':
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/Operation'
+          description: ''
+        default:
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+          description: A refusal, with a stable code.
   /api/v1/services/{id}/resume/:
     post:
       operationId: services_resume
@@ -9458,6 +9610,55 @@ paths:
           application/json:
             schema:
               $ref: '#/components/schemas/StackPatchRequest'
+      security:
+      - token: []
+      - cookieAuth: []
+      responses:
+        '202':
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/Operation'
+          description: ''
+        default:
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+          description: A refusal, with a stable code.
+  /api/v1/stacks/{id}/restore/:
+    post:
+      operationId: stacks_restore
+      description: Return the operation that restores its services.
+      parameters:
+      - in: header
+        name: Idempotency-Key
+        schema:
+          type: string
+          minLength: 1
+          maxLength: 200
+          pattern: ^[ -~]+$
+        description: The same key with the same body replays the first response, for
+          24 hours.
+      - in: header
+        name: If-Match
+        schema:
+          type: string
+        description: The ETag of this resource or, for an action, of its parent resource.
+          If the ETag has changed, the response is 412.
+      - in: path
+        name: id
+        schema:
+          type: string
+          format: uuid
+        required: true
+      tags:
+      - services
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: '#/components/schemas/EmptyRequest'
       security:
       - token: []
       - cookieAuth: []
@@ -11813,6 +12014,18 @@ components:
           default: ''
           maxLength: 500
       additionalProperties: false
+    DeleteDataRequest:
+      type: object
+      description: The name of the service as confirmation, since its data is deleted
+        permanently.
+      properties:
+        confirm:
+          type: string
+          minLength: 1
+          maxLength: 63
+      required:
+      - confirm
+      additionalProperties: false
     DeleteVolumeRequest:
       type: object
       description: The name of the volume as confirmation, since its data is deleted
@@ -11824,6 +12037,15 @@ components:
           maxLength: 253
       required:
       - confirm
+      additionalProperties: false
+    DeletionProtectionRequest:
+      type: object
+      description: Whether the service is protected.
+      properties:
+        enabled:
+          type: boolean
+      required:
+      - enabled
       additionalProperties: false
     Delivered:
       type: object
@@ -17583,6 +17805,20 @@ components:
           type: array
           items:
             $ref: '#/components/schemas/KeptClaim'
+        deletion_protection:
+          type: boolean
+        restorable_until:
+          type: string
+          format: date-time
+          nullable: true
+          description: Return the time until which its uninstall can be undone; null
+            when it cannot.
+          readOnly: true
+        delete_data_at:
+          type: string
+          format: date-time
+          nullable: true
+          description: When the data that it kept is deleted.
         stack:
           allOf:
           - $ref: '#/components/schemas/StackRef'
@@ -17615,6 +17851,7 @@ components:
       - created_at
       - created_by
       - data_kept
+      - delete_data_at
       - desired
       - health
       - id
@@ -17626,6 +17863,7 @@ components:
       - organization
       - package
       - plan
+      - restorable_until
       - scaling
       - server_version
       - stack
@@ -17834,12 +18072,21 @@ components:
           type: object
           additionalProperties:
             type: string
+        restorable_until:
+          type: string
+          format: date-time
+          nullable: true
+        delete_data_at:
+          type: string
+          format: date-time
+          nullable: true
         created_at:
           type: string
           format: date-time
       required:
       - cluster
       - created_at
+      - delete_data_at
       - desired
       - health
       - id
@@ -17850,6 +18097,7 @@ components:
       - operation
       - package
       - plan
+      - restorable_until
       - server_version
       - stack
       - state
@@ -18280,6 +18528,13 @@ components:
           items:
             $ref: '#/components/schemas/StackMember'
           readOnly: true
+        restorable_until:
+          type: string
+          format: date-time
+          nullable: true
+          description: Return the time until which its uninstalled services can be
+            restored; null when none can.
+          readOnly: true
         created_at:
           type: string
           format: date-time
@@ -18300,6 +18555,7 @@ components:
       - organization
       - package
       - plan
+      - restorable_until
       - state
       - version
     StackHealth:
@@ -18498,6 +18754,9 @@ components:
         delete_data:
           type: boolean
           default: false
+        delete_data_later:
+          type: boolean
+          description: Keep the data for 14 days, then delete it.
         confirm:
           type: string
           default: ''
@@ -19166,6 +19425,9 @@ components:
         delete_data:
           type: boolean
           default: false
+        delete_data_later:
+          type: boolean
+          description: Keep the data for 14 days, then delete it.
         confirm:
           type: string
           default: ''

@@ -466,3 +466,46 @@ class ServiceNotSuspended(ConflictFault):
 def service_not_suspended(name: str) -> ServiceNotSuspended:
     """Return the error of resuming a service that runs."""
     return ServiceNotSuspended(f"{name} is not suspended, so there is nothing to resume.")
+
+
+class ServiceProtected(ConflictFault):
+    """The service has deletion protection."""
+
+    code = "service.deletion_protected"
+    title = "Deletion protection is on"
+
+
+def service_protected(name: str) -> ServiceProtected:
+    """Return the error of uninstalling a protected service."""
+    return ServiceProtected(f"{name} is protected from deletion. Turn its deletion protection off first.")
+
+
+class NotRestorable(ConflictFault):
+    """The service is not uninstalled, its 14 days have passed, or its data was deleted or reused."""
+
+    code = "service.not_restorable"
+    title = "This cannot be restored"
+
+
+def not_restorable(name: str) -> NotRestorable:
+    """Return the error of an uninstall that cannot be undone."""
+    return NotRestorable(
+        f"{name} was not uninstalled in the last 14 days, or its data was deleted or reused, or its cluster removed."
+    )
+
+
+def name_taken_since(name: str, taken: ServiceNameTaken) -> ServiceNameTaken:
+    """Return the error of a restore under a name that another service has by now."""
+    return ServiceNameTaken(f"{name} can only be restored under its own name, which was taken since. {taken.detail}")
+
+
+class ServiceInstalled(ConflictFault):
+    """Only the data of an uninstalled service is deleted on its own."""
+
+    code = "service.not_uninstalled"
+    title = "This service is not uninstalled"
+
+
+def service_not_uninstalled(name: str) -> ServiceInstalled:
+    """Return the error of deleting the data of a service that is there."""
+    return ServiceInstalled(f"{name} is not uninstalled. Uninstall it to delete its data.")

@@ -126,6 +126,7 @@ class Service(Row):
     generation = models.PositiveIntegerField(default=1)
     hook_seconds = models.PositiveIntegerField(null=True, blank=True)  # how long a hook may run
     suspension = models.CharField(max_length=10, choices=Suspension.choices, blank=True, default="", db_default="")
+    deletion_protection = models.BooleanField(default=False, db_default=False)
     # applied: what an operation applied last
     release = models.CharField(
         max_length=10, choices=ReleaseState.choices, default=ReleaseState.NONE, db_default=ReleaseState.NONE
@@ -152,9 +153,14 @@ class Service(Row):
     objects_seen = models.JSONField(default=dict)  # {workloads, claims, others, addresses}
     binding = models.JSONField(default=dict)  # {secret, keys, endpoints} without any value
     data_kept = models.JSONField(default=list)
+    # undo: set by an uninstall; a service that is being restored keeps them until its release is back
+    restorable_until = models.DateTimeField(null=True, blank=True)
+    kept_secrets_blob = SealedField()  # the Secrets that the uninstall deleted
+    delete_data_at = models.DateTimeField(null=True, blank=True)
 
     secrets = Sealed("secrets_blob")
     rendered_secrets = Sealed("rendered_secrets_blob")
+    kept_secrets = Sealed("kept_secrets_blob")
 
     class Meta:
         constraints = [

@@ -5,8 +5,9 @@ from __future__ import annotations
 import logging
 
 from celery import shared_task
+from django.utils import timezone
 
-from services.core.actions import stack_requests
+from services.core.actions import stack_requests, undo_requests
 from services.core.operations import binding_copies, late_success, retention, stored_secrets
 
 logger = logging.getLogger(__name__)
@@ -39,3 +40,9 @@ def delete_old_history() -> None:
     found = retention.delete_old_history()
     if any(found.values()):
         logger.info("history.forgotten", extra=found)
+
+
+@shared_task(name="services.expire_uninstalled", ignore_result=True, expires=240)
+def expire_uninstalled() -> None:
+    """End the time for restoring services that were uninstalled 14 days ago, and delete the data that waited."""
+    undo_requests.expire(timezone.now())

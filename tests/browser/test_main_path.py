@@ -138,7 +138,7 @@ def _uninstalls(page: Page) -> None:
     open_tab(page, "Settings", "Danger zone")
     page.get_by_role("button", name="Uninstall", exact=True).click()
     dialog = page.get_by_role("dialog")
-    dialog.get_by_text("Delete the data too").click()
+    dialog.get_by_text("Delete the data now").click()
     expect(dialog.get_by_role("button", name="Uninstall and delete the data")).to_be_disabled()
     dialog.get_by_text("Keep the data", exact=True).click()
     dialog.get_by_role("button", name="Uninstall", exact=True).click()

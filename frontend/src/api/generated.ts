@@ -2278,6 +2278,40 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/services/{id}/delete-data/": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** @description Return the operation that deletes the volumes and passwords of an uninstalled service now. */
+        post: operations["services_delete_data"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/services/{id}/deletion-protection/": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** @description Turn it on or off. While it is on, neither the service nor its stack or cluster can be removed. */
+        post: operations["services_protect"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/services/{id}/events/": {
         parameters: {
             query?: never;
@@ -2638,6 +2672,23 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/services/{id}/restore/": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** @description Return the operation that installs the service again, with its data, values and passwords. */
+        post: operations["services_restore"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/services/{id}/resume/": {
         parameters: {
             query?: never;
@@ -2865,6 +2916,23 @@ export interface paths {
         put?: never;
         /** @description Return the plan operation; its result has the changes and refusals of all services. */
         post: operations["stacks_plan"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/stacks/{id}/restore/": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** @description Return the operation that restores its services. */
+        post: operations["stacks_restore"];
         delete?: never;
         options?: never;
         head?: never;
@@ -3763,9 +3831,17 @@ export interface components {
             /** @default  */
             message?: string;
         };
+        /** @description The name of the service as confirmation, since its data is deleted permanently. */
+        DeleteDataRequest: {
+            confirm: string;
+        };
         /** @description The name of the volume as confirmation, since its data is deleted permanently. */
         DeleteVolumeRequest: {
             confirm: string;
+        };
+        /** @description Whether the service is protected. */
+        DeletionProtectionRequest: {
+            enabled: boolean;
         };
         /** @description The delivery result of a test message. */
         Delivered: {
@@ -6023,6 +6099,17 @@ export interface components {
             state: components["schemas"]["ServiceStateEnum"];
             installed: boolean;
             data_kept: components["schemas"]["KeptClaim"][];
+            deletion_protection?: boolean;
+            /**
+             * Format: date-time
+             * @description Return the time until which its uninstall can be undone; null when it cannot.
+             */
+            readonly restorable_until: string | null;
+            /**
+             * Format: date-time
+             * @description When the data that it kept is deleted.
+             */
+            delete_data_at: string | null;
             stack: components["schemas"]["StackRef"] | null;
             readonly bound_to: components["schemas"]["BoundService"][] | null;
             readonly bound_by: components["schemas"]["BoundService"][] | null;
@@ -6111,6 +6198,10 @@ export interface components {
             labels: {
                 [key: string]: string;
             };
+            /** Format: date-time */
+            restorable_until: string | null;
+            /** Format: date-time */
+            delete_data_at: string | null;
             /** Format: date-time */
             created_at: string;
         };
@@ -6277,6 +6368,11 @@ export interface components {
             operation: components["schemas"]["Operation"] | null;
             readonly health: components["schemas"]["StackHealth"];
             readonly members: components["schemas"]["StackMember"][];
+            /**
+             * Format: date-time
+             * @description Return the time until which its uninstalled services can be restored; null when none can.
+             */
+            readonly restorable_until: string | null;
             /** Format: date-time */
             created_at: string;
             /** Format: email */
@@ -6360,6 +6456,8 @@ export interface components {
         StackUninstallRequest: {
             /** @default false */
             delete_data?: boolean;
+            /** @description Keep the data for 14 days, then delete it. */
+            delete_data_later?: boolean;
             /** @default  */
             confirm?: string;
         };
@@ -6637,6 +6735,8 @@ export interface components {
         UninstallRequest: {
             /** @default false */
             delete_data?: boolean;
+            /** @description Keep the data for 14 days, then delete it. */
+            delete_data_later?: boolean;
             /** @default  */
             confirm?: string;
             /**
@@ -13408,6 +13508,84 @@ export interface operations {
             };
         };
     };
+    services_delete_data: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description The same key with the same body replays the first response, for 24 hours. */
+                "Idempotency-Key"?: string;
+                /** @description The ETag of this resource or, for an action, of its parent resource. If the ETag has changed, the response is 412. */
+                "If-Match"?: string;
+            };
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["DeleteDataRequest"];
+            };
+        };
+        responses: {
+            202: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Operation"];
+                };
+            };
+            /** @description A refusal, with a stable code. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    services_protect: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description The same key with the same body replays the first response, for 24 hours. */
+                "Idempotency-Key"?: string;
+                /** @description The ETag of this resource or, for an action, of its parent resource. If the ETag has changed, the response is 412. */
+                "If-Match"?: string;
+            };
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["DeletionProtectionRequest"];
+            };
+        };
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Service"];
+                };
+            };
+            /** @description A refusal, with a stable code. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
     services_events: {
         parameters: {
             query?: never;
@@ -14176,6 +14354,45 @@ export interface operations {
             };
         };
     };
+    services_restore: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description The same key with the same body replays the first response, for 24 hours. */
+                "Idempotency-Key"?: string;
+                /** @description The ETag of this resource or, for an action, of its parent resource. If the ETag has changed, the response is 412. */
+                "If-Match"?: string;
+            };
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: {
+            content: {
+                "application/json": components["schemas"]["EmptyRequest"];
+            };
+        };
+        responses: {
+            202: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Operation"];
+                };
+            };
+            /** @description A refusal, with a stable code. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
     services_resume: {
         parameters: {
             query?: never;
@@ -14826,6 +15043,45 @@ export interface operations {
         requestBody?: {
             content: {
                 "application/json": components["schemas"]["StackPatchRequest"];
+            };
+        };
+        responses: {
+            202: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Operation"];
+                };
+            };
+            /** @description A refusal, with a stable code. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    stacks_restore: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description The same key with the same body replays the first response, for 24 hours. */
+                "Idempotency-Key"?: string;
+                /** @description The ETag of this resource or, for an action, of its parent resource. If the ETag has changed, the response is 412. */
+                "If-Match"?: string;
+            };
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: {
+            content: {
+                "application/json": components["schemas"]["EmptyRequest"];
             };
         };
         responses: {

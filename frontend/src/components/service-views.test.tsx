@@ -13,7 +13,7 @@ test('only categories with services have a view, and it filters on the server', 
     'All',
     'Data',
     'Stacks',
-    'Uninstalled',
+    'Recently deleted',
     'Kept volumes',
   ])
   expect(views.getByRole('link', { current: 'page' })).toHaveTextContent('All')

@@ -55,7 +55,7 @@ export function ServiceViews({
         <Link to="/o/$org/stacks" params={{ org }}>
           Stacks
         </Link>
-        {list('Uninstalled', { state: 'uninstalled' })}
+        {list('Recently deleted', { state: 'uninstalled' })}
         <Link to="/o/$org/volumes" params={{ org }}>
           Kept volumes
         </Link>

@@ -9,7 +9,20 @@ from typing import Annotated, Any
 import typer
 from rich.text import Text
 
-from anywhere.cli import binds, edits, errors, exports, labels, output, releases, removal, sharing, terminal, updates
+from anywhere.cli import (
+    binds,
+    edits,
+    errors,
+    exports,
+    labels,
+    output,
+    releases,
+    removal,
+    sharing,
+    terminal,
+    undo,
+    updates,
+)
 from anywhere.cli.auth import connected
 from anywhere.cli.binds import Binds
 from anywhere.cli.client import reference_of
@@ -25,6 +38,10 @@ app.command("follow")(releases.follow)
 app.command("label")(labels.label)
 app.command("updates")(updates.updates)
 app.command("export")(exports.export)
+app.command("deleted")(undo.deleted)
+app.command("restore")(undo.restore)
+app.command("delete-data")(undo.delete_data)
+app.command("protect")(undo.protect)
 Cluster = Annotated[
     str,
     typer.Option("--cluster", help="The cluster, when several have a service of this name.", autocompletion=clusters),
@@ -80,6 +97,8 @@ def show(name: ServiceName, cluster: Cluster = "", namespace: Namespace = "") ->
         details = {key: service[name] for key, name in (("reason", "version_reason"), ("successor", "successor"))}
         notice = releases.version_text({"version": service["version"], "state": service["version_state"], **details})
         output.out.print(Text(f"Package        {notice}", "yellow"), soft_wrap=True)
+    if service.get("deletion_protection"):
+        output.out.print("Deletion       protected")
     if service.get("labels"):
         output.out.print(Text(f"Labels         {labels.labels_text(service['labels'])}"), soft_wrap=True)
     if service["costs"]:
@@ -388,6 +407,7 @@ def uninstall(
     cluster: Cluster = "",
     namespace: Namespace = "",
     delete_data: Annotated[bool, typer.Option("--delete-data", help="Delete its volumes too, permanently.")] = False,
+    delete_data_later: undo.DeleteDataLater = False,
     confirm: Annotated[str, typer.Option(help="The service's name, typed again, to delete its data.")] = "",
     force: Annotated[bool, typer.Option("--force", help="Even if other services are bound to it.")] = False,
     forget: Annotated[
@@ -408,6 +428,7 @@ def uninstall(
     if dry_run:
         return DONE
     body = {"delete_data": delete_data, "confirm": confirm} if delete_data else {}
+    body |= {"delete_data_later": True, "confirm": confirm} if delete_data_later else {}
     body |= {"force": True} if force else {}
     body |= {"forget": True} if forget else {}
     body |= {"skip_hooks": True} if skip_hooks else {}

@@ -8,7 +8,7 @@ from typing import Annotated, Any
 import typer
 from rich.text import Text
 
-from anywhere.cli import edits, errors, output, removal
+from anywhere.cli import edits, errors, output, removal, undo
 from anywhere.cli.auth import connected
 from anywhere.cli.client import reference_of
 from anywhere.cli.completion import Namespace, StackName, clusters
@@ -136,6 +136,7 @@ def uninstall(
     delete_data: Annotated[
         bool, typer.Option("--delete-data", help="Delete all its volumes too, permanently.")
     ] = False,
+    delete_data_later: undo.DeleteDataLater = False,
     confirm: Annotated[str, typer.Option(help="The stack's name, typed again, to delete its data.")] = "",
     dry_run: Annotated[bool, typer.Option("--dry-run", help="Only show what would be deleted and kept.")] = False,
     wait: WaitForEnd = False,
@@ -149,5 +150,9 @@ def uninstall(
     if dry_run:
         return DONE
     body = {"delete_data": delete_data, "confirm": confirm} if delete_data else {}
+    body |= {"delete_data_later": True, "confirm": confirm} if delete_data_later else {}
     operation = client.post(f"stacks/{stack['id']}/uninstall/", body, seen=stack.get("generation"))
     return output.follow(client, operation, wait, timeout, f"{stack['name']} is uninstalled.")
+
+
+app.command("restore")(undo.restore_stack)

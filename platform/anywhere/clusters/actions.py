@@ -132,6 +132,8 @@ def request_refresh(cluster: Cluster, user: User) -> Operation:
 def request_remove(cluster: Cluster, user: User, *, forget: bool = False) -> Operation:
     """Return the operation that removes the cluster; raise ClusterHasServices unless `forget` is set."""
     with transaction.atomic():
+        if protected := list(_services(cluster).filter(deletion_protection=True)[:MAX_NAMED]):
+            raise errors.cluster_has_protected_services([name for _, name, _ in protected])
         living = list(_services(cluster)[: MAX_NAMED + 1])
         if living and not forget:
             shown = [{"id": str(key), "name": name, "namespace": space} for key, name, space in living[:MAX_NAMED]]

@@ -75,6 +75,18 @@ def already_registered(server: str, name: str, cluster_id: str) -> AlreadyRegist
     return AlreadyRegistered(f"{server} is connected as {name}. Replace its credential instead.", cluster=cluster_id)
 
 
+class ClusterHasProtectedServices(ConflictFault):
+    """Services with deletion protection run on the cluster."""
+
+    code = "cluster.has_protected_services"
+    title = "Protected services run on this cluster"
+
+
+def cluster_has_protected_services(names: Sequence[str]) -> ClusterHasProtectedServices:
+    """Return the error with the names of the protected services."""
+    return ClusterHasProtectedServices(f"Deletion protection is on for {', '.join(names[:5])}. Turn it off first.")
+
+
 class ClusterHasServices(ConflictFault):
     """Services run on the cluster."""
 

@@ -24,6 +24,7 @@ BEAT_SCHEDULE = {
     "finish-late": {"task": "services.finish_late", "schedule": Every(10.0)},
     "examine-releases": {"task": "services.examine_releases", "schedule": Every(30.0)},
     "refresh-bindings": {"task": "services.refresh_bindings", "schedule": Every(300.0)},
+    "expire-uninstalled": {"task": "services.expire_uninstalled", "schedule": Every(300.0)},
     "close-lost-consoles": {"task": "services.close_lost_consoles", "schedule": Every(30.0)},
     "end-unused-forwards": {"task": "services.end_unused_forwards", "schedule": Every(60.0)},
     "record-usage": {"task": "metering.record", "schedule": Every(60.0)},

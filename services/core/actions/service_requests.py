@@ -26,7 +26,7 @@ from services.core.actions.service_choices import (
     values_of_new,
 )
 from services.core.models import Service, ServiceState, Suspension
-from services.core.rules import names, procedures, suspension
+from services.core.rules import names, procedures, suspension, undo
 from services.core.rules.refused_apply import RETRY_OPTIONS
 from services.core.selectors import bindings, effective_values, free_names, service_details
 
@@ -102,8 +102,10 @@ def start_operation(
 ) -> Operation:
     """Create and return an operation; record it as the service's latest operation and audit the request.
 
-    Raise ServiceSuspended for a kind that needs the service to run.
+    Raise ServiceSuspended for a kind that needs the service to run, and ServiceProtected for a forbidden uninstall.
     """
+    if service.deletion_protection and kind == "uninstall":
+        raise errors.service_protected(service.name)
     if service.suspension and kind not in ("suspend", "resume", "uninstall"):
         raise errors.service_suspended(service.name)
     operation = operations.request(
@@ -306,6 +308,7 @@ def request_uninstall(
     force: bool = False,
     forget: bool = False,
     skip_hooks: bool = False,
+    delete_data_later: bool = False,
 ) -> Operation:
     """Return the uninstall operation; deleting the data requires the name as confirmation (ConfirmationMissing).
 
@@ -315,13 +318,13 @@ def request_uninstall(
     row = lock_present(service)
     if not force and (users := [other.name for other in bindings.bound_by(row)]):
         raise errors.service_in_use(row.name, users)
-    if delete_data and confirm != row.name:
+    if (delete_data or delete_data_later) and confirm != row.name:
         raise errors.confirmation_missing(row.name)
     if forget:
         return start_operation(row, user, "uninstall", "Remove the entry only", {"forget": True})
-    summary = "Uninstall and delete the data" if delete_data else "Uninstall"
-    summary += ", without hooks" if skip_hooks else ""
-    return start_operation(row, user, "uninstall", summary, {"delete_data": delete_data, "skip_hooks": skip_hooks})
+    data = {"delete_data": delete_data, "delete_data_later": delete_data_later and not delete_data}
+    summary = undo.uninstall_summary(**data) + (", without hooks" if skip_hooks else "")
+    return start_operation(row, user, "uninstall", summary, {**data, "skip_hooks": skip_hooks})
 
 
 def request_preflight(

@@ -23,7 +23,7 @@ from services.core import errors
 from services.core.actions import service_choices, service_requests
 from services.core.actions.service_choices import Choice
 from services.core.models import Service, ServiceState, Stack, StackState
-from services.core.rules import names, stacks
+from services.core.rules import names, stacks, undo
 from services.core.rules.connection import binding_secret
 from services.core.selectors import free_names, stack_details
 
@@ -198,11 +198,11 @@ def _lock_present(stack: Stack) -> Stack:
 
 
 @transaction.atomic
-def request_retry(stack: Stack, user: User | None) -> Operation:
+def request_retry(stack: Stack, user: User | None, summary: str = "Install the remaining services") -> Operation:
     """Return the operation that continues with the members that are not installed."""
     row = _lock_present(stack)
     steps = [PREFLIGHT_STEP, *((s.member, stack_details.member_title(row, s)) for s in stack_details.members(row))]
-    return _start_operation(row, user, "retry", "Install the remaining services", steps)
+    return _start_operation(row, user, "retry", summary, steps)
 
 
 @transaction.atomic
@@ -297,14 +297,18 @@ def _errors_naming_member(service: Service) -> Iterator[None]:
 
 
 @transaction.atomic
-def request_uninstall(stack: Stack, user: User, *, delete_data: bool, confirm: str) -> Operation:
+def request_uninstall(
+    stack: Stack, user: User, *, delete_data: bool, confirm: str, delete_data_later: bool = False
+) -> Operation:
     """Return the operation that uninstalls all members in reverse order; deleting data requires confirming the name."""
     row = _lock_present(stack)
-    if delete_data and confirm != row.name:
+    if protected := row.services.filter(deletion_protection=True).order_by("name").first():
+        raise errors.service_protected(protected.name)
+    if (delete_data or delete_data_later) and confirm != row.name:
         raise errors.confirmation_missing(row.name)
     steps = [(s.member, stack_details.member_title(row, s)) for s in reversed(stack_details.members(row))]
-    summary = "Uninstall and delete the data" if delete_data else "Uninstall"
-    return _start_operation(row, user, "uninstall", summary, steps, {"delete_data": delete_data})
+    data = {"delete_data": delete_data, "delete_data_later": delete_data_later and not delete_data}
+    return _start_operation(row, user, "uninstall", undo.uninstall_summary(**data), steps, data)
 
 
 def request_preflight(

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
+from datetime import datetime
 from typing import Any
 
 from django.utils import timezone
@@ -162,6 +163,9 @@ class ServiceOut(Out):
     state = serializers.ChoiceField(choices=ServiceState.choices)
     installed = serializers.BooleanField(source="is_installed")
     data_kept = KeptClaimOut(many=True)
+    deletion_protection = serializers.BooleanField(required=False)
+    restorable_until = serializers.SerializerMethodField()
+    delete_data_at = serializers.DateTimeField(allow_null=True, help_text="When the data that it kept is deleted.")
     stack = StackRefOut(allow_null=True)
     bound_to = serializers.SerializerMethodField()
     bound_by = serializers.SerializerMethodField()
@@ -184,6 +188,10 @@ class ServiceOut(Out):
     def get_server_version(self, service: Service) -> str:
         """Return the version of the server itself; `version` is that of its package. Empty when it is not known."""
         return effective_values.server_version(service.version, service.plan, service.values)
+
+    def get_restorable_until(self, service: Service) -> datetime | None:
+        """Return the time until which its uninstall can be undone; null when it cannot."""
+        return service_details.restorable_until(service)
 
     @extend_schema_field(DesiredOut)
     def get_desired(self, service: Service) -> dict[str, Any]:
@@ -300,6 +308,8 @@ class ServiceSummaryOut(Out):
     operation = OperationSummaryOut(allow_null=True)
     stack = StackRefOut(allow_null=True)
     labels = serializers.DictField(child=serializers.CharField())
+    restorable_until = serializers.DateTimeField(allow_null=True)
+    delete_data_at = serializers.DateTimeField(allow_null=True)
     created_at = serializers.DateTimeField()
 
 
@@ -455,6 +465,7 @@ class UninstallIn(In):
     """Whether to delete the data too; if so, `confirm` must be the service's name."""
 
     delete_data = serializers.BooleanField(required=False, default=False)
+    delete_data_later = serializers.BooleanField(required=False, help_text="Keep the data for 14 days, then delete it.")
     confirm = serializers.CharField(required=False, allow_blank=True, default="", max_length=63)
     force = serializers.BooleanField(required=False, default=False, help_text="Even if other services are bound to it.")
     forget = serializers.BooleanField(

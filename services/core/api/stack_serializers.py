@@ -2,8 +2,10 @@
 
 from __future__ import annotations
 
+from datetime import datetime
 from typing import Any
 
+from django.utils import timezone
 from drf_spectacular.utils import extend_schema_field
 from rest_framework import serializers
 
@@ -15,7 +17,7 @@ from catalog.rules.stack import bound_members, install_order
 from services.core.api.serializers import SIZES, ClusterRefOut, PackageRefOut, ScalingOut, package_reference
 from services.core.api.values import ValuesField
 from services.core.models import Service, ServiceState, Stack, StackState, Verdict
-from services.core.rules import sizes
+from services.core.rules import sizes, undo
 from services.core.rules.stacks import worst
 from services.core.selectors import service_details
 
@@ -68,8 +70,15 @@ class StackOut(Out):
     operation = OperationOut(allow_null=True)
     health = serializers.SerializerMethodField()
     members = serializers.SerializerMethodField()
+    restorable_until = serializers.SerializerMethodField()
     created_at = serializers.DateTimeField()
     created_by = serializers.EmailField(source="requested_by.email", default=None, allow_null=True)
+
+    def get_restorable_until(self, stack: Stack) -> datetime | None:
+        """Return the time until which its uninstalled services can be restored; null when none can."""
+        now, members = timezone.now(), stack.services.all()
+        ends = [undo.restorable_until(one.restorable_until, one.state, stack.cluster.state, now) for one in members]
+        return min(filter(None, ends), default=None)
 
     @extend_schema_field(PackageRefOut)
     def get_package(self, stack: Stack) -> dict[str, str]:
@@ -127,4 +136,5 @@ class StackUninstallIn(In):
     """Whether to delete the data of all services too; if so, `confirm` must be the stack's name."""
 
     delete_data = serializers.BooleanField(required=False, default=False)
+    delete_data_later = serializers.BooleanField(required=False, help_text="Keep the data for 14 days, then delete it.")
     confirm = serializers.CharField(required=False, allow_blank=True, default="", max_length=63)

@@ -2,7 +2,17 @@
 
 from django.urls import path
 
-from services.core.api import channels, domains, labels, provider_views, stack_views, totals_views, views, volume_views
+from services.core.api import (
+    channels,
+    domains,
+    labels,
+    provider_views,
+    stack_views,
+    totals_views,
+    undo_views,
+    views,
+    volume_views,
+)
 
 urlpatterns = [
     path("organizations/<slug:org>/overview/", views.Overview.as_view()),
@@ -20,6 +30,7 @@ urlpatterns = [
     path("stacks/<uuid:id>/plan/", stack_views.StackPlan.as_view()),
     path("stacks/<uuid:id>/retry/", stack_views.StackRetry.as_view()),
     path("stacks/<uuid:id>/uninstall/", stack_views.StackUninstall.as_view()),
+    path("stacks/<uuid:id>/restore/", undo_views.StackRestore.as_view()),
     path("services/<uuid:id>/", views.ServiceDetail.as_view()),
     path("services/<uuid:id>/channel/", channels.ServiceChannel.as_view()),
     path("services/<uuid:id>/labels/", labels.ServiceLabels.as_view()),
@@ -35,6 +46,9 @@ urlpatterns = [
     path("services/<uuid:id>/procedures/<slug:name>/", views.ServiceProcedure.as_view()),
     path("services/<uuid:id>/nodes/", views.ServiceNodes.as_view()),
     path("services/<uuid:id>/uninstall/", views.ServiceUninstall.as_view()),
+    path("services/<uuid:id>/restore/", undo_views.ServiceRestore.as_view()),
+    path("services/<uuid:id>/delete-data/", undo_views.ServiceDeleteData.as_view()),
+    path("services/<uuid:id>/deletion-protection/", undo_views.ServiceDeletionProtection.as_view()),
     path("services/<uuid:id>/sizes/", views.ServiceSizes.as_view()),
     path("services/<uuid:id>/values/", views.ServiceValues.as_view()),
     path("services/<uuid:id>/connect/", views.ServiceConnect.as_view()),

@@ -32,6 +32,7 @@ from services.core.operations import (
     permissions,
     preflight,
     recovery,
+    restoring,
     rollback_offer,
     stored_secrets,
 )
@@ -83,9 +84,11 @@ def _apply(run: Run, service: Service) -> None:
         with run.step("namespace", defer_end=True):
             ensure_namespace(run, gateways, service.cluster, service.namespace)
             binding_copies.ensure(run, gateways, service, "namespace")
+            restoring.put_secrets_back(gateways, service)
         try:
             newest = _run_rounds_before_apply(run, service, wanted, gateways, newest, rendered)
             release = apply_release(run, service, wanted, gateways, newest, rendered)
+            restoring.finish(run, service)
             manifest = gateways.helm.manifest(service.name, service.namespace, release.revision)
             has_hooks = rendered is None or any(is_hook(obj) and kind_of(obj) == "Secret" for obj in rendered)
             hooks = gateways.helm.hooks(service.name, service.namespace) if has_hooks else []
@@ -161,6 +164,7 @@ def _preflight(
 ) -> list[Object]:
     """Return the rendered objects once they pass preflight."""
     with run.step("preflight", defer_end=True):
+        restoring.check_volumes(run, gateways, service)
         request, upgrade = helm_request(run, service, wanted), newest is not None
         if upgrade:
             _check_adopted_chart(run, service, wanted, gateways)

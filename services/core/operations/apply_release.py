@@ -53,6 +53,7 @@ def apply_release(
         request = _prepare_request(run, service, helm_request(run, service, wanted, part), gateways, newest, rendered)
         run.left_behind = failures.apply_started(service.namespace, is_install=newest is None)
         dropped = volumes.retain_dropped_claims(gateways, service, rendered) if newest else []
+        volumes.cancel_deletions(service, rendered)
         release = _run_helm(run, service, request, gateways, newest, rendered, step)
         run.left_behind = failures.revision_applied(release.revision, service.namespace)
         run.log(f"Applied as revision {release.revision}.", step=step, defer=True)

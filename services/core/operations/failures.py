@@ -242,6 +242,18 @@ def volume_expansion_refused(detail: str) -> OperationFailed:
     return failure
 
 
+def kept_volumes_lost(names: Sequence[str], namespace: str) -> OperationFailed:
+    """Return the failure of a restore whose volumes were deleted outside the portal."""
+    return OperationFailed(
+        f"Deleted from {namespace} since the uninstall: {', '.join(names)}.",
+        code="restore.data_lost",
+        title="Its data is no longer in the cluster",
+        whose="cluster",
+        kept=NOTHING_APPLIED,
+        next=[_retry("Install it with its former values; the deleted volumes start empty."), ACTIONS["uninstall"]],
+    )
+
+
 def volume_in_use(volume: str, user: str) -> OperationFailed:
     """Return the failure of a volume that a pod or release, such as "pod db-0", uses."""
     return OperationFailed(

@@ -82,7 +82,8 @@ def unmanaged_owners(owners: Collection[str], organization_id: UUID) -> set[str]
 
 def infer_release_state(service: Service) -> None:
     """Backfill `release` of a service that a worker of the previous portal version installed during an upgrade."""
-    if service.state == ServiceState.PRESENT and not service.is_installed:
+    is_being_restored = service.restorable_until is not None  # its earlier operations made a release that is gone
+    if service.state == ServiceState.PRESENT and not service.is_installed and not is_being_restored:
         applied = Operation.objects.filter(subject_type="service", subject_id=service.pk, memory__has_key="checked")
         service.release = ReleaseState.UNMARKED if applied.exists() else ReleaseState.NONE
 
@@ -106,6 +107,18 @@ def other_release(obj: Object | None, service: Service) -> str:
     name = str(annotations.get(RELEASE_NAME_ANNOTATION) or "")
     namespace = annotations.get(RELEASE_NAMESPACE_ANNOTATION, service.namespace)
     return "" if (name, namespace) == (service.name, service.namespace) else name
+
+
+def with_release_marks(obj: Object, service: Service) -> Object:
+    """Return an object of a manifest as Helm sends it: with its namespace, and the marks of the service's release."""
+    marks = {RELEASE_NAME_ANNOTATION: service.name, RELEASE_NAMESPACE_ANNOTATION: service.namespace}
+    metadata = {
+        **obj["metadata"],
+        "namespace": obj["metadata"].get("namespace") or service.namespace,
+        "labels": {**mapping_at(obj, "metadata", "labels"), "app.kubernetes.io/managed-by": "Helm"},
+        "annotations": {**mapping_at(obj, "metadata", "annotations"), **marks},
+    }
+    return {**obj, "metadata": metadata}
 
 
 def check_object(gateways: Gateways, service: Service, obj: Object, operation_kind: str) -> None:

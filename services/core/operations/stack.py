@@ -25,7 +25,7 @@ from anywhere.operations.run import Run
 from services.core.actions import service_requests
 from services.core.models import Service, ServiceState, Stack, StackState
 from services.core.operations import desired_release, failures, permissions, preflight, recovery
-from services.core.rules import preflight_findings
+from services.core.rules import preflight_findings, undo
 from services.core.rules import stacks as rules
 from services.core.selectors import free_names, stack_details
 
@@ -306,9 +306,9 @@ def _uninstall_member(run: Run, stack: Stack, service: Service) -> None:
             return
         child = Operation.objects.filter(parent=run.operation, subject_id=service.pk).order_by("-created_at").first()
         if child is None:
-            delete = bool(run.input.get("delete_data"))
-            summary = "Uninstall and delete the data" if delete else "Uninstall"
-            child = _start_operation(run, service, "uninstall", f"{summary} with {stack.name}", {"delete_data": delete})
+            data = {key: bool(run.input.get(key)) for key in ("delete_data", "delete_data_later")}
+            summary = f"{undo.uninstall_summary(**data)} with {stack.name}"
+            child = _start_operation(run, service, "uninstall", summary, data)
         run.set_step_operation(service.member, child.pk)
         if child.state in ACTIVE:
             raise WaitFor(child.pk)

@@ -8,6 +8,8 @@ from contextlib import contextmanager
 from typing import Any
 
 from django.db import transaction
+from django.db.models import Q
+from django.utils import timezone
 
 from anywhere.clusters.connection import access_of
 from anywhere.clusters.gateways import Gateways
@@ -27,10 +29,12 @@ from services.core.operations import (
     ownership,
     permissions,
     recovery,
+    restoring,
     uninstall_scope,
     volumes,
 )
 from services.core.operations.uninstall_scope import ReleaseObject
+from services.core.rules import undo
 
 DELETION_SECONDS = 180
 _HOOK_FAILED = re.compile(r"resource .*not ready|(pre|post)-delete")  # an uninstall waits for nothing but its hooks
@@ -48,7 +52,8 @@ def uninstall(run: Run) -> None:
     ownership.infer_release_state(service)
     delete_data = bool(run.input.get("delete_data"))
     was_uninstalled = service.state == ServiceState.UNINSTALLED  # by the request before this one
-    if run.input.get("forget") or not (service.is_installed or (was_uninstalled and delete_data)):
+    has_data = delete_data if was_uninstalled else service.is_installed or service.restorable_until is not None
+    if run.input.get("forget") or not has_data:
         _delete_service(run, service)
         return
     with recovery.requeued_after_outage(run, service.cluster), run.connect(access_of(service.cluster)) as gateways:
@@ -69,7 +74,8 @@ def uninstall(run: Run) -> None:
             kept, is_lost = _keep_or_delete_volumes(run, gateways, service, delete_data)
         granted = _name_grants(run, service, gateways.kubernetes)
     is_deleted = delete_data and not kept and not run.checkpoint.get("somebody_elses")
-    _save_uninstalled(run, service, kept, release=ReleaseState.NONE, is_deleted=is_deleted)
+    is_restorable = not (delete_data or is_lost or run.checkpoint.get("somebody_elses"))
+    _save_uninstalled(run, service, kept, release=ReleaseState.NONE, is_deleted=is_deleted, is_restorable=is_restorable)
     inventory.read_soon(service.cluster_id)
     run.result = {"data_kept": _volume_rows(kept), "data_deleted": is_deleted or is_lost, **granted}
 
@@ -116,15 +122,26 @@ def _delete_service(run: Run, service: Service) -> None:
 
 
 def _save_uninstalled(
-    run: Run, service: Service, kept: Sequence[ReleaseObject], *, release: ReleaseState, is_deleted: bool = False
+    run: Run,
+    service: Service,
+    kept: Sequence[ReleaseObject],
+    *,
+    release: ReleaseState,
+    is_deleted: bool = False,
+    is_restorable: bool = False,
 ) -> None:
+    end = timezone.now() + undo.PERIOD
     with _locked(service), run.fenced():
         Service.objects.filter(pk=service.pk).update(
             state=ServiceState.UNINSTALLED, data_kept=_volume_rows(kept), verdict=Verdict.UNKNOWN, reason="Uninstalled",
-            objects_seen={}, binding={}, release=release, suspension="",
+            objects_seen={}, binding={}, release=release, suspension="", deletion_protection=False,
+            restorable_until=end if is_restorable else None,
+            delete_data_at=end if run.input.get("delete_data_later") else None,
         )  # fmt: skip
         volumes.save(service, kept)
         volumes.remove(service, {volume.name for volume in _saved_volumes(run)} - {volume.name for volume in kept})
+        if not is_restorable:
+            Service.objects.filter(pk=service.pk).update(kept_secrets_blob=None)
         if is_deleted:
             service.volumes.all().delete()
             Service.objects.filter(pk=service.pk).update(secrets_blob=None, rendered_secrets_blob=None)
@@ -161,6 +178,8 @@ def _save_scope(run: Run, gateways: Gateways, service: Service) -> None:
     kept = [item for item in found.data if item.kind != CLAIM]
     kept_uids = {f"{i.kind}/{i.name}": uninstall_scope.uid_of(gateways, i, service.namespace) for i in kept}
     ownership.check_owner(gateways.helm, service)  # what was read is the service's only if the release still is
+    if not run.input.get("delete_data"):
+        restoring.save_secrets(run, gateways, service)
     run.save_checkpoint(
         claims=[item.as_dict() for item in found.volumes],
         workloads=[[i.api_version, i.kind, i.name] for i in found.deleted if i.kind in POD_KINDS],
@@ -183,8 +202,14 @@ def _save_earlier_scope(run: Run, gateways: Gateways, service: Service) -> None:
     before = (
         recovery.operations_on_subject(run).filter(kind="uninstall", memory__has_key="claims").order_by("-created_at")
     )
+    installs = recovery.operations_on_subject(run).filter(kind="install").order_by("-created_at")
+    was_reinstalled = service.is_installed and service.restorable_until is None
+    if was_reinstalled and (install := installs.values_list("created_at", flat=True).first()):
+        before = before.filter(created_at__gt=install)  # not the uninstall that a restore has undone
     memory = before.values_list("memory", flat=True).first()
-    if memory is None:
+    if memory is None and not service.is_installed:  # that uninstall is no longer in the history
+        memory = {"claims": [{"name": one.name, "uid": one.uid, "size": one.size} for one in service.volumes.all()]}
+    elif memory is None:
         memory = {"claims": [item.as_dict() for item in volumes.find_remaining(gateways, service)]}
     run.save_checkpoint(**{key: memory[key] for key in ("claims", "workloads", "kept", "kept_uids") if key in memory})
 
@@ -239,7 +264,12 @@ def _keep_or_delete_volumes(
 
 def _delete_data(run: Run, gateways: Gateways, service: Service, noted: Sequence[ReleaseObject]) -> list[ReleaseObject]:
     """Delete the data; return the volumes that still exist afterwards and still belong to the service."""
-    data = (*noted, *_saved_kept_objects(run))
+    others = _saved_kept_objects(run)
+    if service.state == ServiceState.UNINSTALLED:  # since then, others may have begun to use what it left
+        noted = volumes.deletable(gateways, service, noted)
+        if volumes.namesakes(service).filter(Q(restorable_until__isnull=False) | Q(volumes__isnull=False)).exists():
+            others = []
+    data = (*noted, *others)
     deleted = [item for item in data if _delete_unless_taken(run, gateways, service, item)]
     claims = [item for item in deleted if item.kind == CLAIM]
     # A claim that lingers would be found by the next install of the name.

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Collection, Sequence
 from dataclasses import replace
 from datetime import timedelta
@@ -15,6 +16,7 @@ from anywhere.clusters.gateways import Gateways
 from anywhere.helm.storage import CLAIM, RESOURCE_POLICY, is_kept
 from anywhere.kubernetes import kinds
 from anywhere.kubernetes.gateway import Object, Ref
+from anywhere.kubernetes.objects import mapping_at
 from anywhere.kubernetes.release_health.workload_pods import mounted_claims
 from anywhere.lib.times import parse_time, require_time
 from anywhere.operations.registry import handler
@@ -33,6 +35,8 @@ FINISHED_PHASES = ("Succeeded", "Failed")
 def save(service: Service, kept: Sequence[ReleaseObject]) -> None:
     """Record the volumes that a service left in its cluster; to be called in a transaction."""
     listed = _volume_rows(service, [item.name for item in kept])
+    earlier = Service.objects.filter(volumes__in=listed, state=ServiceState.UNINSTALLED).exclude(pk=service.pk)
+    earlier.update(restorable_until=None, kept_secrets_blob=None, delete_data_at=None)  # the data is no longer theirs
     listed.exclude(cluster=service.cluster).delete()  # by an earlier registration of the cluster
     for item in kept:
         Volume.objects.update_or_create(
@@ -67,6 +71,48 @@ def _claim_names(rendered: Sequence[Object]) -> set[str]:
     """Return the names of the claims that a release consists of, and of those that its pods mount."""
     own = {str(obj["metadata"]["name"]) for obj in rendered if obj.get("kind") == CLAIM}
     return own | live_objects.claim_names([kinds.pod_template(obj) or {} for obj in rendered])
+
+
+def _uses(obj: Object, claim: str) -> bool:
+    """Return whether an object is the claim or mounts it, also as a workload that has no pod at present."""
+    templates = mapping_at(obj, "spec").get("volumeClaimTemplates") or []
+    prefixes = [f"{mapping_at(one, 'metadata').get('name')}-{obj['metadata']['name']}-" for one in templates]
+    return claim in _claim_names([obj]) or any(re.fullmatch(re.escape(one) + r"\d+", claim) for one in prefixes)
+
+
+def namesakes(service: Service) -> QuerySet[Service]:
+    """Return the other uninstalled services that had this name in the same namespace."""
+    return _uninstalled_beside(service).filter(name=service.name)
+
+
+def _uninstalled_beside(service: Service) -> QuerySet[Service]:
+    everywhere = clusters.registrations(service.cluster, removed=True)
+    rows = Service.objects.filter(cluster__in=everywhere, namespace=service.namespace, state=ServiceState.UNINSTALLED)
+    return rows.exclude(pk=service.pk)
+
+
+def cancel_deletions(service: Service, rendered: Sequence[Object]) -> None:
+    """Cancel the scheduled deletion of data that a release is about to use: by its name, or by mounting a volume."""
+    waiting = _uninstalled_beside(service).filter(delete_data_at__isnull=False)
+    for pk, name, kept in waiting.values_list("pk", "name", "data_kept"):
+        if name == service.name or any(_uses(obj, claim["name"]) for claim in kept for obj in rendered):
+            waiting.filter(pk=pk).update(delete_data_at=None)
+
+
+def deletable(gateways: Gateways, service: Service, noted: Sequence[ReleaseObject]) -> list[ReleaseObject]:
+    """Return those claims of an uninstalled service that are still there; raise if one is used or another's by now.
+
+    The refusal cancels a scheduled deletion: the volume may hold newer data from then on.
+    """
+    found = []
+    for volume in _volume_rows(service, [item.name for item in noted]).select_related("service"):
+        if claim := _find_claim(gateways, volume):
+            heir = "" if volume.service_id == service.pk else f"later service {volume.service.name}"
+            if user := heir or _find_user(gateways, volume, claim) or _find_idle_user(gateways, volume):
+                Service.objects.filter(pk=service.pk).update(delete_data_at=None)
+                raise failures.volume_in_use(volume.name, user)
+            found.append(claim_summary(claim))
+    return found
 
 
 def retain_dropped_claims(gateways: Gateways, service: Service, rendered: Sequence[Object]) -> list[ReleaseObject]:
@@ -125,6 +171,12 @@ def exists(gateways: Gateways, volume: ReleaseObject, namespace: str, *, stays: 
     return not volume.uid or claim["metadata"].get("uid") == volume.uid
 
 
+def is_intact(gateways: Gateways, volume: Volume) -> bool:
+    """Return whether the claim of a kept volume is there and not being deleted."""
+    claim = _find_claim(gateways, volume)
+    return claim is not None and not claim["metadata"].get("deletionTimestamp")
+
+
 def _find_claim(gateways: Gateways, volume: Volume) -> Object | None:
     """Return the claim of a kept volume, never a later claim with the same name.
 
@@ -153,6 +205,15 @@ def _find_user(gateways: Gateways, volume: Volume, claim: Object | None) -> str:
         is_leaving = pod["metadata"].get("deletionTimestamp") or phase in FINISHED_PHASES
         if not is_leaving and volume.name in mounted_claims(pod):
             return f"pod {pod['metadata']['name']}"
+    return ""
+
+
+def _find_idle_user(gateways: Gateways, volume: Volume) -> str:
+    """Return a workload that mounts the volume whenever it has a pod, or ""."""
+    for kind in (*kinds.ROLLED_OUT, "CronJob"):
+        for obj in gateways.kubernetes.list(kinds.collection(kind), volume.namespace):
+            if not obj["metadata"].get("deletionTimestamp") and _uses({**obj, "kind": kind}, volume.name):
+                return f"{kind} {obj['metadata']['name']}"
     return ""
 
 
@@ -190,8 +251,12 @@ def delete_volume(run: Run) -> None:
 def _remove_row(volume: Volume) -> None:
     """Delete a volume's row; with a service's last volume, also delete the secrets kept to access its data."""
     service = Service.objects.select_for_update().get(pk=volume.service_id)
-    service.data_kept = [claim for claim in service.data_kept if claim["name"] != volume.name]
+    remaining = [claim for claim in service.data_kept if claim["name"] != volume.name]
     fields = ["data_kept"]
+    if service.state == ServiceState.UNINSTALLED and remaining != service.data_kept:  # its data is incomplete now
+        service.restorable_until = service.kept_secrets_blob = None
+        fields += ["restorable_until", "kept_secrets_blob"]
+    service.data_kept = remaining
     if service.state == ServiceState.UNINSTALLED and not service.data_kept:
         service.secrets_blob = service.rendered_secrets_blob = None
         fields += ["secrets_blob", "rendered_secrets_blob"]

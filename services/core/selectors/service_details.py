@@ -2,10 +2,11 @@
 
 from __future__ import annotations
 
-from datetime import timedelta
+from datetime import datetime, timedelta
 from typing import Any
 
 from django.db.models import QuerySet
+from django.utils import timezone
 
 from anywhere.operations import selectors
 from anywhere.operations.models import Operation
@@ -14,7 +15,7 @@ from catalog.models.packages import INSTALLABLE
 from catalog.rules.values import find
 from catalog.selectors import LARGE_FIELDS
 from services.core.models import Service, Sighting
-from services.core.rules import commands, conditions, connection, gateways
+from services.core.rules import commands, conditions, connection, gateways, undo
 from services.core.rules.corrected_binding import corrected
 from services.core.rules.costs import requested_amounts
 from services.core.rules.procedures import offered
@@ -184,3 +185,9 @@ def newest_version(service: Service) -> Version | None:
     offered = [version for version in found if version and version.state in INSTALLABLE]
     newest = max(offered, key=lambda version: version.position, default=None)
     return newest if newest and newest.position > service.version.position else None
+
+
+def restorable_until(service: Service) -> datetime | None:
+    """Return the time until which an uninstalled service can be restored; None when it cannot."""
+    until = service.restorable_until
+    return until and undo.restorable_until(until, service.state, service.cluster.state, timezone.now())

@@ -21,7 +21,7 @@ from catalog.models import Version
 from catalog.models.packages import INSTALLABLE
 from catalog.rules.values import find, merge
 from services.core.models import Service, ServiceState, is_installed
-from services.core.rules import conditions, labels
+from services.core.rules import conditions, labels, undo
 from services.core.selectors import effective_values, service_details
 
 SORTS = {
@@ -87,6 +87,7 @@ COLUMNS = (
     "version_id", "version__version", "version__state",
     "version__position", "version__digest", "operation__id", "operation__kind", "operation__state",
     "operation__summary", "labels", "stack__id", "stack__name", "release", "generation", "applied_generation",
+    "restorable_until", "delete_data_at", "cluster__state",
 )  # fmt: skip
 
 
@@ -122,6 +123,8 @@ def _summary(row: Mapping[str, Any], now: datetime, server_version: str, replica
         "operation": _operation(row),
         "stack": {"id": row["stack__id"], "name": row["stack__name"]} if row["stack__id"] else None,
         "labels": row["labels"],
+        "restorable_until": undo.restorable_until(row["restorable_until"], row["state"], row["cluster__state"], now),
+        "delete_data_at": row["delete_data_at"],
         "created_at": row["created_at"],
     }  # fmt: skip
 

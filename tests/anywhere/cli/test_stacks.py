@@ -46,6 +46,17 @@ def test_a_stack_is_installed_by_the_same_verb_and_managed_as_one(aw: CommandLin
         "data-mine-db-0": "7Gi", "data-mine-cache-0": "1Gi",
     }  # fmt: skip
     aw.run("stacks", "show", "mine", code=3)
+    assert {row["name"] for row in aw.json("services", "deleted")} == {"mine-db", "mine-cache", "mine-shop"}
+    assert aw.json("stacks", "restore", "mine", "--wait")["state"] == "succeeded"
+    assert [member["state"] for member in aw.json("stacks", "show", "mine")["members"]] == ["present"] * 3
+    assert aw.json("volumes", "list") == []
+    aw.run("services", "protect", "mine-db")
+    assert aw.json("stacks", "uninstall", "mine", code=4)["error"]["code"] == "service.deletion_protected"
+    aw.run("services", "protect", "mine-db", "--off")
+    aw.run("stacks", "uninstall", "mine", "--delete-data-later", "--confirm", "mine", "--wait")
+    assert all(row["delete_data_at"] for row in aw.json("services", "deleted"))
+    aw.run("services", "delete-data", "mine-db", "--confirm", "mine-db", "--wait")
+    assert [volume["name"] for volume in aw.json("volumes", "list")] == ["data-mine-cache-0"]
 
 
 def test_a_failed_stack_resumes_after_its_cause_is_fixed(aw: CommandLine):

@@ -82,7 +82,7 @@ class Browser:
         self.page.get_by_role("button", name="Uninstall", exact=True).click()
         dialog = self.page.get_by_role("dialog")
         if delete_data:
-            dialog.get_by_text("Delete the data too").click()
+            dialog.get_by_text("Delete the data now").click()
             dialog.get_by_role("textbox").fill(self.name)
         verb = "Uninstall and delete the data" if delete_data else "Uninstall"
         dialog.get_by_role("button", name=verb, exact=True).click()

@@ -119,3 +119,26 @@ def test_two_organizations_share_a_namespace_without_touching_each_other(
     theirs.run("DELETE", f"clusters/{cluster}/", {})
     assert ask(ours, lambda client: client.get("step")) == b"ours"
     ours.uninstall(delete_data=True)
+
+
+def test_a_database_is_restored_and_resumed_with_its_rows_and_password(
+    aw: CommandLine, kubectl: Kubectl, forward: Any, name: str
+) -> None:
+    def run(verb: str, *options: str) -> None:
+        assert aw.json("--org", "home", "services", verb, name, *options, "--wait", seconds=180)["state"] == "succeeded"
+
+    way, service = Command(aw, name), Postgresql(name, kubectl, forward)
+    way.install(service.package, service.plan, service.values(service.changed))
+    service.login = way.login()
+    service.write("installed")
+    run("uninstall", "--delete-data-later", "--confirm", name)
+    assert kubectl("-n", name, "get", "statefulsets", "-o", "name") == ""
+    run("restore")
+    assert (service.read(1), service.setting(), way.login()) == ({"installed"}, service.changed, service.login)
+    run("suspend")
+    assert kubectl("-n", name, "get", "pods", "-o", "name") == ""
+    run("resume")
+    assert service.read(1) == {"installed"}
+    run("uninstall")
+    run("delete-data", "--confirm", name)
+    assert kubectl("-n", name, "get", "pvc,secrets", "-o", "name") == ""

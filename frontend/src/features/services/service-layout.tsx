@@ -32,9 +32,9 @@ import { ServiceActions } from './components/service-actions'
 import { ShareDialog } from './components/share-dialog'
 import { SuspendDialog } from './components/suspend-dialog'
 import { UninstallDialog } from './components/uninstall-dialog'
+import { UninstalledNote } from './components/uninstalled-note'
 import { VersionNotice } from './components/version-notice'
 import { healthView, sizeSummary } from './rules/facts'
-import { serviceTexts } from './rules/texts'
 import { useDialog } from './use-dialog'
 
 const tabs = [
@@ -186,20 +186,7 @@ export function ServiceLayout(): ReactElement {
                 </ButtonLink>
               </section>
             )}
-          {service.state === 'uninstalled' && (
-            <section className="note v-suspended">
-              <div>
-                <p>
-                  <b>This service is uninstalled</b>
-                </p>
-                <p className="dim">
-                  {service.data_kept.length > 0
-                    ? serviceTexts.dataKept(service.cluster.name, service.namespace)
-                    : 'Its data was deleted with it.'}
-                </p>
-              </div>
-            </section>
-          )}
+          {service.state === 'uninstalled' && <UninstalledNote service={service} org={org} />}
           <VersionNotice service={service} org={org} />
           <div className="service-tabs">
             <Tabs label="Service" wrap>

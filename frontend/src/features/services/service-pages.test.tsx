@@ -52,6 +52,8 @@ const service: Service = {
   update: null,
   state: 'present',
   data_kept: [],
+  restorable_until: null,
+  delete_data_at: null,
   labels: {},
   created_at: '2026-11-01T00:00:00Z',
   created_by: 'mira@tern.example',
@@ -881,7 +883,7 @@ describe('uninstall', () => {
       'PersistentVolumeClaim data-orders-0 · 20 GiB',
       'Job prepare Made by a hook of the package.',
     ])
-    await user.click(within(dialog).getByRole('radio', { name: /Delete the data too/ }))
+    await user.click(within(dialog).getByRole('radio', { name: /Delete the data now/ }))
     expect(listed(dialog, 'Deleted')).toContain('PersistentVolumeClaim data-orders-0 · 20 GiB')
     expect(listed(dialog, 'Kept')).toEqual(['Job prepare Made by a hook of the package.'])
     expect(await violations()).toEqual([])
@@ -928,7 +930,7 @@ describe('uninstall', () => {
     swallowOperation('o1')
     const { user } = renderAt('/o/tern/services/s1?do=uninstall')
     const dialog = await screen.findByRole('dialog')
-    await user.click(within(dialog).getByRole('radio', { name: /Delete the data too/ }))
+    await user.click(within(dialog).getByRole('radio', { name: /Delete the data now/ }))
     const button = within(dialog).getByRole('button', { name: 'Uninstall and delete the data' })
     expect(button).toBeDisabled()
     await user.type(within(dialog).getByRole('textbox'), 'orders')
@@ -955,6 +957,17 @@ test('an uninstalled service is not called suspended', async () => {
   const facts = await screen.findByRole('region', { name: 'Current state' })
   expect(within(facts).getByRole('status')).toHaveTextContent('Uninstalled')
   expect(screen.queryByText('Suspended')).not.toBeInTheDocument()
+})
+
+test('a recently deleted service is restored with one click, and a refusal is shown', async () => {
+  given({ state: 'uninstalled', restorable_until: '2099-01-01T00:00:00Z', delete_data_at: '2099-01-01T00:00:00Z' })
+  const taken = { status: 409, code: 'service.name_taken', title: 'This name is taken', detail: 'It was taken since.' }
+  const calls = answer('post', 'services/s1/restore/', taken, 409)
+  const { user } = renderAt('/o/tern/services/s1')
+  await user.click(await screen.findByRole('button', { name: 'Restore orders' }))
+  expect(await screen.findByRole('dialog', { name: 'orders was not restored' })).toHaveTextContent(taken.detail)
+  expect(calls).toHaveLength(1)
+  expect(screen.getByText(/then its data is deleted/)).toBeInTheDocument()
 })
 
 test('an uninstalled service links to a reinstall with its former settings', async () => {

@@ -29,6 +29,8 @@ const service = (
   desired: { generation: 4, replicas: { broker: 3 } },
   operation: null,
   stack: null,
+  restorable_until: null,
+  delete_data_at: null,
   labels: {},
   created_at: '2026-11-01T00:00:00Z',
   health: {

@@ -46,6 +46,7 @@ const stack: Stack = {
     }),
   ],
   created_at: '2026-11-01T00:00:00Z',
+  restorable_until: null,
   created_by: 'mira@tern.example',
 }
 const operation = (over: Partial<Operation>): Operation => ({
@@ -151,7 +152,7 @@ test('uninstalling keeps the data, or requires typing the name', async () => {
   expect(
     within(dialog).getByText(stackTexts.stopInOrder(['data-spark', 'data-object-store', 'data-kafka'])),
   ).toBeInTheDocument()
-  await user.click(within(dialog).getByRole('radio', { name: /Delete the data too/ }))
+  await user.click(within(dialog).getByRole('radio', { name: /Delete the data now/ }))
   expect(within(dialog).getByRole('button', { name: 'Uninstall and delete the data' })).toBeDisabled()
   await user.type(within(dialog).getByRole('textbox'), 'data')
   await user.click(within(dialog).getByRole('button', { name: 'Uninstall and delete the data' }))

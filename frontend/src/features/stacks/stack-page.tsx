@@ -7,6 +7,7 @@ import type { Stack, StackMember } from '../../api/types'
 import { Button, ButtonLink } from '../../components/button'
 import { Icon } from '../../components/icon'
 import { PageHead } from '../../components/page'
+import { RestoreButton } from '../../components/restore-button'
 import { QueryView, SkeletonCard } from '../../components/states'
 import { Tile } from '../../components/tile'
 import { Moment, TextWithTimes } from '../../components/time'
@@ -156,7 +157,9 @@ function Ready({ stack, org }: { stack: Stack; org: string }): ReactElement {
       search: what ? { do: what } : {},
       replace: !what,
     })
-  const again = (
+  const again = stack.restorable_until ? (
+    <RestoreButton noun="stacks" subject={stack} org={org} />
+  ) : (
     <ButtonLink
       variant="main"
       to="/o/$org/catalogue/$package/install"

@@ -24,10 +24,14 @@ const stopReasons: Record<string, string> = {
   withdrawn: ' because the version was withdrawn',
 }
 
-const install = (d: Detail) => `Started installing ${it}${part(' (', asked(d), ')')}${on(d)}`
+const isRestore = (d: Detail) => String(d.summary).startsWith('Restore')
+const install = (d: Detail) =>
+  isRestore(d) ? `Started restoring ${it}${on(d)}` : `Started installing ${it}${part(' (', asked(d), ')')}${on(d)}`
 const change = (d: Detail) => `Started changing ${it}${part(': ', asked(d))}`
 const uninstall = (d: Detail) => {
   if (String(d.summary).startsWith('Remove the entry')) return `Started removing the entry of ${it}`
+  if (String(d.summary).startsWith('Delete the data')) return `Started deleting the data of ${it}`
+  if (asked(d).includes('14 days')) return `Started uninstalling ${it}; its data is deleted after 14 days`
   return `Started uninstalling ${it}${asked(d).includes('delete the data') ? ' and deleting its data' : ''}`
 }
 
@@ -43,6 +47,7 @@ const sentences: Record<string, (detail: Detail) => string> = {
   'service.retry': (d) => `Started applying ${it} again${asked(d).replace(/^in /, ' in ')}`,
   'service.procedure': (d) => `Started the procedure${part(' “', d.summary, '”')} of ${it}`,
   'service.adopt': (d) => `Adopted the Helm release ${it}${on(d)}`,
+  'service.deletion_protection': (d) => `Turned deletion protection of ${it} ${d.enabled ? 'on' : 'off'}`,
   'service.label': (d) => (d.labels ? `Set the labels of ${it} to ${d.labels}` : `Removed the labels of ${it}`),
   'service.choose_updates': (d) => `Turned automatic updates of ${it} ${d.automatic ? 'on' : 'off'}`,
   'service.add_policy': (d) => `Added a policy to ${it}${part(': ', d.summary)}`,
@@ -69,7 +74,7 @@ const sentences: Record<string, (detail: Detail) => string> = {
   'stack.install': install,
   'stack.change': change,
   'stack.uninstall': uninstall,
-  'stack.retry': () => `Started installing the remaining services of ${it}`,
+  'stack.retry': (d) => (isRestore(d) ? install(d) : `Started installing the remaining services of ${it}`),
   'volume.delete': (d) => `Started deleting the volume ${it}${part(' of ', d.service)}${on(d)}`,
   'operation.cancel': () => `Asked to cancel an operation on ${it}`,
 

@@ -7,6 +7,7 @@ import { Button, ButtonLink } from '../../../components/button'
 import { Icon } from '../../../components/icon'
 import { Menu, type MenuItem } from '../../../components/menu'
 import { OpenButton } from '../../../components/open-button'
+import { RestoreButton } from '../../../components/restore-button'
 import { isActive } from '../../../lib/operations'
 import { referenceOf } from '../../../lib/packages'
 import { pagesQuery } from '../../../lib/service-pages'
@@ -94,6 +95,7 @@ export function ServiceActions({
   const tab = useLocation({ select: (location) => location.pathname.split(service.id)[1] ?? '' })
   const mayChange = useMayChange()
   const { open } = useDialog()
+  if (service.restorable_until) return mayChange ? <RestoreButton noun="services" subject={service} org={org} /> : null
   if (service.state === 'uninstalled') {
     return mayChange ? (
       <ButtonLink

@@ -4,17 +4,20 @@ import { Link } from '@tanstack/react-router'
 import type { ReactElement } from 'react'
 import type { ServiceSummary, VerdictName } from '../../../api/types'
 import { Icon } from '../../../components/icon'
+import { RestoreButton } from '../../../components/restore-button'
 import { Tile } from '../../../components/tile'
 import { Since, TextWithTimes } from '../../../components/time'
 import { Verdict } from '../../../components/verdict'
 import { isActive, operationTitle } from '../../../lib/operations'
 import { nextSort, type Sort, type sorts } from '../../../lib/service-filters'
 import { absenceText } from '../../../lib/services'
+import { useMayChange } from '../../../lib/session'
 import { softwareName } from '../../../lib/software'
 import { sharedTexts } from '../../../lib/texts'
 import { serviceTexts } from '../rules/texts'
 import { LabelTags } from './label-tags'
 import { RowMenu } from './row-menu'
+import { UndoPeriod } from './uninstalled-note'
 
 /** An uninstalled service has no health; that is expected, so it is shown as suspended. */
 const verdictOf = (service: ServiceSummary): VerdictName =>
@@ -24,6 +27,7 @@ function Reason({ service }: { service: ServiceSummary }): ReactElement | null {
   const { health, operation, id, name } = service
   if (isActive(operation) && operation)
     return <>{operationTitle({ ...operation, subject: { type: 'service', id, name } })}</>
+  if (service.restorable_until) return <UndoPeriod service={service} />
   if (service.state === 'uninstalled') return <>{sharedTexts.uninstalled}</>
   if (health.stale) return <TextWithTimes text={`${serviceTexts.stale}${health.reason ? `; ${health.reason}` : ''}`} />
   if (health.verdict === 'healthy' && health.since) return <Since at={health.since} />
@@ -75,6 +79,7 @@ function Column({
 }
 
 export function ServiceTable({ org, services, sort, onSort, selection }: ServiceTableProps): ReactElement {
+  const mayChange = useMayChange()
   const order = { sort, onSort }
   const ids = services.map((service) => service.id)
   const all = selection !== undefined && ids.length > 0 && ids.every((id) => selection.ids.has(id))
@@ -172,7 +177,12 @@ export function ServiceTable({ org, services, sort, onSort, selection }: Service
             </td>
             <td className="wide-only">{service.plan}</td>
             <td className="right num wide-only">{replicas(service)}</td>
-            <td className="act-cell">{service.state === 'present' && <RowMenu service={service} org={org} />}</td>
+            <td className="act-cell">
+              {service.state === 'present' && <RowMenu service={service} org={org} />}
+              {service.restorable_until && mayChange && (
+                <RestoreButton small noun="services" subject={service} org={org} />
+              )}
+            </td>
           </tr>
         ))}
       </tbody>

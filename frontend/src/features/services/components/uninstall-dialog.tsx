@@ -3,6 +3,7 @@
 import { useQuery } from '@tanstack/react-query'
 import { type ReactElement, useState } from 'react'
 import type { Service } from '../../../api/types'
+import { type DataChoice, DataChoices, dataBody, uninstallVerbs } from '../../../components/data-choice'
 import { ConfirmDialog } from '../../../components/dialog'
 import { RemovalList } from '../../../components/removal-list'
 import { useBaseGeneration } from '../../../lib/base-generation'
@@ -11,7 +12,7 @@ import { removalQuery } from '../../../lib/removal'
 import { useUninstallService } from '../api/uninstall-service'
 import { serviceTexts } from '../rules/texts'
 
-type Choice = 'keep' | 'delete' | 'forget'
+type Choice = DataChoice | 'forget'
 
 export function UninstallDialog({
   service,
@@ -31,21 +32,16 @@ export function UninstallDialog({
   const { data: removal } = useQuery({ ...removalQuery('services', service.id), enabled: opened })
   const others = service.bound_by ?? []
   const silent = removal?.is_current === false
-  const deleteData = choice === 'delete'
-  const verbs = { keep: 'Uninstall', delete: 'Uninstall and delete the data', forget: 'Remove from the list' }
-  const bodies = {
-    keep: { delete_data: false },
-    delete: { delete_data: true, confirm: service.name },
-    forget: { delete_data: false, forget: true },
-  }
+  const verbs = { ...uninstallVerbs, forget: 'Remove from the list' }
+  const body = (how: Choice) => (how === 'forget' ? { delete_data: false, forget: true } : dataBody(how, service.name))
   const close = () => {
     setChoice('keep')
     uninstall.reset()
     onClose()
   }
   const act = (how: Choice) =>
-    follow(uninstall.mutateAsync({ ...bodies[how], ...(others.length > 0 ? { force: true } : {}), seen }))
-  if (service.installed === false) {
+    follow(uninstall.mutateAsync({ ...body(how), ...(others.length > 0 ? { force: true } : {}), seen }))
+  if (service.installed === false && service.data_kept.length === 0) {
     return (
       <ConfirmDialog
         title={`Remove ${service.name} from the list?`}
@@ -67,7 +63,7 @@ export function UninstallDialog({
       onClose={close}
       verb={verbs[choice]}
       danger
-      typeName={deleteData ? service.name : undefined}
+      typeName={choice === 'now' || choice === 'later' ? service.name : undefined}
       busy={uninstall.isPending}
       problem={uninstall.error}
       onTop={(generation) => {
@@ -84,25 +80,7 @@ export function UninstallDialog({
           </span>
         </p>
       )}
-      <fieldset className="pick gap-top">
-        <legend className="vh">What happens to the data</legend>
-        <label className="opt">
-          <input type="radio" name="data" checked={choice === 'keep'} onChange={() => setChoice('keep')} />
-          <span>
-            <b>Keep the data</b>
-            <p>
-              The volumes are kept in namespace {service.namespace} on {service.cluster.name}. Installing under the same
-              name reuses them.
-            </p>
-          </span>
-        </label>
-        <label className="opt">
-          <input type="radio" name="data" checked={deleteData} onChange={() => setChoice('delete')} />
-          <span>
-            <b>Delete the data too</b>
-            <p>The volumes are deleted. This cannot be undone.</p>
-          </span>
-        </label>
+      <DataChoices place={service} chosen={choice === 'forget' ? undefined : choice} onChange={setChoice}>
         {silent && (
           <label className="opt">
             <input type="radio" name="data" checked={choice === 'forget'} onChange={() => setChoice('forget')} />
@@ -112,8 +90,8 @@ export function UninstallDialog({
             </span>
           </label>
         )}
-      </fieldset>
-      {choice !== 'forget' && <RemovalList noun="services" id={service.id} deleteData={deleteData} />}
+      </DataChoices>
+      {choice !== 'forget' && <RemovalList noun="services" id={service.id} deleteData={choice === 'now'} />}
     </ConfirmDialog>
   )
 }

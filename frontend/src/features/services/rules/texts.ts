@@ -18,8 +18,7 @@ export const serviceTexts = {
   gatewayCertificate: 'The Gateway provides the certificate.',
   gatewayHosts: (hosts: string[]) => `It serves ${hosts.join(', ')}.`,
   noMatch: (search?: string) => (search ? `No service matches “${search}”` : 'No service matches'),
-  uninstalledList:
-    'Uninstalled services. ' + 'Kept data is reused when the same package is installed under the same name.',
+  uninstalledList: 'Uninstalled services. For 14 days they can be restored with their data, values and passwords.',
   busy: 'Another operation is in progress.',
   skipped: (why: string) => `Skipped: ${why.charAt(0).toLowerCase()}${why.slice(1, -1)}`,
   stale: 'not checked recently',
@@ -54,9 +53,7 @@ export const serviceTexts = {
   behind: (amount: string) => `${amount} behind`,
   follows: (service: string, channel: string) => `${service} follows ${channel || 'the newest version'}.`,
   notifiedOfUpdates: 'You are notified of updates and install them yourself.',
-  dataKept: (cluster: string, namespace: string) =>
-    `Its data is kept in ${cluster}, namespace ${namespace}: ` +
-    'installing the same package under this name reuses it.',
+  dataKept: (cluster: string, namespace: string) => `Its data is kept in ${cluster}, namespace ${namespace}.`,
   localAccess: 'On your machine',
   worksInside: 'inside the cluster',
   selected: (services: number) => `${count(services, 'service')} selected`,

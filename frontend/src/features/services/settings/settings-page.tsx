@@ -2,9 +2,11 @@
 import { Outlet, useLocation } from '@tanstack/react-router'
 import type { ReactElement } from 'react'
 import { Button } from '../../../components/button'
+import { ProblemPanel } from '../../../components/problem-panel'
 import { SettingsLayout } from '../../../components/settings-layout'
 import { useMayChange } from '../../../lib/session'
 import { SupportCard } from '../../support'
+import { useDeletionProtection } from '../api/uninstall-service'
 import { useDialog } from '../use-dialog'
 import { useService } from '../use-service'
 
@@ -47,18 +49,46 @@ export function DangerZonePage(): ReactElement {
   const { service } = useService()
   const { open } = useDialog()
   const mayChange = useMayChange()
+  const protection = useDeletionProtection(service.id)
+  const isProtected = service.deletion_protection === true
   return (
-    <section className="card" aria-labelledby="uninstall">
-      <header>
-        <h2 id="uninstall">Uninstall {service.name}</h2>
-        <Button small variant="danger" className="end" disabled={!mayChange} onClick={() => open({ do: 'uninstall' })}>
-          Uninstall
-        </Button>
-      </header>
-      <p className="pad dim">
-        It stops and is removed from {service.cluster.name}. Its volumes are kept unless you choose to delete them.
-        {!mayChange && ' Owners and members can do this.'}
-      </p>
-    </section>
+    <>
+      <section className="card" aria-labelledby="deletion-protection">
+        <header>
+          <h2 id="deletion-protection">Deletion protection is {isProtected ? 'on' : 'off'}</h2>
+          <Button
+            small
+            className="end"
+            disabled={!mayChange}
+            busy={protection.isPending}
+            onClick={() => protection.mutate(!isProtected)}
+          >
+            Turn {isProtected ? 'off' : 'on'}
+          </Button>
+        </header>
+        <p className="pad dim">While it is on, nobody can uninstall the service or its stack, or remove its cluster.</p>
+        {protection.error && <ProblemPanel problem={protection.error} />}
+      </section>
+      <section className="card" aria-labelledby="uninstall">
+        <header>
+          <h2 id="uninstall">Uninstall {service.name}</h2>
+          <Button
+            small
+            variant="danger"
+            className="end"
+            disabled={!mayChange || isProtected}
+            onClick={() => open({ do: 'uninstall' })}
+          >
+            Uninstall
+          </Button>
+        </header>
+        <p className="pad dim">
+          It stops and is removed from {service.cluster.name}. You can restore it for 14 days, unless you delete its
+          data at once.
+          {isProtected && ' Turn deletion protection off first.'}
+          {!mayChange && ' Owners and members can do this.'}
+        </p>
+      </section>
+    </>
   )
 }

@@ -6,8 +6,15 @@ import { invalidateSubject } from '../../../lib/subjects'
 export function useUninstallStack(stack: string) {
   const queryClient = useQueryClient()
   return useMutation({
-    mutationFn: ({ seen, ...body }: { delete_data: boolean; confirm?: string; seen: number }) =>
-      api.post('/stacks/{id}/uninstall/', { path: { id: stack }, body, seen }),
+    mutationFn: ({
+      seen,
+      ...body
+    }: {
+      delete_data: boolean
+      delete_data_later?: boolean
+      confirm?: string
+      seen: number
+    }) => api.post('/stacks/{id}/uninstall/', { path: { id: stack }, body, seen }),
     onSuccess: (operation) => invalidateSubject(queryClient, operation),
   })
 }

@@ -2,6 +2,7 @@
 
 import { type ReactElement, useState } from 'react'
 import type { Stack } from '../../../api/types'
+import { type DataChoice, DataChoices, dataBody, uninstallVerbs } from '../../../components/data-choice'
 import { ConfirmDialog } from '../../../components/dialog'
 import { RemovalList } from '../../../components/removal-list'
 import { useBaseGeneration } from '../../../lib/base-generation'
@@ -20,13 +21,12 @@ export function UninstallStackDialog({
   opened: boolean
   onClose: () => void
 }): ReactElement {
-  const [deleteData, setDeleteData] = useState(false)
+  const [choice, setChoice] = useState<DataChoice>('keep')
   const follow = useFollow(org)
   const uninstall = useUninstallStack(stack.id)
   const [seen, setSeen] = useBaseGeneration(opened, stack.generation)
-  const body = deleteData ? { delete_data: true, confirm: stack.name } : { delete_data: false }
   const close = () => {
-    setDeleteData(false)
+    setChoice('keep')
     uninstall.reset()
     onClose()
   }
@@ -39,39 +39,20 @@ export function UninstallStackDialog({
       title={`Uninstall ${stack.name}?`}
       opened={opened}
       onClose={close}
-      verb={deleteData ? 'Uninstall and delete the data' : 'Uninstall'}
+      verb={uninstallVerbs[choice]}
       danger
-      typeName={deleteData ? stack.name : undefined}
+      typeName={choice === 'keep' ? undefined : stack.name}
       busy={uninstall.isPending}
       problem={uninstall.error}
       onTop={(generation) => {
         uninstall.reset()
         setSeen(generation)
       }}
-      onConfirm={() => follow(uninstall.mutateAsync({ ...body, seen }))}
+      onConfirm={() => follow(uninstall.mutateAsync({ ...dataBody(choice, stack.name), seen }))}
     >
       <p>{names.length > 0 ? stackTexts.stopInOrder(names) : 'Nothing is running.'}</p>
-      <fieldset className="pick gap-top">
-        <legend className="vh">What happens to the data</legend>
-        <label className="opt">
-          <input type="radio" name="data" checked={!deleteData} onChange={() => setDeleteData(false)} />
-          <span>
-            <b>Keep the data</b>
-            <p>
-              The volumes are kept in namespace {stack.namespace} on {stack.cluster.name}. Installing under the same
-              name reuses them.
-            </p>
-          </span>
-        </label>
-        <label className="opt">
-          <input type="radio" name="data" checked={deleteData} onChange={() => setDeleteData(true)} />
-          <span>
-            <b>Delete the data too</b>
-            <p>The volumes of all its services are deleted. This cannot be undone.</p>
-          </span>
-        </label>
-      </fieldset>
-      {opened && names.length > 0 && <RemovalList noun="stacks" id={stack.id} deleteData={deleteData} />}
+      <DataChoices place={stack} chosen={choice} onChange={setChoice} />
+      {opened && names.length > 0 && <RemovalList noun="stacks" id={stack.id} deleteData={choice === 'now'} />}
     </ConfirmDialog>
   )
 }

@@ -1,0 +1,59 @@
+"""What an uninstall saves for a restore, and what the install of a restored service does with it.
+
+Many charts generate a password once and read it from their Secret afterwards. Helm deletes that Secret, while the
+volumes still expect its password, so it is saved and put back before Helm runs again.
+"""
+
+from __future__ import annotations
+
+from anywhere.clusters.gateways import Gateways
+from anywhere.helm.storage import is_kept
+from anywhere.kubernetes.gateway import Object, Ref
+from anywhere.kubernetes.objects import kind_of
+from anywhere.operations.run import Run
+from services.core.models import Service
+from services.core.operations import desired_release, failures, ownership, volumes
+from services.core.operations.uninstall_scope import applied_objects
+from services.core.operations.volume_expansion import HELM_FIELD_MANAGER
+
+ISSUED_BY_CLUSTER = "kubernetes.io/service-account-token"
+
+
+def save_secrets(run: Run, gateways: Gateways, service: Service) -> None:
+    """Save the Secrets that the uninstall of the service's release is about to delete."""
+    manifest = applied_objects(gateways, service.name, service.namespace)
+    refs = [Ref.of(obj, service.namespace) for obj in manifest if kind_of(obj) == "Secret" and not is_kept(obj)]
+    found = [gateways.kubernetes.find(ref) for ref in refs if ref.namespace == service.namespace]
+    service.kept_secrets = [_copy(live) for live in found if live and live.get("type") != ISSUED_BY_CLUSTER]
+    with desired_release.locked(service), run.fenced():
+        service.save(update_fields=["kept_secrets_blob"])
+
+
+def _copy(live: Object) -> Object:
+    return {"name": live["metadata"]["name"], **{key: live[key] for key in ("type", "data") if key in live}}
+
+
+def check_volumes(run: Run, gateways: Gateways, service: Service) -> None:
+    """Fail a restore that would start without its data; a retry installs the service all the same."""
+    if run.operation.kind == "install" and service.restorable_until:
+        kept = service.volumes.filter(name__in=[claim["name"] for claim in service.data_kept])
+        if lost := [volume.name for volume in kept if not volumes.is_intact(gateways, volume)]:
+            raise failures.kept_volumes_lost(lost, service.namespace)
+
+
+def put_secrets_back(gateways: Gateways, service: Service) -> None:
+    """Create the saved Secrets as objects of the release that is about to be installed; existing ones stay."""
+    for saved in (service.restorable_until and service.kept_secrets) or []:
+        content = dict(saved)
+        secret = {"apiVersion": "v1", "kind": "Secret", "metadata": {"name": content.pop("name")}, **content}
+        secret = ownership.with_release_marks(secret, service)
+        if gateways.kubernetes.find(Ref.of(secret)) is None:
+            gateways.kubernetes.apply(secret, field_manager=HELM_FIELD_MANAGER)
+
+
+def finish(run: Run, service: Service) -> None:
+    """Record that a restored service has a release again, which uses the volumes that were kept."""
+    if service.restorable_until:
+        with desired_release.locked(service), run.fenced():
+            service.volumes.filter(name__in=[claim["name"] for claim in service.data_kept]).delete()
+            Service.objects.filter(pk=service.pk).update(data_kept=[], restorable_until=None, kept_secrets_blob=None)
