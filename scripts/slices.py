@@ -79,6 +79,7 @@ SUITES = (
         Slice("path-life", path("life")),
         Slice("path-kills", path("faults", "replicas")),
         Slice("path-others", ("tests/cluster/",)),
+        Slice("path-autoscaling", path("autoscaling")),
         Slice("path-agent", path("agent", "hidden_cluster"), "jupyter"),
         Slice("path-outages", path("outages", "kafka")),
         Slice("path-clients", path("console", "forward"), "cassandra"),

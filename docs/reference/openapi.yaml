@@ -3689,6 +3689,7 @@ paths:
           type: string
           enum:
           - adopt
+          - autoscale
           - change
           - change_stack
           - delete_volume
@@ -3787,6 +3788,7 @@ paths:
           type: string
           enum:
           - adopt
+          - autoscale
           - change
           - change_stack
           - delete_volume
@@ -15701,6 +15703,11 @@ components:
       type: object
       description: A policy of a service.
       properties:
+        spec:
+          type: object
+          additionalProperties: {}
+          description: The fields of its kind, as docs/how-to/automate-a-service.md
+            lists them.
         summary:
           type: string
           description: Return what it does, in one line.
@@ -15719,11 +15726,6 @@ components:
           format: uuid
         kind:
           type: string
-        spec:
-          type: object
-          additionalProperties: {}
-          description: The fields of its kind, as docs/how-to/automate-a-service.md
-            lists them.
         note:
           type: string
           description: What it last observed, waits for, or failed on.
@@ -15793,6 +15795,11 @@ components:
       type: object
       description: What a policy would do.
       properties:
+        spec:
+          type: object
+          additionalProperties: {}
+          description: The fields of its kind, as docs/how-to/automate-a-service.md
+            lists them.
         summary:
           type: string
           description: Return what it does, in one line.
@@ -15805,6 +15812,7 @@ components:
           readOnly: true
       required:
       - next_runs
+      - spec
       - summary
     PortalDatabase:
       type: object

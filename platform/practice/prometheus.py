@@ -33,6 +33,7 @@ class _Subject:
     name: str
     since: float
     amounts: Mapping[str, Any]
+    namespace: str
 
 
 def answer(cluster: SimulatedCluster, path: str, query: Mapping[str, str]) -> ApiAnswer | None:
@@ -92,7 +93,11 @@ def _results(expression: str, subjects: list[_Subject]) -> Iterator[tuple[dict[s
         yield labels, min(one.since for one in subjects), _shape(expression, subjects[0])
         return
     for one in subjects:
-        yield {one.label: one.name}, one.since, _shape(expression, one)
+        yield (
+            {one.label: one.name} | ({"namespace": one.namespace} if "namespace" in by else {}),
+            one.since,
+            _shape(expression, one),
+        )
 
 
 def _shape(expression: str, subject: _Subject) -> Shape:
@@ -115,7 +120,7 @@ def _subjects(cluster: SimulatedCluster, expression: str) -> list[_Subject]:
     matchers: dict[str, tuple[str, str]] = {}
     for label, sign, value in _MATCHER.findall(expression):
         matchers.setdefault(label, (sign, value))
-    namespace = matchers.get("namespace", ("=", ""))[1]
+    namespace = matchers["namespace"][1] if "namespace" in matchers else None
     if "pod" not in matchers and "persistentvolumeclaim" in matchers:
         claims = (one.obj() for one in cluster.store.each("persistentvolumeclaims", namespace))
         found = [_claim(one) for one in claims]
@@ -128,13 +133,17 @@ def _subjects(cluster: SimulatedCluster, expression: str) -> list[_Subject]:
 
 def _pod(pod: Obj) -> _Subject:
     since = seconds((pod.get("status") or {}).get("startTime") or pod["metadata"]["creationTimestamp"])
-    return _Subject("pod", pod["metadata"]["name"], since, pod_resources.requests(pod["spec"]))
+    return _Subject(
+        "pod", pod["metadata"]["name"], since, pod_resources.requests(pod["spec"]), pod["metadata"]["namespace"]
+    )
 
 
 def _claim(claim: Obj) -> _Subject:
     size = quantity(pod_resources.requested_storage(claim))
     since = seconds(claim["metadata"]["creationTimestamp"])
-    return _Subject("persistentvolumeclaim", claim["metadata"]["name"], since, {"storage": size})
+    return _Subject(
+        "persistentvolumeclaim", claim["metadata"]["name"], since, {"storage": size}, claim["metadata"]["namespace"]
+    )
 
 
 def _fits(pattern: str, name: str) -> bool:

@@ -13,4 +13,4 @@ class PoliciesConfig(AppConfig):
     def ready(self) -> None:
         """Register the alert source and this app's own kinds of policy."""
         from services.policies import observations  # noqa: F401
-        from services.policies.kinds import schedule  # noqa: F401
+        from services.policies.kinds import disk, load, schedule  # noqa: F401

@@ -55,3 +55,39 @@ def being_removed() -> PolicyConflict:
 def replicas_missing() -> InvalidPolicy:
     """Return the error for a schedule that scales to no number."""
     return invalid("replicas", "Enter the number of replicas.")
+
+
+def no_range() -> InvalidPolicy:
+    """Return the error for bounds that leave no choice."""
+    return invalid("maximum", "The maximum must be above the minimum.")
+
+
+def no_percentage() -> InvalidPolicy:
+    """Return the error for a target of CPU or memory."""
+    return invalid("target", "Enter a whole percentage of what a replica requests, from 1 to 1000.")
+
+
+def unknown_metric(known: Iterable[str]) -> InvalidPolicy:
+    """Return the error with the metrics that the service can be scaled by."""
+    return invalid("metric", f"Choose one of: {', '.join(known)}.")
+
+
+def no_monitoring(cluster: str) -> InvalidPolicy:
+    """Return the error for a package's metric on a cluster without Prometheus."""
+    return invalid("metric", f"This metric needs monitoring. Install it on the page of {cluster}.")
+
+
+def no_resource_metrics(cluster: str) -> InvalidPolicy:
+    """Return the error for a cluster without the resource metrics API."""
+    return invalid("metric", f"{cluster} does not report the CPU and memory of pods: it needs metrics-server.")
+
+
+def unknown_volume(service: str, known: Iterable[str]) -> InvalidPolicy:
+    """Return the error with the values that size the service's volumes."""
+    paths = ", ".join(known)
+    return invalid("path", f"Choose one of: {paths}." if paths else f"{service} has no volume that its package sizes.")
+
+
+def limit_too_low(size: str) -> InvalidPolicy:
+    """Return the error for a limit that leaves no room."""
+    return invalid("limit", f"The limit must be above the present size, {size}.")

@@ -53,8 +53,8 @@ def requests_of_people(service: Service) -> QuerySet[Operation]:
 
 
 def edits_of_people(service: Service, path: str) -> QuerySet[Operation]:
-    """Return the operations by which people changed a value, newest first."""
-    return requests_of_people(service).filter(changes__contains=[{"path": path}])
+    """Return the operations by which people changed a value, or scaled to the number that it has, newest first."""
+    return requests_of_people(service).filter(Q(changes__contains=[{"path": path}]) | Q(kind="scale", changes=[]))
 
 
 def overrides(service: Service) -> list[Override]:

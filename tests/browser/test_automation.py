@@ -54,3 +54,29 @@ def test_a_schedule_from_the_page_scales_and_one_from_the_command_line_suspends(
     assert "paused" in aw.run("--org", org, "policies", "list", "days")
     assert aw.json("--org", org, "policies", "pause", "--off") == {"paused": False, "pause": None}
     assert seat.troubles == []
+
+
+def test_scaling_by_load_and_disk_growth_are_set_on_the_page(api: Api, sit: Callable[..., Seat]) -> None:
+    org = api.organization("autoscaling")
+    service = api.finished(api.install(org, "spark", "jobs", api.practice(org, "try")))["subject"]["id"]
+    seat = sit()
+    page = seat.open(f"/o/{org}/services/{service}/settings/automation")
+    page.get_by_role("button", name="Add scaling by load").click()
+    page.get_by_label("Minimum").fill("2")
+    page.get_by_role("button", name="Save").click()
+    page.get_by_role("button", name="Add disk growth").click(timeout=WAIT)
+    page.get_by_label("Grow at").fill("70")
+    assert seat.violations("light") == []
+    page.get_by_role("button", name="Save").click()
+
+    done = page.get_by_role("region", name="Done automatically")
+    expect(done.get_by_role("img", name="Succeeded")).to_have_count(2, timeout=WAIT)
+    expect(done).to_contain_text("master.persistence.size is")
+    scaling = page.get_by_role("region", name="Scaling by load")
+    expect(scaling).to_contain_text("An autoscaler in the cluster scales it.", timeout=WAIT)
+    assert seat.violations("dark") == []
+    scaling.get_by_role("button", name="Remove").click()
+    page.get_by_role("dialog").get_by_role("button", name="Remove").click()
+    expect(done).to_contain_text("workers.replicas is 2", timeout=WAIT)
+    expect(scaling.get_by_role("group")).to_have_count(0, timeout=WAIT)
+    assert seat.troubles == []

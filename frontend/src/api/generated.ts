@@ -5245,6 +5245,10 @@ export interface components {
         };
         /** @description A policy of a service. */
         Policy: {
+            /** @description The fields of its kind, as docs/how-to/automate-a-service.md lists them. */
+            spec: {
+                [key: string]: unknown;
+            };
             /** @description Return what it does, in one line. */
             readonly summary: string;
             readonly next_runs: string[];
@@ -5253,10 +5257,6 @@ export interface components {
             /** Format: uuid */
             service: string;
             kind: string;
-            /** @description The fields of its kind, as docs/how-to/automate-a-service.md lists them. */
-            spec: {
-                [key: string]: unknown;
-            };
             /** @description What it last observed, waits for, or failed on. */
             note: string;
             /** @description Failures in a row; the third one stops it. */
@@ -5284,6 +5284,10 @@ export interface components {
         };
         /** @description What a policy would do. */
         PolicyPreview: {
+            /** @description The fields of its kind, as docs/how-to/automate-a-service.md lists them. */
+            spec: {
+                [key: string]: unknown;
+            };
             /** @description Return what it does, in one line. */
             readonly summary: string;
             readonly next_runs: string[];
@@ -10222,7 +10226,7 @@ export interface operations {
                 cluster?: string;
                 /** @description `next` or `previous` of a page, or the cursor in it. */
                 cursor?: string;
-                kind?: "adopt" | "change" | "change_stack" | "delete_volume" | "finish" | "install" | "install_stack" | "procedure" | "publish" | "refresh" | "refresh_repository" | "register" | "remove" | "replace_credential" | "restart" | "resume" | "retry" | "rollback" | "scale" | "suspend" | "uninstall" | "uninstall_stack";
+                kind?: "adopt" | "autoscale" | "change" | "change_stack" | "delete_volume" | "finish" | "install" | "install_stack" | "procedure" | "publish" | "refresh" | "refresh_repository" | "register" | "remove" | "replace_credential" | "restart" | "resume" | "retry" | "rollback" | "scale" | "suspend" | "uninstall" | "uninstall_stack";
                 /** @description Rows per page, 50 by default. More than 200 means 200; `limit` of the page is the value used. */
                 limit?: number;
                 /** @description An id or a name. */
@@ -10266,7 +10270,7 @@ export interface operations {
                 cluster?: string;
                 /** @description `next` or `previous` of a page, or the cursor in it. */
                 cursor?: string;
-                kind?: "adopt" | "change" | "change_stack" | "delete_volume" | "finish" | "install" | "install_stack" | "procedure" | "publish" | "refresh" | "refresh_repository" | "register" | "remove" | "replace_credential" | "restart" | "resume" | "retry" | "rollback" | "scale" | "suspend" | "uninstall" | "uninstall_stack";
+                kind?: "adopt" | "autoscale" | "change" | "change_stack" | "delete_volume" | "finish" | "install" | "install_stack" | "procedure" | "publish" | "refresh" | "refresh_repository" | "register" | "remove" | "replace_credential" | "restart" | "resume" | "retry" | "rollback" | "scale" | "suspend" | "uninstall" | "uninstall_stack";
                 /** @description Rows per page, 50 by default. More than 200 means 200; `limit` of the page is the value used. */
                 limit?: number;
                 /** @description An id or a name. */

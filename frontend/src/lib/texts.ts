@@ -65,6 +65,12 @@ export const operationVerbs = {
     noun: 'Replace credential',
   },
   retry: { doing: 'Retrying', done: 'is applied again', undone: 'was not applied again', noun: 'Retry' },
+  autoscale: {
+    doing: 'Scaling',
+    done: 'has its autoscaling set',
+    undone: 'did not get its autoscaling',
+    noun: 'Autoscale',
+  },
   restart: { doing: 'Restarting', done: 'is restarted', undone: 'did not finish its restart', noun: 'Restart' },
   suspend: { doing: 'Suspending', done: 'is suspended', undone: 'was not suspended', noun: 'Suspend' },
   resume: { doing: 'Resuming', done: 'is resumed', undone: 'was not resumed', noun: 'Resume' },

@@ -80,6 +80,50 @@ def schedule(
     show(client.post(path, {"kind": "schedule", "spec": spec}))
 
 
+@app.command("autoscale")
+def autoscale(
+    name: ServiceName,
+    minimum: Annotated[int, typer.Option("--min", help="The fewest replicas.")],
+    maximum: Annotated[int, typer.Option("--max", help="The most replicas.")],
+    metric: Annotated[str, typer.Option(help="cpu, memory, or the id of one of the package's plots.")] = "cpu",
+    target: Annotated[float, typer.Option(help="The load of one replica; for cpu and memory in percent.")] = 70,
+    down_after: Annotated[int, typer.Option(help="Minutes of lower load before it scales down.")] = 10,
+    component: Component = "",
+    cluster: ClusterOfService = "",
+    namespace: Namespace = "",
+) -> None:
+    """Scale a service by its load, within bounds. This replaces the component's earlier setting."""
+    client = connected()
+    spec = {"component": component, "minimum": minimum, "maximum": maximum, "metric": metric, "target": target}
+    spec["down_after_minutes"] = down_after
+    _add_or_change(client, address(client, name, cluster, namespace), "load", spec, "component")
+
+
+@app.command("grow-disk")
+def grow_disk(
+    name: ServiceName,
+    limit: Annotated[str, typer.Option(help="The largest size, such as 100Gi.")],
+    percent: Annotated[int, typer.Option(help="How full a volume is when it grows.")] = 85,
+    path: Annotated[str, typer.Option(help="The value that sets the size, if the service has several.")] = "",
+    cluster: ClusterOfService = "",
+    namespace: Namespace = "",
+) -> None:
+    """Expand a service's volumes by a quarter when they fill up. This replaces their earlier setting."""
+    client = connected()
+    spec = {"path": path, "limit": limit, "percent": percent}
+    _add_or_change(client, address(client, name, cluster, namespace), "disk", spec, "path")
+
+
+def _add_or_change(client: Client, path: str, kind: str, spec: dict[str, Any], key: str) -> None:
+    """Replace the policy of this kind whose spec has the same `key`, or add one."""
+    checked = client.post(f"{path}preview/", {"kind": kind, "spec": spec})["spec"]
+    same = [one for one in client.get(path)["policies"] if one["kind"] == kind and one["spec"][key] == checked[key]]
+    if same:
+        show(client.save("PATCH", f"policies/{same[0]['id']}/", {"spec": checked}))
+    else:
+        show(client.post(path, {"kind": kind, "spec": checked}))
+
+
 @app.command("remove")
 def remove(name: ServiceName, policy: PolicyId, cluster: ClusterOfService = "", namespace: Namespace = "") -> None:
     """Remove a policy. The service keeps its present size."""

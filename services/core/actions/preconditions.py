@@ -16,7 +16,7 @@ from services.core import errors
 from services.core.models import Service, Stack
 from services.core.selectors.stack_details import generation
 
-EDIT_KINDS = ("change", "scale", "rollback")
+EDIT_KINDS = ("change", "scale", "autoscale", "rollback")
 MAX_EDITS = 20
 # Our ETags: the generation, then a digest of the response. They are weak, since responses may be compressed.
 _TAG = re.compile(r'(?:W/)?"(?:(\d{1,9})(?:\.[^"]*)?|[^"]*)"')

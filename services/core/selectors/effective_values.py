@@ -12,7 +12,7 @@ from catalog.rules.values import MASK, MASKED, insert_secrets, merge
 from services.core.models import Revision, Service, Verdict
 from services.core.rules import found_secrets, server
 
-APPLYING_KINDS = ("install", "change", "scale", "rollback", "retry")  # the operations that apply the desired state
+APPLYING_KINDS = ("install", "change", "scale", "autoscale", "rollback", "retry")  # these apply the desired state
 
 
 def plan_values(version: Version, plan: str) -> dict[str, Any]:

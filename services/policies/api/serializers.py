@@ -61,6 +61,7 @@ class PolicyActionOut(Out):
 class PolicyPreviewOut(Out):
     """What a policy would do."""
 
+    spec = serializers.DictField(help_text=SPEC_HELP)
     summary = serializers.SerializerMethodField()
     next_runs = serializers.SerializerMethodField()
 
@@ -80,7 +81,6 @@ class PolicyOut(PolicyPreviewOut):
     id = serializers.UUIDField()
     service = serializers.UUIDField(source="service_id")
     kind = serializers.CharField()
-    spec = serializers.DictField(help_text=SPEC_HELP)
     note = serializers.CharField(allow_blank=True, help_text="What it last observed, waits for, or failed on.")
     failures = serializers.IntegerField(help_text="Failures in a row; the third one stops it.")
     stopped_at = serializers.DateTimeField(allow_null=True)

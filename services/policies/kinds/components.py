@@ -6,18 +6,21 @@ from collections.abc import Mapping
 from datetime import datetime, timedelta
 from typing import Any
 
+from anywhere.kubernetes.kinds import SCALABLE
 from anywhere.operations.models import Operation
 from catalog.rules.values import find
 from services.core.actions.service_choices import scaling_refusal
 from services.core.models import Service
-from services.core.rules import conditions
+from services.core.rules import conditions, rounds
 from services.core.selectors.effective_values import merged_values
 from services.policies import errors, selectors
 from services.policies.actions.overrides import request_override
 from services.policies.models import Policy
-from services.policies.registry import Request
+from services.policies.registry import Request, kinds
 
 HOLD = timedelta(hours=1)  # how long a person's choice stands
+WAIT = timedelta(minutes=5)
+NOT_SCALABLE = "With the present values, this part cannot be scaled."
 SUSPENDED = "Waiting until the service is resumed."
 UNAPPLIED = "Waiting until the last change of the service is applied."
 Component = Mapping[str, Any]  # an entry of the package's `scaling`
@@ -72,3 +75,36 @@ def scale(policy: Policy, name: str, replicas: int) -> Request:
         return request_override(service, policy, component["path"], body, "scale", summary)
 
     return request
+
+
+def check_not_scaled_by(service: Service, component: Component, kind: str) -> None:
+    """Raise PolicyConflict when a policy of that kind sets the same number."""
+    if other := Policy.objects.filter(service=service, kind=kind, spec__component=component["component"]).first():
+        raise errors.already_there(kinds()[kind].describe(service, other.spec))
+
+
+def why_wait(service: Service) -> str:
+    """Return why no policy should apply the service's values now; "" when one may."""
+    if service.suspension:
+        return SUSPENDED
+    if selectors.has_unapplied_edit(service):
+        return UNAPPLIED
+    return "" if seen_workloads(service) else "Waiting until its workloads are seen."
+
+
+def seen_workloads(service: Service) -> list[Mapping[str, Any]]:
+    """Return the service's workloads that have a number of replicas, as the watcher saw them."""
+    return [one for one in (service.objects_seen or {}).get("workloads") or [] if one["kind"] in SCALABLE]
+
+
+def workload_of(service: Service, component: Component) -> Mapping[str, Any] | None:
+    """Return the workload that the package names for a component, else the only one."""
+    name, seen = rounds.workload_of(component, service.version.definition, service.name), seen_workloads(service)
+    return next((one for one in seen if one["name"] == name or len(seen) == 1), None)
+
+
+def is_interchangeable(service: Service, component: Component) -> bool:
+    """Return whether any pod of a component can come or go at any time."""
+    is_free = {component.get("in", "free"), component.get("out", "free")} == {"free"} and not component.get("allowed")
+    workload = workload_of(service, component)
+    return is_free and (workload is None or workload["kind"] == "Deployment")

@@ -17,13 +17,13 @@ from services.core.actions.service_requests import request_resume, request_suspe
 from services.core.models import Service, Suspension
 from services.policies import errors, selectors
 from services.policies.kinds import components
+from services.policies.kinds.components import WAIT
 from services.policies.models import Policy
 from services.policies.registry import YIELDING, Decision, PolicyKind, Situation, Spec, register
 from services.policies.rules import cron
 
 MAX_DELAY = timedelta(hours=6)  # a run that is later than this is skipped
 LOOK_BACK = timedelta(days=35)  # bounds the search for missed runs
-WAIT = timedelta(minutes=5)
 NEVER = timedelta(days=365)
 
 
@@ -58,6 +58,7 @@ class Schedule(PolicyKind):
         if spec["action"] != "scale":
             return {**spec, "component": "", "replicas": None}
         component = components.get_component(service, spec["component"])
+        components.check_not_scaled_by(service, component, "load")
         if spec["replicas"] is None:
             raise errors.replicas_missing()
         components.check_replicas(service, component, "replicas", spec["replicas"])

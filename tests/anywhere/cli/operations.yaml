@@ -51,6 +51,7 @@ commands:
   organizations people: [members_list, organizations_invitations]
   organizations remove: [members_remove]
   organizations role: [members_show, members_change_role]
+  policies autoscale: [policies_change]
   policies continue: [policies_continue]
   policies list: [services_policies]
   policies pause: [organizations_automation, organizations_pause_automation, clusters_automation,
@@ -135,7 +136,7 @@ exceptions:
     clusters_inspect, services_consoles]
   other programs call it: [alerts_receive, providers_chart, providers_chart_index]
   '`services change` sends a patch instead': [services_change]
-  '`anywhere api` is the way': [policies_change, account_change_password, organizations_change, clusters_replace_credential,
+  '`anywhere api` is the way': [account_change_password, organizations_change, clusters_replace_credential,
     packages_remove_channel, packages_shares, services_alert_rules, services_backups, services_protection,
     providers_adoption, providers_publishers,
     providers_installs, providers_export, providers_packages, providers_versions,

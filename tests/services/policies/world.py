@@ -20,7 +20,8 @@ from tests.support import factories
 
 MONDAY = datetime(2026, 6, 1, tzinfo=UTC)
 SERVERS = {"component": "server", "title": "Servers", "path": "replicas", "minimum": 1, "maximum": 9}
-DEFINITION = {"title": "Shop", "summary": "A shop.", "category": "web", "scaling": [SERVERS]}
+VOLUMES = [{"path": "size", "template": "data"}]
+DEFINITION = {"title": "Shop", "summary": "A shop.", "category": "web", "scaling": [SERVERS], "volumes": VOLUMES}
 
 
 class World:

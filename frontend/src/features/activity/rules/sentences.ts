@@ -40,6 +40,7 @@ const sentences: Record<string, (detail: Detail) => string> = {
   'service.change': change,
   'service.uninstall': uninstall,
   'service.scale': (d) => `Started scaling ${it}${part(': ', asked(d))}`,
+  'service.autoscale': (d) => `Started scaling ${it}${part(': ', asked(d))}`,
   'service.rollback': (d) => `Started rolling back ${it}${part(' ', asked(d))}`,
   'service.restart': () => `Started a restart of ${it}`,
   'service.suspend': () => `Started suspending ${it}`,

@@ -7,10 +7,12 @@ import { automationQuery } from '../api/policies'
 import { UpdatesCard } from '../components/updates-card'
 import { useService } from '../use-service'
 import { ActionsCard } from './actions-card'
+import { diskForm } from './disk-form'
+import { loadForm } from './load-form'
 import { PolicyCard } from './policy-card'
 import { scheduleForm } from './schedule-form'
 
-const forms = [scheduleForm]
+const forms = [loadForm, scheduleForm, diskForm]
 
 export function AutomationPage(): ReactElement {
   const { service, org } = useService()
