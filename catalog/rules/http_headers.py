@@ -6,7 +6,7 @@ import re
 from datetime import UTC, datetime
 from email.utils import parsedate_to_datetime
 
-_PARAMETER = re.compile(r'([\w-]+)(?:\s*=\s*(?:"((?:[^"\\]|\\.)*)"?|([^\s,]*)))?')
+_PARAMETER = re.compile(r'([\w-]+)(?:\s*=\s*(?:"((?:[^"\\]++|\\.)*+)"?|([^\s,]*)))?')
 _NEXT = re.compile(r'<([^<>]+)>[^<]*?;\s*rel="?next\b')
 
 
