@@ -79,7 +79,6 @@ SUITES = (
         Slice("path-life", path("life")),
         Slice("path-kills", path("faults", "replicas")),
         Slice("path-others", ("tests/cluster/",)),
-        Slice("path-autoscaling", path("autoscaling")),
         Slice("path-agent", path("agent", "hidden_cluster"), "jupyter"),
         Slice("path-outages", path("outages", "kafka")),
         Slice("path-clients", path("console", "forward"), "cassandra"),
@@ -136,6 +135,7 @@ SUITES = (
         Slice("monitoring-python", alerts("jupyter", "model-server"), f"prometheus jupyter {MODELS}"),
     ],
     [Slice("package", ("tests/package/",)), Slice("portal-chart", ("tests/cluster/portal/",))],
+    [Slice("path-autoscaling", path("autoscaling"), MODELS)],
 )
 # Each suite is spread evenly over the turn, so that neighbouring days take different ones.
 _PLACES = {one: place / len(suite) for suite in SUITES for place, one in enumerate(suite)}

@@ -33,7 +33,8 @@ export function DataChoices({
     [
       'keep',
       'Keep the data',
-      `You can restore it for 14 days. The volumes stay in namespace ${place.namespace} on ${place.cluster.name} until you delete them.`,
+      `You can restore it for 14 days. The volumes stay in namespace ${place.namespace} on ${place.cluster.name} ` +
+        'until you delete them.',
     ],
     ['later', 'Delete the data in 14 days', 'You can restore it until then.'],
     ['now', 'Delete the data now', 'The volumes are deleted. This cannot be undone.'],

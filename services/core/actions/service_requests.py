@@ -289,7 +289,8 @@ def request_retry(service: Service, user: User, ways: Sequence[str] = (), hook_s
     """
     row = lock_present(service)
     if row.suspension:
-        return _request_suspension(row, user, Suspension(row.suspension))
+        is_suspended = row.suspension == Suspension.SUSPENDED
+        return _request_suspension(row, user, "suspend" if is_suspended else "resume", Suspension(row.suspension))
     _save_hook_seconds(row, hook_seconds)
     last = row.operation
     before = last.memory.get("ways", []) if last and last.kind == "retry" and last.state == "failed" else []

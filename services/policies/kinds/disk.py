@@ -40,7 +40,7 @@ class DiskIn(In):
 
 
 @register
-class Disk(PolicyKind):
+class DiskGrowth(PolicyKind):
     """Expands the volumes whose size one value sets, when the fullest of them passes the threshold."""
 
     name, title, spec = "disk", "Disk growth", DiskIn

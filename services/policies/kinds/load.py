@@ -26,7 +26,6 @@ from services.policies import errors
 from services.policies.actions.overrides import request_override
 from services.policies.kinds import components, signals
 from services.policies.kinds.components import WAIT, Component
-from services.policies.operations import autoscale
 from services.policies.registry import YIELDING, Decision, PolicyKind, Situation, Spec, register
 from services.policies.rules import autoscalers, load
 
@@ -132,7 +131,7 @@ class Load(PolicyKind):
                 return _request(situation, service, None)
             summary = f"Keep {components.title_of(service, name)} at {replicas} without an autoscaler"
             body, given = {"component": name, "replicas": replicas}, {"policy": str(policy.pk), "spec": None}
-            return request_override(service, policy, component["path"], body, autoscale.KIND, summary, given)
+            return request_override(service, policy, component["path"], body, "autoscale", summary, given)
 
         return Decision(now, reason="The policy was removed or changed.", request=request, memory={})
 
@@ -154,7 +153,7 @@ def _request(situation: Situation, service: Service, component: Component | None
     title = components.title_of(service, policy.spec["component"])
     summary = f"Scale {title} by an autoscaler" if component else f"Scale {title} without an autoscaler"
     wanted = {"spec": policy.spec, "path": component["path"]} if component else {"spec": None}
-    return start_operation(service, None, autoscale.KIND, summary, {"policy": str(policy.pk), **wanted})
+    return start_operation(service, None, "autoscale", summary, {"policy": str(policy.pk), **wanted})
 
 
 def _keep_autoscalers(situation: Situation, component: Component) -> Decision:
@@ -185,7 +184,7 @@ def _measure_and_scale(situation: Situation, component: Component) -> Decision:
         return Decision(later, NO_DATA, memory={})
     least = max(spec["minimum"], replicas if component.get("in") == "refused" else 0)
     sizes = [n for n in range(least, spec["maximum"] + 1) if n in (component.get("allowed") or [n])] or [replicas]
-    limits = load.Limits(sizes, UP_AFTER_WITH_DATA if has_data else UP_AFTER, 60 * spec["down_after_minutes"], has_data)
+    limits = load.Bounds(sizes, UP_AFTER_WITH_DATA if has_data else UP_AFTER, 60 * spec["down_after_minutes"], has_data)
     trend = load.Trend(**policy.memory["trend"]) if "trend" in policy.memory else None
     goal, trend = load.advance(limits, trend, replicas, each * replicas / spec["target"], now.timestamp())
     note = f"Each of {replicas} has {signals.amount(service, spec['metric'], each)}."

@@ -22,11 +22,10 @@ from services.core.operations.rendering import template
 from services.policies.operations import failures
 from services.policies.rules import autoscalers
 
-KIND = "autoscale"
 STEPS = (("autoscaler", "Update the autoscaler"), *apply_desired_state.STEPS)
 
 
-@handler(KIND, steps=STEPS, deadline_seconds=apply_desired_state.DEADLINE_SECONDS, verifies=True)
+@handler("autoscale", steps=STEPS, deadline_seconds=apply_desired_state.DEADLINE_SECONDS, verifies=True)
 def autoscale(run: Run) -> None:
     """Give each Deployment that follows the input's `path` an autoscaler with its `spec`; without one, none."""
     if not run.is_done("autoscaler"):

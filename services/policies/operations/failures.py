@@ -7,8 +7,10 @@ from anywhere.operations.errors import OperationFailed
 
 def cannot_autoscale(detail: str) -> OperationFailed:
     """Return the failure of a workload that no autoscaler can scale."""
-    title = "An autoscaler cannot scale this"
-    return OperationFailed(detail, code="policy.cannot_autoscale", title=title, whose="yours", kept="Nothing changed.")
+    return OperationFailed(
+        detail, code="policy.cannot_autoscale", title="An autoscaler cannot scale this", whose="yours",
+        kept="Nothing changed.",
+    )  # fmt: skip
 
 
 def other_autoscaler(workload: str, autoscaler: str) -> OperationFailed:

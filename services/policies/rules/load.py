@@ -11,7 +11,7 @@ MAX_GAP = 200.0  # seconds between two measurements; after a longer gap nothing 
 
 
 @dataclass(frozen=True)
-class Limits:
+class Bounds:
     """`sizes` are the allowed numbers, ascending. A load must last `up_after` or `down_after` seconds to count."""
 
     sizes: Sequence[int]
@@ -30,7 +30,7 @@ class Trend:
     until: float
 
 
-def advance(limits: Limits, trend: Trend | None, replicas: int, needed: float, now: float) -> tuple[int, Trend | None]:
+def advance(limits: Bounds, trend: Trend | None, replicas: int, needed: float, now: float) -> tuple[int, Trend | None]:
     """Return the number to have now, and the trend to remember. `needed` is the load, in replicas at their target."""
     sizes = limits.sizes
     if not sizes[0] <= replicas <= sizes[-1]:

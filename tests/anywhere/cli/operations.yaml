@@ -100,7 +100,6 @@ commands:
   services scale: [services_scale]
   services share: [services_gateways, services_issuers]
   services show: [services_show]
-  services deleted: [services_list]
   services restore: [services_restore]
   services delete-data: [services_delete_data]
   services protect: [services_protect]

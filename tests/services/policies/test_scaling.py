@@ -30,7 +30,7 @@ def shop(world, cluster) -> Service:
 
 
 def test_a_noisy_day_takes_few_steps_and_silence_at_the_peak_removes_nothing():
-    chance, limits = random.Random(7), load.Limits(range(2, 21), 60, 600)
+    chance, limits = random.Random(7), load.Bounds(range(2, 21), 60, 600)
     replicas, trend, steps, short = 4, None, 0, 0
     for now in range(0, 86400, 60):
         needed = 8 - 6 * math.cos(now / 86400 * 2 * math.pi) + chance.gauss(0, 0.6)
@@ -42,7 +42,7 @@ def test_a_noisy_day_takes_few_steps_and_silence_at_the_peak_removes_nothing():
 
 
 def test_quiet_before_a_gap_in_the_measurements_does_not_count():
-    limits = load.Limits([1, 3, 5], 60, 600)
+    limits = load.Bounds([1, 3, 5], 60, 600)
     assert load.advance(limits, load.Trend(5, 1, 0, 590), 5, 0.5, 650)[0] == 1
     assert load.advance(limits, load.Trend(5, 1, 0, 300), 5, 0.5, 650)[0] == 5
 

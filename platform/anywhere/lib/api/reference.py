@@ -44,6 +44,7 @@ MEANINGS = {
     "helm.interrupted": "Helm was interrupted; the outcome is unknown.",
     "helm.killed": "Helm was killed by a signal, perhaps because the machine ran out of memory.",
     "helm.timed_out": "Helm timed out waiting for the cluster.",
+    "kubeconfig.redacted": "kubectl has hidden a part of the kubeconfig; print it with `--raw`.",
     "package.inconsistent": "package.yaml does not match the chart's values, schema or plans, or contradicts itself.",
     "release.field_conflict": "Server-side apply found a field that another field manager owns.",
     "release.not_found": "The Helm release or revision does not exist.",

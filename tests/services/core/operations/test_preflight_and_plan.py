@@ -294,7 +294,9 @@ def test_an_install_without_the_permissions_for_it_waits_with_the_manifest_that_
     assert work(operation) == "waiting"
     operation.refresh_from_db()
     role, binding = yaml.safe_load_all(operation.steps[0]["manifest"])
-    assert [(rule["apiGroups"], rule["resources"]) for rule in role["rules"]] == [(["example.org"], ["widgets"])]
+    granted, finding = role["rules"]
+    assert (granted["apiGroups"], granted["resources"]) == (["example.org"], ["widgets"])
+    assert (finding["resources"], finding["verbs"]) == (["clusterrolebindings"], ["list"])
     assert binding["roleRef"]["name"] == role["metadata"]["name"]
     assert binding["subjects"] == [{"kind": "ServiceAccount", "name": "portal-1", "namespace": "anywhere-system"}]
 
