@@ -8929,6 +8929,36 @@ paths:
               schema:
                 $ref: '#/components/schemas/Problem'
           description: A refusal, with a stable code.
+  /api/v1/services/{id}/right-sizing/:
+    get:
+      operationId: services_right_sizing
+      description: Return advice on CPU and memory requests, from the use in the last
+        8 days.
+      parameters:
+      - in: path
+        name: id
+        schema:
+          type: string
+          format: uuid
+        required: true
+      tags:
+      - services
+      security:
+      - token: []
+      - cookieAuth: []
+      responses:
+        '200':
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/RightSizing'
+          description: ''
+        default:
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+          description: A refusal, with a stable code.
   /api/v1/services/{id}/rollback/:
     post:
       operationId: services_rollback
@@ -10773,6 +10803,27 @@ components:
       required:
       - pause
       - paused
+    Availability:
+      type: object
+      description: How much of the last days a service was up. Time in which it was
+        suspended or not observed does not count.
+      properties:
+        days:
+          type: integer
+        percent:
+          type: number
+          format: double
+          nullable: true
+          description: Of the observed time; null when there is none.
+        observed_seconds:
+          type: integer
+        down_seconds:
+          type: integer
+      required:
+      - days
+      - down_seconds
+      - observed_seconds
+      - percent
     Backup:
       type: object
       description: One backup.
@@ -17264,6 +17315,48 @@ components:
       - kept
       - failing
       type: string
+    RequestAdvice:
+      type: object
+      description: 'The advice for one resource of the containers that a value sizes:
+        CPU in cores, memory in bytes.'
+      properties:
+        path:
+          type: string
+          description: The value.
+        containers:
+          type: array
+          items:
+            type: string
+        resource:
+          $ref: '#/components/schemas/ResourceEnum'
+        requested:
+          type: number
+          format: double
+          nullable: true
+        used:
+          type: number
+          format: double
+          nullable: true
+          description: The 90th percentile of CPU, or the peak of memory.
+        hours:
+          type: integer
+          description: How much history there is.
+        advised:
+          type: number
+          format: double
+          nullable: true
+          description: Null when the request should stay.
+        reason:
+          type: string
+      required:
+      - advised
+      - containers
+      - hours
+      - path
+      - reason
+      - requested
+      - resource
+      - used
     Requests:
       type: object
       description: The resources that a plan requests.
@@ -17282,6 +17375,11 @@ components:
       - memory
       - pods
       - storage
+    ResourceEnum:
+      enum:
+      - cpu
+      - memory
+      type: string
     Restore:
       type: object
       description: 'How to restore: install the same package, version and plan in
@@ -17399,6 +17497,37 @@ components:
       - current
       - superseded
       - failed
+      type: string
+    RightSizing:
+      type: object
+      description: What the containers of a service should request. `detail` says
+        what that rests on, or what is missing.
+      properties:
+        state:
+          $ref: '#/components/schemas/RightSizingStateEnum'
+        detail:
+          type: string
+        results:
+          type: array
+          items:
+            $ref: '#/components/schemas/RequestAdvice'
+        values:
+          type: object
+          additionalProperties: {}
+          description: The `values` of a PATCH of the service that applies the advice.
+      required:
+      - detail
+      - results
+      - state
+      - values
+    RightSizingStateEnum:
+      enum:
+      - ready
+      - simulated
+      - too_little_history
+      - not_installed
+      - unreachable
+      - not_available
       type: string
     RoleEnum:
       enum:
@@ -17786,6 +17915,11 @@ components:
           allOf:
           - $ref: '#/components/schemas/Health'
           readOnly: true
+        availability:
+          allOf:
+          - $ref: '#/components/schemas/Availability'
+          nullable: true
+          readOnly: true
         scaling:
           type: array
           items:
@@ -17852,6 +17986,7 @@ components:
           nullable: true
           readOnly: true
       required:
+      - availability
       - bound_by
       - bound_to
       - cluster

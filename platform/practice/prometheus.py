@@ -20,7 +20,7 @@ from practice.status import not_found
 NAMESPACE, SERVICE = "monitoring", "http:prometheus:9090"
 MOST_POINTS = 11_000  # as Prometheus
 _PATH = re.compile(r"api/v1/namespaces/([^/]+)/services/([^/]+)/proxy/(.*)")
-_MATCHER = re.compile(r'\b(namespace|pod|persistentvolumeclaim)\s*(=~?)\s*"([^"]*)"')
+_MATCHER = re.compile(r'\b(namespace|pod|container|persistentvolumeclaim)\s*(=~?)\s*"([^"]*)"')
 _AGGREGATED = re.compile(r"^\s*(100 \* )?(sum|max|min|avg|count|histogram_quantile)\b")
 _BY = re.compile(r"\bby\s*\(([^)]*)\)")
 
@@ -126,16 +126,19 @@ def _subjects(cluster: SimulatedCluster, expression: str) -> list[_Subject]:
         found = [_claim(one) for one in claims]
     else:
         running = (one.obj() for one in cluster.store.each("pods", namespace))
-        found = [_pod(one) for one in running if (one.get("status") or {}).get("phase") == "Running"]
+        container = matchers.get("container", ("=", ""))[1]
+        found = [_pod(one, container) for one in running if (one.get("status") or {}).get("phase") == "Running"]
     sign, value = matchers.get(found[0].label if found else "pod", ("=~", ".*"))
     return [one for one in found if (one.name == value if sign == "=" else _fits(value, one.name))]
 
 
-def _pod(pod: Obj) -> _Subject:
+def _pod(pod: Obj, container: str) -> _Subject:
+    """Return a pod with the requests of its container of this name, else with those of all."""
     since = seconds((pod.get("status") or {}).get("startTime") or pod["metadata"]["creationTimestamp"])
-    return _Subject(
-        "pod", pod["metadata"]["name"], since, pod_resources.requests(pod["spec"]), pod["metadata"]["namespace"]
-    )
+    containers = pod["spec"]["containers"] + pod["spec"].get("initContainers", [])
+    named = [one for one in containers if one["name"] == container]
+    amounts = pod_resources.requests({"containers": named} if named else pod["spec"])
+    return _Subject("pod", pod["metadata"]["name"], since, amounts, pod["metadata"]["namespace"])
 
 
 def _claim(claim: Obj) -> _Subject:

@@ -241,7 +241,7 @@ class Sighting(Row):
     """An observation of a service: a Kubernetes event, a container restart, or a change of health."""
 
     service = models.ForeignKey(Service, on_delete=models.CASCADE, related_name="sightings")
-    kind = models.CharField(max_length=10)  # cluster | restart | health
+    kind = models.CharField(max_length=10)  # cluster | restart | health | uptime
     at = models.DateTimeField()
     level = models.CharField(max_length=10, default="info")
     reason = models.CharField(max_length=100, blank=True)

@@ -23,6 +23,7 @@ from anywhere.lib import redact
 from anywhere.lib.encryption import CannotDecrypt
 from anywhere.operations import changes, process_heartbeats
 from services.core.models import Service, ServiceState, Sighting
+from services.watcher import uptime
 from services.watcher.health_updates import HealthUpdate
 
 logger = logging.getLogger(__name__)
@@ -89,6 +90,8 @@ def write_health(updates: Sequence[HealthUpdate]) -> None:
     full = [f for f in updates if f.objects is not None]
     columns = "verdict = v.verdict, health_code = v.code, reason = v.reason, health_since = v.since, observed_at = v.at"
     with transaction.atomic(), connection.cursor() as cursor, connection.wrap_database_errors:
+        if updates:
+            Sighting.objects.bulk_create(uptime.gaps(Service.objects.filter(pk__in=known), min(f.at for f in updates)))
         for rows, extra, cast in ((plain, "", ""), (full, ", objects_seen = v.objects", ", objects")):
             values = [
                 (str(f.service), f.verdict, f.code[:60], f.reason, f.since, f.at)
@@ -106,6 +109,7 @@ def write_health(updates: Sequence[HealthUpdate]) -> None:
                     page_size=200,
                 )
         Sighting.objects.bulk_create([_sighting(f) for f in updates if f.verdict_changed])
+        Sighting.objects.bulk_create(uptime.readiness(updates))
     if any(update.is_urgent for update in updates):
         changes.notify_streams()
 
@@ -195,7 +199,10 @@ def write_reachability(clusters: Sequence[Reachability]) -> None:
 def mark_observed(clusters: Sequence[UUID], at: datetime) -> None:
     """Set `observed_at` on the services of continuously watched clusters."""
     close_old_connections()
-    Service.objects.filter(cluster_id__in=list(clusters), state=ServiceState.PRESENT).update(observed_at=at)
+    services = Service.objects.filter(cluster_id__in=list(clusters), state=ServiceState.PRESENT)
+    with transaction.atomic():
+        Sighting.objects.bulk_create(uptime.gaps(services, at), batch_size=1000)
+        services.update(observed_at=at)
 
 
 def write_heartbeat() -> None:

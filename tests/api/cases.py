@@ -239,6 +239,7 @@ CASES: dict[tuple[str, str], str] = {
     ("services/<uuid:service>/gateways/", "get"): VIEW,
     ("services/<uuid:service>/pages/<slug:page>/open/", "post"): CHANGE,
     ("services/<uuid:service>/metrics/", "get"): VIEW,
+    ("services/<uuid:service>/right-sizing/", "get"): VIEW,
     ("services/<uuid:service>/timeline/", "get"): VIEW,
     ("services/<uuid:service>/events/", "get"): VIEW,
     ("services/<uuid:service>/history/", "get"): VIEW,

@@ -2723,6 +2723,23 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/services/{id}/right-sizing/": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** @description Return advice on CPU and memory requests, from the use in the last 8 days. */
+        get: operations["services_right_sizing"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/services/{id}/rollback/": {
         parameters: {
             query?: never;
@@ -3358,6 +3375,17 @@ export interface components {
             paused: boolean;
             /** @description The pause that holds here, if any. */
             pause: components["schemas"]["Pause"] | null;
+        };
+        /** @description How much of the last days a service was up. Time in which it was suspended or not observed does not count. */
+        Availability: {
+            days: number;
+            /**
+             * Format: double
+             * @description Of the observed time; null when there is none.
+             */
+            percent: number | null;
+            observed_seconds: number;
+            down_seconds: number;
         };
         /** @description One backup. */
         Backup: {
@@ -5897,6 +5925,28 @@ export interface components {
         };
         /** @enum {string} */
         RepositoryStateEnum: "new" | "ok" | "kept" | "failing";
+        /** @description The advice for one resource of the containers that a value sizes: CPU in cores, memory in bytes. */
+        RequestAdvice: {
+            /** @description The value. */
+            path: string;
+            containers: string[];
+            resource: components["schemas"]["ResourceEnum"];
+            /** Format: double */
+            requested: number | null;
+            /**
+             * Format: double
+             * @description The 90th percentile of CPU, or the peak of memory.
+             */
+            used: number | null;
+            /** @description How much history there is. */
+            hours: number;
+            /**
+             * Format: double
+             * @description Null when the request should stay.
+             */
+            advised: number | null;
+            reason: string;
+        };
         /** @description The resources that a plan requests. */
         Requests: {
             /** Format: double */
@@ -5905,6 +5955,8 @@ export interface components {
             storage: number;
             pods: number;
         };
+        /** @enum {string} */
+        ResourceEnum: "cpu" | "memory";
         /** @description How to restore: install the same package, version and plan in the same namespace, with these values. */
         Restore: {
             values: {
@@ -5954,6 +6006,18 @@ export interface components {
         };
         /** @enum {string} */
         RevisionStatusEnum: "current" | "superseded" | "failed";
+        /** @description What the containers of a service should request. `detail` says what that rests on, or what is missing. */
+        RightSizing: {
+            state: components["schemas"]["RightSizingStateEnum"];
+            detail: string;
+            results: components["schemas"]["RequestAdvice"][];
+            /** @description The `values` of a PATCH of the service that applies the advice. */
+            values: {
+                [key: string]: unknown;
+            };
+        };
+        /** @enum {string} */
+        RightSizingStateEnum: "ready" | "simulated" | "too_little_history" | "not_installed" | "unreachable" | "not_available";
         /** @enum {string} */
         RoleEnum: "viewer" | "member" | "owner";
         /** @description A new role. */
@@ -6094,6 +6158,7 @@ export interface components {
             readonly desired: components["schemas"]["Desired"];
             operation: components["schemas"]["Operation"] | null;
             readonly health: components["schemas"]["Health"];
+            readonly availability: components["schemas"]["Availability"] | null;
             readonly scaling: components["schemas"]["Scaling"][];
             readonly costs: components["schemas"]["Cost"][];
             labels: {
@@ -14478,6 +14543,36 @@ export interface operations {
                 };
                 content: {
                     "application/problem+json": components["schemas"]["ChangedMeanwhile"];
+                };
+            };
+            /** @description A refusal, with a stable code. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    services_right_sizing: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["RightSizing"];
                 };
             };
             /** @description A refusal, with a stable code. */

@@ -49,6 +49,9 @@ const always = [
   http.get('*/api/v1/providers/:provider/jobs/', () => HttpResponse.json(page([]))),
   http.get('*/packages/:name/channels/', () => HttpResponse.json(page([]))),
   http.get('*/api/v1/services/:id/protection/', () => HttpResponse.json(protection)),
+  http.get('*/api/v1/services/:id/right-sizing/', () =>
+    HttpResponse.json({ state: 'not_available', detail: 'There is no advice.', results: [], values: {} }),
+  ),
   http.get('*/api/v1/services/:id/history/', () => HttpResponse.json(page([]))),
   http.get('*/api/v1/services/:id/alert-rules/', () => HttpResponse.json({ state: 'none', detail: '', rules: [] })),
   http.get('*/api/v1/services/:id/timeline/', () => HttpResponse.json(problem('x', 'No events', ''), { status: 502 })),

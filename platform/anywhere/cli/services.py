@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import shlex
 import sys
+from datetime import timedelta
 from typing import Annotated, Any
 
 import typer
@@ -19,6 +20,7 @@ from anywhere.cli import (
     releases,
     removal,
     sharing,
+    sizing,
     terminal,
     undo,
     updates,
@@ -42,6 +44,7 @@ app.command("deleted")(undo.deleted)
 app.command("restore")(undo.restore)
 app.command("delete-data")(undo.delete_data)
 app.command("protect")(undo.protect)
+app.command("right-size")(sizing.right_size)
 Cluster = Annotated[
     str,
     typer.Option("--cluster", help="The cluster, when several have a service of this name.", autocompletion=clusters),
@@ -93,6 +96,8 @@ def show(name: ServiceName, cluster: Cluster = "", namespace: Namespace = "") ->
     doing = f"{output.operation_title(operation)} {operation['state']}" if operation else "nothing"
     output.out.print(Text(f"Operation      {doing}"))
     output.out.print(Text.assemble("Health         ", output.verdict(service), f"  {service['health']['reason']}"))
+    if service.get("availability"):
+        output.out.print(f"Availability   {_availability(service['availability'])}", soft_wrap=True)
     if service.get("version_state") in ("withdrawn", "deprecated"):
         details = {key: service[name] for key, name in (("reason", "version_reason"), ("successor", "successor"))}
         notice = releases.version_text({"version": service["version"], "state": service["version_state"], **details})
@@ -103,6 +108,15 @@ def show(name: ServiceName, cluster: Cluster = "", namespace: Namespace = "") ->
         output.out.print(Text(f"Labels         {labels.labels_text(service['labels'])}"), soft_wrap=True)
     if service["costs"]:
         output.out.print("Requests       " + _costs(service["costs"]))
+
+
+def _availability(measured: dict[str, Any]) -> str:
+    """Return "99.95 % in the last 30 days: observed for 12 d, down for 9 min"."""
+    if measured["percent"] is None:
+        return "not measured yet"
+    observed, down = (output.duration(timedelta(seconds=measured[f"{part}_seconds"])) for part in ("observed", "down"))
+    downtime = f"down for {down}" if measured["down_seconds"] else "never down"
+    return f"{measured['percent']:g} % in the last {measured['days']} days: observed for {observed}, {downtime}"
 
 
 def _costs(costs: list[dict[str, Any]]) -> str:

@@ -44,6 +44,7 @@ APPS = [  # ours: the routes, tasks and operations of each are found from this l
     "services.policies",
     "services.protection",
     "services.rollouts",
+    "services.sizing",
     "services.support",
     "services.timeline",
 ]

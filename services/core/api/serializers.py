@@ -76,6 +76,15 @@ class HealthOut(Out):
     stale = serializers.BooleanField()
 
 
+class AvailabilityOut(Out):
+    """How much of the last days a service was up. Time in which it was suspended or not observed does not count."""
+
+    days = serializers.IntegerField()
+    percent = serializers.FloatField(allow_null=True, help_text="Of the observed time; null when there is none.")
+    observed_seconds = serializers.IntegerField()
+    down_seconds = serializers.IntegerField()
+
+
 class ScalingOut(Out):
     """How one component may be scaled. `in` and `out` are free or refused."""
 
@@ -156,6 +165,7 @@ class ServiceOut(Out):
     desired = serializers.SerializerMethodField()
     operation = OperationOut(allow_null=True)
     health = serializers.SerializerMethodField()
+    availability = serializers.SerializerMethodField()
     scaling = serializers.SerializerMethodField()
     costs = serializers.SerializerMethodField()
     labels = serializers.DictField(child=serializers.CharField())
@@ -213,6 +223,12 @@ class ServiceOut(Out):
             "verdict": service.verdict, "reason": service.reason, "code": service.health_code,
             "since": service.health_since, "observed_at": seen, "stale": stale,
         }  # fmt: skip
+
+    @extend_schema_field(AvailabilityOut(allow_null=True))
+    def get_availability(self, service: Service) -> Any:
+        """Return the availability over 30 days; only in the detail response."""
+        measured = self.context.get("availability")
+        return measured and AvailabilityOut(measured).data
 
     @extend_schema_field(ScalingOut(many=True))
     def get_scaling(self, service: Service) -> list[dict[str, Any]]:

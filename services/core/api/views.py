@@ -6,6 +6,7 @@ from typing import Any
 from uuid import UUID
 
 from django.db.models import QuerySet
+from django.utils import timezone
 from drf_spectacular.utils import OpenApiParameter, extend_schema
 from rest_framework.response import Response
 
@@ -32,6 +33,7 @@ from services.core.live import connection, nodes, uninstall_preview
 from services.core.models import Revision, Service, ServiceState, Verdict
 from services.core.selectors import (
     attention,
+    availability,
     bindings,
     effective_values,
     name_suggestions,
@@ -218,8 +220,9 @@ class ServiceDetail(GenerationView):
         service = access.get_service(request.user, id)
         usual = service_details.usual_seconds(service.operation) if service.operation else None
         to, by = bindings.bound_to(service), bindings.bound_by(service)
+        up = availability.availability(service, timezone.now())
         self.generation = service.generation
-        return self.show(shapes.ServiceOut, service, usual_seconds=usual, bound_to=to, bound_by=by)
+        return self.show(shapes.ServiceOut, service, usual_seconds=usual, bound_to=to, bound_by=by, availability=up)
 
     @extend_schema(operation_id="services_patch", request=shapes.PatchIn, parameters=[IF_MATCH], responses=ACCEPTED)
     def patch(self, request: ApiRequest, id: UUID) -> Response:

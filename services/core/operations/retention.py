@@ -15,6 +15,7 @@ from anywhere.alerts.models import Alert, Notice, ReceivedAlert
 from anywhere.alerts.received import STALE_AFTER
 from anywhere.operations.models import FINAL, Operation
 from services.core.models import Revision, Service, Sighting, Stack
+from services.core.selectors.availability import counts_at
 
 BATCH_SIZE, MAX_BATCHES = 1000, 200  # rows per statement, and statements per table and run; the next run continues
 
@@ -38,7 +39,7 @@ def _expired_rows(now: datetime) -> Iterator[tuple[str, QuerySet[Any]]]:
         yield "operations", done.exclude(named[0] | named[1] | named[2])
     if days := settings.KEEP_EVENTS_DAYS:
         since = now - timedelta(days=days)
-        yield "events", Sighting.objects.filter(at__lt=since)
+        yield "events", Sighting.objects.filter(at__lt=since).exclude(counts_at(since))
         yield "alerts", Alert.objects.filter(resolved_at__lt=since)
         yield "notices", Notice.objects.filter(created_at__lt=since, entries=None)
     if days := settings.KEEP_AUDIT_DAYS:

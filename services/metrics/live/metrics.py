@@ -145,7 +145,7 @@ def _state(
         return "unreachable", why
     errors = [one.error for one in answers if one.error]
     if errors and len(errors) == len([one for one in answers if not one.problem]):
-        return "unreachable", _why(errors[0], endpoint)
+        return "unreachable", why_unanswered(errors[0], endpoint)
     if not any(one.series for one in answers):
         return "no_data", _why_no_data(step) if members.pods else NOT_SEEN
     return ("simulated", SIMULATED) if service.cluster.is_practice else ("ready", "")
@@ -162,7 +162,8 @@ def prometheus_gone(service: str, namespace: str) -> str:
     return f"There is no Prometheus {service} in the namespace {namespace} any more."
 
 
-def _why(error: GatewayError, endpoint: Endpoint) -> str:
+def why_unanswered(error: GatewayError, endpoint: Endpoint) -> str:
+    """Return the sentence for a query that failed."""
     if isinstance(error, Forbidden):
         return NO_PERMISSION
     if isinstance(error, NotFound):

@@ -95,6 +95,7 @@ commands:
   services resume: [services_resume]
   services suspend: [services_suspend]
   services retry: [services_retry]
+  services right-size: [services_right_sizing]
   services rollback: [services_rollback]
   services run: [services_procedures, services_run]
   services scale: [services_scale]

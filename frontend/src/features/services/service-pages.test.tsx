@@ -23,6 +23,7 @@ const service: Service = {
   installed: true,
   stack: null,
   bound_to: [],
+  availability: null,
   bound_by: [],
   costs: [],
   plan: 'standard',

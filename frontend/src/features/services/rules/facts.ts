@@ -1,7 +1,7 @@
 /** The size and the health of a service, in words. */
 
 import type { Service, VerdictName } from '../../../api/types'
-import { inLocalTime, moment } from '../../../lib/format'
+import { duration, inLocalTime, moment } from '../../../lib/format'
 import { sharedTexts } from '../../../lib/texts'
 import { serviceTexts } from './texts'
 
@@ -43,6 +43,14 @@ export function healthView(
     }
   }
   return { verdict, since: since ? sharedTexts.since(moment(since, now)) : '', text: inLocalTime(reason, now) }
+}
+
+/** "99.95 % available in the last 30 days: observed for 12 days, down for 9 min." */
+export function availabilityText(measured: NonNullable<Service['availability']>): string {
+  const { percent, days, observed_seconds, down_seconds } = measured
+  if (percent === null) return serviceTexts.availabilityUnknown
+  const time = serviceTexts.observed(duration(observed_seconds), down_seconds ? duration(down_seconds) : '')
+  return `${serviceTexts.availability(percent, days)}: ${time}.`
 }
 
 /** Whether a container of the service has crashed, in which case its log is the most useful. */

@@ -63,6 +63,11 @@ export const serviceTexts = {
     `${count(rules, 'rule')} ${pluralize(rules, 'is', 'are')} not evaluated while the metrics of the service are off.`,
   noRecentEvents: 'Nothing of note in the last 7 days.',
   noMonitoring: 'Plots need monitoring on this cluster.',
+  adviceStays: 'The amounts become your own values, and stay when you change the plan.',
+  whoMayApplyAdvice: 'Owners and members can apply it.',
+  availability: (percent: number, days: number) => `${percent} % available in the last ${days} days`,
+  observed: (observed: string, down: string) => `observed for ${observed}, ${down ? `down for ${down}` : 'never down'}`,
+  availabilityUnknown: 'Its availability is measured once it runs.',
 }
 
 /** What a plan does to an object. */

@@ -17,6 +17,7 @@ import { changeRequest, draftOf } from '../rules/change'
 import { sizeSummary } from '../rules/facts'
 import { costSentence } from '../rules/nodes'
 import { useService } from '../use-service'
+import { RightSizingCard } from './right-sizing-card'
 
 function PlanChoice({ plans, now }: { plans: Plan[]; now: ServiceValues }): ReactElement {
   const { service, org } = useService()
@@ -145,6 +146,7 @@ export function PlanPage(): ReactElement {
           </div>
         </section>
       )}
+      {service.state === 'present' && !values.isPending && !offered.isPending && <RightSizingCard />}
     </>
   )
 }

@@ -1,0 +1,50 @@
+"""How long a service was up and down, from the changes of its state. Pure.
+
+A state is a verdict, or what the watcher adds to `progressing`: whether a pod is ready. Time in any other state than
+those of UP and DOWN is not counted.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from dataclasses import dataclass
+from datetime import datetime
+from itertools import pairwise
+
+DAYS = 30
+UPTIME = "uptime"  # the kind of the sightings that only availability reads
+KINDS = ("health", UPTIME)
+SERVING, NOT_SERVING = "serving", "not_serving"
+UP, DOWN = ("healthy", "degraded", SERVING), ("failed", NOT_SERVING)
+
+
+@dataclass(frozen=True)
+class Availability:
+    """The time that counts, and how much of it the service was down."""
+
+    observed_seconds: int
+    down_seconds: int
+    days: int = DAYS
+
+    @property
+    def percent(self) -> float | None:
+        """Return the share of the time that it was up, rounded down to two decimals; None without any time."""
+        observed = self.observed_seconds
+        return 10_000 * (observed - self.down_seconds) // observed / 100 if observed else None
+
+
+def measure(changes: Sequence[tuple[datetime, str]], start: datetime, end: datetime) -> Availability:
+    """Return the availability between two times; `changes` are (time, state), oldest first.
+
+    Waiting for the first pod after an install or a suspension is not downtime.
+    """
+    up = down = 0.0
+    is_starting = True
+    for (since, state), (until, _) in pairwise([*changes, (end, "")]):
+        seconds = max(0.0, (min(until, end) - max(since, start)).total_seconds())
+        is_starting = state == "suspended" or (is_starting and state not in (*UP, "failed"))
+        if state in UP:
+            up += seconds
+        elif state in DOWN and not is_starting:
+            down += seconds
+    return Availability(round(up + down), round(down))

@@ -1,0 +1,28 @@
+"""The availability of a service, from its sightings."""
+
+from __future__ import annotations
+
+from datetime import datetime, timedelta
+
+from django.db.models import Exists, OuterRef, Q, Subquery
+from django.db.models.functions import Coalesce
+
+from services.core.models import Service, ServiceState, Sighting
+from services.core.rules.availability import DAYS, DOWN, KINDS, UP, Availability, measure
+
+
+def availability(service: Service, now: datetime) -> Availability:
+    """Return the availability in the last 30 days, until the service was last observed."""
+    start, rows = now - timedelta(days=DAYS), Sighting.objects.filter(service=service, kind__in=KINDS)
+    before = rows.filter(at__lt=start).order_by("-at").values("at")[:1]
+    recent = rows.filter(at__gte=Coalesce(Subquery(before), start)).order_by("at", "created_at")
+    changes = list(recent.values_list("at", "reason"))
+    if not changes and service.health_since:  # an earlier version of the portal deleted the sighting of a lasting state
+        changes = [(service.health_since, service.verdict)]
+    return measure(changes, start, service.observed_at or start)
+
+
+def counts_at(moment: datetime) -> Q:
+    """Return the condition for the sightings that say whether a present service was up at a moment after them."""
+    later = Sighting.objects.filter(service=OuterRef("service"), kind__in=KINDS, at__gt=OuterRef("at"), at__lt=moment)
+    return Q(~Exists(later), kind__in=KINDS, reason__in=(*UP, *DOWN), service__state=ServiceState.PRESENT)
