@@ -103,6 +103,7 @@ class Client:
     base: str
     again: bool = False
     patience: float = 60.0
+    answers: dict[str, float] = field(default_factory=ANSWERS.copy)
     answered: Counter = field(default_factory=Counter)
     failures: list[str] = field(default_factory=list)
     repeated: list[str] = field(default_factory=list)
@@ -148,7 +149,7 @@ class Client:
         found: Counter = Counter()
         for _ in range(requests):
             version, data = self.infer(**headers)
-            assert abs(data[0] - ANSWERS[version]) < 1e-6, (version, data)
+            assert abs(data[0] - self.answers[version]) < 1e-6, (version, data)
             found[version] += 1
         return found
 

@@ -44,6 +44,10 @@ def test_a_service_shows_its_series(aw: CommandLine, api: Api, monitored: str, n
 
     panels = wait_for(filled, "CPU, memory and the panels of the package have values", 240)
     assert not any(panel["problem"] for panel in panels.values())
+    advice = aw.json("services", "right-size", name)
+    used = {one["resource"]: one["used"] for one in advice["results"] if one["path"] == "resources"}
+    assert (advice["state"], advice["values"]) == ("too_little_history", {})
+    assert 0 < used["cpu"] < 1 and 2**20 < used["memory"] < 2**27
 
 
 def write_watcher(folder: Path, **selectors: str) -> str:
