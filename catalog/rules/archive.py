@@ -12,6 +12,7 @@ import tarfile
 import zlib
 from collections.abc import Mapping
 from dataclasses import dataclass, field
+from typing import Any
 
 from anywhere.lib.chart_archive import path_in_chart
 from catalog.rules.faults import ArchiveRefused
@@ -23,10 +24,13 @@ MAX_ENTRIES = 5_000
 MAX_RATIO = 200
 MAX_LEVELS = 3
 MAX_PATH = 1024
+MAX_RECORDS = 100  # of a PAX header
 REQUIRED_VALUES = "ci/required-values.yaml"  # example values that the chart needs in order to render
 EXAMPLE_VALUES = re.compile(r"ci/[^/]*values\.yaml")  # where charts keep values for their tests
 REPACK = "Pack the chart with `helm package`."
 _CONTROL = re.compile(r"[\x00-\x1f\x7f]")
+_PAX_RECORD = re.compile(rb"(\d{1,9}) [^=]+=")
+_LONG_NUMBER = re.compile(rb"(?<!\d)\d{100}")
 _PACKED_SUBCHART = re.compile(r"(charts/[^/_.][^/]*/)*charts/[^/_.][^/]*\.tgz")  # Helm skips _name and .name
 
 
@@ -56,6 +60,31 @@ class _Budget:
             raise ArchiveRefused("archive.too_many_files", f"It has more than {MAX_ENTRIES} files.")
 
 
+class _Entry(tarfile.TarInfo):
+    """Checks a PAX header before Python reads it, which takes quadratic time for an odd one (CVE-2024-6232)."""
+
+    def _proc_member(self, reader: Any) -> Any:
+        if self.type in (tarfile.XHDTYPE, tarfile.XGLTYPE, tarfile.SOLARIS_XHDTYPE):
+            start = reader.fileobj.tell()
+            records = reader.fileobj.read(self.size + -self.size % tarfile.BLOCKSIZE).rstrip(b"\0")
+            reader.fileobj.seek(start)
+            if not _are_plain(records) or len(reader.pax_headers) > MAX_RECORDS:
+                raise ArchiveRefused("archive.header", f"It has a malformed or oversized PAX header. {REPACK}")
+        return super()._proc_member(reader)  # type: ignore[misc]  # tarfile's hook for subclasses
+
+
+def _are_plain(records: bytes) -> bool:
+    """Return whether PAX records are few, have the lengths that they state, and hold no endless number."""
+    start = 0
+    for _ in range(MAX_RECORDS):
+        if (found := _PAX_RECORD.match(records, start)) is None:
+            break
+        start += int(found[1])
+        if start <= found.end() or records[start - 1 : start] != b"\n":
+            return False
+    return start == len(records) and not _LONG_NUMBER.search(records)
+
+
 def scan(data: bytes) -> ChartFiles:
     """Return the chart's files; raise ArchiveRefused if the archive contains anything that a plain chart would not."""
     if len(data) > MAX_PACKED:
@@ -69,7 +98,7 @@ def _scan(data: bytes, budget: _Budget, level: int) -> ChartFiles:
     tar = _unpack(data, budget.bytes)
     archive = ChartFiles("")
     try:
-        with tarfile.open(fileobj=io.BytesIO(tar), mode="r:") as reader:
+        with tarfile.open(fileobj=io.BytesIO(tar), mode="r:", tarinfo=_Entry) as reader:
             for member in reader:
                 budget.take(member.size)
                 if member.isdir():
@@ -79,7 +108,7 @@ def _scan(data: bytes, budget: _Budget, level: int) -> ChartFiles:
                 content = opened.read().removeprefix(codecs.BOM_UTF8) if opened else b""
                 if archive.files.setdefault(path, content) != content:
                     raise ArchiveRefused("archive.duplicate", f"{path[:80]!r} appears twice, with different content.")
-    except (tarfile.TarError, EOFError, UnicodeError, ValueError, OverflowError) as exc:
+    except (tarfile.TarError, EOFError, UnicodeError, ValueError, OverflowError, IndexError, RecursionError) as exc:
         if isinstance(exc, ArchiveRefused):
             raise
         raise ArchiveRefused("archive.broken", "It is not a tar archive that can be read.") from None

@@ -38,6 +38,13 @@ def entry(name: str, data: bytes = b"", **fields: object) -> tuple[tarfile.TarIn
     return info, data
 
 
+def raw_entry(kind: bytes, content: bytes) -> bytes:
+    """Return the blocks of a tar entry of any type, such as a PAX header with any content."""
+    info = tarfile.TarInfo("web/x")
+    info.type, info.size = kind, len(content)
+    return info.tobuf(tarfile.USTAR_FORMAT) + content + b"\0" * (-len(content) % tarfile.BLOCKSIZE)
+
+
 def tar(entries: Iterable[tuple[tarfile.TarInfo, bytes]]) -> bytes:
     """Return a .tgz of these entries."""
     buffer = io.BytesIO()

@@ -2,7 +2,9 @@
 
 from __future__ import annotations
 
+import gzip
 import io
+import tarfile
 from collections.abc import Callable
 from contextlib import suppress
 from dataclasses import dataclass
@@ -14,6 +16,7 @@ from anywhere.lib import addresses, chart_findings, helm_set, helm_yaml, outgoin
 from anywhere.lib.api import parsers
 from anywhere.lib.errors import AppError
 from catalog.rules import (
+    archive,
     config_files,
     found_access,
     http_headers,
@@ -29,9 +32,11 @@ from catalog.rules import (
     values,
     versions,
 )
+from catalog.rules.faults import ArchiveRefused
 from services.alerting.rules import annotations
 from services.core.rules import admission, refused_apply
 from services.logs.rules import cursor, levels
+from tests.catalog.archives import chart, raw_entry
 
 
 @dataclass(frozen=True)
@@ -52,6 +57,10 @@ class Parser:
 def _comments(text: str) -> object:
     helm_yaml.load_values(text, warnings=[])
     return value_comments.comments(text)
+
+
+def _archive(header: str) -> object:
+    return archive.scan(gzip.compress(raw_entry(tarfile.XHDTYPE, header.encode()) + gzip.decompress(chart())))
 
 
 YAML = ("k§: 1\n", "k: 1\n", "- a\n", "  ", "\n", "[", "{", "&a§ ", "*a ", "<<: ", "---\n", "!!", '"', "? ", "1_")
@@ -114,6 +123,9 @@ PARSERS = {
         "-----BEGIN PGP PUBLIC KEY BLOCK-----\n\nmQAA\n=AAAA\n-----END PGP PUBLIC KEY BLOCK-----\n",
         ("-----BEGIN PGP PUBLIC KEY BLOCK-----\n", "a: b\n", "A", "=", "\n", " "),
         (ValueError,),
+    ),
+    "header of an archive": Parser(
+        _archive, "11 mtime=1\n", ("1", "2 ", "6 a=b\n", "=", "\n", "11 size=-9\n", "hdrcharset="), (ArchiveRefused,)
     ),
     "index, streamed": Parser(
         lambda text: list(index.entries(io.BytesIO(text.encode()).read)),

@@ -10,7 +10,7 @@ import pytest
 
 from catalog.rules.archive import scan
 from catalog.rules.faults import ArchiveRefused
-from tests.catalog.archives import CHART, chart, entry, tar
+from tests.catalog.archives import CHART, chart, entry, raw_entry, tar
 
 GOOD = entry("web/Chart.yaml", CHART.encode())
 
@@ -52,6 +52,23 @@ def test_a_plain_chart_is_read():
 def test_an_entry_that_is_not_a_regular_file_inside_the_chart_is_refused(extra, code):
     with pytest.raises(ArchiveRefused) as refused:
         scan(tar([GOOD, extra]))
+    assert refused.value.code == code
+
+
+@pytest.mark.parametrize(
+    ("records", "times", "code"),
+    [
+        (b"1" * 5000, 1, "archive.header"),
+        (b"5008 a=" + b"1" * 5000 + b"\n", 1, "archive.header"),
+        (b"2 " * 5000 + b"=\n", 1, "archive.header"),
+        (b"6 a=b\n" * 101, 1, "archive.header"),
+        (b"6 a=b\n", 900, "archive.broken"),
+    ],
+    ids=["digits", "a long number", "overlapping records", "many records", "a chain of headers"],
+)
+def test_pax_headers_that_are_costly_to_read_are_refused(records, times, code):
+    with pytest.raises(ArchiveRefused) as refused:
+        scan(gzip.compress(raw_entry(tarfile.XHDTYPE, records) * times + gzip.decompress(tar([GOOD]))))
     assert refused.value.code == code
 
 
