@@ -254,6 +254,17 @@ def kept_volumes_lost(names: Sequence[str], namespace: str) -> OperationFailed:
     )
 
 
+def kept_volume_in_use(volume: str, user: str) -> OperationFailed:
+    """Return the failure of a restore whose volume something else uses by now."""
+    return OperationFailed(
+        f"The {user} uses {volume}. Two servers that write to one volume can destroy its data.",
+        code="restore.volume_in_use",
+        title="Something else uses its data",
+        kept=NOTHING_APPLIED,
+        next=[_retry("Restore it, whatever else uses its volumes."), ACTIONS["uninstall"]],
+    )
+
+
 def volume_in_use(volume: str, user: str) -> OperationFailed:
     """Return the failure of a volume that a pod or release, such as "pod db-0", uses."""
     return OperationFailed(

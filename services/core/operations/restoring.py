@@ -34,11 +34,14 @@ def _copy(live: Object) -> Object:
 
 
 def check_volumes(run: Run, gateways: Gateways, service: Service) -> None:
-    """Fail a restore that would start without its data; a retry installs the service all the same."""
+    """Fail a restore that would start without its data or beside another user of it; a retry goes on all the same."""
     if run.operation.kind == "install" and service.restorable_until:
         kept = service.volumes.filter(name__in=[claim["name"] for claim in service.data_kept])
         if lost := [volume.name for volume in kept if not volumes.is_intact(gateways, volume)]:
             raise failures.kept_volumes_lost(lost, service.namespace)
+        for volume in kept:
+            if user := volumes.find_any_user(gateways, volume):
+                raise failures.kept_volume_in_use(volume.name, user)
 
 
 def put_secrets_back(gateways: Gateways, service: Service) -> None:

@@ -111,6 +111,11 @@ def _delete_service(run: Run, service: Service) -> None:
     if service.state == ServiceState.UNINSTALLED:
         for name, _ in STEPS:
             run.skip(name, "already done")
+        is_due = run.input.get("delete_data_later") and service.data_kept  # the last request decides
+        with _locked(service), run.fenced():
+            Service.objects.filter(pk=service.pk).update(
+                delete_data_at=timezone.now() + undo.PERIOD if is_due else None
+            )
         run.result = {"data_kept": service.data_kept, "data_deleted": False}
         return
     for name, _ in STEPS:
@@ -194,6 +199,8 @@ def _save_earlier_scope(run: Run, gateways: Gateways, service: Service) -> None:
     If a release of another owner now has the name, none of its objects counts as the service's.
     """
     if gateways.helm.owner(service.name, service.namespace) is not None:
+        if service.state == ServiceState.UNINSTALLED and service.data_kept:
+            volumes.refuse_deletion(service, service.data_kept[0]["name"], f"release {service.name}")
         run.log(f"The release {service.name} in {service.namespace} has another owner and was not changed.")
         run.save_checkpoint(claims=[], workloads=[], kept=[], somebody_elses=True)
         return

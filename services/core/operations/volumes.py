@@ -6,6 +6,7 @@ import re
 from collections.abc import Collection, Sequence
 from dataclasses import replace
 from datetime import timedelta
+from typing import NoReturn
 
 from django.db.models import QuerySet
 from django.db.models.functions import Now
@@ -100,19 +101,21 @@ def cancel_deletions(service: Service, rendered: Sequence[Object]) -> None:
 
 
 def deletable(gateways: Gateways, service: Service, noted: Sequence[ReleaseObject]) -> list[ReleaseObject]:
-    """Return those claims of an uninstalled service that are still there; raise if one is used or another's by now.
-
-    The refusal cancels a scheduled deletion: the volume may hold newer data from then on.
-    """
+    """Return those claims of an uninstalled service that are still there; raise if one is used or another's by now."""
     found = []
     for volume in _volume_rows(service, [item.name for item in noted]).select_related("service"):
         if claim := _find_claim(gateways, volume):
             heir = "" if volume.service_id == service.pk else f"later service {volume.service.name}"
-            if user := heir or _find_user(gateways, volume, claim) or _find_idle_user(gateways, volume):
-                Service.objects.filter(pk=service.pk).update(delete_data_at=None)
-                raise failures.volume_in_use(volume.name, user)
+            if user := heir or find_any_user(gateways, volume):
+                refuse_deletion(service, volume.name, user)
             found.append(claim_summary(claim))
     return found
+
+
+def refuse_deletion(service: Service, volume: str, user: str) -> NoReturn:
+    """Raise that a volume is in use, and cancel a scheduled deletion: the volume may hold newer data from then on."""
+    Service.objects.filter(pk=service.pk).update(delete_data_at=None)
+    raise failures.volume_in_use(volume, user)
 
 
 def retain_dropped_claims(gateways: Gateways, service: Service, rendered: Sequence[Object]) -> list[ReleaseObject]:
@@ -208,8 +211,10 @@ def _find_user(gateways: Gateways, volume: Volume, claim: Object | None) -> str:
     return ""
 
 
-def _find_idle_user(gateways: Gateways, volume: Volume) -> str:
-    """Return a workload that mounts the volume whenever it has a pod, or ""."""
+def find_any_user(gateways: Gateways, volume: Volume) -> str:
+    """Return the volume's user, or else a workload that mounts it whenever it has a pod, or ""."""
+    if user := _find_user(gateways, volume, _find_claim(gateways, volume)):
+        return user
     for kind in (*kinds.ROLLED_OUT, "CronJob"):
         for obj in gateways.kubernetes.list(kinds.collection(kind), volume.namespace):
             if not obj["metadata"].get("deletionTimestamp") and _uses({**obj, "kind": kind}, volume.name):

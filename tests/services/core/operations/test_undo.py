@@ -129,7 +129,26 @@ def test_a_new_service_of_the_name_cancels_the_deletion_and_keeps_the_data_that_
 MOUNTS = {"volumes": [{"persistentVolumeClaim": {"claimName": CLAIM[3]}}]}
 
 
-@pytest.mark.parametrize(
+def test_the_last_of_two_requests_decides_whether_the_data_is_deleted_later(world):
+    for is_later in (False, True):
+        service = uninstalled(world, delete_data_later=not is_later)
+        second = service_requests.start_operation(
+            service, world.owner, "uninstall", "", {"delete_data_later": is_later}
+        )
+        assert finish(second).error is None
+        let_days_pass(PERIOD.days)
+        assert (CLAIM in world.cell.objects) is not is_later
+
+
+def test_data_is_not_called_deleted_while_a_release_of_another_owner_has_the_name(world):
+    service = uninstalled(world, delete_data_later=True)
+    world.cell.begin("db", "by hand")
+    let_days_pass(PERIOD.days, "volume.in_use")
+    service.refresh_from_db()
+    assert ([claim["name"] for claim in service.data_kept], service.delete_data_at) == ([CLAIM[3]], None)
+
+
+OTHER_USERS = pytest.mark.parametrize(
     ("version", "kind", "spec"),
     [
         ("v1", "Pod", MOUNTS),
@@ -138,6 +157,18 @@ MOUNTS = {"volumes": [{"persistentVolumeClaim": {"claimName": CLAIM[3]}}]}
         ("batch/v1", "CronJob", {"jobTemplate": {"spec": {"template": {"spec": MOUNTS}}}}),
     ],
 )
+
+
+@OTHER_USERS
+def test_a_restore_does_not_share_a_volume_without_saying_so(world, version, kind, spec):
+    service = uninstalled(world)
+    world.cell.put({"apiVersion": version, "kind": kind, "metadata": {"name": "db", "namespace": "db"}, "spec": spec})
+    assert (restore(world, service).error["code"], world.cell.states()) == ("restore.volume_in_use", [])
+    del world.cell.objects[version, kind, "db", "db"]
+    assert finish(service_requests.request_retry(service, world.owner)).error is None
+
+
+@OTHER_USERS
 def test_a_volume_that_something_else_uses_by_now_is_never_deleted_by_the_schedule(world, version, kind, spec):
     uninstalled(world, delete_data_later=True)
     world.cell.put({"apiVersion": version, "kind": kind, "metadata": {"name": "db", "namespace": "db"}, "spec": spec})
