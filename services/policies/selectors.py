@@ -9,7 +9,7 @@ from uuid import UUID
 from django.db.models import Exists, F, OuterRef, Q, QuerySet
 
 from anywhere.clusters.models import ClusterState
-from anywhere.operations.models import Operation
+from anywhere.operations.models import Operation, State
 from catalog.rules.values import find
 from services.core.models import Service, ServiceState
 from services.policies import registry
@@ -55,6 +55,12 @@ def requests_of_people(service: Service) -> QuerySet[Operation]:
 def edits_of_people(service: Service, path: str) -> QuerySet[Operation]:
     """Return the operations by which people changed a value, or scaled to the number that it has, newest first."""
     return requests_of_people(service).filter(Q(changes__contains=[{"path": path}]) | Q(kind="scale", changes=[]))
+
+
+def cancelled_at(policy: Policy) -> datetime | None:
+    """Return when a person last cancelled an operation of the service's policies, if that was after this was saved."""
+    rows = operations(policy.service).filter(state=State.CANCELLED, finished_at__gt=policy.saved_at)
+    return rows.exclude(policy=None).values_list("finished_at", flat=True).first()
 
 
 def overrides(service: Service) -> list[Override]:

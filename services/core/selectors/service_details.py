@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Mapping
 from datetime import datetime, timedelta
 from typing import Any
 
@@ -81,12 +82,26 @@ def objects(service: Service) -> dict[str, Any]:
 
 def volume_sizes(service: Service) -> list[dict[str, str]]:
     """Return [{name, path, size}] for each entry of the package's `volumes` of which a claim was seen."""
-    merged, claims = merged_values(service), (service.objects_seen or {}).get("claims") or []
-    words = [claim["name"].replace(service.name, "", 1) for claim in claims]
+    merged = merged_values(service)
     return [
         {"name": one.get("component") or one["template"], "path": one["path"], "size": str(find(merged, one["path"]))}
         for one in service.version.definition.get("volumes") or []
-        if any(one["template"] in word and one.get("component", "") in word for word in words)
+        if claims_of(service, one)
+    ]
+
+
+def claims_of(service: Service, entry: Mapping[str, Any]) -> list[dict[str, Any]]:
+    """Return the seen claims that an entry of the package's `volumes` sizes; one that names their component wins."""
+
+    def matches(one: Mapping[str, Any], claim: str) -> bool:
+        words = f"-{claim}-".replace(f"-{service.name}-", "-", 1)
+        return all(f"-{one[key]}-" in words for key in ("template", "component") if key in one)
+
+    narrower = [one for one in service.version.definition["volumes"] if "component" in one and "component" not in entry]
+    return [
+        claim
+        for claim in (service.objects_seen or {}).get("claims") or []
+        if matches(entry, claim["name"]) and not any(matches(one, claim["name"]) for one in narrower)
     ]
 
 

@@ -22,9 +22,14 @@ Usage = Mapping[str, Any]
 
 def read_usage(kubernetes: KubernetesGateway, namespace: str, members: Members) -> dict[str, Any]:
     """Return the usage of a service's pods; values that the cluster denies or does not have are None."""
+    metrics = pod_metrics(kubernetes, namespace, members)
+    return usage_of(active_pods(kubernetes, namespace, members), metrics)
+
+
+def pod_metrics(kubernetes: KubernetesGateway, namespace: str, members: Members) -> Objects:
+    """Return what the metrics API knows of the service's pods."""
     metrics = _or_none(lambda: kubernetes.list("metrics.k8s.io/v1beta1/pods", namespace))
-    own = [row for row in metrics or [] if members.has_pod(name_of(row))]
-    return usage_of(active_pods(kubernetes, namespace, members), own)
+    return [row for row in metrics or [] if members.has_pod(name_of(row))]
 
 
 def active_pods(kubernetes: KubernetesGateway, namespace: str, members: Members) -> Objects | None:

@@ -15,6 +15,7 @@ from anywhere.operations.models import Operation
 from catalog.rules.values import find, put
 from services.core.models import Service
 from services.core.selectors.effective_values import merged_values
+from services.core.selectors.service_details import claims_of
 from services.metrics.rules import shared_disks
 from services.policies import errors
 from services.policies.actions.overrides import request_override
@@ -94,12 +95,7 @@ def _sizes(service: Service) -> dict[str, str]:
 
 def _claims(service: Service, path: str) -> list[Claim]:
     entries = [one for one in service.version.definition.get("volumes") or [] if one["path"] == path]
-    return [
-        claim
-        for claim in (service.objects_seen or {}).get("claims") or []
-        for word in [claim["name"].replace(service.name, "", 1)]
-        if any(one["template"] in word and one.get("component", "") in word for one in entries)
-    ]
+    return [claim for entry in entries for claim in claims_of(service, entry)]
 
 
 def _is_expandable(service: Service, claims: list[Claim]) -> bool:

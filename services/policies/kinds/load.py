@@ -22,7 +22,7 @@ from anywhere.operations.models import Operation
 from services.core.actions.service_requests import start_operation
 from services.core.models import Service, Verdict
 from services.metrics.selectors.monitoring import endpoint_of
-from services.policies import errors
+from services.policies import errors, selectors
 from services.policies.actions.overrides import request_override
 from services.policies.kinds import components, signals
 from services.policies.kinds.components import WAIT, Component
@@ -99,6 +99,8 @@ class Load(PolicyKind):
         policy, service, now = situation.policy, situation.service, situation.now
         if waiting := components.why_wait(service):
             return Decision(now + WAIT, waiting)
+        if (cancelled := selectors.cancelled_at(policy)) and now < cancelled + components.HOLD:
+            return Decision(cancelled + components.HOLD, YIELDING)
         component = components.components(service).get(policy.spec["component"])
         chosen = component and components.chosen_at(policy, component)
         if component is None or _has_own_autoscaler(service):

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 
 from anywhere.kubernetes.errors import GatewayError
+from anywhere.kubernetes.objects import name_of
 from catalog.charts.monitoring import panels_of
 from services.core.models import Service
 from services.core.rules.grid import Grid
@@ -47,7 +48,11 @@ def load_of_each(situation: Situation, component: Component, metric: str, replic
     if metric in RESOURCES:
         workload = components.workload_of(service, component)
         members = members_of({"workloads": [workload] if workload else []})
-        amounts = usage.read_usage(kubernetes, service.namespace, members)["amounts"][metric]
+        pods = usage.active_pods(kubernetes, service.namespace, members) or []
+        measured = usage.pod_metrics(kubernetes, service.namespace, members)
+        if set(map(name_of, pods)) != set(map(name_of, measured)):  # a pod without a measurement would count as idle
+            return None
+        amounts = usage.usage_of(pods, measured)["amounts"][metric]
         is_known = amounts["used"] is not None and amounts["requested"]
         return 100 * amounts["used"] / amounts["requested"] if is_known else None
     panel, endpoint = _panels(service).get(metric), endpoint_of(service.cluster)

@@ -20,6 +20,7 @@ class Readings:
     """`cpu` is the percentage that the pod shop-0 uses; `fills` are (used, size) by (namespace, claim)."""
 
     cpu: int | None = None
+    unmeasured: tuple[str, ...] = ()  # further pods
     fills: dict[tuple[str, str], tuple[float, float]] = field(default_factory=dict)
     autoscalers: list[dict[str, Any]] = field(default_factory=list)
 
@@ -30,7 +31,8 @@ class Readings:
             return self.autoscalers
         if resource.startswith("metrics"):
             return [] if self.cpu is None else [pod | {"containers": [{"usage": {"cpu": f"{self.cpu}m"}}]}]
-        return [pod | {"spec": {"containers": [{"name": "main", "resources": {"requests": {"cpu": "100m"}}}]}}]
+        spec = {"containers": [{"name": "main", "resources": {"requests": {"cpu": "100m"}}}]}
+        return [{"metadata": {"name": name}, "spec": spec} for name in ("shop-0", *self.unmeasured)]
 
     def ask_service(self, namespace: str, service: str, path: str, query: Mapping[str, str], **_: Any) -> Any:
         """Return the sizes of the volumes, or their free space, as Prometheus does."""

@@ -4,9 +4,12 @@ from __future__ import annotations
 
 import math
 import random
+from datetime import timedelta
 
 import pytest
 
+from anywhere.operations import actions as operations
+from anywhere.operations.models import Operation
 from services.core.actions.service_requests import request_scale
 from services.core.models import Service
 from services.policies.errors import InvalidPolicy, PolicyConflict
@@ -15,7 +18,7 @@ from services.policies.models import Policy
 from services.policies.rules import autoscalers, load
 from tests.services.policies import readings
 from tests.services.policies.readings import GIB, seen
-from tests.services.policies.world import value
+from tests.services.policies.world import DEFINITION, VOLUMES, value
 
 
 @pytest.fixture
@@ -58,6 +61,22 @@ def test_replicas_with_data_move_one_step_at_a_time_within_the_bounds(world, sho
     assert world.run(minutes=15) == ["Scale servers to 2 automatically"]
     Service.objects.update(verdict="degraded")
     assert world.run(minutes=15) == []
+
+
+def test_a_pod_without_a_measurement_does_not_count_as_idle(world, cluster):
+    world.add(world.service("shop", objects_seen=seen("shop"), values={"replicas": 3}), "load", minimum=1, maximum=3)
+    cluster.cpu, cluster.unmeasured = 70, ("shop-1", "shop-2")
+    assert world.run(minutes=15) == []
+
+
+def test_an_operation_that_a_person_cancels_is_not_requested_again_for_an_hour(world, shop, cluster):
+    world.add(shop, "load", minimum=2, maximum=3)
+    cluster.cpu = 70
+    world.sweep()
+    operations.cancel(Operation.objects.get(), world.owner)
+    Operation.objects.update(finished_at=world.now + timedelta(seconds=1))
+    assert world.run(hours=1) == []
+    assert world.run(minutes=1) == ["Scale servers to 2 automatically"]
 
 
 def test_scaling_by_hand_takes_the_autoscaler_away_for_an_hour(world, cluster):
@@ -109,3 +128,18 @@ def test_a_volume_on_the_disk_of_its_node_does_not_grow(world, shop, cluster):
     world.add(shop, "disk", limit="100Gi")
     fill(cluster, 0.95, 8, file_system=200)
     assert world.run(minutes=20) == [] and Policy.objects.get().note == disk.SHARED
+
+
+@pytest.mark.parametrize("name", ["shop", "a", "data", "controller"])
+def test_each_value_grows_for_the_volumes_that_it_sizes(world, cluster, name):
+    volumes = [*VOLUMES, {"path": "controllerSize", "template": "data", "component": "controller"}]
+    world.package.versions.update(
+        definition=DEFINITION | {"volumes": volumes}, values={"size": "8Gi", "controllerSize": "1Gi"}
+    )
+    main, controller, objects = f"data-{name}-0", f"data-{name}-controller-0", seen(name)
+    objects["claims"].append({"name": controller, "size": "1Gi", "storage_class": "standard"})
+    world.add(world.service(name, objects_seen=objects), "disk", limit="100Gi")
+    cluster.fills = {("default", main): (GIB, 8 * GIB), ("default", controller): (GIB, GIB)}
+    assert world.run(minutes=1) == []
+    cluster.fills["default", main] = (7 * GIB, 8 * GIB)
+    assert world.run(minutes=15) == ["Change size to 10Gi automatically"]
