@@ -49,12 +49,8 @@ def request_install(
     Raise ServiceNameTaken, InvalidServiceName, InvalidLabels, InvalidValues or ClusterNotConnected.
     """
     check_cluster(cluster)
-    if problem := names.problem_with_name(name):
-        raise errors.InvalidServiceName.of_field("name", problem)
-    if problem := names.problem_with_namespace(namespace):
-        raise errors.InvalidServiceName.of_field("namespace", problem)
-    if problem := names.problem_with_place(version.package.provider.slug, version.package.name, namespace):
-        raise errors.InvalidServiceName.of_field("namespace", problem)
+    if problem := names.problem_with_install(version.package.provider.slug, version.package.name, name, namespace):
+        raise errors.InvalidServiceName.of_field(*problem)
     check_labels(labels or {})
     values = values_of_new(version, plan, values or {})
     choice = validated_choice(version, plan, values, secrets_of_predecessor(cluster, namespace, name, version, values))
@@ -341,10 +337,12 @@ def request_preflight(
 ) -> Operation:
     """Return the preflight operation; its result says for each cluster whether the service fits."""
     choice = validated_choice(version, plan, values_of_new(version, plan, values))
+    name = name or version.package.name
+    required = names.required_namespace(version.package.provider.slug, version.package.name)
     body = {
         "version": str(version.pk), "plan": choice.plan, "values": choice.values, "secrets": choice.secrets,
-        "name": name or version.package.name, "namespace": namespace or name or version.package.name,
-        "any_namespace": not namespace, "clusters": [str(c.pk) for c in clusters],
+        "name": name, "namespace": namespace or required or name, "any_namespace": not namespace,
+        "clusters": [str(c.pk) for c in clusters],
     }  # fmt: skip
     return operations.request(kind="preflight", organization=organization, requested_by=user, input=body)
 

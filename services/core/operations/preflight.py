@@ -41,7 +41,7 @@ from services.core.operations import (
 from services.core.operations.desired_release import DesiredRelease
 from services.core.operations.namespaces import NamespaceState
 from services.core.operations.rendering import RenderedRelease, render, render_with_permissions
-from services.core.rules import admission, demands, domains, found_secrets, preflight_findings
+from services.core.rules import admission, demands, domains, found_secrets, names, preflight_findings
 from services.core.rules import preflight as rules
 from services.core.rules.admission import DryRunResult
 from services.core.rules.connection import binding_secret
@@ -209,8 +209,8 @@ def findings_for_stack(
 
 def _published_secrets(releases: Iterable[DesiredRelease]) -> set[str]:
     """Return the names of the binding Secrets that these releases will publish once installed."""
-    names = (binding_secret(wanted.version.definition, wanted.release) for wanted in releases)
-    return {name for name in names if name}
+    secrets = (binding_secret(wanted.version.definition, wanted.release) for wanted in releases)
+    return {name for name in secrets if name}
 
 
 def _facts(cluster: Cluster, space: NamespaceState, namespace: str) -> Facts:
@@ -294,7 +294,7 @@ def _for_cluster(requested: Mapping[str, Any], cluster: Cluster, parts: Parts) -
 
 
 def _desired_release(run: Run, requested: Mapping[str, Any], part: Mapping[str, Any]) -> DesiredRelease:
-    version = Version.objects.select_related("package").get(pk=part["version"])
+    version = Version.objects.select_related("package__provider").get(pk=part["version"])
     secrets = {**part.get("secrets", {})}
     made = desired_release.generate_missing(version, part["plan"], part["values"], secrets)
     run.secrets |= found_secrets.texts_of([*secrets.values(), *made.values()])
@@ -344,6 +344,10 @@ def _check_cluster(run: Run, cluster: Cluster, parts: Parts) -> tuple[list[Findi
         return [_NOT_REGISTERED[ClusterState(cluster.state)]()], {}
     if cluster.reachable is False:
         return [preflight_findings.cluster_unreachable(cluster.unreachable_reason)], {}
+    for _, wanted in parts:
+        package = wanted.version.package
+        if problem := names.problem_with_install(package.provider.slug, package.name, wanted.release, wanted.namespace):
+            return [preflight_findings.name_invalid(*problem)], {}
     with run.connect(access_of(cluster)) as gateways:
         if len(parts) == 1:
             checked = check(cluster, gateways, parts[0][1])

@@ -60,6 +60,15 @@ def problem_with_place(provider: str, package: str, namespace: str) -> str | Non
     )
 
 
+def problem_with_install(provider: str, package: str, name: str, namespace: str) -> tuple[str, str] | None:
+    """Return the field of a new service that cannot be used and why, or None."""
+    if problem := problem_with_name(name):
+        return "name", problem
+    if problem := problem_with_namespace(namespace) or problem_with_place(provider, package, namespace):
+        return "namespace", problem
+    return None
+
+
 def is_reserved(namespace: str) -> bool:
     """Return whether a namespace belongs to the cluster itself, or to the portal's account there."""
     return namespace in _RESERVED

@@ -77,6 +77,11 @@ def kubernetes_out_of_range(detail: str) -> Finding:
 # name and namespace
 
 
+def name_invalid(field: str, reason: str) -> Finding:
+    """Return the finding of a name or namespace that an install would refuse."""
+    return Finding("error", "preflight.name_invalid", f"The {field} cannot be used", reason, "", field)
+
+
 def name_taken(reason: str) -> Finding:
     """Return the finding of a release name that is not free."""
     return Finding("error", "preflight.name_taken", "The name is taken", reason, "Choose another name.", "name")

@@ -76,6 +76,23 @@ def test_a_dry_run_says_whether_an_install_fits(aw: CommandLine):
     assert "cache" not in aw.run("services", "list")
 
 
+@pytest.mark.parametrize(
+    ("given", "reason"),
+    [
+        (("valkey", "1st"), "Begin with a letter."),
+        (("valkey", "cache", "--namespace", "kube-system"), "kube-system belongs to the cluster itself."),
+        (("monitoring", "watch", "--namespace", "watch"), "Monitoring works only in the namespace monitoring"),
+    ],
+)
+def test_a_dry_run_refuses_the_names_that_an_install_refuses(aw: CommandLine, given: tuple[str, ...], reason: str):
+    assert reason in json.dumps(aw.json("install", *given, code=4)["error"])
+    assert reason in aw.run("install", *given, "--dry-run", code=4)
+
+
+def test_a_dry_run_checks_monitoring_in_its_own_namespace(aw: CommandLine):
+    assert aw.json("install", "monitoring", "watch", "--dry-run")["verdict"] != "no"
+
+
 def test_values_are_printed_without_secrets(aw: CommandLine, orders: str):
     own, merged = aw.run("services", "values", orders), aw.run("services", "values", orders, "--all")
     assert "database: shop" in own and "replicas" in merged
