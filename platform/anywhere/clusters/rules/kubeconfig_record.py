@@ -276,6 +276,8 @@ def text_of(entry: Mapping[str, Any], key: str, where: str) -> str:
 
 
 def _flag(entry: Mapping[str, Any], key: str) -> bool:
+    if isinstance(given := entry.get(key), bool):  # written with its tag, !!bool
+        return given
     value = text_of(entry, key, "cluster")
     if value in _TRUE:
         return True
