@@ -68,7 +68,7 @@ def alerts(*packages: str) -> tuple[str, ...]:
 # Every long test begins with "tests/", so a new file is in a slice before anybody has placed it.
 SUITES = (
     [Slice("browser", ("tests/browser/",)), Slice("browser-pages", ("tests/browser/test_pages.py",))],
-    [Slice("portal", ("tests/", "tests/browser/test_rollout.py"))],
+    [Slice("portal", ("tests/",)), Slice("commands", ("tests/anywhere/cli/", "tests/browser/test_rollout.py"))],
     [
         Slice("valkey-sentinels", charts("valkey_survives"), "haproxy"),
         Slice("valkey-cluster", charts("valkey_cluster"), "haproxy"),

@@ -1,32 +1,43 @@
-"""Schemathesis checks that a running portal accepts what its OpenAPI document allows and rejects the rest."""
+"""Schemathesis checks that a running portal accepts what its OpenAPI document allows and rejects the rest.
+
+All operations take about seven minutes, so a run takes a quarter of them, another each day; with
+ANYWHERE_TEST_ALL_OPERATIONS=1 it takes all. A time limit would make the requests depend on the machine's speed.
+"""
 
 from __future__ import annotations
 
+import os
 import subprocess
 import sys
+from datetime import UTC, datetime
 
-import httpx2 as httpx
 import pytest
 
 from anywhere.launcher.paths import ROOT
-from tests.support.portal import EMAIL, PASSWORD, running_portal
+from tests.support.portal import running_portal
 
 pytestmark = pytest.mark.long
 
-SECONDS = 90  # for all endpoints; any not reached by then are skipped in this run
+PARTS = 1 if os.environ.get("ANYWHERE_TEST_ALL_OPERATIONS") else 4
+SLUG = "checked"  # of the organization and the provider that schemathesis.toml names
 # These would revoke the token that the run uses, or connect to clusters.
 LEFT_OUT = ("account_change_password", "tokens_delete", "clusters_register", "clusters_replace_credential")
 
 
+@pytest.mark.timeout(2000 // PARTS + 300)
 def test_a_running_portal_conforms_to_its_openapi_document():
-    with running_portal() as portal:
-        asked = {"email": EMAIL, "password": PASSWORD, "name": "schemathesis"}
-        token = httpx.post(f"{portal.address}/api/v1/auth/tokens/", json=asked, timeout=30).json()["token"]
+    with running_portal() as portal, portal.client() as client:
+        client.post("/api/v1/organizations/", json={"name": SLUG, "slug": SLUG}).raise_for_status()
+        client.post("/api/v1/providers/", json={"organization": SLUG, "name": SLUG, "slug": SLUG}).raise_for_status()
+        paths = client.get("/api/v1/openapi.json").json()["paths"]
+        names = sorted({one["operationId"] for path in paths.values() for one in path.values()} - {*LEFT_OUT})
+        part = datetime.now(UTC).toordinal() % PARTS
         command = [sys.executable, "-m", "schemathesis.cli", "run", f"{portal.address}/api/v1/openapi.json"]
-        command += ["--header", f"Authorization: Bearer {token}", "--phases", "examples,coverage", "--seed", "1"]
-        command += ["--max-time", str(SECONDS), "--request-timeout", "20"]
+        command += ["--header", f"Authorization: {client.headers['Authorization']}", "--request-timeout", "20"]
+        command += ["--phases", "examples,coverage", "--seed", "1"]
         command += ["--header", "If-Match: *"]  # a made-up ETag is refused before the body is read
-        command += [part for name in LEFT_OUT for part in ("--exclude-operation-id", name)]
-        done = subprocess.run(command, cwd=ROOT, capture_output=True, text=True, timeout=SECONDS + 300, check=False)
-        assert done.returncode == 0, done.stdout.partition("FAILURES")[2][:6000] or done.stdout[-6000:]
+        command += [word for name in names[part::PARTS] for word in ("--include-operation-id", name)]
+        done = subprocess.run(command, cwd=ROOT, capture_output=True, text=True, check=False)
+        failures = done.stdout.partition("FAILURES")[2].partition("WARNINGS")[0]
+        assert done.returncode == 0, failures[:20_000] or done.stdout[-6000:]
         assert "passed" in done.stdout
