@@ -18,7 +18,7 @@ NOTHING_READABLE_CHANGES = (
     "/inspect/", "/received/", "/test/", "/names/", "/reveal/", "/open/", "/plan/", "/preflight/", "/corrections/",
     "/policies/preview/",
 )  # fmt: skip
-READ_FROM_A_CLUSTER = ("/adopt/", ">/practice/")
+READ_FROM_A_CLUSTER = ("/adopt/", ">/practice/", "/healing/revert/", "/healing/accept/", "/healing/repair/")
 BODIES = {"/channel/": {"channel": ""}, "/rollback/": {"revision": 1}, "/scale/": {"component": "node", "replicas": 2}}
 CHANGES = [
     pytest.param(path, method, id=f"{method} {path}")

@@ -45,7 +45,7 @@ def test_a_schedule_from_the_page_scales_and_one_from_the_command_line_suspends(
     aw.wait_for(lambda: api.call("GET", f"services/{nights}/")["health"]["verdict"] == "suspended")
     assert "Suspend" in aw.run("--org", org, "policies", "history", "nights")
     aw.run("--org", org, "policies", "remove", "nights", "schedule")
-    assert aw.json("--org", org, "policies", "list", "nights")["policies"] == []
+    assert [one["kind"] for one in aw.json("--org", org, "policies", "list", "nights")["policies"]] == ["healing"]
     assert seat.overflow() <= 0 and seat.violations("light") == []
 
     page = seat.open(f"/o/{org}/settings")

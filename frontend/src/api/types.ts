@@ -18,6 +18,8 @@ export type ProblemDetails = Omit<Schemas['Problem'], 'type'> & { type?: string 
 
 export type Automation = Schemas['Automation']
 export type AutomationSwitch = Schemas['AutomationSwitch']
+export type Difference = Schemas['Difference']
+export type Sign = Schemas['Sign']
 export type Policy = Schemas['Policy']
 export type PolicyAction = Schemas['PolicyAction']
 

@@ -71,6 +71,7 @@ export const operationVerbs = {
     undone: 'did not get its autoscaling',
     noun: 'Autoscale',
   },
+  heal: { doing: 'Repairing', done: 'is repaired', undone: 'was not repaired', noun: 'Repair' },
   restart: { doing: 'Restarting', done: 'is restarted', undone: 'did not finish its restart', noun: 'Restart' },
   suspend: { doing: 'Suspending', done: 'is suspended', undone: 'was not suspended', noun: 'Suspend' },
   resume: { doing: 'Resuming', done: 'is resumed', undone: 'was not resumed', noun: 'Resume' },

@@ -58,6 +58,7 @@ const always = [
   http.get('*/api/v1/services/:id/policies/', () =>
     HttpResponse.json({ pause: null, policies: [], overrides: [], actions: [], options: {} }),
   ),
+  http.get('*/api/v1/services/:id/healing/', () => HttpResponse.json({ differences: [], signs: [], unchecked: [] })),
   http.get('*/api/v1/:scope/:id/automation/', () => HttpResponse.json({ paused: false, pause: null })),
   http.get('*/api/v1/services/:id/updates/', () =>
     HttpResponse.json({ automatic: false, window: null, allowed_by: null, problem: '', last: null }),

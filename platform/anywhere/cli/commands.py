@@ -38,6 +38,7 @@ COMMANDS = {
     "services": "services.app",
     "services connect": "connect.connect",
     "policies": "policies.app",
+    "healing": "healing.app",
     "stacks": "stacks.app",
     "volumes": "volumes.app",
     "alerts": "alerts.app",

@@ -11,7 +11,7 @@ REMEDIES = {
     "pod": "Check the service's events, which name the pod and the node.",
     "quota": "Raise the quota of the namespace, or choose a smaller plan.",
     "release.missing": "Somebody removed the release from the cluster. Retry to install it again.",
-    "objects.missing": "Somebody deleted parts of the service. Retry to create them again.",
+    "objects.missing": "Somebody deleted parts of the service. Unless healing restores them, retry.",
     "storage": "Check the service's volumes and the cluster's storage classes.",
     "workload.scaled_down": "Scale it back up, or set that size in the portal if it is intended.",
 }

@@ -140,7 +140,7 @@ def _check_present(service: Service) -> None:
         raise errors.service_uninstalled(service.name)
 
 
-def _request_edit(service: Service, user: User, kind: str, choice: Choice, summary: str) -> Operation:
+def _request_edit(service: Service, user: User | None, kind: str, choice: Choice, summary: str) -> Operation:
     changes = save_choice(service, choice)
     return start_operation(service, user, kind, summary, changes=changes)
 
@@ -188,7 +188,7 @@ def _change_summary(service: Service, choice: Choice, hook_seconds: int | None) 
 
 
 @transaction.atomic
-def request_rollback(service: Service, user: User, number: int) -> Operation:
+def request_rollback(service: Service, user: User | None, number: int) -> Operation:
     """Return the operation that rolls back to a revision; guards apply to rollbacks too."""
     row = lock_present(service)
     choice = choice_after_change(row, {"revision": number})

@@ -16,7 +16,7 @@ def offer_rollback(failure: OperationFailed, service: Service) -> None:
     if last is None:
         return
     failure.kept = f"The change is applied, but {service.name} does not work with it."
-    if not _is_allowed(service, last):
+    if not is_allowed(service, last):
         return
     action = {
         "action": "rollback",
@@ -27,6 +27,7 @@ def offer_rollback(failure: OperationFailed, service: Service) -> None:
     failure.next = [action, *(other for other in failure.next if other["action"] != "rollback")]
 
 
-def _is_allowed(service: Service, revision: Revision) -> bool:
+def is_allowed(service: Service, revision: Revision) -> bool:
+    """Return whether the guards of the package allow a rollback to the revision."""
     choice = service_choices.choice_after_change(service, {"revision": revision.number})
     return not service_choices.guard_problems(service, choice)

@@ -23,8 +23,8 @@ from tests.support.portal import Portal, running_portal
 from tests.support.waiting import PATIENCE
 
 VIEWER = {"email": "viewer@example.com", "password": "wrong-horse-battery"}
-# These cut the power of nodes.
-collect_ignore = [] if os.environ.get("ANYWHERE_CLUSTER_TOOL") else ["test_outages.py", "test_node_alert.py"]
+POWER_CUTS = ["test_outages.py", "test_node_alert.py", "test_healing.py"]
+collect_ignore = [] if os.environ.get("ANYWHERE_CLUSTER_TOOL") else POWER_CUTS
 
 
 @pytest.fixture(scope="session")

@@ -42,6 +42,9 @@ const sentences: Record<string, (detail: Detail) => string> = {
   'service.scale': (d) => `Started scaling ${it}${part(': ', asked(d))}`,
   'service.autoscale': (d) => `Started scaling ${it}${part(': ', asked(d))}`,
   'service.rollback': (d) => `Started rolling back ${it}${part(' ', asked(d))}`,
+  'service.heal': (d) => `Started a repair of ${it}${part(': ', d.summary)}`,
+  'service.accept_drift': (d) =>
+    `${d.state === 'open' ? 'Stopped accepting' : 'Accepted'} drift of ${it}${part(': ', d.summary)}`,
   'service.restart': () => `Started a restart of ${it}`,
   'service.suspend': () => `Started suspending ${it}`,
   'service.resume': () => `Started resuming ${it}`,

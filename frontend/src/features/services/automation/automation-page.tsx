@@ -8,11 +8,13 @@ import { UpdatesCard } from '../components/updates-card'
 import { useService } from '../use-service'
 import { ActionsCard } from './actions-card'
 import { diskForm } from './disk-form'
+import { healingForm } from './healing-form'
 import { loadForm } from './load-form'
 import { PolicyCard } from './policy-card'
+import { RepairsCard } from './repairs-card'
 import { scheduleForm } from './schedule-form'
 
-const forms = [loadForm, scheduleForm, diskForm]
+const forms = [loadForm, scheduleForm, diskForm, healingForm]
 
 export function AutomationPage(): ReactElement {
   const { service, org } = useService()
@@ -35,6 +37,7 @@ export function AutomationPage(): ReactElement {
           </>
         )}
       </QueryView>
+      <RepairsCard />
       <UpdatesCard service={service} org={org} />
       {query.data && <ActionsCard automation={query.data} />}
     </>

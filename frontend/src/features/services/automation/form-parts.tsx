@@ -18,6 +18,8 @@ export interface PolicyForm {
   /** Shown while the service has no policy of this kind. */
   purpose: string
   add: string
+  /** Every service has exactly one. */
+  isPermanent?: boolean
   initial: (service: Service, options: Values) => Values
   Fields: (props: FieldsProps) => ReactElement
 }

@@ -16,10 +16,12 @@ import { automationTexts, outcomeOf } from './rules/texts'
 function Row({
   policy,
   isPaused,
+  isPermanent,
   onChange,
 }: {
   policy: Policy
   isPaused: boolean
+  isPermanent?: boolean
   onChange?: () => void
 }): ReactElement {
   const { service } = useService()
@@ -52,7 +54,7 @@ function Row({
               Change
             </Button>
           )}
-          {!policy.is_leaving && (
+          {!policy.is_leaving && !isPermanent && (
             <Button small variant="quiet" onClick={() => setAsking(true)}>
               Remove
             </Button>
@@ -87,7 +89,7 @@ export function PolicyCard({ form, automation }: { form: PolicyForm; automation:
     <section className="card" aria-labelledby={id}>
       <header>
         <h2 id={id}>{form.title}</h2>
-        {mayChange && options && (
+        {mayChange && options && !(form.isPermanent && policies.length > 0) && (
           <Button small className="end" aria-label={form.add} onClick={() => setEditing({})}>
             Add
           </Button>
@@ -104,6 +106,7 @@ export function PolicyCard({ form, automation }: { form: PolicyForm; automation:
             key={policy.id}
             policy={policy}
             isPaused={automation.pause !== null}
+            isPermanent={form.isPermanent}
             onChange={options && (() => setEditing({ policy }))}
           />
         ))}

@@ -1,0 +1,32 @@
+import { screen, waitFor, within } from '@testing-library/react'
+import userEvent from '@testing-library/user-event'
+import { renderAt } from '../../../test/render'
+import { answer, problem } from '../../../test/server'
+import { answerService, service } from '../../../test/service'
+
+const changed = {
+  ...{ id: 'd1', kind: 'Deployment', name: 'web', path: 'spec.replicas', what: 'changed', live: '1', wanted: '3' },
+  ...{ manager: 'kubectl', at: null, warning: '', can_revert: true, state: 'open' },
+}
+const sign = { playbook: 'lost_node', text: 'Pod db-0 cannot be replaced.', repair: 'Replace', node: 'node2' }
+
+test('a difference is kept, and a pod is replaced only once its node is named', async () => {
+  answerService(service)
+  const found = { differences: [changed], signs: [sign], unchecked: [] }
+  answer('get', 'services/s1/healing/', found)
+  const kept = answer('post', 'services/s1/healing/accept/', { ...found, differences: [{ ...changed, state: 'kept' }] })
+  const repairs = answer('post', 'services/s1/healing/repair/', problem('x', 'It is gone', ''), 409)
+  renderAt('/o/tern/services/s1/settings/automation')
+  const row = within(await screen.findByRole('group', { name: 'Deployment web: spec.replicas changed' }))
+  await userEvent.click(row.getByRole('button', { name: 'Keep' }))
+  await row.findByRole('button', { name: 'Report again' })
+  expect(kept[0]?.body).toEqual({ differences: ['d1'], state: 'kept' })
+
+  await userEvent.click(screen.getByRole('button', { name: 'Replace' }))
+  const dialog = within(await screen.findByRole('dialog'))
+  expect(dialog.getByRole('button', { name: 'Replace' })).toBeDisabled()
+  await userEvent.type(dialog.getByRole('textbox'), 'node2')
+  await userEvent.click(dialog.getByRole('button', { name: 'Replace' }))
+  await waitFor(() => expect(repairs[0]?.body).toEqual({ playbook: 'lost_node', confirm: 'node2' }))
+  await dialog.findByText('It is gone')
+})

@@ -1,0 +1,131 @@
+"""Reads a service's drift and the signs of its playbooks from the cluster. Nothing is changed."""
+
+from __future__ import annotations
+
+from base64 import b64encode
+from collections.abc import Iterator, Sequence
+from dataclasses import dataclass, field
+from datetime import datetime, timedelta
+from functools import partial
+
+from anywhere.clusters.gateways import Gateways
+from anywhere.helm.gateway import DEPLOYED
+from anywhere.kubernetes.errors import GatewayError
+from anywhere.kubernetes.gateway import KubernetesGateway, Object, Ref
+from anywhere.kubernetes.objects import kind_of, mapping_at, mappings_at, name_of, number_at, value_at
+from anywhere.lib import redact
+from anywhere.lib.log_context import ContextPool
+from services.core.models import Service
+from services.core.operations import ownership, rollback_offer
+from services.core.operations.dry_run import MAX_CONNECTIONS, is_object_error
+from services.core.operations.live_objects import read_live_objects
+from services.core.operations.volume_expansion import HELM_FIELD_MANAGER
+from services.healing import selectors
+from services.healing.rules import drift, playbooks
+from services.healing.rules.drift import Difference
+from services.healing.rules.playbooks import Sign
+
+ENDING = ("Job", "Pod")  # they may end and be deleted
+CRASHES = ("container.exited", "container.out_of_memory", "container.cannot_start")
+AFTER_CHANGE = timedelta(minutes=15)
+NOT_APPLIED = "Drift is not checked: the cluster has no completely applied release of this service."
+
+
+@dataclass(frozen=True)
+class Compared:
+    """One object of a release: as Helm sends it, as it is, and as an apply would leave it."""
+
+    sent: Object = field(repr=False)
+    live: Object | None = field(default=None, repr=False)
+    wanted: Object = field(default_factory=dict, repr=False)
+    differences: Sequence[Difference] = ()
+    problem: str = ""
+
+
+@dataclass(frozen=True)
+class Examination:
+    """What was found. `states` has the state of each difference, `unchecked` what could not be compared."""
+
+    differences: list[Difference]
+    states: dict[str, str]
+    signs: list[Sign]
+    unchecked: list[str]
+
+
+def examine(gateways: Gateways, service: Service, now: datetime) -> Examination:
+    """Return the service's drift, and the signs of the playbooks that are not about drift."""
+    release = gateways.helm.status(service.name, service.namespace)
+    if release is None or not ownership.check_owner(gateways.helm, service):
+        return Examination([], {}, [], [NOT_APPLIED])
+    manifest = gateways.helm.manifest(service.name, service.namespace, release.revision)
+    is_applied = release.status == DEPLOYED
+    compared = compare(gateways.kubernetes, service, manifest) if is_applied else []
+    differences = [difference for one in compared for difference in one.differences]
+    pods = read_live_objects(gateways.kubernetes, manifest, service.namespace, events=False).pods
+    signs = [*_crash_loop(service), *playbooks.signs_in([one.live for one in compared if one.live], pods, now)]
+    unchecked = [redact.text(one.problem, service.secret_texts, 300) for one in compared if one.problem]
+    return Examination(
+        differences, selectors.states(service, differences), signs, unchecked if is_applied else [NOT_APPLIED]
+    )
+
+
+def compare(kubernetes: KubernetesGateway, service: Service, manifest: Sequence[Object]) -> list[Compared]:
+    """Compare the objects of the stored manifest; a new rendering could have new passwords and certificates."""
+    lasting = [ownership.with_release_marks(obj, service) for obj in manifest if kind_of(obj) not in ENDING]
+    with ContextPool(MAX_CONNECTIONS, "drift") as pool:
+        return list(pool.map(partial(_compare, kubernetes, service), lasting))
+
+
+def _compare(kubernetes: KubernetesGateway, service: Service, sent: Object) -> Compared:
+    try:
+        if not kubernetes.is_namespaced(sent["apiVersion"], kind_of(sent)):
+            del sent["metadata"]["namespace"]
+        live = kubernetes.find(Ref.of(sent))
+        if live is None:
+            warning = drift.EMPTY if _would_be_empty(kubernetes, sent) else ""
+            return Compared(sent, differences=[Difference(Ref.of(sent), "deleted", warning=warning)])
+        is_leaving = value_at(live, "metadata", "deletionTimestamp")
+        if is_leaving or kind_of(sent) == "PersistentVolumeClaim" or ownership.other_release(live, service):
+            return Compared(sent, live)
+        wanted = kubernetes.apply(_as_stored(sent), field_manager=HELM_FIELD_MANAGER, dry_run=True, force=True)
+    except GatewayError as error:
+        if not is_object_error(error):
+            raise
+        why = error.title if kind_of(sent) == "Secret" else error.detail
+        return Compared(sent, problem=f"{kind_of(sent)} {name_of(sent)} is not checked: {why}")
+    if live["metadata"].get("resourceVersion") != wanted["metadata"].get("resourceVersion"):
+        live = kubernetes.find(Ref.of(sent)) or live  # it was written between the two requests
+    return Compared(sent, live, wanted, drift.differences(live, wanted))
+
+
+def _as_stored(obj: Object) -> Object:
+    """Return a Secret with its `stringData` as `data`, under which name its live values and their managers are kept."""
+    if kind_of(obj) != "Secret":
+        return obj
+    texts = {key: b64encode(str(text or "").encode()).decode() for key, text in mapping_at(obj, "stringData").items()}
+    return {key: value for key, value in obj.items() if key != "stringData"} | {
+        "data": {**mapping_at(obj, "data"), **texts}
+    }
+
+
+def _would_be_empty(kubernetes: KubernetesGateway, obj: Object) -> bool:
+    first = number_at(obj, "spec", "ordinals", "start")
+    names = [f"{name_of(one)}-{name_of(obj)}-{first}" for one in mappings_at(obj, "spec", "volumeClaimTemplates")]
+    claims = (kubernetes.find(Ref.named("PersistentVolumeClaim", name, Ref.of(obj).namespace)) for name in names)
+    is_gone = any(claim is None or value_at(claim, "metadata", "deletionTimestamp") for claim in claims)
+    return is_gone or kind_of(obj) == "PersistentVolumeClaim"
+
+
+def _crash_loop(service: Service) -> Iterator[Sign]:
+    """Yield a sign when containers began to crash with a person's last change, and the package allows the way back."""
+    if service.verdict not in selectors.SICK or service.health_code not in CRASHES or not service.health_since:
+        return
+    last = service.revisions.select_related("operation").order_by("-number").first()
+    if last is None or last.kind != "change" or last.operation is None or last.operation.policy:
+        return
+    is_cause = last.operation.created_at <= service.health_since <= last.created_at + AFTER_CHANGE
+    before = service.revisions.filter(number__lt=last.number).exclude(status="failed").order_by("-number").first()
+    if is_cause and last.operation.generation == service.generation and before:
+        number = before.number if rollback_offer.is_allowed(service, before) else 0
+        way = f"Revision {number} worked." if number else "The package does not allow a rollback."
+        yield Sign("crash_loop", str(last.pk), f"Its containers crash since the last change. {way}", revision=number)

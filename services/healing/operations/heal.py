@@ -1,0 +1,75 @@
+"""The operation that reverts drift or deletes pods. It leaves the release and its revisions as they are."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping, Sequence
+from contextlib import suppress
+from typing import Any
+
+from anywhere.clusters.gateways import Gateways
+from anywhere.kubernetes.errors import Conflict
+from anywhere.kubernetes.gateway import Object, Ref
+from anywhere.operations.registry import handler
+from anywhere.operations.run import Run
+from services.core.models import Service
+from services.core.operations import ownership
+from services.core.operations.opened_release import opened_release
+from services.core.operations.settle import settle
+from services.core.operations.volume_expansion import HELM_FIELD_MANAGER
+from services.healing.operations.examine import Compared, compare
+from services.healing.rules import drift
+from services.healing.rules.drift import Difference
+
+STEPS = (("repair", "Repair"), ("settle", "Wait for readiness"))
+ATTEMPTS = 5
+
+
+@handler("heal", steps=STEPS, deadline_seconds=15 * 60, verifies=True)
+def heal(run: Run) -> None:
+    """Revert those of the input's `differences` that are still there, and delete its `pods`."""
+    with opened_release(run) as (service, gateways, manifest):
+        with run.step("repair"):
+            for pod in run.input.get("pods", []) if manifest else []:
+                _delete_pod(run, gateways, service, pod)
+            ids = run.input.get("differences", [])
+            compared = compare(gateways.kubernetes, service, manifest) if ids else []
+            repaired = [one.sent for one in compared if _revert(run, gateways, service, one, ids)]
+        with run.step("settle"):
+            settle(run, gateways, service, repaired)
+
+
+def _delete_pod(run: Run, gateways: Gateways, service: Service, pod: Mapping[str, Any]) -> None:
+    ref = Ref.named("Pod", pod["name"], service.namespace)
+    with suppress(Conflict):  # another pod has its name by now
+        if gateways.kubernetes.delete(ref, uid=pod["uid"], grace_seconds=0 if pod["force"] else None):
+            run.log(f"Deleted the pod {ref.name}.", step="repair")
+
+
+def _revert(run: Run, gateways: Gateways, service: Service, one: Compared, ids: Sequence[str]) -> bool:
+    """Revert the chosen differences of one object, and return whether it had any."""
+    for attempt in range(1, ATTEMPTS + 1):
+        chosen = [each for each in one.differences if each.id in ids and each.can_revert]
+        if not chosen:
+            return False
+        try:
+            if one.live is None:
+                gateways.kubernetes.apply(one.sent, field_manager=HELM_FIELD_MANAGER)
+            else:
+                ownership.check_object(gateways, service, one.live, run.operation.kind)
+                _replace(gateways, one.live, one.wanted, chosen)
+        except Conflict:  # it was written since it was read
+            if attempt == ATTEMPTS:
+                raise
+            [one] = compare(gateways.kubernetes, service, [one.sent])
+        else:
+            break
+    for each in chosen:
+        run.log(f"Undone: {each.text}", step="repair")
+    return True
+
+
+def _replace(gateways: Gateways, live: Object, wanted: Object, chosen: Sequence[Difference]) -> None:
+    """Write all fields at once: one rollout, and no state between that the cluster would refuse."""
+    stored = gateways.kubernetes.replace(drift.reverted(live, wanted, chosen))
+    owners = drift.owners_after_revert(stored, wanted, chosen)
+    gateways.kubernetes.patch(Ref.of(stored), {"metadata": {"uid": stored["metadata"]["uid"], "managedFields": owners}})
