@@ -15,6 +15,7 @@ from catalog.models.packages import INSTALLABLE, UNLISTED
 from catalog.publishing import corrections
 from catalog.rules import versions
 from catalog.rules.corrections import CARD
+from catalog.signals import versions_changed
 
 MAX_CHANNELS = 20
 BUNDLED_WEIGHT = 1.0  # the weight of the portal's own packages in the search
@@ -62,6 +63,7 @@ def order_versions(package: Package) -> None:
     package.weight = BUNDLED_WEIGHT if package.provider.slug == references.PORTAL else 0
     package.save()
     icons.request(package, latest)
+    versions_changed.send(Package, provider=package.provider_id)
 
 
 @transaction.atomic
@@ -154,6 +156,7 @@ def move_channel(package: Package, actor: User | None, name: str, version: Versi
     channel = channel or ReleaseChannel(package=package, name=name)
     channel.version = version
     channel.save()
+    versions_changed.send(Package, provider=package.provider_id)
     detail = {"channel": name, "before": before, "version": version.version}
     write_audit(package.provider.organization, actor, "package.move_channel", package, detail)
     return channel

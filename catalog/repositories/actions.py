@@ -111,7 +111,7 @@ def _request_refresh(row: Repository, actor: User, *, accept_removals: bool = Fa
     )
 
 
-def request_fetch(organization: Organization, actor: User, package: Package, version: str) -> Operation:
+def request_fetch(organization: Organization, actor: User | None, package: Package, version: str) -> Operation:
     """Return the operation that fetches the chart of a listed version."""
     return operations.request(
         kind="fetch",

@@ -18,6 +18,7 @@ from catalog.models import Repository
 from catalog.repositories import errors, fetching, importing, sources, verification
 from catalog.repositories.importing import Report
 from catalog.repositories.sources import Unchanged
+from catalog.signals import versions_changed
 
 logger = logging.getLogger(__name__)
 EVERY = timedelta(minutes=30)
@@ -69,6 +70,8 @@ def refresh(repository: Repository, *, accept_removals: bool = False) -> Report:
         report=report.as_json(),
         validators=validators,
     )
+    if report.added or repository.failures:
+        versions_changed.send(Repository, provider=repository.provider_id)
     return report
 
 

@@ -1,4 +1,4 @@
-"""Rollouts: a publisher offers a version to a share of the services, and failures stop it."""
+"""Rollouts, in which a publisher offers a version to a share of the services, and automatic updates."""
 
 from __future__ import annotations
 
@@ -9,6 +9,9 @@ from anywhere.lib.models import Row
 from anywhere.operations.models import Operation
 from catalog.models import Package, Version
 from services.core.models import Service
+
+POLICY_KIND = "updates"
+WATCH_MINUTES = 15  # the default of an update policy
 
 
 class RolloutState(models.TextChoices):
@@ -106,7 +109,7 @@ class Offer(Row):
 
 
 class UpdateChoice(Row):
-    """Whether the portal installs the updates of a service automatically. Without a row it only announces them.
+    """Whether the portal installs the versions that are rolled out to a service which has no update policy.
 
     The portal acts as the person who allowed it, and only as long as they may change the service.
     """
@@ -117,3 +120,21 @@ class UpdateChoice(Row):
 
     def __str__(self) -> str:
         return str(self.service_id)
+
+
+class Update(Row):
+    """An update that a policy began, and its outcome. It outlives the policy, so a failed version stays known."""
+
+    service = models.ForeignKey(Service, on_delete=models.CASCADE, related_name="updates")
+    path = models.CharField(max_length=300, blank=True)  # of the value with the server's version; "" for the package
+    version = models.CharField(max_length=60)
+    revision = models.PositiveIntegerField()  # the number of the one before the update
+    watch_seconds = models.PositiveIntegerField()
+    state = models.CharField(max_length=10, choices=OfferState.choices, default=OfferState.UPGRADING, db_index=True)
+    operation = models.ForeignKey(Operation, null=True, on_delete=models.SET_NULL, related_name="+")
+    cause = models.CharField(max_length=60, blank=True)  # the error code, if it failed
+    rollback = models.ForeignKey(Operation, null=True, on_delete=models.SET_NULL, related_name="+")
+    ended_at = models.DateTimeField(null=True, blank=True)
+
+    def __str__(self) -> str:
+        return self.version

@@ -12,12 +12,29 @@ from django.db.models import Count, Q, QuerySet
 
 from anywhere.accounts import access
 from anywhere.accounts.models import User
+from anywhere.operations.models import State
 from catalog.models import Package, Provider, Version
 from catalog.rules import versions
+from catalog.rules.values import find
 from catalog.selectors import LARGE_FIELDS
 from services.core.models import Revision, Service, ServiceState
+from services.core.rules import procedures
 from services.core.rules.causes import title_of
-from services.rollouts.models import ACTIVE, UNDER_WAY, Offer, OfferState, Rollout, UpdateChoice
+from services.core.selectors.effective_values import merged_values
+from services.policies.models import Policy
+from services.policies.selectors import requests_of_people
+from services.rollouts.models import (
+    ACTIVE,
+    POLICY_KIND,
+    UNDER_WAY,
+    WATCH_MINUTES,
+    Offer,
+    OfferState,
+    Rollout,
+    Update,
+    UpdateChoice,
+)
+from services.rollouts.rules import levels, outcomes
 from services.rollouts.rules.progress import RolloutCounts
 
 LARGE = ("definition", *LARGE_FIELDS)
@@ -116,19 +133,60 @@ def revision_before(service: Service, version_id: Any) -> Revision | None:
     return rows.select_related("version").order_by("-number").first()
 
 
+def update_policies() -> QuerySet[Policy]:
+    """Return the update policies of all services."""
+    return Policy.objects.filter(kind=POLICY_KIND)
+
+
+def backup_summary(service: Service) -> str:
+    """Return what the package's backup procedure does; "" when it has none that is switched on."""
+    offered = procedures.offered(service.version.definition, merged_values(service))
+    return next((one["summary"] or one["title"] for one in offered if one["name"] == "backup"), "")
+
+
+def has_version(update: Update) -> bool:
+    """Return whether the service is still meant to have the version of the update."""
+    if update.path:
+        return bool(find(update.service.values, update.path) == update.version)
+    return Service.objects.filter(pk=update.service_id, version__version=update.version).exists()
+
+
+def is_taken_over(update: Update) -> bool:
+    """Return whether a person has requested an operation on the service since the update began."""
+    since = update.operation.created_at if update.operation else update.created_at
+    return requests_of_people(update.service).filter(created_at__gt=since, requested_by__isnull=False).exists()
+
+
 def updates(service: Service) -> dict[str, Any]:
-    """Return a service's update settings, and the outcome of the last update that a rollout offered."""
+    """Return a service's update settings, and the outcome of the last update by a rollout or by its policy."""
+    policy = update_policies().filter(service=service).first()
+    shown = {"policy": policy, "backup": backup_summary(service), "last": _last_update(service) or _last_offer(service)}
+    if policy is None:
+        return shown | _update_choice(service)
+    policy.service = service
+    return {**shown, **policy.spec, "automatic": True, "allowed_by": None, "problem": _problem(policy)}
+
+
+def _problem(policy: Policy) -> str:
+    service = policy.service
+    if service.updates.filter(rollback__state=State.FAILED, rollback=service.operation_id).exists():
+        return "The rollback of the last update failed, too. Updates wait until you have repaired the service."
+    return f"Updates stopped after {policy.failures} failures. {policy.note}" if policy.stopped_at else ""
+
+
+def _update_choice(service: Service) -> dict[str, Any]:
     choice = UpdateChoice.objects.select_related("allowed_by").filter(service=service).first()
     allowed_by = choice.allowed_by if choice else None
     is_allowed = choice is None or may_change(allowed_by, service.organization_id)
     return {
         "automatic": choice is not None,
+        "level": levels.ROLLOUTS if choice else None,
+        "watch_minutes": WATCH_MINUTES,
         "window": choice.window if choice else None,
         "allowed_by": allowed_by.email if allowed_by else None,
         "problem": ""
         if is_allowed
         else "The person who allowed automatic updates may no longer change this service. Allow them again.",
-        "last": _last_offer(service),
     }
 
 
@@ -136,6 +194,28 @@ def may_change(user: User | None, organization: UUID) -> bool:
     """Return whether the person may still change services of the organization."""
     role = access.role_of(user, organization)
     return role is not None and role >= access.NEEDS["change"]
+
+
+def _last_update(service: Service) -> dict[str, Any] | None:
+    """Return the policy's last update, unless a rollout has offered another version since."""
+    update = service.updates.exclude(state=OfferState.LEFT).order_by("-created_at").first()
+    if (
+        update is None
+        or service.offers.exclude(state=OfferState.LEFT).filter(created_at__gt=update.created_at).exists()
+    ):
+        return None
+    is_failed = update.state == OfferState.FAILED
+    return {
+        "version": update.version,
+        "of_server": bool(update.path),
+        "state": update.state,
+        "automatic": True,
+        "cause": title_of(update.cause) if is_failed else "",
+        "is_temporary": outcomes.is_temporary(update.cause),
+        "operation": update.operation_id,
+        "rollback": update.rollback_id,
+        "revision": update.revision if is_failed and has_version(update) else None,
+    }
 
 
 def _last_offer(service: Service) -> dict[str, Any] | None:
@@ -147,6 +227,8 @@ def _last_offer(service: Service) -> dict[str, Any] | None:
     before = revision_before(service, offer.rollout.version_id) if has_it else None
     return {
         "version": offer.rollout.version.version,
+        "of_server": False,
+        "is_temporary": False,
         "state": offer.state,
         "automatic": offer.is_automatic,
         "cause": title_of(offer.cause) if offer.cause else "",

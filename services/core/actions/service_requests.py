@@ -212,7 +212,7 @@ def _scale_summary(part: Mapping[str, Any], replicas: int) -> str:
 
 
 @transaction.atomic
-def request_procedure(service: Service, user: User, name: str) -> Operation:
+def request_procedure(service: Service, user: User | None, name: str) -> Operation:
     """Return the operation that runs a procedure; raise ProcedureNotFound or OperationInProgress."""
     row = lock_present(service)
     offered = procedures.offered(row.version.definition, effective_values.merged_values(row))

@@ -30,6 +30,11 @@ def commands_after(
     return [command for entry in _matching_entries(entries, old, new) for command in entry.get("after") or []]
 
 
+def rolling_paths(entries: Sequence[Mapping[str, Any]], old: Mapping[str, Any], new: Mapping[str, Any]) -> list[str]:
+    """Return the paths whose change the package calls rolling."""
+    return [entry["path"] for entry in _matching_entries(entries, old, new) if entry["how"] == "rolling"]
+
+
 def _matching_entries(
     entries: Sequence[Mapping[str, Any]], old: Mapping[str, Any], new: Mapping[str, Any]
 ) -> list[Mapping[str, Any]]:

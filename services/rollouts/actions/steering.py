@@ -16,7 +16,7 @@ from catalog.models import Package, PackageKind, Version, VersionState
 from catalog.publishing import releases
 from services.core.models import Service
 from services.rollouts import errors, selectors
-from services.rollouts.actions import upgrades
+from services.rollouts.actions import policy_updates, upgrades
 from services.rollouts.models import ACTIVE, OfferState, Rollout, RolloutState, StopReason
 
 ALL = 100
@@ -96,6 +96,7 @@ def continue_rollout(rollout: Rollout, user: User) -> Rollout:
     row.save(update_fields=["state"])
     waiting = row.offers.filter(state__in=(OfferState.OFFERED, OfferState.REFUSED)).values("service")
     Service.objects.filter(pk__in=waiting).update(staged=row.version)
+    policy_updates.wake(staged=row.version)
     _record(row, user, "rollout.continue")
     return row
 

@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from datetime import datetime
+
 from django.db import transaction
 
 from anywhere.accounts.actions import write_audit
@@ -11,7 +13,9 @@ from anywhere.operations.models import ACTIVE, Operation
 from services.core.actions.service_requests import request_change, request_rollback
 from services.core.models import Service, ServiceState
 from services.rollouts import selectors
+from services.rollouts.actions import policy_updates, update_steps
 from services.rollouts.models import Offer, OfferState, Rollout, UpdateChoice
+from services.rollouts.targets import Target
 
 PERMISSIONS_LOST = "rollout.rights_lost"
 
@@ -37,6 +41,23 @@ def begin(offer: Offer, rollout: Rollout) -> None:
         offer.operation = None
         _refuse(offer, refusal.code)
         return
+    offer.state, offer.is_automatic, offer.was_healthy = OfferState.UPGRADING, True, True
+    offer.save()
+
+
+def begin_for_policy(offer: Offer, rollout: Rollout, now: datetime) -> None:
+    """Begin the update that the service's policy has cleared, if it still would. The policy watches and rolls back."""
+    service = _locked(offer)
+    policy = selectors.update_policies().filter(service=service).first()
+    if service.state != ServiceState.PRESENT or _is_busy(service) or policy is None:
+        return
+    policy.service = service
+    if update_steps.next_step(policy, now).memory != {"cleared": str(rollout.version_id)}:
+        policy_updates.wake(pk=service.pk)
+        return
+    target = Target(rollout.version.version, row=rollout.version)
+    offer.operation = policy_updates.request_update(service, policy, target)
+    policy_updates.record(service, now, update_steps.reason_for(service, target), offer.operation)
     offer.state, offer.is_automatic, offer.was_healthy = OfferState.UPGRADING, True, True
     offer.save()
 

@@ -10,12 +10,15 @@ from rest_framework import serializers
 
 from anywhere.lib.api.clock_fields import HoursIn
 from anywhere.lib.api.serializers import In, Out
-from services.rollouts import selectors
+from services.policies.api.serializers import PolicyOut
+from services.rollouts import models, selectors
 from services.rollouts.models import OfferState, Rollout, RolloutState, StopReason
+from services.rollouts.rules.levels import MINOR, PATCH, ROLLOUTS
 from services.rollouts.rules.windows import DAYS
 
 STAGES, WATCH_MINUTES, MAX_FAILURES = [5, 25, 100], 30, 3
 MAX_STAGES, MAX_WATCH_MINUTES, MOST_FAILURES = 10, 14 * 24 * 60, 1000
+LEVELS, MAX_UPDATE_WATCH_MINUTES = [ROLLOUTS, PATCH, MINOR], 24 * 60
 
 
 class StartRolloutIn(In):
@@ -121,6 +124,25 @@ class ChooseUpdatesIn(In):
 
     automatic = serializers.BooleanField()
     window = UpdateWindowIn(default=None, allow_null=True)
+    level = serializers.ChoiceField(
+        choices=LEVELS, required=False,
+        help_text="`rollouts`: any version that the publisher rolls out. `patch`, `minor`: the newest such version of "
+        "the package and of its server. When left out it stays as it is; at first it is `rollouts`.",
+    )  # fmt: skip
+    watch_minutes = serializers.IntegerField(
+        required=False, min_value=1, max_value=MAX_UPDATE_WATCH_MINUTES,
+        help_text="How long a patch or minor update is watched. When left out it stays as it is.",
+    )  # fmt: skip
+
+
+class UpdatePolicyIn(In):
+    """The spec of an update policy."""
+
+    level = serializers.ChoiceField(choices=[PATCH, MINOR])
+    window = UpdateWindowIn(default=None, allow_null=True)
+    watch_minutes = serializers.IntegerField(
+        default=models.WATCH_MINUTES, min_value=1, max_value=MAX_UPDATE_WATCH_MINUTES
+    )
 
 
 class UpdateWindowOut(Out):
@@ -133,9 +155,11 @@ class UpdateWindowOut(Out):
 
 
 class LastOfferOut(Out):
-    """The outcome of the latest version that a rollout offered to the service."""
+    """The outcome of the latest version that a rollout offered to the service, or that its policy installed."""
 
     version = serializers.CharField()
+    of_server = serializers.BooleanField(help_text="Whether it is a version of the server, not of the package.")
+    is_temporary = serializers.BooleanField(help_text="Whether the cause of its failure lets the policy try it again.")
     state = serializers.ChoiceField(choices=OfferState.choices)
     automatic = serializers.BooleanField()
     cause = serializers.CharField(allow_blank=True)
@@ -148,7 +172,13 @@ class UpdatesOut(Out):
     """How the service gets its updates."""
 
     automatic = serializers.BooleanField()
+    level = serializers.ChoiceField(choices=LEVELS, allow_null=True)
     window = UpdateWindowOut(allow_null=True)
+    watch_minutes = serializers.IntegerField()
+    backup = serializers.CharField(
+        allow_blank=True, help_text="What the backup before a patch or minor update does; empty when none is taken."
+    )
+    policy = PolicyOut(allow_null=True, help_text="Of the levels `patch` and `minor`, with its last and next action.")
     allowed_by = serializers.CharField(allow_null=True)
     problem = serializers.CharField(
         allow_blank=True, help_text="Why automatic updates are not installed although they are allowed."

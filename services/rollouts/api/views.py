@@ -87,12 +87,12 @@ class ServiceUpdates(ApiView):
 
     @extend_schema(operation_id="services_updates", responses=UpdatesOut)
     def get(self, request: ApiRequest, id: UUID) -> Response:
-        """Return whether updates are installed automatically, and the outcome of the last rolled-out update."""
+        """Return whether updates are installed automatically, and the outcome of the last update."""
         return self.show(UpdatesOut, selectors.updates(get_service(request.user, id)))
 
     @extend_schema(operation_id="services_choose_updates", request=ChooseUpdatesIn, responses=UpdatesOut)
     def post(self, request: ApiRequest, id: UUID) -> Response:
-        """Choose whether updates are installed automatically in your name, or you are only notified of them."""
+        """Choose which updates are installed automatically, or that you are only notified of them."""
         service = get_service(request.user, id, to="change")
         choose_updates(service, request.user, **self.read(ChooseUpdatesIn))
         return self.show(UpdatesOut, selectors.updates(service))

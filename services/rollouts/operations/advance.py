@@ -10,7 +10,7 @@ from datetime import datetime, timedelta
 from uuid import UUID
 
 from django.db import transaction
-from django.db.models import Q
+from django.db.models import Exists, OuterRef, Q
 from django.utils import timezone
 
 from anywhere.clusters import practice
@@ -18,8 +18,9 @@ from anywhere.operations import changes
 from anywhere.operations.models import State
 from catalog.models import VersionState
 from services.core.models import Service, ServiceState, Verdict
+from services.policies.selectors import pauses
 from services.rollouts import selectors
-from services.rollouts.actions import steering, upgrades
+from services.rollouts.actions import policy_updates, steering, upgrades
 from services.rollouts.models import UNDER_WAY, Offer, OfferState, Rollout, RolloutState, StopReason
 from services.rollouts.rules import progress, shares, windows
 from services.rollouts.rules.outcomes import STOPPED, UpgradeObservation, UpgradeOutcome, assess
@@ -130,31 +131,44 @@ def _reach_stage(rollout: Rollout) -> None:
         Offer(rollout=rollout, service_id=pk, was_healthy=older[pk] == Verdict.HEALTHY) for pk in new
     )
     Service.objects.filter(pk__in=new).update(staged=rollout.version_id)
+    if new:
+        policy_updates.wake(pk__in=new)
 
 
 def _begin_upgrades(rollout: Rollout, now: datetime) -> int:
     """Begin as many automatic upgrades as the failure limit allows, and return how many the stage still waits for.
 
     Only healthy services are upgraded automatically. A service whose update window is closed delays only the last
-    stage.
+    stage. One with an update policy takes part once that has cleared the version; one that is paused does not.
     """
+    cleared = selectors.update_policies().filter(memory__cleared=str(rollout.version_id), stopped_at=None)
     rows = rollout.offers.filter(
+        Q(service__update_choice__isnull=False) | Q(service__in=cleared.values("service")),
+        ~Exists(pauses(OuterRef("service__organization"), OuterRef("service__cluster"))),
         state=OfferState.OFFERED,
         service__in=selectors.audience(rollout.version),
-        service__update_choice__isnull=False,
         service__verdict=Verdict.HEALTHY,
     )
     waiting = list(rows.select_related("service__update_choice").defer(*LARGE))
-    ready = [offer for offer in waiting if windows.is_open(offer.service.update_choice.window, now)]
+    ready = [
+        offer for offer in waiting if _has_policy(offer) or windows.is_open(offer.service.update_choice.window, now)
+    ]
     free = progress.free_slots(rollout.max_failures, selectors.tally(rollout).counts())
     begun = 0
     for offer in ready:
         if begun >= free:
             break
-        upgrades.begin(offer, rollout)
+        if _has_policy(offer):
+            upgrades.begin_for_policy(offer, rollout, now)
+        else:
+            upgrades.begin(offer, rollout)
         begun += offer.state == OfferState.UPGRADING
     awaited = waiting if rollout.is_last_stage else ready
     return sum(offer.state == OfferState.OFFERED for offer in awaited)
+
+
+def _has_policy(offer: Offer) -> bool:
+    return not hasattr(offer.service, "update_choice")
 
 
 def _take_step(rollout: Rollout, awaited: int, now: datetime) -> None:

@@ -10,6 +10,7 @@ UNHEALTHY_FOR = timedelta(seconds=20)  # replacing pods makes a service degraded
 UNHEALTHY = ("failed", "degraded")
 WORKING = ("healthy", "suspended")
 STOPPED = ("cancelled", "superseded")
+TEMPORARY = ("image.", "preflight.", "cluster.unreachable", "cluster.timed_out", "cluster.unauthorized", "release.busy")
 
 
 class UpgradeOutcome(StrEnum):
@@ -64,3 +65,14 @@ def assess(seen: UpgradeObservation, now: datetime, watch: timedelta) -> tuple[U
     if not seen.was_healthy or seen.verdict in WORKING:
         return UpgradeOutcome.WORKS, ""
     return (UpgradeOutcome.LEFT if watched >= 2 * watch else UpgradeOutcome.WATCHED), ""
+
+
+def cause_of_failure(error: str, health_code: str) -> str:
+    """Return the code of a failed operation's cause. A registry that does not answer only makes it time out."""
+    is_pulling = error == "settle.too_slow" and health_code.startswith("image.")
+    return health_code if is_pulling else error or "operation.failed"
+
+
+def is_temporary(cause: str) -> bool:
+    """Return whether a failure lies with the registry or the cluster, so that the version may be tried again."""
+    return cause.startswith(TEMPORARY) and cause != "image.invalid_name"

@@ -3,11 +3,12 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
-from datetime import datetime, time, timedelta
+from datetime import UTC, datetime, time, timedelta
 from typing import Any
 from zoneinfo import ZoneInfo
 
 DAYS = ("mon", "tue", "wed", "thu", "fri", "sat", "sun")
+JUST_OPENED = timedelta(minutes=15)
 
 
 def is_open(window: Mapping[str, Any] | None, now: datetime) -> bool:
@@ -26,3 +27,16 @@ def is_open(window: Mapping[str, Any] | None, now: datetime) -> bool:
         if DAYS[day.weekday()] in window["days"] and begins.timestamp() <= now.timestamp() < ends.timestamp():
             return True
     return False
+
+
+def has_room(window: Mapping[str, Any] | None, now: datetime, length: timedelta) -> bool:
+    """Return whether work of this length ends within the window. Work that never fits begins when the window opens."""
+    return is_open(window, now) and (is_open(window, now + length) or not is_open(window, now - JUST_OPENED))
+
+
+def next_opening(window: Mapping[str, Any], now: datetime) -> datetime:
+    """Return the first time after `now` at which the window opens."""
+    zone, begin = ZoneInfo(window["time_zone"]), time.fromisoformat(window["from"])
+    days = (now.astimezone(zone).date() + timedelta(days=ahead) for ahead in range(len(DAYS) + 1))
+    openings = (datetime.combine(day, begin, zone) for day in days if DAYS[day.weekday()] in window["days"])
+    return next(at for at in (one.astimezone(UTC) for one in openings) if at > now)

@@ -439,6 +439,8 @@ ANYTHING = {
         ("services follow web --stop", {"channel": ""}),
         ("services label web team=shop", {"labels": {"team": "shop"}}),
         ("services updates web --automatic", {"automatic": True, "window": HOURS}),
+        ("services updates web --level patch", {"automatic": True, "window": HOURS, "level": "patch"}),
+        ("services updates web --level off", {"automatic": False, "window": None}),
         ("services updates web --window=", {"automatic": True, "window": None}),
     ],
 )

@@ -2,7 +2,7 @@
 import { useQuery } from '@tanstack/react-query'
 import { type FormEvent, type ReactElement, useState } from 'react'
 import { asProblem } from '../../../api/client'
-import type { Service, Updates } from '../../../api/types'
+import type { Policy, Service, Updates } from '../../../api/types'
 import { Button } from '../../../components/button'
 import { Dialog, FormFooter } from '../../../components/dialog'
 import { Field } from '../../../components/field'
@@ -12,9 +12,19 @@ import { QueryView, Skeleton } from '../../../components/states'
 import { useFollow } from '../../../lib/follow'
 import { useMayChange } from '../../../lib/session'
 import { useRollbackService } from '../api/rollback-service'
+import { useContinuePolicy } from '../api/policies'
 import { updatesQuery, useChooseUpdates } from '../api/updates'
-import { choiceText, days, defaultWindow, lastUpdateText, type Weekday } from '../rules/updates'
+import { NextRuns } from '../automation/policy-dialog'
+import { serviceTexts } from '../rules/texts'
+import { backupText, choiceText, days, defaultWindow, lastUpdateText, type Weekday } from '../rules/updates'
 import { ChannelChoice } from './channel-choice'
+
+const levels = [
+  [null, 'Notify me of updates'],
+  ['patch', `${serviceTexts.updateLevels.patch}, such as 1.4.2 to 1.4.3`],
+  ['minor', `${serviceTexts.updateLevels.minor}, such as 1.4.2 to 1.5.0`],
+  ['rollouts', serviceTexts.updateLevels.rollouts],
+] as const
 
 function ChooseUpdates({
   service,
@@ -27,7 +37,9 @@ function ChooseUpdates({
 }): ReactElement {
   const choose = useChooseUpdates(service.id)
   const [opened] = useState(updates)
-  const [automatic, setAutomatic] = useState(updates.automatic)
+  const [level, setLevel] = useState(updates.level ?? null)
+  const automatic = level !== null
+  const isPolicy = automatic && level !== 'rollouts'
   const [limited, setLimited] = useState(updates.window !== null)
   const before = updates.window ?? defaultWindow()
   const problem = choose.error ? asProblem(choose.error) : null
@@ -41,26 +53,44 @@ function ChooseUpdates({
       to: text('to'),
       time_zone: text('zone'),
     }
-    choose.mutate({ opened, body: { automatic, window: automatic && limited ? window : null } }, { onSuccess: onClose })
+    const body = {
+      automatic,
+      window: automatic && limited ? window : null,
+      ...(level && { level }),
+      ...(isPolicy && { watch_minutes: Number(text('watch')) }),
+    }
+    choose.mutate({ opened, body }, { onSuccess: onClose })
   }
   return (
     <Dialog title={`Updates of ${service.name}`} opened onClose={onClose} size="34rem">
       <form className="stack" onSubmit={submit}>
         <fieldset className="stack" style={{ '--gap': 'var(--aw-2)' }}>
           <legend className="vh">Update policy</legend>
-          <label className="row">
-            <input type="radio" name="how" checked={!automatic} onChange={() => setAutomatic(false)} />
-            <span>Notify me of updates</span>
-          </label>
-          <label className="row">
-            <input type="radio" name="how" checked={automatic} onChange={() => setAutomatic(true)} />
-            <span>Install updates automatically</span>
-          </label>
+          {levels.map(([value, title]) => (
+            <label className="row" key={title} style={{ flexWrap: 'nowrap' }}>
+              <input type="radio" name="how" checked={level === value} onChange={() => setLevel(value)} />
+              <span>{title}</span>
+            </label>
+          ))}
         </fieldset>
-        <p className="small dim">
-          This applies only to staged rollouts, and only while the service is healthy. Updates run on your behalf. When
-          an update fails, the portal rolls back to the previous version if the package allows it.
-        </p>
+        {automatic && (
+          <p className="small dim">
+            They are installed automatically while the service is healthy. One that fails is rolled back if the package
+            allows it. {isPolicy ? backupText(updates) : 'They run on your behalf, without a backup.'}
+          </p>
+        )}
+        {isPolicy && (
+          <Field
+            label="Watch each update for"
+            name="watch"
+            type="number"
+            min={1}
+            required
+            help="Minutes."
+            defaultValue={updates.watch_minutes}
+            errors={problem?.fields.watch_minutes}
+          />
+        )}
         {automatic && (
           <label className="row">
             <input type="checkbox" checked={limited} onChange={(event) => setLimited(event.target.checked)} />
@@ -120,7 +150,27 @@ function ChooseUpdates({
   )
 }
 
-/** The last version from a rollout, with a rollback option if it failed on this service. */
+/** What the policy of patch or minor updates does next. */
+function Next({ policy, onContinued }: { policy: Policy; onContinued: () => void }): ReactElement {
+  const goOn = useContinuePolicy(policy.service)
+  const mayChange = useMayChange()
+  return (
+    <>
+      {!policy.stopped_at && policy.note && <p className="break">{policy.note}</p>}
+      {!policy.stopped_at && <NextRuns runs={policy.next_runs} />}
+      {mayChange && (policy.stopped_at || policy.is_yielding) && (
+        <div className="row">
+          <Button small busy={goOn.isPending} onClick={() => goOn.mutate(policy.id, { onSuccess: onContinued })}>
+            Continue
+          </Button>
+        </div>
+      )}
+      {goOn.error ? <ProblemPanel problem={goOn.error} alert /> : null}
+    </>
+  )
+}
+
+/** The last version from a rollout or the policy, with a rollback option if it failed on this service. */
 function Last({
   service,
   org,
@@ -177,8 +227,10 @@ export function UpdatesCard({ service, org }: { service: Service; org: string })
           {(updates) => (
             <>
               <p className="dim">{choiceText(updates)}</p>
+              {updates.policy && <p className="dim break">{backupText(updates)}</p>}
               {updates.problem && <p className="break">{updates.problem}</p>}
               {updates.last && <Last service={service} org={org} last={updates.last} />}
+              {updates.policy && <Next policy={updates.policy} onContinued={() => void query.refetch()} />}
               {open && <ChooseUpdates service={service} updates={updates} onClose={() => setOpen(false)} />}
             </>
           )}

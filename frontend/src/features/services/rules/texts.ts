@@ -53,6 +53,12 @@ export const serviceTexts = {
   behind: (amount: string) => `${amount} behind`,
   follows: (service: string, channel: string) => `${service} follows ${channel || 'the newest version'}.`,
   notifiedOfUpdates: 'You are notified of updates and install them yourself.',
+  updateLevels: {
+    patch: 'Patch versions',
+    minor: 'Minor and patch versions',
+    rollouts: 'Versions that the publisher rolls out',
+  },
+  noBackupBeforeUpdates: 'No backup is taken before an update: the package has no backup procedure that is switched on.',
   dataKept: (cluster: string, namespace: string) => `Its data is kept in ${cluster}, namespace ${namespace}.`,
   localAccess: 'On your machine',
   worksInside: 'inside the cluster',
@@ -106,5 +112,5 @@ export const protectionTexts = {
   channels: (channels: number) => `Sent to ${count(channels, 'channel')}.`,
   manualUpdates: (available?: string) =>
     available ? `${serviceTexts.updateAvailable(available)}.` : 'You install new versions yourself.',
-  automaticUpdates: (window: string) => `When the publisher rolls one out${window && `: ${window}`}.`,
+  automaticUpdates: (which: string, window: string) => `${which}${window && `: ${window}`}.`,
 }

@@ -30,12 +30,16 @@ export function windowText({ days: chosen, from, to, time_zone }: UpdateWindow):
 export function choiceText(updates: Updates): string {
   if (!updates.automatic) return serviceTexts.notifiedOfUpdates
   const when = updates.window ? `: ${windowText(updates.window)}` : ', at any time'
-  return `Versions that the publisher rolls out are installed automatically${when}.`
+  return `${serviceTexts.updateLevels[updates.level ?? 'rollouts']} are installed automatically${when}.`
 }
 
-/** The result of the last version that a rollout offered. */
+/** What comes before a patch or minor update. */
+export const backupText = ({ backup }: Updates): string =>
+  backup ? `A backup comes first. ${backup}` : serviceTexts.noBackupBeforeUpdates
+
+/** The result of the last version that a rollout offered or the policy installed. */
 export function lastUpdateText(last: NonNullable<Updates['last']>): { verdict: VerdictName; text: string } {
-  const version = `Version ${last.version}`
+  const version = `${last.of_server ? 'Server version' : 'Version'} ${last.version}`
   const by = last.automatic ? ' automatically' : ''
   if (last.state === 'offered') return { verdict: 'suspended', text: `${version} is offered to this service.` }
   if (last.state === 'refused')
@@ -45,7 +49,7 @@ export function lastUpdateText(last: NonNullable<Updates['last']>): { verdict: V
     return { verdict: 'progressing', text: `${version} was installed${by} and is being observed.` }
   if (last.state === 'failed') {
     const back = last.rollback ? ' The portal rolled back to the previous version.' : ''
-    return { verdict: 'failed', text: `${version} failed here: ${last.cause}.${back}` }
+    return { verdict: 'failed', text: `${version} failed here: ${last.cause}.${back}${last.is_temporary ? ' It is tried again later.' : ''}` }
   }
   return { verdict: 'healthy', text: `${version} was installed${by} and is healthy.` }
 }
