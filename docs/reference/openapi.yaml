@@ -3694,6 +3694,7 @@ paths:
           - change_stack
           - delete_volume
           - finish
+          - heal
           - install
           - install_stack
           - procedure
@@ -3793,6 +3794,7 @@ paths:
           - change_stack
           - delete_volume
           - finish
+          - heal
           - install
           - install_stack
           - procedure
@@ -7993,6 +7995,188 @@ paths:
               schema:
                 $ref: '#/components/schemas/Problem'
           description: A refusal, with a stable code.
+  /api/v1/services/{id}/healing/:
+    get:
+      operationId: services_healing
+      description: Compare its objects with its release, and return what differs or
+        needs a repair.
+      parameters:
+      - in: path
+        name: id
+        schema:
+          type: string
+          format: uuid
+        required: true
+      tags:
+      - healing
+      security:
+      - token: []
+      - cookieAuth: []
+      responses:
+        '200':
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/Healing'
+          description: ''
+        default:
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+          description: A refusal, with a stable code.
+  /api/v1/services/{id}/healing/accept/:
+    post:
+      operationId: services_accept_drift
+      description: Set the state of these differences. No policy reverts or reports
+        one that is kept or ignored.
+      parameters:
+      - in: header
+        name: Idempotency-Key
+        schema:
+          type: string
+          minLength: 1
+          maxLength: 200
+          pattern: ^[ -~]+$
+        description: The same key with the same body replays the first response, for
+          24 hours.
+      - in: header
+        name: If-Match
+        schema:
+          type: string
+        description: The ETag of this resource or, for an action, of its parent resource.
+          If the ETag has changed, the response is 412.
+      - in: path
+        name: id
+        schema:
+          type: string
+          format: uuid
+        required: true
+      tags:
+      - healing
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: '#/components/schemas/AcceptRequest'
+        required: true
+      security:
+      - token: []
+      - cookieAuth: []
+      responses:
+        '200':
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/Healing'
+          description: ''
+        default:
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+          description: A refusal, with a stable code.
+  /api/v1/services/{id}/healing/repair/:
+    post:
+      operationId: services_repair
+      description: Return the operation that repairs what the playbook finds now.
+      parameters:
+      - in: header
+        name: Idempotency-Key
+        schema:
+          type: string
+          minLength: 1
+          maxLength: 200
+          pattern: ^[ -~]+$
+        description: The same key with the same body replays the first response, for
+          24 hours.
+      - in: header
+        name: If-Match
+        schema:
+          type: string
+        description: The ETag of this resource or, for an action, of its parent resource.
+          If the ETag has changed, the response is 412.
+      - in: path
+        name: id
+        schema:
+          type: string
+          format: uuid
+        required: true
+      tags:
+      - healing
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: '#/components/schemas/RepairRequest'
+        required: true
+      security:
+      - token: []
+      - cookieAuth: []
+      responses:
+        '202':
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/Operation'
+          description: ''
+        default:
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+          description: A refusal, with a stable code.
+  /api/v1/services/{id}/healing/revert/:
+    post:
+      operationId: services_revert
+      description: Return the operation that reverts these differences and leaves
+        the others.
+      parameters:
+      - in: header
+        name: Idempotency-Key
+        schema:
+          type: string
+          minLength: 1
+          maxLength: 200
+          pattern: ^[ -~]+$
+        description: The same key with the same body replays the first response, for
+          24 hours.
+      - in: header
+        name: If-Match
+        schema:
+          type: string
+        description: The ETag of this resource or, for an action, of its parent resource.
+          If the ETag has changed, the response is 412.
+      - in: path
+        name: id
+        schema:
+          type: string
+          format: uuid
+        required: true
+      tags:
+      - healing
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: '#/components/schemas/RevertRequest'
+        required: true
+      security:
+      - token: []
+      - cookieAuth: []
+      responses:
+        '202':
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/Operation'
+          description: ''
+        default:
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+          description: A refusal, with a stable code.
   /api/v1/services/{id}/history/:
     get:
       operationId: services_history
@@ -9421,7 +9605,7 @@ paths:
     get:
       operationId: services_updates
       description: Return whether updates are installed automatically, and the outcome
-        of the last rolled-out update.
+        of the last update.
       parameters:
       - in: path
         name: id
@@ -9449,8 +9633,8 @@ paths:
           description: A refusal, with a stable code.
     post:
       operationId: services_choose_updates
-      description: Choose whether updates are installed automatically in your name,
-        or you are only notified of them.
+      description: Choose which updates are installed automatically, or that you are
+        only notified of them.
       parameters:
       - in: header
         name: Idempotency-Key
@@ -10071,6 +10255,25 @@ components:
       - notices
       - disk
       type: string
+    AcceptRequest:
+      type: object
+      description: '`kept` accepts the present value, `ignored` any value of the field,
+        and `open` takes either back.'
+      properties:
+        differences:
+          type: array
+          items:
+            type: string
+            minLength: 1
+            maxLength: 16
+          maxItems: 500
+          minItems: 1
+        state:
+          $ref: '#/components/schemas/DifferenceStateEnum'
+      required:
+      - differences
+      - state
+      additionalProperties: false
     Access:
       type: object
       description: The scope of the portal's permissions, and what will not work.
@@ -11549,6 +11752,18 @@ components:
           allOf:
           - $ref: '#/components/schemas/UpdateWindowRequest'
           nullable: true
+        level:
+          allOf:
+          - $ref: '#/components/schemas/UpdateLevelEnum'
+          description: '`rollouts`: any version that the publisher rolls out. `patch`,
+            `minor`: the newest such version of the package and of its server. When
+            left out it stays as it is; at first it is `rollouts`.'
+        watch_minutes:
+          type: integer
+          maximum: 1440
+          minimum: 1
+          description: How long a patch or minor update is watched. When left out
+            it stays as it is.
       required:
       - automatic
       additionalProperties: false
@@ -12194,6 +12409,70 @@ components:
       - plan
       - replicas
       - version
+    Difference:
+      type: object
+      description: An object that is deleted, or a field that differs from what the
+        service's release applied.
+      properties:
+        id:
+          type: string
+        kind:
+          type: string
+        name:
+          type: string
+        path:
+          type: string
+        what:
+          $ref: '#/components/schemas/DifferenceWhatEnum'
+        live:
+          type: string
+          nullable: true
+          description: As text; null where there is none, and for viewers.
+        wanted:
+          type: string
+          nullable: true
+          description: As text; null where there is none, and for viewers.
+        manager:
+          type: string
+          description: The program that wrote it, such as kubectl-edit.
+        at:
+          type: string
+          format: date-time
+          nullable: true
+          description: When that program last changed the object.
+        warning:
+          type: string
+          description: What speaks against reverting it.
+        can_revert:
+          type: boolean
+        state:
+          $ref: '#/components/schemas/DifferenceStateEnum'
+      required:
+      - at
+      - can_revert
+      - id
+      - kind
+      - live
+      - manager
+      - name
+      - path
+      - state
+      - wanted
+      - warning
+      - what
+    DifferenceStateEnum:
+      enum:
+      - open
+      - kept
+      - ignored
+      type: string
+    DifferenceWhatEnum:
+      enum:
+      - deleted
+      - changed
+      - added
+      - removed
+      type: string
     Disk:
       type: object
       description: The disk of the data folder, as seen by the responding process.
@@ -12783,6 +13062,27 @@ components:
       required:
       - preferred
       - results
+    Healing:
+      type: object
+      description: What a service needs repaired now.
+      properties:
+        differences:
+          type: array
+          items:
+            $ref: '#/components/schemas/Difference'
+        signs:
+          type: array
+          items:
+            $ref: '#/components/schemas/Sign'
+        unchecked:
+          type: array
+          items:
+            type: string
+          description: What could not be compared, and why.
+      required:
+      - differences
+      - signs
+      - unchecked
     Health:
       type: object
       description: The health verdict.
@@ -13313,10 +13613,16 @@ components:
     LastOffer:
       type: object
       description: The outcome of the latest version that a rollout offered to the
-        service.
+        service, or that its policy installed.
       properties:
         version:
           type: string
+        of_server:
+          type: boolean
+          description: Whether it is a version of the server, not of the package.
+        is_temporary:
+          type: boolean
+          description: Whether the cause of its failure lets the policy try it again.
         state:
           $ref: '#/components/schemas/LastOfferStateEnum'
         automatic:
@@ -13339,6 +13645,8 @@ components:
       required:
       - automatic
       - cause
+      - is_temporary
+      - of_server
       - operation
       - revision
       - rollback
@@ -15750,6 +16058,15 @@ components:
           minLength: 1
           maxLength: 40
       additionalProperties: false
+    PlaybookEnum:
+      enum:
+      - deleted_objects
+      - changed_fields
+      - crash_loop
+      - failed_pods
+      - lost_node
+      - finalizers
+      type: string
     Policy:
       type: object
       description: A policy of a service.
@@ -16993,6 +17310,20 @@ components:
           maxLength: 2000
       minProperties: 1
       additionalProperties: false
+    RepairRequest:
+      type: object
+      description: The playbook to run. For `lost_node`, `confirm` is the name of
+        the node, which must be off.
+      properties:
+        playbook:
+          $ref: '#/components/schemas/PlaybookEnum'
+        confirm:
+          type: string
+          default: ''
+          maxLength: 253
+      required:
+      - playbook
+      additionalProperties: false
     Replicas:
       type: object
       description: The desired replicas by component, and the generation of the desired
@@ -17421,6 +17752,21 @@ components:
             type: string
       required:
       - credentials
+    RevertRequest:
+      type: object
+      description: The ids of differences.
+      properties:
+        differences:
+          type: array
+          items:
+            type: string
+            minLength: 1
+            maxLength: 16
+          maxItems: 500
+          minItems: 1
+      required:
+      - differences
+      additionalProperties: false
     Revision:
       type: object
       description: One applied state of a service.
@@ -18527,6 +18873,25 @@ components:
       - since
       - verdict
       - version
+    Sign:
+      type: object
+      description: What a playbook has found, other than drift.
+      properties:
+        playbook:
+          $ref: '#/components/schemas/PlaybookEnum'
+        text:
+          type: string
+        repair:
+          type: string
+          description: The verb of its repair; empty when there is none.
+        node:
+          type: string
+          description: The node that must be off before the repair.
+      required:
+      - node
+      - playbook
+      - repair
+      - text
     SignInRequest:
       type: object
       description: Email and password.
@@ -19596,6 +19961,12 @@ components:
           type: string
       required:
       - version
+    UpdateLevelEnum:
+      enum:
+      - rollouts
+      - patch
+      - minor
+      type: string
     UpdateWindow:
       type: object
       description: The hours of the week in which updates may be installed.
@@ -19647,10 +20018,26 @@ components:
       properties:
         automatic:
           type: boolean
+        level:
+          nullable: true
+          oneOf:
+          - $ref: '#/components/schemas/UpdateLevelEnum'
+          - $ref: '#/components/schemas/NullEnum'
         window:
           allOf:
           - $ref: '#/components/schemas/UpdateWindow'
           nullable: true
+        watch_minutes:
+          type: integer
+        backup:
+          type: string
+          description: What the backup before a patch or minor update does; empty
+            when none is taken.
+        policy:
+          allOf:
+          - $ref: '#/components/schemas/Policy'
+          nullable: true
+          description: Of the levels `patch` and `minor`, with its last and next action.
         allowed_by:
           type: string
           nullable: true
@@ -19664,8 +20051,12 @@ components:
       required:
       - allowed_by
       - automatic
+      - backup
       - last
+      - level
+      - policy
       - problem
+      - watch_minutes
       - window
     Upload:
       type: object

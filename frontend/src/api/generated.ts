@@ -2386,6 +2386,74 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/services/{id}/healing/": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** @description Compare its objects with its release, and return what differs or needs a repair. */
+        get: operations["services_healing"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/services/{id}/healing/accept/": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** @description Set the state of these differences. No policy reverts or reports one that is kept or ignored. */
+        post: operations["services_accept_drift"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/services/{id}/healing/repair/": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** @description Return the operation that repairs what the playbook finds now. */
+        post: operations["services_repair"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/services/{id}/healing/revert/": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** @description Return the operation that reverts these differences and leaves the others. */
+        post: operations["services_revert"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/services/{id}/history/": {
         parameters: {
             query?: never;
@@ -2876,10 +2944,10 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** @description Return whether updates are installed automatically, and the outcome of the last rolled-out update. */
+        /** @description Return whether updates are installed automatically, and the outcome of the last update. */
         get: operations["services_updates"];
         put?: never;
-        /** @description Choose whether updates are installed automatically in your name, or you are only notified of them. */
+        /** @description Choose which updates are installed automatically, or that you are only notified of them. */
         post: operations["services_choose_updates"];
         delete?: never;
         options?: never;
@@ -3083,6 +3151,11 @@ export interface components {
     schemas: {
         /** @enum {string} */
         AboutEnum: "processes" | "queue" | "clusters" | "database" | "notices" | "disk";
+        /** @description `kept` accepts the present value, `ignored` any value of the field, and `open` takes either back. */
+        AcceptRequest: {
+            differences: string[];
+            state: components["schemas"]["DifferenceStateEnum"];
+        };
         /** @description The scope of the portal's permissions, and what will not work. */
         Access: {
             mode: components["schemas"]["ModeEnum"];
@@ -3658,6 +3731,10 @@ export interface components {
         ChooseUpdatesRequest: {
             automatic: boolean;
             window?: components["schemas"]["UpdateWindowRequest"] | null;
+            /** @description `rollouts`: any version that the publisher rolls out. `patch`, `minor`: the newest such version of the package and of its server. When left out it stays as it is; at first it is `rollouts`. */
+            level?: components["schemas"]["UpdateLevelEnum"];
+            /** @description How long a patch or minor update is watched. When left out it stays as it is. */
+            watch_minutes?: number;
         };
         /** @description The settings used from a kubeconfig, without secrets. */
         Chosen: {
@@ -3911,6 +3988,33 @@ export interface components {
             /** @description True from Suspend until it is resumed. */
             suspended?: boolean;
         };
+        /** @description An object that is deleted, or a field that differs from what the service's release applied. */
+        Difference: {
+            id: string;
+            kind: string;
+            name: string;
+            path: string;
+            what: components["schemas"]["DifferenceWhatEnum"];
+            /** @description As text; null where there is none, and for viewers. */
+            live: string | null;
+            /** @description As text; null where there is none, and for viewers. */
+            wanted: string | null;
+            /** @description The program that wrote it, such as kubectl-edit. */
+            manager: string;
+            /**
+             * Format: date-time
+             * @description When that program last changed the object.
+             */
+            at: string | null;
+            /** @description What speaks against reverting it. */
+            warning: string;
+            can_revert: boolean;
+            state: components["schemas"]["DifferenceStateEnum"];
+        };
+        /** @enum {string} */
+        DifferenceStateEnum: "open" | "kept" | "ignored";
+        /** @enum {string} */
+        DifferenceWhatEnum: "deleted" | "changed" | "added" | "removed";
         /** @description The disk of the data folder, as seen by the responding process. */
         Disk: {
             path: string;
@@ -4141,6 +4245,13 @@ export interface components {
             results: components["schemas"]["Gateway"][];
             preferred: string;
         };
+        /** @description What a service needs repaired now. */
+        Healing: {
+            differences: components["schemas"]["Difference"][];
+            signs: components["schemas"]["Sign"][];
+            /** @description What could not be compared, and why. */
+            unchecked: string[];
+        };
         /** @description The health verdict. */
         Health: {
             verdict: components["schemas"]["VerdictEnum"];
@@ -4346,9 +4457,13 @@ export interface components {
             memory: number;
             node: string;
         };
-        /** @description The outcome of the latest version that a rollout offered to the service. */
+        /** @description The outcome of the latest version that a rollout offered to the service, or that its policy installed. */
         LastOffer: {
             version: string;
+            /** @description Whether it is a version of the server, not of the package. */
+            of_server: boolean;
+            /** @description Whether the cause of its failure lets the policy try it again. */
+            is_temporary: boolean;
             state: components["schemas"]["LastOfferStateEnum"];
             automatic: boolean;
             cause: string;
@@ -5271,6 +5386,8 @@ export interface components {
             replicas?: number;
             component?: string;
         };
+        /** @enum {string} */
+        PlaybookEnum: "deleted_objects" | "changed_fields" | "crash_loop" | "failed_pods" | "lost_node" | "finalizers";
         /** @description A policy of a service. */
         Policy: {
             /** @description The fields of its kind, as docs/how-to/automate-a-service.md lists them. */
@@ -5788,6 +5905,12 @@ export interface components {
             name?: string;
             log_link?: string;
         };
+        /** @description The playbook to run. For `lost_node`, `confirm` is the name of the node, which must be off. */
+        RepairRequest: {
+            playbook: components["schemas"]["PlaybookEnum"];
+            /** @default  */
+            confirm?: string;
+        };
         /** @description The desired replicas by component, and the generation of the desired state. */
         Replicas: {
             /** @description Send it as If-Match with the next change. */
@@ -5976,6 +6099,10 @@ export interface components {
             credentials: {
                 [key: string]: string;
             };
+        };
+        /** @description The ids of differences. */
+        RevertRequest: {
+            differences: string[];
         };
         /** @description One applied state of a service. */
         Revision: {
@@ -6381,6 +6508,15 @@ export interface components {
             readonly kubernetes: string;
             readonly objects: components["schemas"]["Objects"];
             readonly events: components["schemas"]["ServiceEvent"][];
+        };
+        /** @description What a playbook has found, other than drift. */
+        Sign: {
+            playbook: components["schemas"]["PlaybookEnum"];
+            text: string;
+            /** @description The verb of its repair; empty when there is none. */
+            repair: string;
+            /** @description The node that must be off before the repair. */
+            node: string;
         };
         /** @description Email and password. */
         SignInRequest: {
@@ -6825,6 +6961,8 @@ export interface components {
         Update: {
             version: string;
         };
+        /** @enum {string} */
+        UpdateLevelEnum: "rollouts" | "patch" | "minor";
         /** @description The hours of the week in which updates may be installed. */
         UpdateWindow: {
             days: components["schemas"]["DaysEnum"][];
@@ -6842,7 +6980,13 @@ export interface components {
         /** @description How the service gets its updates. */
         Updates: {
             automatic: boolean;
+            level: (components["schemas"]["UpdateLevelEnum"] | components["schemas"]["NullEnum"]) | null;
             window: components["schemas"]["UpdateWindow"] | null;
+            watch_minutes: number;
+            /** @description What the backup before a patch or minor update does; empty when none is taken. */
+            backup: string;
+            /** @description Of the levels `patch` and `minor`, with its last and next action. */
+            policy: components["schemas"]["Policy"] | null;
             allowed_by: string | null;
             /** @description Why automatic updates are not installed although they are allowed. */
             problem: string;
@@ -10291,7 +10435,7 @@ export interface operations {
                 cluster?: string;
                 /** @description `next` or `previous` of a page, or the cursor in it. */
                 cursor?: string;
-                kind?: "adopt" | "autoscale" | "change" | "change_stack" | "delete_volume" | "finish" | "install" | "install_stack" | "procedure" | "publish" | "refresh" | "refresh_repository" | "register" | "remove" | "replace_credential" | "restart" | "resume" | "retry" | "rollback" | "scale" | "suspend" | "uninstall" | "uninstall_stack";
+                kind?: "adopt" | "autoscale" | "change" | "change_stack" | "delete_volume" | "finish" | "heal" | "install" | "install_stack" | "procedure" | "publish" | "refresh" | "refresh_repository" | "register" | "remove" | "replace_credential" | "restart" | "resume" | "retry" | "rollback" | "scale" | "suspend" | "uninstall" | "uninstall_stack";
                 /** @description Rows per page, 50 by default. More than 200 means 200; `limit` of the page is the value used. */
                 limit?: number;
                 /** @description An id or a name. */
@@ -10335,7 +10479,7 @@ export interface operations {
                 cluster?: string;
                 /** @description `next` or `previous` of a page, or the cursor in it. */
                 cursor?: string;
-                kind?: "adopt" | "autoscale" | "change" | "change_stack" | "delete_volume" | "finish" | "install" | "install_stack" | "procedure" | "publish" | "refresh" | "refresh_repository" | "register" | "remove" | "replace_credential" | "restart" | "resume" | "retry" | "rollback" | "scale" | "suspend" | "uninstall" | "uninstall_stack";
+                kind?: "adopt" | "autoscale" | "change" | "change_stack" | "delete_volume" | "finish" | "heal" | "install" | "install_stack" | "procedure" | "publish" | "refresh" | "refresh_repository" | "register" | "remove" | "replace_credential" | "restart" | "resume" | "retry" | "rollback" | "scale" | "suspend" | "uninstall" | "uninstall_stack";
                 /** @description Rows per page, 50 by default. More than 200 means 200; `limit` of the page is the value used. */
                 limit?: number;
                 /** @description An id or a name. */
@@ -13765,6 +13909,153 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["Gateways"];
+                };
+            };
+            /** @description A refusal, with a stable code. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    services_healing: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Healing"];
+                };
+            };
+            /** @description A refusal, with a stable code. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    services_accept_drift: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description The same key with the same body replays the first response, for 24 hours. */
+                "Idempotency-Key"?: string;
+                /** @description The ETag of this resource or, for an action, of its parent resource. If the ETag has changed, the response is 412. */
+                "If-Match"?: string;
+            };
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["AcceptRequest"];
+            };
+        };
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Healing"];
+                };
+            };
+            /** @description A refusal, with a stable code. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    services_repair: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description The same key with the same body replays the first response, for 24 hours. */
+                "Idempotency-Key"?: string;
+                /** @description The ETag of this resource or, for an action, of its parent resource. If the ETag has changed, the response is 412. */
+                "If-Match"?: string;
+            };
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["RepairRequest"];
+            };
+        };
+        responses: {
+            202: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Operation"];
+                };
+            };
+            /** @description A refusal, with a stable code. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    services_revert: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description The same key with the same body replays the first response, for 24 hours. */
+                "Idempotency-Key"?: string;
+                /** @description The ETag of this resource or, for an action, of its parent resource. If the ETag has changed, the response is 412. */
+                "If-Match"?: string;
+            };
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["RevertRequest"];
+            };
+        };
+        responses: {
+            202: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Operation"];
                 };
             };
             /** @description A refusal, with a stable code. */

@@ -172,6 +172,7 @@ SPECTACULAR_SETTINGS = {
         "RepositoryStateEnum": "catalog.api.repository_serializers.STATES",
         "ServiceStateEnum": "services.core.models.ServiceState",
         "StackStateEnum": "services.core.models.StackState",
+        "UpdateLevelEnum": "services.rollouts.api.serializers.LEVELS",
         "VersionStateEnum": "catalog.models.VersionState",
     },
 }

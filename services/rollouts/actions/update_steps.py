@@ -36,7 +36,8 @@ NO_BACKUP = "No backup is taken: the package has no backup procedure that is swi
 def next_step(policy: Policy, now: datetime) -> Decision:
     """Return what the policy does now.
 
-    A version in a staged rollout is only named in `memory["cleared"]`: the rollout begins the update in its turn.
+    A version in a staged rollout is only named in the memory, as `wanted`, and as `cleared` once nothing else is in
+    its way: the rollout begins the update in its turn.
     """
     decision = _next_step(policy, policy.service, now)
     return replace(decision, next_at=min(decision.next_at, now + IDLE), memory=decision.memory or {})
@@ -50,6 +51,12 @@ def _next_step(policy: Policy, service: Service, now: datetime) -> Decision:
         return Decision(now + IDLE, left_out or UP_TO_DATE)
     if target.needs_fetch:
         return _fetch(policy, target, now)
+    decision = _step_towards(policy, service, target, now)
+    wanted = {"wanted": str(target.row.pk)} if target.row and target.row.is_staged else {}
+    return replace(decision, memory={**wanted, **(decision.memory or {})})
+
+
+def _step_towards(policy: Policy, service: Service, target: Target, now: datetime) -> Decision:
     if waiting := _wait_for_service(policy, target, now) or _wait_for_window(policy, target, now):
         return waiting
     reason = reason_for(service, target)

@@ -52,7 +52,7 @@ def begin_for_policy(offer: Offer, rollout: Rollout, now: datetime) -> None:
     if service.state != ServiceState.PRESENT or _is_busy(service) or policy is None:
         return
     policy.service = service
-    if update_steps.next_step(policy, now).memory != {"cleared": str(rollout.version_id)}:
+    if (update_steps.next_step(policy, now).memory or {}).get("cleared") != str(rollout.version_id):
         policy_updates.wake(pk=service.pk)
         return
     target = Target(rollout.version.version, row=rollout.version)

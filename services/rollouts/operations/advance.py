@@ -139,17 +139,22 @@ def _begin_upgrades(rollout: Rollout, now: datetime) -> int:
     """Begin as many automatic upgrades as the failure limit allows, and return how many the stage still waits for.
 
     Only healthy services are upgraded automatically. A service whose update window is closed delays only the last
-    stage. One with an update policy takes part once that has cleared the version; one that is paused does not.
+    stage. One with an update policy takes part once that has cleared the version, and is awaited while the policy
+    decides or backs up; one that is paused does not take part.
     """
-    cleared = selectors.update_policies().filter(memory__cleared=str(rollout.version_id), stopped_at=None)
+    policies, version = selectors.update_policies().filter(stopped_at=None), str(rollout.version_id)
+    takes_part = Q(service__in=policies.filter(memory__cleared=version).values("service"))
+    takes_part |= Q(service__update_choice__isnull=False)
+    is_coming = Q(next_at__lte=now) | Q(pending__isnull=False)
+    coming = policies.filter(is_coming | Q(memory__wanted=version) if rollout.is_last_stage else is_coming)
     rows = rollout.offers.filter(
-        Q(service__update_choice__isnull=False) | Q(service__in=cleared.values("service")),
         ~Exists(pauses(OuterRef("service__organization"), OuterRef("service__cluster"))),
         state=OfferState.OFFERED,
         service__in=selectors.audience(rollout.version),
         service__verdict=Verdict.HEALTHY,
     )
-    waiting = list(rows.select_related("service__update_choice").defer(*LARGE))
+    later = rows.filter(service__in=coming.values("service")).exclude(takes_part).count()
+    waiting = list(rows.filter(takes_part).select_related("service__update_choice").defer(*LARGE))
     ready = [
         offer for offer in waiting if _has_policy(offer) or windows.is_open(offer.service.update_choice.window, now)
     ]
@@ -164,7 +169,7 @@ def _begin_upgrades(rollout: Rollout, now: datetime) -> int:
             upgrades.begin(offer, rollout)
         begun += offer.state == OfferState.UPGRADING
     awaited = waiting if rollout.is_last_stage else ready
-    return sum(offer.state == OfferState.OFFERED for offer in awaited)
+    return later + sum(offer.state == OfferState.OFFERED for offer in awaited)
 
 
 def _has_policy(offer: Offer) -> bool:

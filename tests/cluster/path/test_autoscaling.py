@@ -56,7 +56,7 @@ def test_load_scales_out_and_in_and_no_handover_removes_a_pod(
         return kubectl("-n", name, "get", what, "-o", f"jsonpath={path}")
 
     def policies() -> list[dict[str, str]]:
-        return list(aw.json("policies", "list", name)["policies"])
+        return [one for one in aw.json("policies", "list", name)["policies"] if one["kind"] != "healing"]
 
     def hand_over() -> None:
         aw.run("policies", "autoscale", name, *POLICY)

@@ -278,6 +278,18 @@ def test_a_rollout_begins_the_updates_of_policies_within_its_failure_limit(world
     assert rollout.state == "done"
 
 
+def test_the_last_stage_of_a_rollout_waits_for_the_window_of_a_policy(world, shop):
+    day = windows.DAYS[(world.now.weekday() + 2) % 7]
+    window = {"days": [day], "from": "02:00", "to": "05:00", "time_zone": "UTC"}
+    world.choose(shop, window=window)
+    rollout = steering.start(world.publish("1.0.1"), world.owner, [100], timedelta(minutes=5), 2)
+    assert world.run(minutes=10) == []
+    world.now = windows.next_opening(window, world.now)
+    assert world.run(minutes=10) == [to("1.0.1")]
+    rollout.refresh_from_db()
+    assert (rollout.state, selectors.tally(rollout).states["works"]) == ("done", 1)
+
+
 def test_a_pause_holds_for_versions_that_are_rolled_out(world):
     choose_updates(world.service(), world.owner, automatic=True, window=None)
     policies.set_paused(world.organization, world.cluster, world.owner, True)

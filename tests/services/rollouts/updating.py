@@ -15,6 +15,7 @@ from catalog.publishing import releases
 from catalog.repositories import fetching
 from services.core.models import Revision, Service
 from services.policies.models import Policy
+from services.policies.selectors import due
 from services.rollouts import selectors
 from services.rollouts.actions.update_choices import choose_updates
 from services.rollouts.operations import advance, watch_updates
@@ -79,8 +80,9 @@ class Updating(World):
             fetching.fetch(self.package, operation.input["version"])
         if operation.kind in ("change", "rollback", "scale"):
             service = Service.objects.get(pk=str(operation.subject_id))
+            number = service.revisions.latest("number").number + 1
             Revision.objects.create(
-                service=service, number=service.revisions.count() + 1, operation=operation, version=service.version,
+                service=service, number=number, operation=operation, version=service.version,
                 values=service.values, status="current" if works else "failed",
             )  # fmt: skip
             if works:
@@ -88,7 +90,7 @@ class Updating(World):
 
     def next_evaluation(self) -> Any:
         """Return the next time at which something can be due."""
-        is_busy = watch_updates.unfinished() or advance.unfinished()
+        is_busy = watch_updates.unfinished() or advance.unfinished() or due(self.now).exists()
         return self.now + timedelta(minutes=1) if is_busy else super().next_evaluation()
 
     def health(self, service: Service, verdict: str, code: str = "") -> None:
