@@ -44,13 +44,13 @@ def shown(service: Service, found: Examination, *, with_values: bool) -> dict[st
     def value(one: Difference, raw: Any) -> str | None:
         if raw is None or not with_values:
             return None
-        if one.ref.kind == "Secret" or redact.is_secret_name(fields.text(one.path)):
+        if one.kind == "Secret" or redact.is_secret_name(fields.text(one.path)):
             return redact.MASK
         return redact.text(raw if isinstance(raw, str) else json.dumps(raw, ensure_ascii=False), secrets, VALUE_LENGTH)
 
     differences = [
         {
-            "id": one.id, "kind": one.ref.kind, "name": one.ref.name, "what": one.what,
+            "id": one.id, "kind": one.kind, "name": one.name, "what": one.what,
             "path": redact.text(fields.text(one.path), secrets), "live": value(one, one.live),
             "wanted": value(one, one.wanted), "manager": one.manager, "at": one.at or None, "warning": one.warning,
             "can_revert": one.can_revert, "state": found.states[one.id],

@@ -79,7 +79,7 @@ def _package_versions(service: Service) -> list[str]:
     rows = Version.objects.filter(package=service.package_id, state=VersionState.LISTED)
     rows = rows.exclude(metadata__contains={"deprecated": True})
     followed = rows.filter(release_channels=service.channel_id) if service.channel_id else rows
-    offered = followed.filter(is_staged=False) | rows.filter(pk=service.staged_id)
+    offered = followed.filter(is_staged=False) | rows.filter(pk__in=[service.staged_id])
     return list(offered.values_list("version", flat=True))
 
 

@@ -11,7 +11,7 @@ from functools import partial
 from anywhere.clusters.gateways import Gateways
 from anywhere.helm.gateway import DEPLOYED
 from anywhere.kubernetes.errors import GatewayError
-from anywhere.kubernetes.gateway import KubernetesGateway, Object, Ref
+from anywhere.kubernetes.gateway import MANAGER, KubernetesGateway, Object, Ref
 from anywhere.kubernetes.objects import kind_of, mapping_at, mappings_at, name_of, number_at, value_at
 from anywhere.lib import redact
 from anywhere.lib.log_context import ContextPool
@@ -83,7 +83,7 @@ def _compare(kubernetes: KubernetesGateway, service: Service, sent: Object) -> C
         live = kubernetes.find(Ref.of(sent))
         if live is None:
             warning = drift.EMPTY if _would_be_empty(kubernetes, sent) else ""
-            return Compared(sent, differences=[Difference(Ref.of(sent), "deleted", warning=warning)])
+            return Compared(sent, differences=[Difference(kind_of(sent), name_of(sent), "deleted", warning=warning)])
         is_leaving = value_at(live, "metadata", "deletionTimestamp")
         if is_leaving or kind_of(sent) == "PersistentVolumeClaim" or ownership.other_release(live, service):
             return Compared(sent, live)
@@ -95,7 +95,7 @@ def _compare(kubernetes: KubernetesGateway, service: Service, sent: Object) -> C
         return Compared(sent, problem=f"{kind_of(sent)} {name_of(sent)} is not checked: {why}")
     if live["metadata"].get("resourceVersion") != wanted["metadata"].get("resourceVersion"):
         live = kubernetes.find(Ref.of(sent)) or live  # it was written between the two requests
-    return Compared(sent, live, wanted, drift.differences(live, wanted))
+    return Compared(sent, live, wanted, drift.differences(live, wanted, MANAGER))
 
 
 def _as_stored(obj: Object) -> Object:

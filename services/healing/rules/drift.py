@@ -12,8 +12,7 @@ from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, field
 from typing import Any, Literal
 
-from anywhere.kubernetes.gateway import MANAGER, Object, Ref
-from anywhere.kubernetes.objects import Raw, mappings_at
+from anywhere.kubernetes.objects import Raw, kind_of, mappings_at, name_of
 from services.healing.rules import fields
 from services.healing.rules.fields import Fields, Path
 
@@ -31,7 +30,8 @@ EMPTY = "Its volume is gone too: it would come back empty."
 class Difference:
     """One object that is deleted, or one field of it. `manager` and `at` are empty where the cluster has no record."""
 
-    ref: Ref
+    kind: str
+    name: str
     what: Literal["deleted", "changed", "added", "removed"]
     path: Path = ()
     live: Any = field(default=None, repr=False)
@@ -43,7 +43,7 @@ class Difference:
     @property
     def id(self) -> str:
         """Return an id that stays the same whatever happens to the field."""
-        place = self.ref.kind, self.ref.namespace, self.ref.name, fields.text(self.path)
+        place = self.kind, self.name, fields.text(self.path)
         return hashlib.blake2b(repr(place).encode(), digest_size=4).hexdigest()
 
     @property
@@ -59,28 +59,28 @@ class Difference:
     @property
     def text(self) -> str:
         """Return, for example, "spec.replicas of Deployment web was changed by kubectl."; it holds no value."""
-        subject = f"{self.ref.kind} {self.ref.name}"
+        subject = f"{self.kind} {self.name}"
         where = f"{fields.text(self.path)} of {subject}" if self.path else subject
         return f"{where} was {self.what}{f' by {self.manager}' if self.manager else ''}."
 
 
-def differences(live: Raw, wanted: Raw) -> list[Difference]:
-    """Return the fields that others have changed, removed or added."""
-    ref, applied = Ref.of(live), _helms(wanted).get("fieldsV1") or {}
+def differences(live: Raw, wanted: Raw, portal: str) -> list[Difference]:
+    """Return the fields that others have changed, removed or added; `portal` begins our own managers' names."""
+    kind, name, applied = kind_of(live), name_of(live), _helms(wanted).get("fieldsV1") or {}
     entries = [one for one in _entries(live) if one.get("manager") != HELM]
     found: dict[Path, Difference] = {}
     for path, one, other in _changed(live, wanted, applied, ()):
         owner = next((entry for entry in entries if one is not None and fields.has(entry["fieldsV1"], path)), {})
         manager, is_size = owner.get("manager", ""), path == REPLICAS
-        if manager.startswith(MANAGER) or path[-1] == "f:caBundle" or (is_size and manager in AUTOSCALERS):
+        if manager.startswith(portal) or path[-1] == "f:caBundle" or (is_size and manager in AUTOSCALERS):
             continue
-        warning = SCALED_UP if is_size and ref.kind == "StatefulSet" and (one or 0) > other else ""
+        warning = SCALED_UP if is_size and kind == "StatefulSet" and (one or 0) > other else ""
         what: Any = "removed" if one is None else "changed"
-        found[path] = Difference(ref, what, path, one, other, manager, owner.get("time") or "", warning)
+        found[path] = Difference(kind, name, what, path, one, other, manager, owner.get("time") or "", warning)
     for entry in entries:
         if _BY_HAND.fullmatch(manager := entry.get("manager", "")) and not entry.get("subresource"):
             for path, one in _added(live, entry["fieldsV1"], applied, ()):
-                found[path] = Difference(ref, "added", path, one, None, manager, entry.get("time") or "")
+                found[path] = Difference(kind, name, "added", path, one, None, manager, entry.get("time") or "")
     return list(found.values())
 
 
@@ -119,7 +119,7 @@ def _added(live: Any, owned: Fields, applied: Fields, path: Path) -> Iterator[tu
             yield (*path, step), value
 
 
-def reverted(live: Object, wanted: Raw, chosen: Sequence[Difference]) -> Object:
+def reverted(live: dict[str, Any], wanted: Raw, chosen: Sequence[Difference]) -> dict[str, Any]:
     """Return the live object without these differences."""
     for one in chosen:
         live = fields.copied(live, None if one.what == "added" else wanted, one.path)

@@ -43,7 +43,7 @@ def test_it_reverts_only_what_a_person_changed_and_nobody_kept(shop):
     shop.edit_container(image="web:2")
     shop.edit(CONFIG, {"data": {"mode": "slow"}}, "some-operator")
     shop.edit(SECRET, {"data": {"other": "eA=="}})
-    kept = [one for one in live.read(shop.service).differences if one.ref.kind == "Secret"]
+    kept = [one for one in live.read(shop.service).differences if one.kind == "Secret"]
     actions.set_state(shop.service, shop.service.organization.memberships.get().user, kept, "kept")
     set_modes(shop, changed_fields="act")
     assert shop.after() == ["Revert 1 change"]

@@ -35,7 +35,17 @@ test('alerts need a channel, no mute, and monitoring for their rules', () => {
 })
 
 test('automatic updates that cannot run are not called on', () => {
-  const updates: Updates = { automatic: true, level: 'rollouts', window: null, watch_minutes: 15, backup: '', policy: null, allowed_by: null, problem: '', last: null }
+  const updates: Updates = {
+    automatic: true,
+    level: 'rollouts',
+    window: null,
+    watch_minutes: 15,
+    backup: '',
+    policy: null,
+    allowed_by: null,
+    problem: '',
+    last: null,
+  }
   const cases = [updates, { ...updates, problem: 'Nobody allows it.' }, { ...updates, automatic: false }]
   expect(cases.map((each) => updatesSafeguard(each, undefined).verdict)).toEqual(['healthy', 'degraded', 'suspended'])
 })

@@ -1,7 +1,7 @@
 /** The four parts of the protection line: each as a word, one sentence, and what fixes it. */
 import type { AlertRules, Protection, Updates, VerdictName } from '../../../api/types'
 import { scheduleText } from '../backups/rules/schedule'
-import { protectionTexts as texts, serviceTexts } from './texts'
+import { serviceTexts, protectionTexts as texts } from './texts'
 import { windowText } from './updates'
 
 export type Fix = 'enable-backups' | 'back-up' | 'scale' | 'add-channel' | 'unmute' | 'monitoring' | 'updates'
@@ -50,7 +50,10 @@ export function alertsSafeguard(channels: number, isMuted: boolean, rules: Alert
 }
 
 /** `available` is the version that the service could be upgraded to. */
-export function updatesSafeguard({ automatic, level, window, problem }: Updates, available: string | undefined): Safeguard {
+export function updatesSafeguard(
+  { automatic, level, window, problem }: Updates,
+  available: string | undefined,
+): Safeguard {
   if (!automatic) return { verdict: 'suspended', word: 'Manual', text: texts.manualUpdates(available), fix: 'updates' }
   if (problem) return { verdict: 'degraded', word: 'Stopped', text: problem, fix: 'updates' }
   const text = texts.automaticUpdates(serviceTexts.updateLevels[level ?? 'rollouts'], window ? windowText(window) : '')

@@ -49,7 +49,10 @@ export function lastUpdateText(last: NonNullable<Updates['last']>): { verdict: V
     return { verdict: 'progressing', text: `${version} was installed${by} and is being observed.` }
   if (last.state === 'failed') {
     const back = last.rollback ? ' The portal rolled back to the previous version.' : ''
-    return { verdict: 'failed', text: `${version} failed here: ${last.cause}.${back}${last.is_temporary ? ' It is tried again later.' : ''}` }
+    return {
+      verdict: 'failed',
+      text: `${version} failed here: ${last.cause}.${back}${last.is_temporary ? ' It is tried again later.' : ''}`,
+    }
   }
   return { verdict: 'healthy', text: `${version} was installed${by} and is healthy.` }
 }
