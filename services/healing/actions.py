@@ -15,13 +15,13 @@ from services.core.actions.service_requests import lock_present, request_rollbac
 from services.core.models import Service
 from services.healing import errors, selectors
 from services.healing.models import Exemption
-from services.healing.rules.drift import Difference
+from services.healing.rules.drift import Deviation
 from services.healing.rules.playbooks import Sign
 from services.policies.models import Policy
 
 
 @transaction.atomic
-def request_revert(service: Service, user: User | None, differences: Sequence[Difference]) -> Operation:
+def request_revert(service: Service, user: User | None, differences: Sequence[Deviation]) -> Operation:
     """Return the operation that reverts these differences; raise NothingToRepair when one cannot be."""
     if refused := next((one for one in differences if not one.can_revert), None):
         raise errors.NothingToRepair(f"{refused.text} {refused.warning}")
@@ -48,7 +48,7 @@ def request_repair(service: Service, user: User | None, signs: Sequence[Sign], c
 
 
 @transaction.atomic
-def set_state(service: Service, user: User, differences: Sequence[Difference], state: str) -> None:
+def set_state(service: Service, user: User, differences: Sequence[Deviation], state: str) -> None:
     """Make differences `kept` with their present value, `ignored` with any, or `open` again."""
     row = lock_present(service)
     Exemption.objects.filter(service=row, difference__in=[one.id for one in differences]).delete()

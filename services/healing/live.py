@@ -16,7 +16,7 @@ from services.core.models import Service, ServiceState
 from services.healing import errors
 from services.healing.operations.examine import Examination, examine
 from services.healing.rules import fields
-from services.healing.rules.drift import Difference
+from services.healing.rules.drift import Deviation
 
 VALUE_LENGTH = 400
 
@@ -29,7 +29,7 @@ def read(service: Service) -> Examination:
         return examine(gateways, service, timezone.now())
 
 
-def chosen(found: Examination, ids: Sequence[str]) -> list[Difference]:
+def chosen(found: Examination, ids: Sequence[str]) -> list[Deviation]:
     """Return the differences of these ids; raise NothingToRepair when one is not there."""
     known = {one.id: one for one in found.differences}
     if unknown := next((id_ for id_ in ids if id_ not in known), ""):
@@ -41,7 +41,7 @@ def shown(service: Service, found: Examination, *, with_values: bool) -> dict[st
     """Return an examination for the API. A value typed by hand may be any password, so viewers get none."""
     secrets = service.secret_texts
 
-    def value(one: Difference, raw: Any) -> str | None:
+    def value(one: Deviation, raw: Any) -> str | None:
         if raw is None or not with_values:
             return None
         if one.kind == "Secret" or redact.is_secret_name(fields.text(one.path)):

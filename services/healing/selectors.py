@@ -12,7 +12,7 @@ from django.utils.crypto import salted_hmac
 from services.core.models import Service, ServiceState, Verdict
 from services.healing.models import Exemption
 from services.healing.rules import playbooks
-from services.healing.rules.drift import Difference
+from services.healing.rules.drift import Deviation
 from services.policies.models import Action
 
 KIND = "healing"
@@ -20,12 +20,12 @@ SICK = (Verdict.DEGRADED, Verdict.FAILED)
 TOGETHER = timedelta(minutes=15)
 
 
-def fingerprint(difference: Difference) -> str:
+def fingerprint(difference: Deviation) -> str:
     """Return a digest of the live value; it is keyed, since the value may be a password."""
     return salted_hmac("healing", json.dumps(difference.live, sort_keys=True), algorithm="sha256").hexdigest()
 
 
-def states(service: Service, differences: Sequence[Difference]) -> dict[str, str]:
+def states(service: Service, differences: Sequence[Deviation]) -> dict[str, str]:
     """Return `open`, `kept` or `ignored` for the id of each difference."""
     rows = Exemption.objects.filter(service=service).values_list("difference", "fingerprint")
     known = dict(rows) if differences else {}

@@ -51,7 +51,7 @@ def next_target(service: Service, level: str) -> tuple[Target | None, str]:
             continue
         untried = levels.candidates(level, present, offered, _tried(service, path))
         if newest[0] not in untried:
-            reasons.append((Target(newest[0], path), "It failed here or was taken back, so it is not tried again."))
+            reasons.append((Target(newest[0], path), "It failed here or was taken back, so it is not retried."))
         for version in untried:
             target = Target(version, path, None if path else service.package.versions.filter(version=version).first())
             if target.needs_fetch or not (obstacle := _obstacle(service, level, target)):

@@ -22,7 +22,7 @@ from services.core.operations.live_objects import read_live_objects
 from services.core.operations.volume_expansion import HELM_FIELD_MANAGER
 from services.healing import selectors
 from services.healing.rules import drift, playbooks
-from services.healing.rules.drift import Difference
+from services.healing.rules.drift import Deviation
 from services.healing.rules.playbooks import Sign
 
 ENDING = ("Job", "Pod")  # they may end and be deleted
@@ -38,7 +38,7 @@ class Compared:
     sent: Object = field(repr=False)
     live: Object | None = field(default=None, repr=False)
     wanted: Object = field(default_factory=dict, repr=False)
-    differences: Sequence[Difference] = ()
+    differences: Sequence[Deviation] = ()
     problem: str = ""
 
 
@@ -46,7 +46,7 @@ class Compared:
 class Examination:
     """What was found. `states` has the state of each difference, `unchecked` what could not be compared."""
 
-    differences: list[Difference]
+    differences: list[Deviation]
     states: dict[str, str]
     signs: list[Sign]
     unchecked: list[str]
@@ -83,7 +83,7 @@ def _compare(kubernetes: KubernetesGateway, service: Service, sent: Object) -> C
         live = kubernetes.find(Ref.of(sent))
         if live is None:
             warning = drift.EMPTY if _would_be_empty(kubernetes, sent) else ""
-            return Compared(sent, differences=[Difference(kind_of(sent), name_of(sent), "deleted", warning=warning)])
+            return Compared(sent, differences=[Deviation(kind_of(sent), name_of(sent), "deleted", warning=warning)])
         is_leaving = value_at(live, "metadata", "deletionTimestamp")
         if is_leaving or kind_of(sent) == "PersistentVolumeClaim" or ownership.other_release(live, service):
             return Compared(sent, live)

@@ -18,7 +18,7 @@ from services.core.operations.settle import settle
 from services.core.operations.volume_expansion import HELM_FIELD_MANAGER
 from services.healing.operations.examine import Compared, compare
 from services.healing.rules import drift
-from services.healing.rules.drift import Difference
+from services.healing.rules.drift import Deviation
 
 STEPS = (("repair", "Repair"), ("settle", "Wait for readiness"))
 ATTEMPTS = 5
@@ -68,7 +68,7 @@ def _revert(run: Run, gateways: Gateways, service: Service, one: Compared, ids: 
     return True
 
 
-def _replace(gateways: Gateways, live: Object, wanted: Object, chosen: Sequence[Difference]) -> None:
+def _replace(gateways: Gateways, live: Object, wanted: Object, chosen: Sequence[Deviation]) -> None:
     """Write all fields at once: one rollout, and no state between that the cluster would refuse."""
     stored = gateways.kubernetes.replace(drift.reverted(live, wanted, chosen))
     owners = drift.owners_after_revert(stored, wanted, chosen)

@@ -27,7 +27,7 @@ EMPTY = "Its volume is gone too: it would come back empty."
 
 
 @dataclass(frozen=True)
-class Difference:
+class Deviation:
     """One object that is deleted, or one field of it. `manager` and `at` are empty where the cluster has no record."""
 
     kind: str
@@ -64,11 +64,11 @@ class Difference:
         return f"{where} was {self.what}{f' by {self.manager}' if self.manager else ''}."
 
 
-def differences(live: Raw, wanted: Raw, portal: str) -> list[Difference]:
+def differences(live: Raw, wanted: Raw, portal: str) -> list[Deviation]:
     """Return the fields that others have changed, removed or added; `portal` begins our own managers' names."""
     kind, name, applied = kind_of(live), name_of(live), _helms(wanted).get("fieldsV1") or {}
     entries = [one for one in _entries(live) if one.get("manager") != HELM]
-    found: dict[Path, Difference] = {}
+    found: dict[Path, Deviation] = {}
     for path, one, other in _changed(live, wanted, applied, ()):
         owner = next((entry for entry in entries if one is not None and fields.has(entry["fieldsV1"], path)), {})
         manager, is_size = owner.get("manager", ""), path == REPLICAS
@@ -76,11 +76,11 @@ def differences(live: Raw, wanted: Raw, portal: str) -> list[Difference]:
             continue
         warning = SCALED_UP if is_size and kind == "StatefulSet" and (one or 0) > other else ""
         what: Any = "removed" if one is None else "changed"
-        found[path] = Difference(kind, name, what, path, one, other, manager, owner.get("time") or "", warning)
+        found[path] = Deviation(kind, name, what, path, one, other, manager, owner.get("time") or "", warning)
     for entry in entries:
         if _BY_HAND.fullmatch(manager := entry.get("manager", "")) and not entry.get("subresource"):
             for path, one in _added(live, entry["fieldsV1"], applied, ()):
-                found[path] = Difference(kind, name, "added", path, one, None, manager, entry.get("time") or "")
+                found[path] = Deviation(kind, name, "added", path, one, None, manager, entry.get("time") or "")
     return list(found.values())
 
 
@@ -119,14 +119,14 @@ def _added(live: Any, owned: Fields, applied: Fields, path: Path) -> Iterator[tu
             yield (*path, step), value
 
 
-def reverted(live: dict[str, Any], wanted: Raw, chosen: Sequence[Difference]) -> dict[str, Any]:
+def reverted(live: dict[str, Any], wanted: Raw, chosen: Sequence[Deviation]) -> dict[str, Any]:
     """Return the live object without these differences."""
     for one in chosen:
         live = fields.copied(live, None if one.what == "added" else wanted, one.path)
     return live
 
 
-def owners_after_revert(obj: Raw, wanted: Raw, chosen: Sequence[Difference]) -> list[Raw]:
+def owners_after_revert(obj: Raw, wanted: Raw, chosen: Sequence[Deviation]) -> list[Raw]:
     """Return `managedFields` in which Helm alone owns the reverted fields, so that a later chart can remove them."""
     kept = [_helms(wanted)]
     for entry in _entries(obj):

@@ -102,7 +102,7 @@ def _wait_for_service(policy: Policy, target: Target, now: datetime) -> Decision
         return Decision(chosen + HOLD, YIELDING)
     attempts = service.updates.filter(path=target.path, version=target.version, ended_at__gt=policy.saved_at)
     if (ended := attempts.order_by("-ended_at").values_list("ended_at", flat=True).first()) and now < ended + RETRY:
-        return Decision(ended + RETRY, f"The {target} is tried again later.")
+        return Decision(ended + RETRY, f"The {target} is retried later.")
     return None if service.verdict == Verdict.HEALTHY else Decision(now + SOON, UNHEALTHY)
 
 

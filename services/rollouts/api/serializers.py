@@ -159,7 +159,7 @@ class LastOfferOut(Out):
 
     version = serializers.CharField()
     of_server = serializers.BooleanField(help_text="Whether it is a version of the server, not of the package.")
-    is_temporary = serializers.BooleanField(help_text="Whether the cause of its failure lets the policy try it again.")
+    is_temporary = serializers.BooleanField(help_text="Whether the cause of its failure lets the policy retry it.")
     state = serializers.ChoiceField(choices=OfferState.choices)
     automatic = serializers.BooleanField()
     cause = serializers.CharField(allow_blank=True)

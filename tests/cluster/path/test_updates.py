@@ -1,4 +1,4 @@
-"""A chart from a repository gets its patch without a person, and a bad one is rolled back and not tried again."""
+"""A chart from a repository gets its patch without a person, and a bad one is rolled back and not retried."""
 
 from __future__ import annotations
 
@@ -69,7 +69,7 @@ def test_a_patch_is_installed_and_one_that_turns_unhealthy_is_rolled_back(
         publish("1.0.2", CRASHES_LATER)
         aw.run("repositories", "refresh", source)
         assert aw.wait_for(lambda: has_ended("1.0.2"), 200, "the second update has ended")["state"] == "failed"
-        aw.wait_for(lambda: "not tried again" in updates()["policy"]["note"], 60, "the policy has looked again")
+        aw.wait_for(lambda: "not retried" in updates()["policy"]["note"], 60, "the policy has looked again")
         aw.wait_for(lambda: running() == "1.0.1" and aw.health(name)["verdict"] == "healthy", what="it works again")
 
     done = [(one["summary"], one["outcome"]) for one in aw.json("policies", "history", name)]

@@ -51,7 +51,7 @@ export function lastUpdateText(last: NonNullable<Updates['last']>): { verdict: V
     const back = last.rollback ? ' The portal rolled back to the previous version.' : ''
     return {
       verdict: 'failed',
-      text: `${version} failed here: ${last.cause}.${back}${last.is_temporary ? ' It is tried again later.' : ''}`,
+      text: `${version} failed here: ${last.cause}.${back}${last.is_temporary ? ' It is retried later.' : ''}`,
     }
   }
   return { verdict: 'healthy', text: `${version} was installed${by} and is healthy.` }
