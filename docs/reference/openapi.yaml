@@ -13622,7 +13622,7 @@ components:
           description: Whether it is a version of the server, not of the package.
         is_temporary:
           type: boolean
-          description: Whether the cause of its failure lets the policy try it again.
+          description: Whether the cause of its failure lets the policy retry it.
         state:
           $ref: '#/components/schemas/LastOfferStateEnum'
         automatic:

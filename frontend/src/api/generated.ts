@@ -4462,7 +4462,7 @@ export interface components {
             version: string;
             /** @description Whether it is a version of the server, not of the package. */
             of_server: boolean;
-            /** @description Whether the cause of its failure lets the policy try it again. */
+            /** @description Whether the cause of its failure lets the policy retry it. */
             is_temporary: boolean;
             state: components["schemas"]["LastOfferStateEnum"];
             automatic: boolean;

@@ -81,7 +81,7 @@ class DiskGrowth(PolicyKind):
             return Decision(_next_measurement(situation, SELDOM), SHARED)
         percents = [100 * used / size for used, size in fills.values() if size]
         if not percents:
-            return Decision(_next_measurement(situation, SELDOM), "There is no measurement, so the size stays.")
+            return Decision(_next_measurement(situation, SELDOM), signals.NO_DATA)
         full = f"{math.floor(max(percents))} % full."
         later = _next_measurement(situation, OFTEN if max(percents) >= spec["percent"] - NEAR else SELDOM)
         return _grow(situation, claims, full, later) if max(percents) >= spec["percent"] else Decision(later, full)
@@ -112,7 +112,7 @@ def _next_measurement(situation: Situation, interval: int) -> datetime:
 
 def _grow(situation: Situation, claims: list[Claim], full: str, later: datetime) -> Decision:
     policy, service, now, path = situation.policy, situation.service, situation.now, situation.policy.spec["path"]
-    size = min(quantities.number(claim["size"] or None) for claim in claims)
+    size = max(quantities.number(claim["size"] or None) for claim in claims)  # a removed node's claim stays smaller
     desired = quantities.number(find(merged_values(service), path))
     limit, grown_at = quantities.number(policy.spec["limit"]), policy.memory.get("grown_at")
     goal = min(math.ceil(size * GROWTH / GIB) * GIB, int(limit))

@@ -21,6 +21,7 @@ from anywhere.lib.api.serializers import In
 from anywhere.operations.models import Operation
 from services.core.actions.service_requests import start_operation
 from services.core.models import Service, Verdict
+from services.core.operations.external_scaling import AUTOSCALER_KINDS
 from services.metrics.selectors.monitoring import endpoint_of
 from services.policies import errors, selectors
 from services.policies.actions.overrides import request_override
@@ -34,7 +35,6 @@ CHECK_EVERY = timedelta(minutes=15)  # an autoscaler that works
 UP_AFTER, UP_AFTER_WITH_DATA = 60.0, 300.0
 IN_CLUSTER = "An autoscaler in the cluster scales it."
 OWN_AUTOSCALER = "The service's values switch on an autoscaler of its chart. Use that one, or switch it off."
-NO_DATA = "There is no measurement, so the size stays."
 
 
 class LoadIn(In):
@@ -140,7 +140,7 @@ class Load(PolicyKind):
 
 def _has_own_autoscaler(service: Service) -> bool:
     others = (service.objects_seen or {}).get("others") or []
-    return any(one["kind"] in ("HorizontalPodAutoscaler", "ScaledObject") for one in others)
+    return any(one["kind"] in AUTOSCALER_KINDS for one in others)
 
 
 def _autoscalers(situation: Situation) -> list[Object]:
@@ -183,12 +183,12 @@ def _measure_and_scale(situation: Situation, component: Component) -> Decision:
         return Decision(later, "Waiting until the service is healthy.", memory={})
     each = signals.load_of_each(situation, component, spec["metric"], replicas) if replicas else None
     if each is None:
-        return Decision(later, NO_DATA, memory={})
+        return Decision(later, signals.NO_DATA, memory={})
     least = max(spec["minimum"], replicas if component.get("in") == "refused" else 0)
     sizes = [n for n in range(least, spec["maximum"] + 1) if n in (component.get("allowed") or [n])] or [replicas]
-    limits = load.Bounds(sizes, UP_AFTER_WITH_DATA if has_data else UP_AFTER, 60 * spec["down_after_minutes"], has_data)
+    bounds = load.Bounds(sizes, UP_AFTER_WITH_DATA if has_data else UP_AFTER, 60 * spec["down_after_minutes"], has_data)
     trend = load.Trend(**policy.memory["trend"]) if "trend" in policy.memory else None
-    goal, trend = load.advance(limits, trend, replicas, each * replicas / spec["target"], now.timestamp())
+    goal, trend = load.advance(bounds, trend, replicas, each * replicas / spec["target"], now.timestamp())
     note = f"Each of {replicas} has {signals.amount(service, spec['metric'], each)}."
     if goal == replicas:
         return Decision(later, note, memory={"trend": asdict(trend)} if trend else {})

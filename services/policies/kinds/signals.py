@@ -19,6 +19,7 @@ from services.policies.kinds import components
 from services.policies.kinds.components import Component
 from services.policies.registry import Situation
 
+NO_DATA = "There is no measurement, so the size stays."
 RESOURCES = {"cpu": "CPU", "memory": "Memory"}
 ADDITIVE_UNITS = ("count", "perSecond", "bytesPerSecond")  # the sum of such series is a load that replicas share
 MAX_BYTES = 32 * 1024 * 1024

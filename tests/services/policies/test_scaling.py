@@ -124,6 +124,14 @@ def test_a_disk_grows_by_a_quarter_once_in_six_hours_up_to_its_limit(world, shop
     assert world.run(minutes=10) == [] and Policy.objects.get().note.endswith(disk.AT_LIMIT)
 
 
+def test_the_smaller_claim_of_a_removed_node_does_not_hold_growth_up(world, cluster):
+    objects = seen("shop", size="10Gi")
+    objects["claims"].append({"name": "data-shop-1", "size": "8Gi", "storage_class": "standard"})
+    world.add(world.service("shop", objects_seen=objects, values={"size": "10Gi"}), "disk", limit="100Gi")
+    cluster.fills = {("default", "data-shop-0"): (9 * GIB, 10 * GIB)}
+    assert world.run(minutes=1) == ["Change size to 13Gi automatically"]
+
+
 def test_a_volume_on_the_disk_of_its_node_does_not_grow(world, shop, cluster):
     world.add(shop, "disk", limit="100Gi")
     fill(cluster, 0.95, 8, file_system=200)

@@ -26,7 +26,7 @@ export function ActionsCard({ automation }: { automation: Automation }): ReactEl
       {actions.length === 0 ? (
         <p className="pad dim">{automationTexts.noActions}</p>
       ) : (
-        <ol className="time">
+        <ol className="time pad">
           {actions.map((action) => {
             const { verdict, word } = outcomeOf(action)
             return (

@@ -102,13 +102,14 @@ export function PolicyCard({ form, automation }: { form: PolicyForm; automation:
           </p>
         )}
         {policies.map((policy) => (
-          <Row
-            key={policy.id}
-            policy={policy}
-            isPaused={automation.pause !== null}
-            isPermanent={form.isPermanent}
-            onChange={options && (() => setEditing({ policy }))}
-          />
+          <div key={policy.id}>
+            <Row
+              policy={policy}
+              isPaused={automation.pause !== null}
+              isPermanent={form.isPermanent}
+              onChange={options && (() => setEditing({ policy }))}
+            />
+          </div>
         ))}
       </div>
       {editing && options && (

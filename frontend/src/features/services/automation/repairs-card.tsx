@@ -132,7 +132,9 @@ export function RepairsCard(): ReactElement {
                   </div>
                 ))}
                 {differences.map((one) => (
-                  <DifferenceRow key={one.id} one={one} onRevert={() => setAsked([one])} />
+                  <div key={one.id}>
+                    <DifferenceRow one={one} onRevert={() => setAsked([one])} />
+                  </div>
                 ))}
                 {mayChange && open.length > 1 && (
                   <div>
