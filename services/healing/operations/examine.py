@@ -10,7 +10,7 @@ from functools import partial
 
 from anywhere.clusters.gateways import Gateways
 from anywhere.helm.gateway import DEPLOYED
-from anywhere.kubernetes.errors import GatewayError
+from anywhere.kubernetes.errors import GatewayError, Invalid
 from anywhere.kubernetes.gateway import MANAGER, KubernetesGateway, Object, Ref
 from anywhere.kubernetes.objects import kind_of, mapping_at, mappings_at, name_of, number_at, value_at
 from anywhere.lib import redact
@@ -87,7 +87,7 @@ def _compare(kubernetes: KubernetesGateway, service: Service, sent: Object) -> C
         is_leaving = value_at(live, "metadata", "deletionTimestamp")
         if is_leaving or kind_of(sent) == "PersistentVolumeClaim" or ownership.other_release(live, service):
             return Compared(sent, live)
-        wanted = kubernetes.apply(_as_stored(sent), field_manager=HELM_FIELD_MANAGER, dry_run=True, force=True)
+        wanted = _wanted(kubernetes, _as_stored(sent))
     except GatewayError as error:
         if not is_object_error(error):
             raise
@@ -96,6 +96,19 @@ def _compare(kubernetes: KubernetesGateway, service: Service, sent: Object) -> C
     if live["metadata"].get("resourceVersion") != wanted["metadata"].get("resourceVersion"):
         live = kubernetes.find(Ref.of(sent)) or live  # it was written between the two requests
     return Compared(sent, live, wanted, drift.differences(live, wanted, MANAGER))
+
+
+def _wanted(kubernetes: KubernetesGateway, sent: Object) -> Object:
+    """Return the answer to a dry run of Helm's apply.
+
+    The cluster refuses it when an added field excludes an applied one, as another kind of probe does. The object is
+    then tried as a new one, under another name.
+    """
+    apply = partial(kubernetes.apply, field_manager=HELM_FIELD_MANAGER, dry_run=True, force=True)
+    try:
+        return apply(sent)
+    except Invalid:
+        return apply({**sent, "metadata": {**sent["metadata"], "name": f"{name_of(sent)[:40].rstrip('.')}-dry-run"}})
 
 
 def _as_stored(obj: Object) -> Object:
