@@ -13,6 +13,7 @@ from rest_framework import serializers
 
 from anywhere.lib import redact
 from anywhere.lib.api.serializers import In
+from anywhere.operations.models import State
 from services.core.models import Service, ServiceState
 from services.healing import actions, selectors
 from services.healing.operations.examine import Examination, examine
@@ -113,6 +114,9 @@ def _obstacle(service: Service, due: list[Sign], now: datetime) -> str:
         return CAME_BACK
     if service.applied_generation < service.generation and not due[0].revision:
         return UNAPPLIED  # a repair would take the place of that failure as the service's last operation
+    last = service.operation
+    if due[0].playbook == "failed_pods" and last and last.state == State.FAILED and last.kind != "heal":
+        return "The last operation has failed."
     return selectors.why_not_act(service, now)
 
 

@@ -12,7 +12,7 @@ from django.db.models import Count, Q, QuerySet
 
 from anywhere.accounts import access
 from anywhere.accounts.models import User
-from anywhere.operations.models import State
+from anywhere.operations.models import Operation, State
 from catalog.models import Package, Provider, Version
 from catalog.rules import versions
 from catalog.rules.values import find
@@ -22,7 +22,7 @@ from services.core.rules import procedures
 from services.core.rules.causes import title_of
 from services.core.selectors.effective_values import merged_values
 from services.policies.models import Policy
-from services.policies.selectors import requests_of_people
+from services.policies.selectors import operations
 from services.rollouts.models import (
     ACTIVE,
     POLICY_KIND,
@@ -151,10 +151,13 @@ def has_version(update: Update) -> bool:
     return Service.objects.filter(pk=update.service_id, version__version=update.version).exists()
 
 
-def is_taken_over(update: Update) -> bool:
-    """Return whether a person has requested an operation on the service since the update began."""
-    since = update.operation.created_at if update.operation else update.created_at
-    return requests_of_people(update.service).filter(created_at__gt=since, requested_by__isnull=False).exists()
+def is_touched(service: Service, upgrade: Operation | None) -> bool:
+    """Return whether anything but an automatic repair was requested on the service since its upgrade."""
+    if upgrade is None or service.operation_id == upgrade.pk:
+        return False
+    return (
+        operations(service).filter(created_at__gt=upgrade.created_at).exclude(kind="heal", requested_by=None).exists()
+    )
 
 
 def updates(service: Service) -> dict[str, Any]:

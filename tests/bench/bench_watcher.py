@@ -7,6 +7,7 @@ start ever reads each release once; a full resync lists everything again and ass
 from __future__ import annotations
 
 import asyncio
+import base64
 import os
 import resource
 import subprocess
@@ -44,7 +45,7 @@ def measure() -> list[Result]:
     from django.core.management import call_command
 
     call_command("migrate", verbosity=0)
-    with tempfile.TemporaryDirectory(prefix="anywhere-bench-") as folder, _practice(Path(folder)) as server:
+    with tempfile.TemporaryDirectory(prefix="anywhere-bench-") as folder, practice_server(Path(folder)) as server:
         cluster = _seeded(server, Path(folder))
         figures = _cold(server, cluster)
         resync = _resync(server, cluster)
@@ -74,7 +75,7 @@ def _figure(what: str, ours: float, unit: str, most: float | None = None, peer: 
 
 
 @contextmanager
-def _practice(folder: Path) -> Iterator[Any]:
+def practice_server(folder: Path) -> Iterator[Any]:
     from tests.practice.conftest import PracticeServer
 
     server = PracticeServer(folder)
@@ -85,20 +86,14 @@ def _practice(folder: Path) -> Iterator[Any]:
         server.end()
 
 
-def _seeded(server: Any, folder: Path) -> Any:
-    """Return the practice cluster with its releases, and a row for each of them."""
+def registered(session: Any) -> Any:
+    """Return a new row for the practice cluster."""
     from django.utils import timezone
 
     from anywhere.clusters.models import Cluster, ClusterState, Credential
-    from practice import client
-    from services.core.models import Service
     from tests.support import factories
 
-    session = server.cluster(folder)
-    client.seed(server.home, session.id, RELEASES, revisions=REVISIONS)
     config = yaml.safe_load(session.kubeconfig.read_text())["clusters"][0]["cluster"]
-    import base64
-
     row = Cluster.objects.create(
         organization=factories.organization(),
         name="seeded",
@@ -110,6 +105,18 @@ def _seeded(server: Any, folder: Path) -> Any:
     credential = Credential(cluster=row, kind="service-account", renewed_at=timezone.now())
     credential.secret = {"token": session.token}
     credential.save()
+    return row
+
+
+def _seeded(server: Any, folder: Path) -> Any:
+    """Return the practice cluster with its releases, and a row for each of them."""
+    from practice import client
+    from services.core.models import Service
+    from tests.support import factories
+
+    session = server.cluster(folder)
+    client.seed(server.home, session.id, RELEASES, revisions=REVISIONS)
+    row = registered(session)
     package = factories.package()
     secrets = session.get("/api/v1/secrets?labelSelector=owner%3Dhelm,status%3Ddeployed")["items"]
     Service.objects.bulk_create(

@@ -10,6 +10,7 @@ from functools import partial
 
 from anywhere.clusters.gateways import Gateways
 from anywhere.helm.gateway import DEPLOYED
+from anywhere.kubernetes import kinds
 from anywhere.kubernetes.errors import GatewayError, Invalid
 from anywhere.kubernetes.gateway import MANAGER, KubernetesGateway, Object, Ref
 from anywhere.kubernetes.objects import kind_of, mapping_at, mappings_at, name_of, number_at, value_at
@@ -55,7 +56,7 @@ class Examination:
 def examine(gateways: Gateways, service: Service, now: datetime) -> Examination:
     """Return the service's drift, and the signs of the playbooks that are not about drift."""
     release = gateways.helm.status(service.name, service.namespace)
-    if release is None or not ownership.check_owner(gateways.helm, service):
+    if release is None or not ownership.owns(gateways.helm, service):
         return Examination([], {}, [], [NOT_APPLIED])
     manifest = gateways.helm.manifest(service.name, service.namespace, release.revision)
     is_applied = release.status == DEPLOYED
@@ -82,7 +83,7 @@ def _compare(kubernetes: KubernetesGateway, service: Service, sent: Object) -> C
             del sent["metadata"]["namespace"]
         live = kubernetes.find(Ref.of(sent))
         if live is None:
-            warning = drift.EMPTY if _would_be_empty(kubernetes, sent) else ""
+            warning = _risk_of_restoring(kubernetes, sent)
             return Compared(sent, differences=[Deviation(kind_of(sent), name_of(sent), "deleted", warning=warning)])
         is_leaving = value_at(live, "metadata", "deletionTimestamp")
         if is_leaving or kind_of(sent) == "PersistentVolumeClaim" or ownership.other_release(live, service):
@@ -121,12 +122,26 @@ def _as_stored(obj: Object) -> Object:
     }
 
 
-def _would_be_empty(kubernetes: KubernetesGateway, obj: Object) -> bool:
-    first = number_at(obj, "spec", "ordinals", "start")
-    names = [f"{name_of(one)}-{name_of(obj)}-{first}" for one in mappings_at(obj, "spec", "volumeClaimTemplates")]
-    claims = (kubernetes.find(Ref.named("PersistentVolumeClaim", name, Ref.of(obj).namespace)) for name in names)
-    is_gone = any(claim is None or value_at(claim, "metadata", "deletionTimestamp") for claim in claims)
-    return is_gone or kind_of(obj) == "PersistentVolumeClaim"
+def _risk_of_restoring(kubernetes: KubernetesGateway, obj: Object) -> str:
+    """Return why a person has to decide whether a deleted object comes back; "" when nobody has to."""
+    if kinds.find(obj["apiVersion"], kind_of(obj)) is None:
+        return drift.UNKNOWN_KIND
+    if kind_of(obj) != "StatefulSet":
+        return drift.EMPTY if kind_of(obj) in ("PersistentVolumeClaim", "PersistentVolume") else ""
+
+    def is_there(kind: str, name: str) -> bool:
+        found = kubernetes.find(Ref.named(kind, name, Ref.of(obj).namespace))
+        return found is not None and not value_at(found, "metadata", "deletionTimestamp")
+
+    first, replicas = number_at(obj, "spec", "ordinals", "start"), value_at(obj, "spec", "replicas")
+    if replicas is None:  # an autoscaler or a person has set them
+        return drift.OTHER_SIZE
+    *members, beyond = (f"{name_of(obj)}-{number}" for number in range(first, first + replicas + 1))
+    templates = [name_of(one) for one in mappings_at(obj, "spec", "volumeClaimTemplates")]
+    if not all(is_there("PersistentVolumeClaim", f"{template}-{pod}") for template in templates for pod in members):
+        return drift.EMPTY
+    was_larger = any(is_there("PersistentVolumeClaim", f"{template}-{beyond}") for template in templates)
+    return drift.OTHER_SIZE if was_larger or is_there("Pod", beyond) else ""
 
 
 def _crash_loop(service: Service) -> Iterator[Sign]:

@@ -47,8 +47,10 @@ def _delete_pod(run: Run, gateways: Gateways, service: Service, pod: Mapping[str
 
 def _revert(run: Run, gateways: Gateways, service: Service, one: Compared, ids: Sequence[str]) -> bool:
     """Revert the chosen differences of one object, and return whether it had any."""
+    by_policy = run.operation.policy is not None
     for attempt in range(1, ATTEMPTS + 1):
-        chosen = [each for each in one.differences if each.id in ids and each.can_revert]
+        allowed = [each for each in one.differences if (each.is_safe_to_revert if by_policy else each.can_revert)]
+        chosen = [each for each in allowed if each.id in ids]
         if not chosen:
             return False
         try:

@@ -24,6 +24,8 @@ _BY_HAND = re.compile(r"(?i)kubectl.*|oc|k9s|curl|mozilla|node-fetch|dashboard|h
 _FREE_TO_ADD = ("f:labels", "f:annotations", "f:finalizers", "f:ownerReferences", "f:status")
 SCALED_UP = "Removing pods that hold data needs the package's steps: scale to this number in the portal, then down."
 EMPTY = "Its volume is gone too: it would come back empty."
+OTHER_SIZE = "It may have had more replicas than its release sets; the pods of those would be removed."
+UNKNOWN_KIND = "Its kind is not known here: it may come back without its data, or do its work a second time."
 
 
 @dataclass(frozen=True)

@@ -43,8 +43,8 @@ def request_update(service: Service, policy: Policy, target: Target) -> Operatio
 def roll_back(service: Service, update: Update, now: datetime) -> None:
     """Request the revision from before a failed update, or record why that is refused; guards apply."""
     failure = f"The {Target(update.version, update.path)} failed: {title_of(update.cause)}."
-    if selectors.is_taken_over(update):
-        record(service, now, f"{failure} A person has acted since, so it is not rolled back.", outcome="skipped")
+    if selectors.is_touched(service, update.operation):
+        record(service, now, f"{failure} Another operation followed, so it is not rolled back.", outcome="skipped")
         return
     try:
         with transaction.atomic():

@@ -73,7 +73,7 @@ def roll_back(offer: Offer, rollout: Rollout) -> None:
     Do nothing if somebody has changed the service since the upgrade: it is then left to them.
     """
     service = _locked(offer)
-    is_changed_by_customer = service.version_id != rollout.version_id or service.operation_id != offer.operation_id
+    is_changed_by_customer = service.version_id != rollout.version_id or selectors.is_touched(service, offer.operation)
     revision = selectors.revision_before(service, rollout.version_id)
     user = offer.operation.requested_by if offer.operation else None
     if (

@@ -113,7 +113,7 @@ def _seen(offer: Offer, rollout: Rollout) -> UpgradeObservation:
         verdict=service.verdict,
         since=service.health_since,
         cause=service.health_code,
-        is_touched=operation is not None and service.operation_id != operation.pk,
+        is_touched=selectors.is_touched(service, operation),
     )
 
 

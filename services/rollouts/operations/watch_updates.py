@@ -64,7 +64,7 @@ def _outcome(update: Update, now: datetime) -> tuple[str, str]:
         verdict=service.verdict,
         since=service.health_since,
         cause=service.health_code,
-        is_touched=selectors.is_taken_over(update),
+        is_touched=selectors.is_touched(service, operation),
     )
     # Pods that are not ready count as progressing for a while; a short watch must not end before that is decided.
     seconds = max(update.watch_seconds, BUDGET_SECONDS if service.verdict == Verdict.PROGRESSING else 0)

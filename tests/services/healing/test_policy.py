@@ -3,10 +3,14 @@
 from __future__ import annotations
 
 from datetime import timedelta
+from types import SimpleNamespace
+from uuid import uuid4
 
 from anywhere.operations.models import Operation, State
 from services.core.models import Revision, Service
 from services.healing import actions, live
+from services.healing.operations import examine
+from services.healing.rules import drift
 from services.policies.actions import policies
 from services.policies.models import Action
 from tests.services.healing.conftest import CONFIG, SECRET, STORE, WEB
@@ -49,6 +53,37 @@ def test_it_reverts_only_what_a_person_changed_and_nobody_kept(shop):
     assert shop.after() == ["Revert 1 change"]
     assert shop.after(minutes=1) == []
     assert shop.drift() == [shop.policy.note, "data.other of Secret web was added by kubectl-edit."]
+
+
+def test_a_store_that_was_larger_is_not_restored_with_fewer_replicas(shop):
+    shop.edit(STORE, {"spec": {"replicas": 2}})
+    claim = "/api/v1/namespaces/default/persistentvolumeclaims/data-store-1"
+    wait_for(lambda: shop.practice.call("GET", claim).code == 200)
+    shop.practice.call("DELETE", STORE)
+    assert shop.after(days=1) == []
+    assert told() == [("suggested", f"StatefulSet store was deleted. {drift.OTHER_SIZE}")]
+
+
+def test_a_volume_that_is_lost_after_the_decision_still_keeps_the_store_away(shop):
+    claim = "/api/v1/namespaces/default/persistentvolumeclaims/data-store-0"
+    wait_for(lambda: shop.practice.call("GET", claim).code == 200)
+    shop.practice.call("DELETE", STORE)
+    assert shop.after(works=False, days=1) == ["Restore 1 object"]
+    shop.practice.call("DELETE", claim)
+    shop.after()
+    assert shop.practice.call("GET", STORE).code == 404
+
+
+def test_an_object_of_an_unknown_kind_is_not_restored(shop, monkeypatch):
+    monkeypatch.setattr(examine, "kinds", SimpleNamespace(find=lambda api_version, name: None))
+    shop.practice.call("DELETE", CONFIG)
+    assert shop.after(days=1) == []
+    assert told() == [("suggested", f"ConfigMap web was deleted. {drift.UNKNOWN_KIND}")]
+
+
+def test_the_release_of_another_owner_is_not_examined(shop):
+    shop.service.pk = uuid4()
+    assert live.read(shop.service).unchecked == [examine.NOT_APPLIED]
 
 
 def test_a_store_whose_volume_is_gone_does_not_come_back_empty(shop):

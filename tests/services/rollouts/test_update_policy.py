@@ -12,7 +12,7 @@ from anywhere.operations.models import Operation
 from catalog.publishing import releases
 from catalog.repositories import fetching, refreshing
 from catalog.repositories.errors import RepositoryFault
-from services.core.actions.service_requests import request_change, request_restart, request_rollback
+from services.core.actions.service_requests import request_change, request_restart, request_rollback, start_operation
 from services.core.models import Service
 from services.policies import selectors as policy_selectors
 from services.policies.actions import policies
@@ -212,6 +212,15 @@ def test_nothing_is_rolled_back_after_a_person_has_acted(world, shop):
     request_restart(shop, world.owner)
     world.health(shop, "failed", CRASH)
     assert world.run(hours=1) == ["Restart"]
+
+
+@pytest.mark.parametrize(("kind", "then"), [("heal", [BACK]), ("scale", [])])
+def test_a_repair_leaves_the_rollback_in_force_and_another_policys_change_does_not(world, shop, kind, then):
+    world.publish("1.0.1")
+    world.run(minutes=1)
+    start_operation(Service.objects.get(), None, kind, "Automatic")
+    world.health(shop, "failed", CRASH)
+    assert world.run(hours=1) == ["Automatic", *then]
 
 
 def test_a_failed_update_is_left_to_a_person_who_has_just_changed_the_service(world, shop):
