@@ -135,6 +135,13 @@ images:
     dockerfile: https://github.com/docker-library/python/blob/master/Dockerfile-linux.template
     architectures: [amd64, arm64]
     license: PSF-2.0
+  - image: docker.io/restic/restic
+    tags: ["0.18.0"]
+    used_by: [backups]
+    published: https://github.com/restic/restic/blob/master/doc/020_installation.rst
+    dockerfile: https://github.com/restic/restic/blob/master/docker/Dockerfile.release
+    architectures: [amd64, arm64]
+    license: BSD-2-Clause
   - {<<: *postgres, tags: ["18"], used_by: [docker-compose.yml]}
   - {<<: *valkey, tags: ["9.1"], used_by: [docker-compose.yml]}
   - image: docker.io/rancher/k3s

@@ -91,6 +91,7 @@ SUITES = (
             "spark spark-connectors jupyter jupyter-pyspark",
         ),
     ],
+    [Slice("backups", path("backups"), "restic")],
     [
         Slice("postgresql-failures", charts("postgresql_survives", "postgresql_power"), "postgres-earlier"),
         Slice("postgresql-others", (*charts("postgresql"), *plans("postgresql")), "postgres-exporter"),

@@ -34,7 +34,7 @@ VERSION_RULES = frozenset({"same-major", "no-downgrade", "no-skip-major"})
 _MISSING = object()
 NAMING_VALUES = (
     "scaling", "guards", "volumes", "upgrades", "costs", "procedures", "consoles", "clients", "endpoints", "pages",
-    "snippets", "failover",
+    "snippets", "failover", "volumeBackups",
 )  # fmt: skip
 
 

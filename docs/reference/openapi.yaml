@@ -2832,6 +2832,115 @@ paths:
               schema:
                 $ref: '#/components/schemas/Problem'
           description: A refusal, with a stable code.
+  /api/v1/organizations/{org}/backup-storage/:
+    get:
+      operationId: backups_storage
+      description: Return the bucket, without its keys.
+      parameters:
+      - in: path
+        name: org
+        schema:
+          type: string
+        required: true
+      tags:
+      - backups
+      security:
+      - token: []
+      - cookieAuth: []
+      responses:
+        '200':
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/BackupStorage'
+          description: ''
+        default:
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+          description: A refusal, with a stable code.
+    post:
+      operationId: backups_set_storage
+      description: Set the bucket. Services with volumes that are installed from now
+        on are backed up to it.
+      parameters:
+      - in: header
+        name: Idempotency-Key
+        schema:
+          type: string
+          minLength: 1
+          maxLength: 200
+          pattern: ^[ -~]+$
+        description: The same key with the same body replays the first response, for
+          24 hours.
+      - in: header
+        name: If-Match
+        schema:
+          type: string
+        description: The ETag of this resource or, for an action, of its parent resource.
+          If the ETag has changed, the response is 412.
+      - in: path
+        name: org
+        schema:
+          type: string
+        required: true
+      tags:
+      - backups
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: '#/components/schemas/BackupStorageRequest'
+      security:
+      - token: []
+      - cookieAuth: []
+      responses:
+        '200':
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/BackupStorage'
+          description: ''
+        default:
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+          description: A refusal, with a stable code.
+  /api/v1/organizations/{org}/backup-storage/recovery-key/:
+    post:
+      operationId: backups_recovery_key
+      description: Return the recovery key, and write an audit entry.
+      parameters:
+      - in: path
+        name: org
+        schema:
+          type: string
+        required: true
+      tags:
+      - backups
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: '#/components/schemas/EmptyRequest'
+      security:
+      - token: []
+      - cookieAuth: []
+      responses:
+        '200':
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/RecoveryKey'
+          description: ''
+        default:
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+          description: A refusal, with a stable code.
   /api/v1/organizations/{org}/channel-kinds/:
     get:
       operationId: channels_kinds
@@ -3690,9 +3799,11 @@ paths:
           enum:
           - adopt
           - autoscale
+          - back_up
           - change
           - change_stack
           - delete_volume
+          - drill
           - finish
           - heal
           - install
@@ -3790,9 +3901,11 @@ paths:
           enum:
           - adopt
           - autoscale
+          - back_up
           - change
           - change_stack
           - delete_volume
+          - drill
           - finish
           - heal
           - install
@@ -9710,6 +9823,237 @@ paths:
               schema:
                 $ref: '#/components/schemas/Problem'
           description: A refusal, with a stable code.
+  /api/v1/services/{id}/volume-backups/:
+    get:
+      operationId: backups_list
+      description: Return the backups with the results of their drills, also of an
+        uninstalled service.
+      parameters:
+      - in: path
+        name: id
+        schema:
+          type: string
+          format: uuid
+        required: true
+      tags:
+      - backups
+      security:
+      - token: []
+      - cookieAuth: []
+      responses:
+        '200':
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/VolumeBackups'
+          description: ''
+        default:
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+          description: A refusal, with a stable code.
+    post:
+      operationId: backups_create
+      description: Return the operation that takes a backup now. The first one also
+        turns scheduled backups on.
+      parameters:
+      - in: header
+        name: Idempotency-Key
+        schema:
+          type: string
+          minLength: 1
+          maxLength: 200
+          pattern: ^[ -~]+$
+        description: The same key with the same body replays the first response, for
+          24 hours.
+      - in: header
+        name: If-Match
+        schema:
+          type: string
+        description: The ETag of this resource or, for an action, of its parent resource.
+          If the ETag has changed, the response is 412.
+      - in: path
+        name: id
+        schema:
+          type: string
+          format: uuid
+        required: true
+      tags:
+      - backups
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: '#/components/schemas/EmptyRequest'
+      security:
+      - token: []
+      - cookieAuth: []
+      responses:
+        '202':
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/Operation'
+          description: ''
+        default:
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+          description: A refusal, with a stable code.
+  /api/v1/services/{id}/volume-backups/drill/:
+    post:
+      operationId: backups_drill
+      description: Return the operation that restores the newest backup onto a temporary
+        volume, counts and deletes.
+      parameters:
+      - in: header
+        name: Idempotency-Key
+        schema:
+          type: string
+          minLength: 1
+          maxLength: 200
+          pattern: ^[ -~]+$
+        description: The same key with the same body replays the first response, for
+          24 hours.
+      - in: header
+        name: If-Match
+        schema:
+          type: string
+        description: The ETag of this resource or, for an action, of its parent resource.
+          If the ETag has changed, the response is 412.
+      - in: path
+        name: id
+        schema:
+          type: string
+          format: uuid
+        required: true
+      tags:
+      - backups
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: '#/components/schemas/EmptyRequest'
+      security:
+      - token: []
+      - cookieAuth: []
+      responses:
+        '202':
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/Operation'
+          description: ''
+        default:
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+          description: A refusal, with a stable code.
+  /api/v1/services/{id}/volume-backups/restore/:
+    post:
+      operationId: backups_restore
+      description: Return the operation that installs a new service with the data.
+        The old one is not needed, nor changed.
+      parameters:
+      - in: header
+        name: Idempotency-Key
+        schema:
+          type: string
+          minLength: 1
+          maxLength: 200
+          pattern: ^[ -~]+$
+        description: The same key with the same body replays the first response, for
+          24 hours.
+      - in: header
+        name: If-Match
+        schema:
+          type: string
+        description: The ETag of this resource or, for an action, of its parent resource.
+          If the ETag has changed, the response is 412.
+      - in: path
+        name: id
+        schema:
+          type: string
+          format: uuid
+        required: true
+      tags:
+      - backups
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: '#/components/schemas/RestoreBackupRequest'
+        required: true
+      security:
+      - token: []
+      - cookieAuth: []
+      responses:
+        '202':
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/Operation'
+          description: ''
+        default:
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+          description: A refusal, with a stable code.
+  /api/v1/services/{id}/volume-backups/schedule/:
+    post:
+      operationId: backups_schedule
+      description: Turn scheduled backups on or off. No pod restarts, and existing
+        backups stay.
+      parameters:
+      - in: header
+        name: Idempotency-Key
+        schema:
+          type: string
+          minLength: 1
+          maxLength: 200
+          pattern: ^[ -~]+$
+        description: The same key with the same body replays the first response, for
+          24 hours.
+      - in: header
+        name: If-Match
+        schema:
+          type: string
+        description: The ETag of this resource or, for an action, of its parent resource.
+          If the ETag has changed, the response is 412.
+      - in: path
+        name: id
+        schema:
+          type: string
+          format: uuid
+        required: true
+      tags:
+      - backups
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: '#/components/schemas/BackupScheduleRequest'
+        required: true
+      security:
+      - token: []
+      - cookieAuth: []
+      responses:
+        '200':
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/VolumeBackups'
+          description: ''
+        default:
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+          description: A refusal, with a stable code.
   /api/v1/stacks/{id}/:
     get:
       operationId: stacks_show
@@ -11075,6 +11419,74 @@ components:
       - enabled
       - keep
       - schedule
+    BackupScheduleRequest:
+      type: object
+      description: Whether backups are scheduled.
+      properties:
+        enabled:
+          type: boolean
+        schedule:
+          type: string
+          minLength: 1
+          description: Cron, in UTC. By default it stays, or is nightly.
+          maxLength: 100
+          pattern: ^[!-~][ -~]*$
+      required:
+      - enabled
+      additionalProperties: false
+    BackupStorage:
+      type: object
+      description: Where the organization's backups go; all is empty while there is
+        no storage.
+      properties:
+        endpoint:
+          type: string
+        bucket:
+          type: string
+        region:
+          type: string
+      required:
+      - bucket
+      - endpoint
+      - region
+    BackupStorageRequest:
+      type: object
+      description: Either an object store service, whose present credentials are read,
+        or any S3 bucket.
+      properties:
+        service:
+          type: string
+          format: uuid
+        endpoint:
+          type: string
+          minLength: 1
+          maxLength: 300
+          pattern: ^https?://[A-Za-z0-9.:\[\]-]+/?$
+        bucket:
+          type: string
+          minLength: 1
+          maxLength: 63
+          pattern: ^[a-z0-9][a-z0-9.-]+$
+        region:
+          type: string
+          minLength: 1
+          maxLength: 40
+          pattern: ^[A-Za-z0-9-]+$
+        access_key_id:
+          type: string
+          minLength: 1
+          maxLength: 256
+          pattern: ^[!-~]+$
+        secret_access_key:
+          type: string
+          minLength: 1
+          maxLength: 256
+          pattern: ^[!-~]+$
+        is_moved:
+          type: boolean
+          default: false
+          description: The existing backups were copied to this bucket.
+      additionalProperties: false
     Backups:
       type: object
       description: Whether and how a service is backed up. The procedure `backup`
@@ -16554,6 +16966,8 @@ components:
           allOf:
           - $ref: '#/components/schemas/Backups'
           nullable: true
+        volume_backups:
+          $ref: '#/components/schemas/VolumeBackupStatus'
         failover:
           allOf:
           - $ref: '#/components/schemas/Failover'
@@ -16568,6 +16982,7 @@ components:
       - backups
       - failover
       - has_volumes
+      - volume_backups
     ProtocolEnum:
       enum:
       - http
@@ -17115,6 +17530,14 @@ components:
       - AAAA
       - CNAME
       type: string
+    RecoveryKey:
+      type: object
+      description: The key with which restic can open the backups without the portal.
+      properties:
+        recovery_key:
+          type: string
+      required:
+      - recovery_key
     RefreshRequest:
       type: object
       description: Options for refreshing a repository.
@@ -17725,6 +18148,31 @@ components:
       required:
       - time
       - values
+    RestoreBackupRequest:
+      type: object
+      description: The new service. By default it is beside the old one, and has the
+        newest backup.
+      properties:
+        name:
+          type: string
+          minLength: 1
+          maxLength: 53
+          pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?$
+        namespace:
+          type: string
+          minLength: 1
+          maxLength: 63
+          pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?$
+        cluster:
+          type: string
+          format: uuid
+        at:
+          type: string
+          format: date-time
+          description: The newest backup up to this time is restored.
+      required:
+      - name
+      additionalProperties: false
     RetryRequest:
       type: object
       description: 'Options of a retry beyond applying the same state again: the actions
@@ -19415,6 +19863,7 @@ components:
       - stack
       - volume
       - repository
+      - backups
       - none
       type: string
     Suggestion:
@@ -20347,6 +20796,88 @@ components:
       - service
       - size
       - storage_class
+    VolumeBackup:
+      type: object
+      description: The backup of one volume. After a drill, `counted` or `problem`
+        says how that ended.
+      properties:
+        snapshot:
+          type: string
+          description: Its ID in restic.
+        volume:
+          type: string
+        folder:
+          type: string
+          description: Its repository in the bucket.
+        taken_at:
+          type: string
+          format: date-time
+        bytes:
+          type: integer
+        drilled_at:
+          type: string
+          format: date-time
+          nullable: true
+        counted:
+          type: string
+        problem:
+          type: string
+      required:
+      - bytes
+      - counted
+      - drilled_at
+      - folder
+      - problem
+      - snapshot
+      - taken_at
+      - volume
+    VolumeBackupStatus:
+      type: object
+      description: Whether a service's volumes are backed up.
+      properties:
+        state:
+          $ref: '#/components/schemas/VolumeBackupStatusStateEnum'
+        detail:
+          type: string
+          description: Why it is unsupported; when it is on, what is wrong.
+        schedule:
+          type: string
+          description: Cron, in UTC.
+        last_at:
+          type: string
+          format: date-time
+          nullable: true
+      required:
+      - detail
+      - last_at
+      - schedule
+      - state
+    VolumeBackupStatusStateEnum:
+      enum:
+      - 'on'
+      - 'off'
+      - no_storage
+      - unsupported
+      type: string
+    VolumeBackups:
+      type: object
+      description: The newest 200 backups as the storage last listed them, and the
+        latest backup or drill that was requested.
+      properties:
+        status:
+          $ref: '#/components/schemas/VolumeBackupStatus'
+        results:
+          type: array
+          items:
+            $ref: '#/components/schemas/VolumeBackup'
+        operation:
+          allOf:
+          - $ref: '#/components/schemas/Operation'
+          nullable: true
+      required:
+      - operation
+      - results
+      - status
     VolumePage:
       type: object
       description: A page of VolumeOut.

@@ -125,6 +125,8 @@ procedures:
     danger: Rows of the snapshot are merged with those written since.
     steps:
       - {title: "Restore the snapshot of {pod}", pods: each, component: server, container: cassandra, command: [bash, /settings/ring.sh, restore], timeoutSeconds: 86400}
+volumeBackups:
+  - unsupported: "A copy of a running server's files cannot be restored as a new ring. Take a snapshot, then volume snapshots."
 failover:
   - {when: {path: replicas, above: 2}, mode: automatic, summary: "The other servers continue, for keyspaces with three replicas."}
   - {mode: none, summary: "With fewer than three servers, the loss of one interrupts the service.", fix: scale}

@@ -128,6 +128,8 @@ procedures:
     summary: Moves as few replicas as possible so that all brokers hold the same number.
     steps:
       - {title: Rebalance partitions across all brokers, pods: one, component: server, container: kafka, command: [bash, /etc/kafka/settings/move.sh, spread, "{replicas}"], timeoutSeconds: 86400}
+volumeBackups:
+  - unsupported: "Records, topics and users are not backed up: a copy of the brokers' files is not consistent. Mirror them to a second cluster."
 failover:
   - {when: {path: replicas, above: 2}, mode: automatic, summary: "Other brokers take over, for topics with more than one replica."}
   - {mode: none, summary: "One broker. With three, new topics survive the loss of one.", fix: scale}

@@ -132,6 +132,8 @@ procedures:
     showIf: {path: filer.replicas, equals: 1}
     steps:
       - {title: "Restore filer metadata from {pod}", pods: one, component: volume, command: [sh, /etc/anywhere/keep-names.sh, load], timeoutSeconds: 7200}
+volumeBackups:
+  - unsupported: "A copy of a running store's files is not consistent. Copy the objects to another S3 store."
 failover:
   - {when: {path: filer.replicas, equals: 1}, mode: none, summary: "There is one filer: while it is down, nothing can be read or written."}
   - {mode: none, summary: "One server: while it is down, nothing can be read or written."}

@@ -139,6 +139,18 @@ procedures:
     showIf: {path: cluster.enabled, equals: true}
     steps:
       - {title: "Restore the keys saved on {pod}", pods: each, component: server, container: valkey, command: [sh, /settings/restore.sh], timeoutSeconds: 86400}
+volumeBackups:
+  - {when: {path: cluster.enabled, equals: true}, unsupported: "A cluster's files are tied to its slots, so a copy cannot be restored as a new service. Write a snapshot instead."}
+  - paths: [appendonlydir]
+    count:
+      unit: keys
+      command:
+        - sh
+        - -ec
+        - |
+          valkey-server --port 0 --unixsocket /tmp/drill --dir /data --appendonly yes --save "" --databases 1024 &
+          until [ "$(valkey-cli -s /tmp/drill PING 2>/dev/null)" = PONG ]; do kill -0 $!; sleep 1; done
+          valkey-cli -s /tmp/drill INFO keyspace | awk -F '[=,]' '/^db/ {keys += $2} END {printf "%d\n", keys}'
 failover:
   - when: [{path: cluster.enabled, equals: true}, {path: cluster.copies, above: 0}]
     mode: automatic

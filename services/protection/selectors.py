@@ -6,11 +6,14 @@ from dataclasses import dataclass, replace
 from datetime import datetime
 from typing import Any
 
+from django.utils import timezone
+
 from anywhere.alerts.models import Channel
 from anywhere.alerts.rules.matching import Route, matches
 from anywhere.alerts.selectors import filter_of_channel
 from anywhere.operations.models import Operation, State
 from catalog.rules.values import find
+from services.backups import selectors as volume_backups
 from services.core.models import Service
 from services.core.rules import procedures
 from services.core.selectors import effective_values
@@ -46,6 +49,7 @@ class Protection:
     """What protects a service; None stands for what its package does not offer or declare."""
 
     backups: Backups | None
+    volume_backups: volume_backups.BackupStatus
     failover: rules.Failover | None
     has_volumes: bool
     alert_channels: int
@@ -56,6 +60,7 @@ def protection(service: Service) -> Protection:
     definition, running = service.version.definition, effective_values.last_running_values(service)
     return Protection(
         backups=_backups(service, running),
+        volume_backups=volume_backups.status(service, timezone.now()),
         failover=rules.failover(definition, running or effective_values.merged_values(service)),
         has_volumes=bool((service.objects_seen or {}).get("claims")),
         alert_channels=_alert_channels(service),

@@ -34,6 +34,7 @@ from catalog.rules import (
 )
 from catalog.rules.faults import ArchiveRefused
 from services.alerting.rules import annotations
+from services.backups.rules import reports
 from services.core.rules import admission, refused_apply
 from services.logs.rules import cursor, levels
 from tests.catalog.archives import chart, raw_entry
@@ -229,6 +230,11 @@ PARSERS = {
     ),
     "level of a log line": Parser(
         levels.level_of, '2030-01-31 08:00:00 [WARN] {"level":"info"}', ("level", "=", " ", "[", '"', "1", "{", "a.")
+    ),
+    "listing of backups": Parser(
+        lambda text: reports.snapshots(text.splitlines()),
+        f"snapshot {'a' * 64} 2030-01-31T08:00:00.5+01:00 20",
+        ("snapshot ", "a", "9", ".", " ", "\n"),
     ),
     "cursor of a log": Parser(cursor.parse_cursor, "1700000000.abcdef01-1700000000-2", (".", "-", "9", "a", "~", "_")),
     "denial of a cluster": Parser(

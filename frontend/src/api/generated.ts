@@ -877,6 +877,41 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/organizations/{org}/backup-storage/": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** @description Return the bucket, without its keys. */
+        get: operations["backups_storage"];
+        put?: never;
+        /** @description Set the bucket. Services with volumes that are installed from now on are backed up to it. */
+        post: operations["backups_set_storage"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/organizations/{org}/backup-storage/recovery-key/": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** @description Return the recovery key, and write an audit entry. */
+        post: operations["backups_recovery_key"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/organizations/{org}/channel-kinds/": {
         parameters: {
             query?: never;
@@ -2972,6 +3007,75 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/services/{id}/volume-backups/": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** @description Return the backups with the results of their drills, also of an uninstalled service. */
+        get: operations["backups_list"];
+        put?: never;
+        /** @description Return the operation that takes a backup now. The first one also turns scheduled backups on. */
+        post: operations["backups_create"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/services/{id}/volume-backups/drill/": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** @description Return the operation that restores the newest backup onto a temporary volume, counts and deletes. */
+        post: operations["backups_drill"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/services/{id}/volume-backups/restore/": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** @description Return the operation that installs a new service with the data. The old one is not needed, nor changed. */
+        post: operations["backups_restore"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/services/{id}/volume-backups/schedule/": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** @description Turn scheduled backups on or off. No pod restarts, and existing backups stay. */
+        post: operations["backups_schedule"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/stacks/{id}/": {
         parameters: {
             query?: never;
@@ -3479,6 +3583,33 @@ export interface components {
             destination: string;
             schedule: string;
             keep: string;
+        };
+        /** @description Whether backups are scheduled. */
+        BackupScheduleRequest: {
+            enabled: boolean;
+            /** @description Cron, in UTC. By default it stays, or is nightly. */
+            schedule?: string;
+        };
+        /** @description Where the organization's backups go; all is empty while there is no storage. */
+        BackupStorage: {
+            endpoint: string;
+            bucket: string;
+            region: string;
+        };
+        /** @description Either an object store service, whose present credentials are read, or any S3 bucket. */
+        BackupStorageRequest: {
+            /** Format: uuid */
+            service?: string;
+            endpoint?: string;
+            bucket?: string;
+            region?: string;
+            access_key_id?: string;
+            secret_access_key?: string;
+            /**
+             * @description The existing backups were copied to this bucket.
+             * @default false
+             */
+            is_moved?: boolean;
         };
         /** @description Whether and how a service is backed up. The procedure `backup` takes a backup on demand. */
         Backups: {
@@ -5592,6 +5723,7 @@ export interface components {
         /** @description How a service is protected. Null stands for what its package does not offer or declare. */
         Protection: {
             backups: components["schemas"]["Backups"] | null;
+            volume_backups: components["schemas"]["VolumeBackupStatus"];
             failover: components["schemas"]["Failover"] | null;
             has_volumes: boolean;
             /** @description How many channels receive its critical alerts. */
@@ -5822,6 +5954,10 @@ export interface components {
         };
         /** @enum {string} */
         RecordTypeEnum: "A" | "AAAA" | "CNAME";
+        /** @description The key with which restic can open the backups without the portal. */
+        RecoveryKey: {
+            recovery_key: string;
+        };
         /** @description Options for refreshing a repository. */
         RefreshRequest: {
             /**
@@ -6087,6 +6223,18 @@ export interface components {
             };
             /** @description The path of the value for a point in time, if any. */
             time: string;
+        };
+        /** @description The new service. By default it is beside the old one, and has the newest backup. */
+        RestoreBackupRequest: {
+            name: string;
+            namespace?: string;
+            /** Format: uuid */
+            cluster?: string;
+            /**
+             * Format: date-time
+             * @description The newest backup up to this time is restored.
+             */
+            at?: string;
         };
         /** @description Options of a retry beyond applying the same state again: the actions that an error's `next` offers. */
         RetryRequest: {
@@ -6727,7 +6875,7 @@ export interface components {
             name: string;
         };
         /** @enum {string} */
-        SubjectTypeEnum: "service" | "cluster" | "stack" | "volume" | "repository" | "none";
+        SubjectTypeEnum: "service" | "cluster" | "stack" | "volume" | "repository" | "backups" | "none";
         /** @description A well-known repository. */
         Suggestion: {
             name: string;
@@ -7115,6 +7263,39 @@ export interface components {
             made_at: string | null;
             /** Format: date-time */
             kept_since: string;
+            operation: components["schemas"]["Operation"] | null;
+        };
+        /** @description The backup of one volume. After a drill, `counted` or `problem` says how that ended. */
+        VolumeBackup: {
+            /** @description Its ID in restic. */
+            snapshot: string;
+            volume: string;
+            /** @description Its repository in the bucket. */
+            folder: string;
+            /** Format: date-time */
+            taken_at: string;
+            bytes: number;
+            /** Format: date-time */
+            drilled_at: string | null;
+            counted: string;
+            problem: string;
+        };
+        /** @description Whether a service's volumes are backed up. */
+        VolumeBackupStatus: {
+            state: components["schemas"]["VolumeBackupStatusStateEnum"];
+            /** @description Why it is unsupported; when it is on, what is wrong. */
+            detail: string;
+            /** @description Cron, in UTC. */
+            schedule: string;
+            /** Format: date-time */
+            last_at: string | null;
+        };
+        /** @enum {string} */
+        VolumeBackupStatusStateEnum: "on" | "off" | "no_storage" | "unsupported";
+        /** @description The newest 200 backups as the storage last listed them, and the latest backup or drill that was requested. */
+        VolumeBackups: {
+            status: components["schemas"]["VolumeBackupStatus"];
+            results: components["schemas"]["VolumeBackup"][];
             operation: components["schemas"]["Operation"] | null;
         };
         /** @description A page of VolumeOut. */
@@ -9715,6 +9896,109 @@ export interface operations {
             };
         };
     };
+    backups_storage: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                org: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["BackupStorage"];
+                };
+            };
+            /** @description A refusal, with a stable code. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    backups_set_storage: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description The same key with the same body replays the first response, for 24 hours. */
+                "Idempotency-Key"?: string;
+                /** @description The ETag of this resource or, for an action, of its parent resource. If the ETag has changed, the response is 412. */
+                "If-Match"?: string;
+            };
+            path: {
+                org: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: {
+            content: {
+                "application/json": components["schemas"]["BackupStorageRequest"];
+            };
+        };
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["BackupStorage"];
+                };
+            };
+            /** @description A refusal, with a stable code. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    backups_recovery_key: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                org: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: {
+            content: {
+                "application/json": components["schemas"]["EmptyRequest"];
+            };
+        };
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["RecoveryKey"];
+                };
+            };
+            /** @description A refusal, with a stable code. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
     channels_kinds: {
         parameters: {
             query?: never;
@@ -10435,7 +10719,7 @@ export interface operations {
                 cluster?: string;
                 /** @description `next` or `previous` of a page, or the cursor in it. */
                 cursor?: string;
-                kind?: "adopt" | "autoscale" | "change" | "change_stack" | "delete_volume" | "finish" | "heal" | "install" | "install_stack" | "procedure" | "publish" | "refresh" | "refresh_repository" | "register" | "remove" | "replace_credential" | "restart" | "resume" | "retry" | "rollback" | "scale" | "suspend" | "uninstall" | "uninstall_stack";
+                kind?: "adopt" | "autoscale" | "back_up" | "change" | "change_stack" | "delete_volume" | "drill" | "finish" | "heal" | "install" | "install_stack" | "procedure" | "publish" | "refresh" | "refresh_repository" | "register" | "remove" | "replace_credential" | "restart" | "resume" | "retry" | "rollback" | "scale" | "suspend" | "uninstall" | "uninstall_stack";
                 /** @description Rows per page, 50 by default. More than 200 means 200; `limit` of the page is the value used. */
                 limit?: number;
                 /** @description An id or a name. */
@@ -10479,7 +10763,7 @@ export interface operations {
                 cluster?: string;
                 /** @description `next` or `previous` of a page, or the cursor in it. */
                 cursor?: string;
-                kind?: "adopt" | "autoscale" | "change" | "change_stack" | "delete_volume" | "finish" | "heal" | "install" | "install_stack" | "procedure" | "publish" | "refresh" | "refresh_repository" | "register" | "remove" | "replace_credential" | "restart" | "resume" | "retry" | "rollback" | "scale" | "suspend" | "uninstall" | "uninstall_stack";
+                kind?: "adopt" | "autoscale" | "back_up" | "change" | "change_stack" | "delete_volume" | "drill" | "finish" | "heal" | "install" | "install_stack" | "procedure" | "publish" | "refresh" | "refresh_repository" | "register" | "remove" | "replace_credential" | "restart" | "resume" | "retry" | "rollback" | "scale" | "suspend" | "uninstall" | "uninstall_stack";
                 /** @description Rows per page, 50 by default. More than 200 means 200; `limit` of the page is the value used. */
                 limit?: number;
                 /** @description An id or a name. */
@@ -15327,6 +15611,192 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["Values"];
+                };
+            };
+            /** @description A refusal, with a stable code. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    backups_list: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["VolumeBackups"];
+                };
+            };
+            /** @description A refusal, with a stable code. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    backups_create: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description The same key with the same body replays the first response, for 24 hours. */
+                "Idempotency-Key"?: string;
+                /** @description The ETag of this resource or, for an action, of its parent resource. If the ETag has changed, the response is 412. */
+                "If-Match"?: string;
+            };
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: {
+            content: {
+                "application/json": components["schemas"]["EmptyRequest"];
+            };
+        };
+        responses: {
+            202: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Operation"];
+                };
+            };
+            /** @description A refusal, with a stable code. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    backups_drill: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description The same key with the same body replays the first response, for 24 hours. */
+                "Idempotency-Key"?: string;
+                /** @description The ETag of this resource or, for an action, of its parent resource. If the ETag has changed, the response is 412. */
+                "If-Match"?: string;
+            };
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: {
+            content: {
+                "application/json": components["schemas"]["EmptyRequest"];
+            };
+        };
+        responses: {
+            202: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Operation"];
+                };
+            };
+            /** @description A refusal, with a stable code. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    backups_restore: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description The same key with the same body replays the first response, for 24 hours. */
+                "Idempotency-Key"?: string;
+                /** @description The ETag of this resource or, for an action, of its parent resource. If the ETag has changed, the response is 412. */
+                "If-Match"?: string;
+            };
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["RestoreBackupRequest"];
+            };
+        };
+        responses: {
+            202: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Operation"];
+                };
+            };
+            /** @description A refusal, with a stable code. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    backups_schedule: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description The same key with the same body replays the first response, for 24 hours. */
+                "Idempotency-Key"?: string;
+                /** @description The ETag of this resource or, for an action, of its parent resource. If the ETag has changed, the response is 412. */
+                "If-Match"?: string;
+            };
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["BackupScheduleRequest"];
+            };
+        };
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["VolumeBackups"];
                 };
             };
             /** @description A refusal, with a stable code. */

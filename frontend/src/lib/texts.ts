@@ -54,6 +54,8 @@ export const operationVerbs = {
   uninstall_stack: { doing: 'Uninstalling', done: 'is uninstalled', undone: 'was not uninstalled', noun: 'Uninstall' },
   uninstall: { doing: 'Uninstalling', done: 'is uninstalled', undone: 'was not uninstalled', noun: 'Uninstall' },
   delete_volume: { doing: 'Deleting', done: 'is deleted', undone: 'was not deleted', noun: 'Delete volume' },
+  back_up: { doing: 'Backing up', done: 'is backed up', undone: 'was not backed up', noun: 'Back up' },
+  drill: { doing: 'Verifying', done: 'has a verified backup', undone: 'was not verified', noun: 'Drill' },
   adopt: { doing: 'Adopting', done: 'is adopted', undone: 'was not adopted', noun: 'Adopt' },
   register: { doing: 'Connecting', done: 'is connected', undone: 'was not connected', noun: 'Connect' },
   remove: { doing: 'Removing', done: 'is removed', undone: 'was not removed', noun: 'Remove' },

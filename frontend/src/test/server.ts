@@ -29,7 +29,13 @@ export function announce(changes: Partial<Changes>): void {
 
 const page = (results: JsonBodyType[]) => ({ results, next: null, previous: null })
 
-export const protection: Protection = { backups: null, failover: null, has_volumes: true, alert_channels: 0 }
+export const protection: Protection = {
+  backups: null,
+  volume_backups: { state: 'unsupported', detail: '', schedule: '', last_at: null },
+  failover: null,
+  has_volumes: true,
+  alert_channels: 0,
+}
 
 /** The requests that the shell makes on every page. */
 const always = [

@@ -39,6 +39,8 @@ COMMANDS = {
     "services connect": "connect.connect",
     "policies": "policies.app",
     "healing": "healing.app",
+    "backups": "backups.app",
+    "backups storage": "backups.storage_app",
     "stacks": "stacks.app",
     "volumes": "volumes.app",
     "alerts": "alerts.app",

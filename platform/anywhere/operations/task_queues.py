@@ -44,6 +44,7 @@ OF_TASK = {
     "clusters.upgrade_agents": OUTBOUND,
     "services.evaluate_alert_rules_of": OUTBOUND,
     "policies.sweep_cluster": OUTBOUND,
+    "backups.sync": OUTBOUND,
     "services.refresh_bindings": OUTBOUND,
     "services.examine_releases": OUTBOUND,
     "catalog.refresh_due_repositories": REPOSITORIES,

@@ -46,6 +46,7 @@ APPS = [  # ours: the routes, tasks and operations of each are found from this l
     "services.protection",
     "services.rollouts",
     "services.sizing",
+    "services.backups",
     "services.support",
     "services.timeline",
 ]

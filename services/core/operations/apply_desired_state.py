@@ -85,6 +85,8 @@ def _apply(run: Run, service: Service) -> None:
             ensure_namespace(run, gateways, service.cluster, service.namespace)
             binding_copies.ensure(run, gateways, service, "namespace")
             restoring.put_secrets_back(gateways, service)
+        for prepare in restoring.BEFORE_APPLY:
+            prepare(run, gateways, service)
         try:
             newest = _run_rounds_before_apply(run, service, wanted, gateways, newest, rendered)
             release = apply_release(run, service, wanted, gateways, newest, rendered)

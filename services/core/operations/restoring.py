@@ -6,6 +6,8 @@ volumes still expect its password, so it is saved and put back before Helm runs 
 
 from __future__ import annotations
 
+from collections.abc import Callable
+
 from anywhere.clusters.gateways import Gateways
 from anywhere.helm.storage import is_kept
 from anywhere.kubernetes.gateway import Object, Ref
@@ -17,6 +19,8 @@ from services.core.operations.uninstall_scope import applied_objects
 from services.core.operations.volume_expansion import HELM_FIELD_MANAGER
 
 ISSUED_BY_CLUSTER = "kubernetes.io/service-account-token"
+# Features add what must be in the namespace before Helm runs, such as volumes that are filled from a backup.
+BEFORE_APPLY: list[Callable[[Run, Gateways, Service], None]] = []
 
 
 def save_secrets(run: Run, gateways: Gateways, service: Service) -> None:

@@ -10,6 +10,7 @@ from rest_framework.response import Response
 
 from anywhere.lib.api.serializers import Out
 from anywhere.lib.api.views import ApiRequest, ApiView
+from services.backups.api.serializers import VolumeBackupStatusOut
 from services.core import access
 from services.protection import live, selectors
 
@@ -55,6 +56,7 @@ class ProtectionOut(Out):
     """How a service is protected. Null stands for what its package does not offer or declare."""
 
     backups = BackupsOut(allow_null=True)
+    volume_backups = VolumeBackupStatusOut()
     failover = FailoverOut(allow_null=True)
     has_volumes = serializers.BooleanField()
     alert_channels = serializers.IntegerField(help_text="How many channels receive its critical alerts.")

@@ -13,6 +13,14 @@ commands:
   alerts quiet: [channels_show, channels_change]
   alerts unmute: [mutes_delete]
   audit: [audit_list]
+  backups create: [backups_create]
+  backups drill: [backups_drill]
+  backups list: [backups_list, services_backups, services_protection]
+  backups restore: [backups_restore]
+  backups schedule: [backups_schedule]
+  backups storage recovery-key: [backups_recovery_key]
+  backups storage set: [backups_set_storage]
+  backups storage show: [backups_storage]
   catalog approve: [packages_approve]
   catalog correct: [packages_corrections, packages_correct]
   catalog decline: [packages_decline]
@@ -141,7 +149,7 @@ exceptions:
   other programs call it: [alerts_receive, providers_chart, providers_chart_index]
   '`services change` sends a patch instead': [services_change]
   '`anywhere api` is the way': [account_change_password, organizations_change, clusters_replace_credential,
-    packages_remove_channel, packages_shares, services_alert_rules, services_backups, services_protection,
+    packages_remove_channel, packages_shares, services_alert_rules,
     providers_adoption, providers_publishers,
     providers_installs, providers_export, providers_packages, providers_versions,
     providers_support, providers_support_status, providers_support_logs,

@@ -79,6 +79,12 @@ function SubjectLink({ operation, org }: { operation: Operation; org: string }):
         {name}
       </Link>
     )
+  if (type === 'backups')
+    return (
+      <Link to="/o/$org/services/$id/backups" params={{ org, id }}>
+        {name}
+      </Link>
+    )
   if (type === 'volume')
     return (
       <Link to="/o/$org/volumes" params={{ org }}>

@@ -54,13 +54,16 @@ type OptionalTabs = Partial<Record<(typeof tabs)[number]['label'], boolean>>
 /** Asked beside the service itself, so that the tabs appear with the header. */
 function useOptionalTabs(id: string, service: Service | undefined): OptionalTabs {
   const { data: connection } = useQuery(connectionQuery(id))
-  const backups = useQuery(protectionQuery(id)).data?.backups
+  const protection = useQuery(protectionQuery(id)).data
+  const { backups, volume_backups: volumes } = protection ?? {}
   const isPresent = service?.state === 'present'
   const hasNoAddress = service?.health.verdict === 'healthy' && connection?.endpoints.length === 0
   return {
     Connect: isPresent && !hasNoAddress,
     Console: isPresent,
-    Backups: Boolean(isPresent ? backups : backups?.restore),
+    Backups: Boolean(
+      volumes?.last_at || (isPresent ? backups || (volumes && volumes.state !== 'unsupported') : backups?.restore),
+    ),
   }
 }
 

@@ -10,7 +10,9 @@ export interface Gaps {
   alerts: Named[]
 }
 
-function lacksBackups({ backups }: Protection): boolean {
+function lacksBackups({ backups, volume_backups: { state } }: Protection): boolean {
+  if (state === 'on') return false
+  if (state !== 'unsupported' && !backups?.paths) return true
   return backups?.state === 'off' || (backups?.state === 'on_demand' && !backups.last_at)
 }
 

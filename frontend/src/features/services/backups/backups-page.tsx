@@ -11,6 +11,7 @@ import { isActive } from '../../../lib/operations'
 import { useMayChange } from '../../../lib/session'
 import { proceduresQuery } from '../api/procedures'
 import { backupsQuery, protectionQuery } from '../api/protection'
+import { offersVolumeBackups } from '../rules/protection'
 import { protectionTexts, serviceTexts } from '../rules/texts'
 import { useDialog } from '../use-dialog'
 import { useService } from '../use-service'
@@ -18,6 +19,7 @@ import { BackupSettingsDialog } from './backup-settings-dialog'
 import { RestoreDialog } from './restore-dialog'
 import { scheduleText } from './rules/schedule'
 import { backupTexts } from './rules/texts'
+import { VolumeBackupsSection } from './volume-backups'
 
 /** The button of a procedure; none where the service does not offer it or the user may not run it. */
 function RunButton({ name, isMain }: { name: Procedure['name']; isMain?: boolean }): ReactElement | null {
@@ -162,7 +164,7 @@ function BackupList({ backups }: { backups: Backups }): ReactElement {
   )
 }
 
-function Offered({ backups }: { backups: Backups }): ReactElement {
+function Offered({ backups, isQuietWhenOff }: { backups: Backups; isQuietWhenOff: boolean }): ReactElement {
   const { service, org } = useService()
   const { opened, open, close } = useDialog()
   const isPresent = service.state === 'present'
@@ -175,11 +177,13 @@ function Offered({ backups }: { backups: Backups }): ReactElement {
   return (
     <>
       {backups.state === 'off' ? (
-        <section className="card">
-          <Empty title={backupTexts.off(service.name)} action={mayChange && turnOn}>
-            {protectionTexts.backupsOff} {!mayChange && isPresent && 'Owners and members can turn them on.'}
-          </Empty>
-        </section>
+        !isQuietWhenOff && (
+          <section className="card">
+            <Empty title={backupTexts.off(service.name)} action={mayChange && turnOn}>
+              {protectionTexts.backupsOff} {!mayChange && isPresent && 'Owners and members can turn them on.'}
+            </Empty>
+          </section>
+        )
       ) : (
         <>
           <BackupList backups={backups} />
@@ -198,15 +202,23 @@ export function BackupsPage(): ReactElement {
   const query = useQuery(protectionQuery(service.id))
   return (
     <QueryView query={query} what="the backups" skeleton={<SkeletonCard lines={5} />}>
-      {({ backups }) =>
-        backups ? (
-          <Offered backups={backups} />
-        ) : (
-          <section className="card">
-            <Empty title={backupTexts.off(service.name)}>{protectionTexts.backupsNotOffered}</Empty>
-          </section>
+      {(protection) => {
+        const { backups, volume_backups } = protection
+        const hasVolumeBackups = offersVolumeBackups(protection)
+        return (
+          <>
+            {hasVolumeBackups && <VolumeBackupsSection />}
+            {backups && <Offered backups={backups} isQuietWhenOff={hasVolumeBackups} />}
+            {!backups && !hasVolumeBackups && (
+              <section className="card">
+                <Empty title={backupTexts.off(service.name)}>
+                  {volume_backups.detail || protectionTexts.backupsNotOffered}
+                </Empty>
+              </section>
+            )}
+          </>
         )
-      }
+      }}
     </QueryView>
   )
 }

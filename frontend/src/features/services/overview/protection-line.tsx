@@ -28,6 +28,7 @@ function fixes(org: string, id: string): Record<Fix, [label: string, link: LinkP
   const params = { org, id }
   return {
     'enable-backups': ['Turn on backups', { to: '/o/$org/services/$id/backups', params, search: { do: 'backups' } }],
+    'open-backups': ['Open backups', { to: '/o/$org/services/$id/backups', params }],
     'back-up': ['Back up now', { to: '/o/$org/services/$id/backups', params, search: { run: 'backup' } }],
     scale: ['Add replicas', { to: '/o/$org/services/$id/settings/plan', params }],
     'add-channel': ['Add a channel', { to: '/o/$org/settings/channels', params: { org }, search: { add: true } }],

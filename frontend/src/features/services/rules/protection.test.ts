@@ -3,7 +3,13 @@ import { dailySchedule, dailyTime } from '../backups/rules/schedule'
 import { alertsSafeguard, backupsSafeguard, failoverSafeguard, updatesSafeguard } from './protection'
 import { protectionTexts } from './texts'
 
-const nothing: Protection = { backups: null, failover: null, has_volumes: true, alert_channels: 0 }
+const nothing: Protection = {
+  backups: null,
+  volume_backups: { state: 'unsupported', detail: '', schedule: '', last_at: null },
+  failover: null,
+  has_volumes: true,
+  alert_channels: 0,
+}
 
 test.each([
   [null, 'degraded', undefined],

@@ -1,10 +1,12 @@
 /** The four parts of the protection line: each as a word, one sentence, and what fixes it. */
 import type { AlertRules, Protection, Updates, VerdictName } from '../../../api/types'
 import { scheduleText } from '../backups/rules/schedule'
+import { backupTexts } from '../backups/rules/texts'
 import { serviceTexts, protectionTexts as texts } from './texts'
 import { windowText } from './updates'
 
-export type Fix = 'enable-backups' | 'back-up' | 'scale' | 'add-channel' | 'unmute' | 'monitoring' | 'updates'
+export type Fix =
+  'enable-backups' | 'open-backups' | 'back-up' | 'scale' | 'add-channel' | 'unmute' | 'monitoring' | 'updates'
 
 export interface Safeguard {
   verdict: VerdictName
@@ -13,11 +15,27 @@ export interface Safeguard {
   fix?: Fix
 }
 
+/** Whether the portal backs its volumes up, could do so, or has done so. */
+export const offersVolumeBackups = ({ volume_backups }: Protection): boolean =>
+  volume_backups.state !== 'unsupported' || volume_backups.last_at !== null
+
+function volumesSafeguard({ state, detail, schedule, last_at }: Protection['volume_backups']): Safeguard {
+  const fix = 'open-backups'
+  if (state === 'on' && detail) return { verdict: 'failed', word: 'Failing', text: detail, fix }
+  if (state === 'on' && last_at) return { verdict: 'healthy', word: 'On', text: `${scheduleText(schedule)}.` }
+  const text = state === 'on' ? texts.noneTaken : state === 'off' ? texts.backupsOff : backupTexts.noStorage
+  return { verdict: 'degraded', word: texts.noBackups, text, fix }
+}
+
 /** `ago` turns a time into "3 days ago". */
-export function backupsSafeguard({ backups, has_volumes }: Protection, ago: (at: string) => string): Safeguard {
+export function backupsSafeguard(protection: Protection, ago: (at: string) => string): Safeguard {
+  const { backups, volume_backups, has_volumes } = protection
+  const hasOwn = backups?.paths && backups.state !== 'off'
+  if (volume_backups.state === 'on' || (volume_backups.state !== 'unsupported' && !hasOwn))
+    return volumesSafeguard(volume_backups)
   if (!backups)
     return has_volumes
-      ? { verdict: 'degraded', word: texts.noBackups, text: texts.backupsNotOffered }
+      ? { verdict: 'degraded', word: texts.noBackups, text: volume_backups.detail || texts.backupsNotOffered }
       : { verdict: 'suspended', word: texts.noBackups, text: texts.noVolumes }
   if (backups.state === 'off')
     return { verdict: 'degraded', word: texts.noBackups, text: texts.backupsOff, fix: 'enable-backups' }

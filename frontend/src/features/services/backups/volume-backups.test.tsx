@@ -1,0 +1,58 @@
+import { screen, waitFor, within } from '@testing-library/react'
+import type { VolumeBackups } from '../../../api/types'
+import { violations } from '../../../test/axe'
+import { renderAt } from '../../../test/render'
+import { answer, protection } from '../../../test/server'
+import { answerService, service } from '../../../test/service'
+import { restoreTime } from './volume-backups'
+
+const address = '/o/tern/services/s1/backups'
+const storage = { endpoint: 'https://s3.example.com', bucket: 'copies', region: '' }
+const row = (volume: string, taken_at: string) => ({
+  snapshot: volume + taken_at,
+  volume,
+  folder: '',
+  taken_at,
+  bytes: 2048,
+  drilled_at: taken_at,
+  counted: '510 000 keys',
+  problem: '',
+})
+
+function given(state: VolumeBackups['status']['state'], results: VolumeBackups['results'] = []) {
+  const status = { state, detail: '', schedule: '0 3 * * *', last_at: null }
+  answerService(service)
+  answer('get', 'services/s1/protection/', { ...protection, volume_backups: status })
+  answer('get', 'services/s1/volume-backups/', { status, results, operation: null })
+  answer('get', 'organizations/tern/backup-storage/', state === 'no_storage' ? { ...storage, bucket: '' } : storage)
+}
+
+test('an owner chooses an object store as the storage', async () => {
+  given('no_storage')
+  answer('get', 'organizations/tern/services/summaries/', { results: [{ ...service, id: 'f1', name: 'files' }] })
+  const saved = answer('post', 'organizations/tern/backup-storage/', storage)
+  const { user } = renderAt(address)
+  await user.click(await screen.findByRole('button', { name: 'Set backup storage' }))
+  await user.selectOptions(screen.getByLabelText('Store'), await screen.findByRole('option', { name: /files/ }))
+  expect(await violations()).toEqual([])
+  await user.click(screen.getByRole('button', { name: 'Save' }))
+  await waitFor(() => expect(saved[0]?.body).toEqual({ service: 'f1', is_moved: false }))
+})
+
+test('a verified backup shows its count and is restored as a new service', async () => {
+  const at = '2026-11-21T03:00:40Z'
+  given('on', [row('data-0', at)])
+  const restored = answer('post', 'services/s1/volume-backups/restore/', { id: 'o9' })
+  const { user } = renderAt(address)
+  await screen.findByText(/510 000 keys/)
+  await user.click(screen.getByRole('button', { name: 'Restore' }))
+  await user.click(within(screen.getByRole('dialog')).getByRole('button', { name: 'Restore' }))
+  const name = `${service.name}-restored`
+  await waitFor(() => expect(restored[0]?.body).toEqual({ name, namespace: service.namespace, cluster: 'c1', at }))
+})
+
+test('a row is restored with the other volumes of its run', () => {
+  const times = ['21T03:00:09', '21T03:00:02', '20T03:00:08', '20T03:00:01'].map((time) => `2026-11-${time}Z`)
+  const rows = times.map((time, index) => row(`data-${index % 2}`, time))
+  expect(rows.map((_, index) => restoreTime(rows, index))).toEqual([times[0], times[0], times[2], times[2]])
+})

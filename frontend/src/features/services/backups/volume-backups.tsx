@@ -1,0 +1,179 @@
+/** The backups of a service's volumes in the organization's storage, with their drills. */
+import { useQuery } from '@tanstack/react-query'
+import { Link } from '@tanstack/react-router'
+import { type ReactElement, useState } from 'react'
+import { asProblem } from '../../../api/client'
+import type { VolumeBackups } from '../../../api/types'
+import { Button } from '../../../components/button'
+import { CopyButton } from '../../../components/copy-button'
+import { ProblemPanel } from '../../../components/problem-panel'
+import { Empty, QueryView, SkeletonCard } from '../../../components/states'
+import { TableHead } from '../../../components/table-head'
+import { Instant, TimeAgo } from '../../../components/time'
+import { Verdict } from '../../../components/verdict'
+import { bytes } from '../../../lib/format'
+import { isActive } from '../../../lib/operations'
+import { useMayChange, useRole } from '../../../lib/session'
+import {
+  type BackupAction,
+  backupStorageQuery,
+  revealRecoveryKey,
+  useBackupAction,
+  volumeBackupsQuery,
+} from '../api/volume-backups'
+import { useService } from '../use-service'
+import { RestoreVolumesDialog } from './restore-volumes-dialog'
+import { scheduleText } from './rules/schedule'
+import { backupTexts } from './rules/texts'
+import { StorageDialog } from './storage-dialog'
+
+const TOGETHER_MS = 15 * 60_000
+
+/** The volumes of one run begin a little apart: a row is restored with the others of its run, not of the next. */
+export function restoreTime(rows: VolumeBackups['results'], index: number): string {
+  const run = rows.slice(index, index + 1)
+  for (const newer of rows.slice(0, index).reverse()) {
+    const isApart = run.some(
+      (one) => one.volume === newer.volume || Date.parse(newer.taken_at) - Date.parse(one.taken_at) > TOGETHER_MS,
+    )
+    if (isApart) break
+    run.push(newer)
+  }
+  return run.at(-1)?.taken_at ?? ''
+}
+
+function Rows({ rows }: { rows: VolumeBackups['results'] }): ReactElement {
+  const mayChange = useMayChange()
+  const [at, setAt] = useState('')
+  return (
+    <>
+      <table className="flat">
+        <TableHead columns={['Taken', 'Volume', 'Size', 'Drill']} />
+        <tbody>
+          {rows.map((row, index) => (
+            <tr key={row.snapshot}>
+              <td>
+                <Instant at={row.taken_at} />
+              </td>
+              <td data-l="Volume" className="break">
+                {row.volume}
+              </td>
+              <td data-l="Size">{bytes(row.bytes)}</td>
+              <td data-l="Drill" className="break">
+                {row.drilled_at ? (
+                  <Verdict verdict={row.problem ? 'failed' : 'healthy'}>
+                    <span>
+                      {row.problem ? 'Failed' : 'Verified'} <TimeAgo at={row.drilled_at} />
+                      {row.counted && `: ${row.counted}`}
+                    </span>
+                  </Verdict>
+                ) : (
+                  <span className="dim">Not verified</span>
+                )}
+              </td>
+              <td className="right">
+                {mayChange && (
+                  <Button small onClick={() => setAt(restoreTime(rows, index))}>
+                    Restore
+                  </Button>
+                )}
+              </td>
+            </tr>
+          ))}
+        </tbody>
+      </table>
+      {at && <RestoreVolumesDialog at={at} onClose={() => setAt('')} />}
+    </>
+  )
+}
+
+function Cards({ status, results, operation }: VolumeBackups): ReactElement {
+  const { service, org } = useService()
+  const storage = useQuery(backupStorageQuery(org)).data
+  const isOwner = useRole() === 'owner'
+  const mayAct = useMayChange() && service.state === 'present'
+  const [isSetting, setSetting] = useState(false)
+  const act = useBackupAction(service.id)
+  const button = (action: BackupAction, label: string, variant: 'main' | 'plain' = 'plain') =>
+    mayAct && (
+      <Button
+        small
+        variant={variant}
+        disabled={act.isPending || isActive(operation)}
+        onClick={() => act.mutate(action)}
+      >
+        {label}
+      </Button>
+    )
+  const setStorage = isOwner && (
+    <Button small variant={storage?.bucket ? 'plain' : 'main'} onClick={() => setSetting(true)}>
+      {storage?.bucket ? 'Change the storage' : 'Set backup storage'}
+    </Button>
+  )
+  return (
+    <>
+      <section className="card" aria-labelledby="volume-backups">
+        <header>
+          <h2 id="volume-backups">Backups of its volumes</h2>
+          <span className="end row">
+            {results.length > 0 && button('drill', 'Verify now')}
+            {status.state === 'on' && button('back-up', 'Back up now', 'main')}
+            {status.state === 'off' && button('turn-on', 'Turn on backups', 'main')}
+          </span>
+        </header>
+        {act.error && <ProblemPanel problem={asProblem(act.error)} alert />}
+        {status.detail && <p className="pad break">{status.detail}</p>}
+        {operation && isActive(operation) && (
+          <p className="pad" role="status">
+            In progress:{' '}
+            <Link to="/o/$org/operations/$id" params={{ org, id: operation.id }}>
+              {operation.summary}
+            </Link>
+          </p>
+        )}
+        {results.length > 0 ? (
+          <Rows rows={results} />
+        ) : (
+          <Empty title={backupTexts.off(service.name)} action={status.state === 'no_storage' && setStorage}>
+            {status.state === 'no_storage' ? backupTexts.noStorage : backupTexts.offer}
+          </Empty>
+        )}
+      </section>
+      {storage?.bucket && (
+        <section className="card" aria-labelledby="backup-storage">
+          <header>
+            <h2 id="backup-storage">Schedule and storage</h2>
+            <span className="end row">
+              {status.state === 'on' && button('turn-off', 'Turn off')}
+              {setStorage}
+            </span>
+          </header>
+          <dl className="pad kv">
+            <dt>Schedule</dt>
+            <dd>{status.state === 'on' ? `${scheduleText(status.schedule)}, verified weekly` : 'Off'}</dd>
+            <dt>Kept</dt>
+            <dd>{backupTexts.retention}</dd>
+            <dt>Storage</dt>
+            <dd className="break">{`${storage.endpoint}/${storage.bucket}`}</dd>
+            <dt>Recovery key</dt>
+            <dd>
+              {backupTexts.recoveryKey}{' '}
+              {isOwner && <CopyButton text={() => revealRecoveryKey(org)} label="the recovery key" />}
+            </dd>
+          </dl>
+        </section>
+      )}
+      {isSetting && <StorageDialog org={org} onClose={() => setSetting(false)} />}
+    </>
+  )
+}
+
+export function VolumeBackupsSection(): ReactElement {
+  const { service } = useService()
+  const query = useQuery(volumeBackupsQuery(service.id))
+  return (
+    <QueryView query={query} what="the backups of its volumes" skeleton={<SkeletonCard lines={5} />}>
+      {(backups) => <Cards {...backups} />}
+    </QueryView>
+  )
+}

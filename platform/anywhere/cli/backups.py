@@ -1,0 +1,189 @@
+"""Commands for backups: those of volumes, and those that a package such as PostgreSQL takes itself."""
+
+from __future__ import annotations
+
+from typing import Annotated, Any
+
+import typer
+from rich.text import Text
+
+from anywhere.cli import errors, files, output, times
+from anywhere.cli.auth import connected
+from anywhere.cli.client import Client
+from anywhere.cli.completion import ClusterOfService, Namespace, ServiceName
+from anywhere.cli.install import Timeout, Wait
+
+app = typer.Typer(help="Back services up, verify the backups and restore them.", no_args_is_help=True)
+storage_app = typer.Typer(help="Where the organization's backups go.", no_args_is_help=True)
+HOURS = 4 * 3600
+STATES = {
+    "off": "Scheduled backups are off.",
+    "no_storage": "There is no backup storage: `anywhere backups storage set`.",
+}
+
+
+def _service(client: Client, name: str, cluster: str, namespace: str) -> Any:
+    """Return the installed service, else the one of this name that was installed last."""
+    for state in ("present", "uninstalled"):
+        rows = client.pages(f"{client.org}services/", cluster=cluster, state=state)
+        if rows := [row for row in rows if name in (row["name"], row["id"]) and namespace in ("", row["namespace"])]:
+            if len(places := {f"{row['cluster']['name']}/{row['namespace']}" for row in rows}) > 1:
+                raise errors.ambiguous("service", sorted(places), "Name it by its id.")
+            return max(rows, key=lambda row: row["created_at"])
+    raise errors.not_found("service", name)
+
+
+def _own_restore(client: Client, service: Any) -> Any:
+    """Return how to restore from the package's own archive; None unless the service writes one."""
+    return (client.get(f"services/{service['id']}/protection/")["backups"] or {}).get("restore")
+
+
+def _drill(backup: Any) -> str:
+    if not backup["drilled_at"]:
+        return ""
+    verdict = "failed" if backup["problem"] else "verified"
+    return f"{verdict} {output.age(backup['drilled_at'])} ago: {backup['problem'] or backup['counted']}"
+
+
+@app.command("list")
+def list_backups(name: ServiceName, cluster: ClusterOfService = "", namespace: Namespace = "") -> None:
+    """List the backups of a service, also of an uninstalled one, with the results of their drills."""
+    client = connected()
+    service = _service(client, name, cluster, namespace)
+    is_own = _own_restore(client, service) is not None
+    listed = client.get(f"services/{service['id']}/{'backups' if is_own else 'volume-backups'}/")
+    if output.options.json:
+        return output.document(listed)
+    if is_own:
+        note = listed["problem"]
+        output.table(("TAKEN", "DETAILS"), [(times.local(b["at"]), b["detail"]) for b in listed["results"]], "None.")
+    else:
+        note = listed["status"]["detail"] or STATES.get(listed["status"]["state"])
+        rows = [
+            (times.local(b["taken_at"], "%Y-%m-%dT%H:%M:%S"), b["volume"], f"{b['bytes'] / 2**20:.1f} MiB", _drill(b))
+            for b in listed["results"]
+        ]
+        output.table(("TAKEN", "VOLUME", "SIZE", "DRILL"), rows, f"{service['name']} has no backups.")
+    return output.out.print(Text(note)) if note else None
+
+
+@app.command()
+def create(
+    name: ServiceName,
+    cluster: ClusterOfService = "",
+    namespace: Namespace = "",
+    wait: Wait = False,
+    timeout: Timeout = HOURS,
+) -> int:
+    """Take a backup now. The first backup of a service's volumes also turns the nightly ones on."""
+    client = connected()
+    service = client.service(name, cluster, namespace)
+    path = "procedures/backup" if _own_restore(client, service) else "volume-backups"
+    operation = client.post(f"services/{service['id']}/{path}/")
+    return output.follow(client, operation, wait, timeout, f"{service['name']} is backed up.")
+
+
+@app.command()
+def schedule(
+    name: ServiceName,
+    cron: Annotated[str, typer.Option(help="Five fields, in UTC. By default it stays, or is nightly.")] = "",
+    off: Annotated[bool, typer.Option("--off", help="Take no more backups. The existing ones stay.")] = False,
+    cluster: ClusterOfService = "",
+    namespace: Namespace = "",
+) -> None:
+    """Turn scheduled backups of a service's volumes on or off."""
+    client = connected()
+    address = f"services/{client.service(name, cluster, namespace)['id']}/volume-backups/schedule/"
+    saved = client.post(address, {"enabled": not off} | ({"schedule": cron} if cron else {}))
+    output.result(saved, STATES["off"] if off else f"Backups are scheduled: {saved['status']['schedule']} (UTC).")
+
+
+@app.command()
+def drill(
+    name: ServiceName,
+    cluster: ClusterOfService = "",
+    namespace: Namespace = "",
+    wait: Wait = False,
+    timeout: Timeout = HOURS,
+) -> int:
+    """Verify the newest backup now: restore it onto a temporary volume, count what it holds, and delete that."""
+    client = connected()
+    operation = client.post(f"services/{client.service(name, cluster, namespace)['id']}/volume-backups/drill/")
+    return output.follow(client, operation, wait, timeout, "The backup is verified.")
+
+
+@app.command()
+def restore(
+    name: str,
+    new: Annotated[str, typer.Option("--as", help="The name of the new service.")],
+    at: Annotated[str, typer.Option(help="The newest backup up to this time; for PostgreSQL, this moment.")] = "",
+    cluster: Annotated[str, typer.Option(help="The new service's cluster; by default the same.")] = "",
+    namespace: Annotated[str, typer.Option(help="The new service's namespace; by default the same.")] = "",
+    wait: Wait = False,
+    timeout: Timeout = HOURS,
+) -> int:
+    """Install a new service with the data of a backup. The old one is not changed, and may be gone."""
+    client = connected()
+    moment = times.moment(at).isoformat() if at else ""
+    source = _service(client, name, "", "")
+    target = client.cluster(cluster) if cluster else source["cluster"]
+    body = {"name": new, "namespace": namespace or source["namespace"], "cluster": target["id"]}
+    if own := _own_restore(client, source):
+        package = f"{source['package']['provider']}/{source['package']['name']}"
+        body |= {"package": package, "version": source["version"], "values": _at_moment(own, moment)}
+        operation = client.post(f"{client.org}services/", body | ({"plan": source["plan"]} if source["plan"] else {}))
+    else:
+        operation = client.post(
+            f"services/{source['id']}/volume-backups/restore/", body | ({"at": moment} if at else {})
+        )
+    return output.follow(client, operation, wait, timeout)
+
+
+def _at_moment(own: Any, moment: str) -> Any:
+    """Return the values of a restore from the package's own archive."""
+    if moment:
+        if not own["time"]:
+            raise errors.CliError("No point in time", "This package restores only its latest state.", errors.USAGE)
+        *parents, last = own["time"].split(".")
+        place = own["values"]
+        for key in parents:
+            place = place.setdefault(key, {})
+        place[last] = moment
+    return own["values"]
+
+
+@storage_app.command("show")
+def show_storage() -> None:
+    """Show the bucket."""
+    client = connected()
+    storage = client.get(f"{client.org}backup-storage/")
+    output.result(storage, f"{storage['endpoint']}/{storage['bucket']}" if storage["bucket"] else STATES["no_storage"])
+
+
+@storage_app.command("set")
+def set_storage(
+    service: Annotated[str, typer.Option(help="An object store service, instead of the other options.")] = "",
+    endpoint: Annotated[str, typer.Option(help="Such as https://s3.eu-central-1.amazonaws.com.")] = "",
+    bucket: Annotated[str, typer.Option(help="The bucket's name.")] = "",
+    region: Annotated[str, typer.Option(help="The bucket's region, if the store needs it.")] = "",
+    access_key_id: Annotated[str, typer.Option(help="Its secret key is read from standard input.")] = "",
+    moved: Annotated[bool, typer.Option("--moved", help="The existing backups were copied to this bucket.")] = False,
+) -> None:
+    """Set the S3 bucket. Services with volumes that are installed from now on are backed up to it."""
+    client = connected()
+    body = {
+        "service": client.service(service)["id"] if service else "",
+        "endpoint": endpoint, "bucket": bucket, "region": region, "access_key_id": access_key_id,
+        "secret_access_key": files.read_password() if access_key_id else "", "is_moved": moved,
+    }  # fmt: skip
+    storage = client.post(f"{client.org}backup-storage/", {key: value for key, value in body.items() if value})
+    advice = "Keep the output of `anywhere backups storage recovery-key` outside the portal."
+    output.result(storage, f"Backups go to {storage['endpoint']}/{storage['bucket']}. {advice}")
+
+
+@storage_app.command()
+def recovery_key() -> None:
+    """Print the key with which restic opens the backups when the portal is lost."""
+    client = connected()
+    revealed = client.post(f"{client.org}backup-storage/recovery-key/")
+    output.result(revealed, revealed["recovery_key"])

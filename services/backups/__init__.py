@@ -1,0 +1,1 @@
+"""Backups of volumes by restic: storage, schedules, drills and restores."""

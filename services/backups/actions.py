@@ -1,0 +1,139 @@
+"""Requests for backups. Each one writes its rows, operation and audit entry in one transaction."""
+
+from __future__ import annotations
+
+import secrets
+from collections.abc import Mapping
+from datetime import datetime
+
+from django.db import transaction
+from django.utils import timezone
+
+from anywhere.accounts.actions import write_audit
+from anywhere.accounts.models import Organization, User
+from anywhere.clusters.models import Cluster
+from anywhere.operations import actions as operations
+from anywhere.operations.models import Operation
+from catalog.rules.values import insert_secrets
+from services.backups import errors, selectors
+from services.backups.models import BackupSchedule, PendingRestore, Storage, VolumeBackup
+from services.core.actions import service_requests
+from services.core.errors import service_suspended
+from services.core.models import Service
+from services.policies.rules import cron
+
+STORAGE_FIELDS = ("endpoint", "bucket", "access_key_id", "secret_access_key")
+
+
+@transaction.atomic
+def set_storage(organization: Organization, user: User, given: Mapping[str, str], *, is_moved: bool) -> Storage:
+    """Save where the organization's backups go. The recovery key is created once, and never changes.
+
+    Raise StorageInUse for another bucket than the one that has backups, unless they were copied there (`is_moved`).
+    """
+    if missing := next((field for field in STORAGE_FIELDS if not given.get(field)), None):
+        raise errors.incomplete_storage(missing)
+    Organization.objects.select_for_update(no_key=True).get(pk=organization.pk)
+    storage = Storage.objects.filter(organization=organization).first() or Storage(organization=organization)
+    place = given["endpoint"].rstrip("/"), given["bucket"]
+    has_backups = VolumeBackup.objects.filter(repository__service__organization=organization).exists()
+    if has_backups and place != (storage.endpoint, storage.bucket) and not is_moved:
+        raise errors.storage_in_use(storage.bucket)
+    storage.endpoint, storage.bucket = place
+    storage.region = given.get("region", "")
+    storage.keys = {
+        "access_key_id": given["access_key_id"],
+        "secret_access_key": given["secret_access_key"],
+        "recovery_key": (storage.keys or {}).get("recovery_key") or secrets.token_hex(32),
+    }
+    storage.save()
+    BackupSchedule.objects.filter(service__organization=organization, enabled=True).update(next_sync_at=timezone.now())
+    write_audit(organization, user, "organization.set_backup_storage", organization, {"bucket": storage.bucket})
+    return storage
+
+
+def reveal_recovery_key(organization: Organization, user: User) -> str:
+    """Return the key from which the password of each repository follows, and write an audit entry."""
+    storage = Storage.objects.filter(organization=organization).first()
+    if storage is None:
+        raise errors.no_storage()
+    write_audit(organization, user, "organization.reveal_recovery_key", organization)
+    return str(storage.keys["recovery_key"])
+
+
+@transaction.atomic
+def set_schedule(service: Service, user: User | None, *, enabled: bool, schedule: str = "") -> BackupSchedule:
+    """Turn scheduled backups on or off; the cluster follows with the next sync. Existing backups stay."""
+    service, now = service_requests.lock_present(service), timezone.now()
+    if enabled:
+        selectors.storage_of(service)
+        if reason := selectors.why_unsupported(service):
+            raise errors.NotBackedUp(reason)
+    if schedule and (problem := cron.problem(schedule, now)):
+        raise errors.InvalidBackupSettings.of_field("schedule", problem)
+    row = BackupSchedule.objects.filter(service=service).first() or BackupSchedule(service=service)
+    row.enabled, row.cron = enabled, schedule or row.cron or selectors.default_cron(service)
+    row.saved_at = row.next_sync_at = now
+    row.save()
+    write_audit(service.organization, user, "service.schedule_backups", service, {"enabled": enabled})
+    return row
+
+
+@transaction.atomic
+def request_backup(service: Service, user: User | None) -> Operation:
+    """Return the operation that backs the volumes up now. The first one also turns scheduled backups on."""
+    service = service_requests.lock_present(service)
+    if service.suspension:
+        raise service_suspended(service.name)
+    if not BackupSchedule.objects.filter(service=service).exists():
+        set_schedule(service, user, enabled=True)
+    elif reason := selectors.why_unsupported(service):
+        raise errors.NotBackedUp(reason)
+    selectors.storage_of(service)
+    write_audit(service.organization, user, "service.back_up", service)
+    return _request(service, user, "back_up", "Back up the volumes")
+
+
+@transaction.atomic
+def request_drill(service: Service, user: User | None) -> Operation:
+    """Return the operation that restores the newest backups onto temporary volumes and counts what they hold."""
+    service = service_requests.lock_present(service)
+    if not selectors.backups_of(service).exists():
+        raise errors.no_backup(service.name)
+    BackupSchedule.objects.filter(service=service).update(drilled_at=timezone.now())
+    write_audit(service.organization, user, "service.drill", service)
+    return _request(service, user, "drill", "Verify the newest backup by restoring it")
+
+
+def _request(service: Service, user: User | None, kind: str, summary: str) -> Operation:
+    """Start an operation on the service's backups: it may take hours, in which the service can be changed."""
+    operation = operations.request(
+        kind=kind, organization=service.organization, summary=summary, requested_by=user, supersede=False,
+        subject=("backups", service.pk, service.name),
+    )  # fmt: skip
+    BackupSchedule.objects.filter(service=service).update(operation=operation)
+    return operation
+
+
+@transaction.atomic
+def request_restore(
+    source: Service, user: User, *, name: str, namespace: str, cluster: Cluster, at: datetime | None
+) -> Operation:
+    """Return the install of a new service from backups, with the version, values and secrets of their time."""
+    backups = selectors.newest_of_each_volume(source, at)
+    if not backups:
+        raise errors.no_backup(source.name, has_time=at is not None)
+    if cluster.is_practice:
+        raise errors.NotBackedUp(selectors.NO_CONTAINERS)
+    revisions = source.revisions.exclude(status="failed").order_by("-number")
+    then = revisions.filter(created_at__lte=max(one.taken_at for one in backups)).first() or revisions.last() or source
+    values = dict(insert_secrets(then.values, then.secrets or {}))
+    values.pop("fullnameOverride", None)
+    service, operation = service_requests.request_install(
+        source.organization, user, cluster=cluster, version=then.version, name=name, namespace=namespace,
+        plan=then.plan or None, values=values, labels=source.labels,
+    )  # fmt: skip
+    snapshots = {backup.repository.volume: backup.snapshot for backup in backups}
+    PendingRestore.objects.create(service=service, source=source, snapshots=snapshots)
+    write_audit(source.organization, user, "service.restore_backup", source, {"name": name})
+    return operation

@@ -1,0 +1,85 @@
+"""The shapes of the backups API."""
+
+from __future__ import annotations
+
+from rest_framework import serializers
+
+from anywhere.lib.api.serializers import In, Out
+from anywhere.operations.api.serializers import OperationOut
+
+NAME = r"^[a-z0-9]([-a-z0-9]*[a-z0-9])?$"
+KEY = r"^[!-~]+$"
+
+
+class BackupStorageIn(In):
+    """Either an object store service, whose present credentials are read, or any S3 bucket."""
+
+    service = serializers.UUIDField(required=False)
+    endpoint = serializers.RegexField(r"^https?://[A-Za-z0-9.:\[\]-]+/?$", max_length=300, required=False)
+    bucket = serializers.RegexField(r"^[a-z0-9][a-z0-9.-]+$", max_length=63, required=False)
+    region = serializers.RegexField(r"^[A-Za-z0-9-]+$", max_length=40, required=False)
+    access_key_id = serializers.RegexField(KEY, max_length=256, required=False)
+    secret_access_key = serializers.RegexField(KEY, max_length=256, required=False)
+    is_moved = serializers.BooleanField(default=False, help_text="The existing backups were copied to this bucket.")
+
+
+class BackupStorageOut(Out):
+    """Where the organization's backups go; all is empty while there is no storage."""
+
+    endpoint = serializers.CharField(allow_blank=True)
+    bucket = serializers.CharField(allow_blank=True)
+    region = serializers.CharField(allow_blank=True)
+
+
+class RecoveryKeyOut(Out):
+    """The key with which restic can open the backups without the portal."""
+
+    recovery_key = serializers.CharField()
+
+
+class BackupScheduleIn(In):
+    """Whether backups are scheduled."""
+
+    enabled = serializers.BooleanField()
+    schedule = serializers.RegexField(
+        r"^[!-~][ -~]*$", max_length=100, required=False, help_text="Cron, in UTC. By default it stays, or is nightly."
+    )
+
+
+class RestoreBackupIn(In):
+    """The new service. By default it is beside the old one, and has the newest backup."""
+
+    name = serializers.RegexField(NAME, max_length=53)
+    namespace = serializers.RegexField(NAME, max_length=63, required=False)
+    cluster = serializers.UUIDField(required=False)
+    at = serializers.DateTimeField(required=False, help_text="The newest backup up to this time is restored.")
+
+
+class VolumeBackupStatusOut(Out):
+    """Whether a service's volumes are backed up."""
+
+    state = serializers.ChoiceField(choices=["on", "off", "no_storage", "unsupported"])
+    detail = serializers.CharField(allow_blank=True, help_text="Why it is unsupported; when it is on, what is wrong.")
+    schedule = serializers.CharField(allow_blank=True, help_text="Cron, in UTC.")
+    last_at = serializers.DateTimeField(allow_null=True)
+
+
+class VolumeBackupOut(Out):
+    """The backup of one volume. After a drill, `counted` or `problem` says how that ended."""
+
+    snapshot = serializers.CharField(help_text="Its ID in restic.")
+    volume = serializers.CharField(source="repository.volume")
+    folder = serializers.CharField(source="repository.folder", help_text="Its repository in the bucket.")
+    taken_at = serializers.DateTimeField()
+    bytes = serializers.IntegerField()
+    drilled_at = serializers.DateTimeField(allow_null=True)
+    counted = serializers.CharField(allow_blank=True)
+    problem = serializers.CharField(allow_blank=True)
+
+
+class VolumeBackupsOut(Out):
+    """The newest 200 backups as the storage last listed them, and the latest backup or drill that was requested."""
+
+    status = VolumeBackupStatusOut()
+    results = VolumeBackupOut(many=True)
+    operation = OperationOut(allow_null=True)

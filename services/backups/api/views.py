@@ -1,0 +1,120 @@
+"""API views for the backup storage and the backups of volumes."""
+
+from __future__ import annotations
+
+from uuid import UUID
+
+from django.utils import timezone
+from drf_spectacular.utils import extend_schema
+from rest_framework.response import Response
+
+from anywhere.accounts.access import get_organization
+from anywhere.accounts.models import Organization, User
+from anywhere.clusters.access import get_cluster_by_name
+from anywhere.lib.api.serializers import EmptyIn
+from anywhere.lib.api.views import ApiRequest, ApiView
+from anywhere.operations.api.serializers import OperationOut
+from services.backups import actions, errors, selectors
+from services.backups.api.serializers import (
+    BackupScheduleIn,
+    BackupStorageIn,
+    BackupStorageOut,
+    RecoveryKeyOut,
+    RestoreBackupIn,
+    VolumeBackupsOut,
+)
+from services.backups.models import Storage
+from services.core.access import get_service
+from services.core.live import connection
+
+
+def _login_of(organization: Organization, user: User, service_id: UUID) -> dict[str, str]:
+    """Return the endpoint, bucket and keys of an object store service."""
+    service = get_service(user, service_id, to="change")
+    if service.organization_id != organization.pk or "secret-access-key" not in service.binding.get("keys", ()):
+        raise errors.not_an_object_store(service.name)
+    return {key.replace("-", "_"): value for key, value in connection.reveal(service, user).items()}
+
+
+class BackupStorage(ApiView):
+    """Where an organization's backups go."""
+
+    @extend_schema(operation_id="backups_storage", responses=BackupStorageOut)
+    def get(self, request: ApiRequest, org: str) -> Response:
+        """Return the bucket, without its keys."""
+        storage = Storage.objects.filter(organization=get_organization(request.user, org)).first()
+        return self.show(BackupStorageOut, storage or Storage())
+
+    @extend_schema(operation_id="backups_set_storage", request=BackupStorageIn, responses=BackupStorageOut)
+    def post(self, request: ApiRequest, org: str) -> Response:
+        """Set the bucket. Services with volumes that are installed from now on are backed up to it."""
+        organization, body = get_organization(request.user, org, to="own"), self.read(BackupStorageIn)
+        given = _login_of(organization, request.user, body["service"]) if "service" in body else {}
+        storage = actions.set_storage(organization, request.user, {**given, **body}, is_moved=body["is_moved"])
+        return self.show(BackupStorageOut, storage)
+
+
+class RecoveryKey(ApiView):
+    """The key of an organization's backups."""
+
+    keep_answers = "no"
+
+    @extend_schema(operation_id="backups_recovery_key", request=EmptyIn, responses=RecoveryKeyOut)
+    def post(self, request: ApiRequest, org: str) -> Response:
+        """Return the recovery key, and write an audit entry."""
+        organization = get_organization(request.user, org, to="own")
+        self.read(EmptyIn)
+        return self.show(RecoveryKeyOut, {"recovery_key": actions.reveal_recovery_key(organization, request.user)})
+
+
+class ServiceVolumeBackups(ApiView):
+    """The backups of a service's volumes."""
+
+    @extend_schema(operation_id="backups_list", responses=VolumeBackupsOut)
+    def get(self, request: ApiRequest, id: UUID) -> Response:
+        """Return the backups with the results of their drills, also of an uninstalled service."""
+        return self.show(VolumeBackupsOut, selectors.volume_backups(get_service(request.user, id), timezone.now()))
+
+    @extend_schema(operation_id="backups_create", request=EmptyIn, responses={202: OperationOut})
+    def post(self, request: ApiRequest, id: UUID) -> Response:
+        """Return the operation that takes a backup now. The first one also turns scheduled backups on."""
+        service = get_service(request.user, id, to="change")
+        self.read(EmptyIn)
+        return self.accepted(OperationOut(actions.request_backup(service, request.user)).data)
+
+
+class ServiceBackupSchedule(ApiView):
+    """The schedule of a service's backups."""
+
+    @extend_schema(operation_id="backups_schedule", request=BackupScheduleIn, responses=VolumeBackupsOut)
+    def post(self, request: ApiRequest, id: UUID) -> Response:
+        """Turn scheduled backups on or off. No pod restarts, and existing backups stay."""
+        service = get_service(request.user, id, to="change")
+        actions.set_schedule(service, request.user, **self.read(BackupScheduleIn))
+        return self.show(VolumeBackupsOut, selectors.volume_backups(service, timezone.now()))
+
+
+class Drill(ApiView):
+    """The proof that a backup can be restored."""
+
+    @extend_schema(operation_id="backups_drill", request=EmptyIn, responses={202: OperationOut})
+    def post(self, request: ApiRequest, id: UUID) -> Response:
+        """Return the operation that restores the newest backup onto a temporary volume, counts and deletes."""
+        service = get_service(request.user, id, to="change")
+        self.read(EmptyIn)
+        return self.accepted(OperationOut(actions.request_drill(service, request.user)).data)
+
+
+class RestoreBackup(ApiView):
+    """Restoring a backup."""
+
+    @extend_schema(operation_id="backups_restore", request=RestoreBackupIn, responses={202: OperationOut})
+    def post(self, request: ApiRequest, id: UUID) -> Response:
+        """Return the operation that installs a new service with the data. The old one is not needed, nor changed."""
+        source, body = get_service(request.user, id, to="change"), self.read(RestoreBackupIn)
+        cluster = get_cluster_by_name(source.organization, str(body.get("cluster", source.cluster_id)))
+        operation = actions.request_restore(
+            source, request.user, name=body["name"], namespace=body.get("namespace", source.namespace),
+            cluster=cluster, at=body.get("at"),
+        )  # fmt: skip
+        return self.accepted(OperationOut(operation).data)

@@ -1,0 +1,95 @@
+"""Where backups go, which services take them, and what the storage was last seen to hold."""
+
+from __future__ import annotations
+
+from django.db import models
+
+from anywhere.accounts.models import Organization
+from anywhere.lib.encryption import Sealed, SealedField
+from anywhere.lib.models import Row
+from anywhere.operations.models import Operation
+from services.core.models import Service
+
+
+class Storage(Row):
+    """The S3 bucket of an organization's backups."""
+
+    organization = models.OneToOneField(Organization, on_delete=models.CASCADE, related_name="+")
+    endpoint = models.CharField(max_length=300)
+    bucket = models.CharField(max_length=63)
+    region = models.CharField(max_length=40, blank=True)
+    keys_blob = SealedField()  # {access_key_id, secret_access_key, recovery_key}
+
+    keys = Sealed("keys_blob")
+
+    def __str__(self) -> str:
+        return self.bucket
+
+
+class BackupSchedule(Row):
+    """Whether and when the volumes of a service are backed up. Without it, nobody has decided yet."""
+
+    service = models.OneToOneField(Service, on_delete=models.CASCADE, related_name="backup_schedule")
+    enabled = models.BooleanField()
+    cron = models.CharField(max_length=100)
+    saved_at = models.DateTimeField()
+    next_sync_at = models.DateTimeField(null=True, db_index=True)  # null: nothing of it is in the cluster
+    drilled_at = models.DateTimeField(null=True, blank=True)  # when a drill was last requested
+    problem = models.CharField(max_length=600, blank=True)  # why the cluster does not have the schedule
+    operation = models.ForeignKey(Operation, null=True, on_delete=models.SET_NULL, related_name="+")
+
+    def __str__(self) -> str:
+        return self.cron
+
+
+class VolumeRepository(Row):
+    """The restic repository of one volume, with what it takes to restore it when the volume is gone."""
+
+    service = models.ForeignKey(Service, on_delete=models.CASCADE, related_name="backup_repositories")
+    volume = models.CharField(max_length=253)
+    mount = models.JSONField(default=dict)  # rules.jobs.Mount
+    is_mounted = models.BooleanField(default=True)
+    reported_at = models.DateTimeField(null=True, blank=True)  # the end of the last job that was read
+    problem = models.CharField(max_length=600, blank=True)  # why that job failed
+    drill_problem = models.CharField(max_length=600, blank=True)  # why the last drill failed
+
+    class Meta:
+        constraints = [models.UniqueConstraint(fields=["service", "volume"], name="backup_repository_once")]
+
+    def __str__(self) -> str:
+        return self.volume
+
+    @property
+    def folder(self) -> str:
+        """Return its folder in the bucket."""
+        service = self.service
+        return f"anywhere/{service.namespace}/{service.name}-{service.pk.hex[-12:]}/{self.volume}"
+
+
+class VolumeBackup(Row):
+    """A snapshot in a repository. After a drill, either `counted` or `problem` says how that ended."""
+
+    repository = models.ForeignKey(VolumeRepository, on_delete=models.CASCADE, related_name="backups")
+    snapshot = models.CharField(max_length=64)
+    taken_at = models.DateTimeField()
+    bytes = models.PositiveBigIntegerField()
+    drilled_at = models.DateTimeField(null=True, blank=True)
+    counted = models.CharField(max_length=80, blank=True)  # "510 000 keys"
+    problem = models.CharField(max_length=600, blank=True)
+
+    class Meta:
+        constraints = [models.UniqueConstraint(fields=["repository", "snapshot"], name="backup_snapshot_once")]
+
+    def __str__(self) -> str:
+        return self.snapshot[:8]
+
+
+class PendingRestore(Row):
+    """While it exists, a new service must not start: its volumes are still to be filled from another's backups."""
+
+    service = models.OneToOneField(Service, on_delete=models.CASCADE, related_name="+")
+    source = models.ForeignKey(Service, null=True, on_delete=models.SET_NULL, related_name="+")
+    snapshots = models.JSONField()  # by the name of the source's volume
+
+    def __str__(self) -> str:
+        return str(self.service_id)

@@ -1,0 +1,114 @@
+"""Runs restic's jobs in a cluster, and reads how they ended."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Mapping
+from dataclasses import dataclass
+from uuid import UUID, uuid5
+
+from anywhere.kubernetes import kinds
+from anywhere.kubernetes.errors import Invalid, NotFound
+from anywhere.kubernetes.gateway import KubernetesGateway, Object, Ref
+from anywhere.kubernetes.objects import condition, is_condition_true, mappings_at, name_of, number_at, text_at
+from anywhere.lib import redact
+from anywhere.operations.run import Run
+from services.backups import selectors
+from services.backups.models import VolumeRepository
+from services.backups.rules import jobs, reports
+
+START_SECONDS = 600
+LOG_LINES = 2000  # more than the snapshots of two days, at one every five minutes
+
+
+@dataclass(frozen=True)
+class JobOutcome:
+    """The output of a job that succeeded, or the `problem` of one that failed."""
+
+    lines: list[str]
+    problem: str = ""
+
+
+def metadata(repository: VolumeRepository, namespace: str, purpose: str, key: UUID) -> Object:
+    """Return the metadata of a job and its Secret; the same `key` gives the same name."""
+    name = f"{purpose}-{uuid5(key, str(repository.pk)).hex[:16]}"
+    return {"name": name, "namespace": namespace, "labels": {jobs.LABEL: str(repository.pk)}}
+
+
+def start(
+    kubernetes: KubernetesGateway, repository: VolumeRepository, meta: Object, pod: Callable[[str], Object]
+) -> Ref:
+    """Create a job unless an earlier attempt did; `pod` gets the name of its Secret, which is deleted with it."""
+    job, environment = jobs.job(meta, pod(meta["name"])), selectors.environment(repository)
+    kubernetes.apply(jobs.secret(meta, environment))
+    try:
+        live = kubernetes.find(Ref.of(job)) or kubernetes.create(job)
+    except Exception:
+        kubernetes.delete(Ref.named("Secret", meta["name"], meta["namespace"]))
+        raise
+    kubernetes.apply(jobs.secret(jobs.owned_by(meta, live), environment))
+    return Ref.of(job)
+
+
+def finish(
+    run: Run, kubernetes: KubernetesGateway, started: Mapping[VolumeRepository, Ref], step: str
+) -> dict[VolumeRepository, JobOutcome]:
+    """Wait for jobs to end, delete them, and return how each ended."""
+    outcomes, began = {}, run.clock.now()
+    for repository, ref in started.items():
+        run.detail(step, repository.volume)
+        while (ended := outcome(kubernetes, repository, job := kubernetes.get(ref))) is None:
+            if run.clock.now() - began > START_SECONDS and (why := _why_waiting(_last_pod(kubernetes, job))):
+                ended = JobOutcome([], f"Its job did not start: {why}"[:500])
+                break
+            run.sleep(1 if run.clock.now() - began < 60 else 10)
+        outcomes[repository] = ended
+    for ref in started.values():
+        kubernetes.delete(ref)
+    run.detail(step, "")
+    return outcomes
+
+
+def outcome(kubernetes: KubernetesGateway, repository: VolumeRepository, job: Object) -> JobOutcome | None:
+    """Return how a job ended; None while it runs."""
+    is_failed = is_condition_true(job, "Failed")
+    if not is_failed and not is_condition_true(job, "Complete"):
+        return None
+    lines = _output(kubernetes, _last_pod(kubernetes, job))
+    if not is_failed:
+        return JobOutcome(lines)
+    environment = selectors.environment(repository)
+    secrets = {environment[key] for key in ("RESTIC_PASSWORD", "AWS_SECRET_ACCESS_KEY")}
+    cause = reports.cause([redact.text(line, secrets) for line in lines])
+    return JobOutcome([], cause or text_at(condition(job, "Failed"), "message")[:500] or "Its job failed.")
+
+
+def _last_pod(kubernetes: KubernetesGateway, job: Object) -> Object | None:
+    selector = f"batch.kubernetes.io/job-name={name_of(job)}"
+    pods = kubernetes.list(kinds.collection("Pod"), job["metadata"]["namespace"], label_selector=selector)
+    return max(pods, key=lambda pod: text_at(pod, "metadata", "creationTimestamp"), default=None)
+
+
+def _statuses(pod: Object) -> list[Mapping[str, object]]:
+    return [*mappings_at(pod, "status", "initContainerStatuses"), *mappings_at(pod, "status", "containerStatuses")]
+
+
+def _output(kubernetes: KubernetesGateway, pod: Object | None) -> list[str]:
+    """Return the log of the container that failed, else of the last one."""
+    if pod is None:
+        return []
+    failed = [one for one in _statuses(pod) if number_at(one, "state", "terminated", "exitCode")]
+    container = text_at(failed[0], "name") if failed else pod["spec"]["containers"][0]["name"]
+    try:
+        return kubernetes.logs(pod["metadata"]["namespace"], name_of(pod), container, tail=LOG_LINES)
+    except (NotFound, Invalid):
+        return []
+
+
+def _why_waiting(pod: Object | None) -> str:
+    """Return why none of a pod's containers has started; "" when one has."""
+    if pod is None:
+        return "the cluster did not create its pod. Check the namespace's quota and Pod Security level."
+    if any(one.get("containerID") for one in _statuses(pod)):
+        return ""
+    waiting = (text_at(one, "state", "waiting", "message") for one in _statuses(pod))
+    return next(filter(None, waiting), text_at(condition(pod, "PodScheduled"), "message") or "its pod is pending.")

@@ -1,0 +1,76 @@
+"""The step of an install that creates the new service's volumes and fills them from backups."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from functools import partial
+
+from anywhere.clusters.gateways import Gateways
+from anywhere.kubernetes.gateway import KubernetesGateway, Object, Ref
+from anywhere.kubernetes.objects import mapping_at, name_of, text_at
+from anywhere.operations.run import Run
+from services.backups.models import PendingRestore
+from services.backups.operations import failures, job_runs
+from services.backups.rules import claims, jobs
+from services.core.models import Service
+from services.core.operations import desired_release, ownership
+from services.core.operations.rendering import template
+
+STEP = "restore"
+RESTORED_FOR = "anywhere/restored-for"
+
+
+def fill_volumes(run: Run, gateways: Gateways, service: Service) -> None:
+    """Restore the volumes of a service that is installed from backups. No operation applies it before that is done."""
+    restore = PendingRestore.objects.filter(service=service).select_related("source").first()
+    if restore is None:
+        return
+    run.insert_steps([(STEP, "Restore the volumes")], before="apply")
+    run.extend_deadline(jobs.JOB_SECONDS, STEP)
+    with run.step(STEP):
+        if restore.source is None:
+            raise failures.source_gone(service.name)
+        kubernetes, source = gateways.kubernetes, restore.source
+        objects = template(service.cluster, gateways, desired_release.of_service(service).request())
+        own = [ownership.with_release_marks(claim, service) for claim in claims.plain(objects)]
+        wanted = {name_of(claim): claim for claim in (*own, *claims.of_stateful_sets(objects))}
+        pairs = claims.pairs(wanted, restore.snapshots, service.name, source.name)
+        empty, unused = wanted.keys() - pairs.keys(), restore.snapshots.keys() - set(pairs.values())
+        if unused and (empty or not pairs):
+            raise failures.volumes_unmatched(unused)
+        for name in sorted(empty):
+            run.log(f"{name} has no backup and starts empty.", level="warning", step=STEP)
+        for name in sorted(unused):
+            run.log(f"{name} is not restored: the service did not have it at that time.", level="warning", step=STEP)
+        created = _create_claims(run, kubernetes, service, [wanted[name] for name in pairs])
+        run.left_behind = f"The volumes {', '.join(pairs)} are partly restored. A retry continues."
+        started = {}
+        for name, volume in pairs.items():
+            repository = source.backup_repositories.get(volume=volume)
+            meta = job_runs.metadata(repository, service.namespace, "restore", service.pk)
+            pod = partial(jobs.restore_pod, mount=repository.mount, volume=name, snapshot=restore.snapshots[volume])
+            started[repository] = job_runs.start(kubernetes, repository, meta, pod)
+        outcomes = job_runs.finish(run, kubernetes, started, STEP)
+        if problems := {one.volume: outcome.problem for one, outcome in outcomes.items() if outcome.problem}:
+            for ref in created:
+                kubernetes.delete(ref)
+            raise failures.restore_failed(problems)
+        with run.fenced():
+            restore.delete()
+
+
+def _create_claims(run: Run, kubernetes: KubernetesGateway, service: Service, wanted: Sequence[Object]) -> list[Ref]:
+    """Create the claims, unless an earlier attempt did; raise before creating any when one holds other data."""
+    refs = [Ref.named(claims.CLAIM, name_of(claim), service.namespace) for claim in wanted]
+    for ref in refs:
+        while text_at(live := kubernetes.find(ref), "metadata", "deletionTimestamp"):
+            run.detail(STEP, f"Waiting for the deletion of {ref.name}")
+            run.sleep(1)
+        if live and text_at(live, "metadata", "annotations", RESTORED_FOR) != str(service.pk):
+            raise failures.volume_exists(ref.name)
+    for ref, claim in zip(refs, wanted, strict=True):
+        annotations = {**mapping_at(claim, "metadata", "annotations"), RESTORED_FOR: str(service.pk)}
+        if kubernetes.find(ref) is None:
+            metadata = {**claim["metadata"], "namespace": service.namespace, "annotations": annotations}
+            kubernetes.create({**claim, "metadata": metadata})
+    return refs

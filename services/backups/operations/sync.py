@@ -1,0 +1,148 @@
+"""Keeps a CronJob for each mounted volume in the cluster, and records what their jobs found in the storage."""
+
+from __future__ import annotations
+
+from contextlib import suppress
+from datetime import datetime, timedelta
+from uuid import UUID
+
+from django.db import transaction
+from django.db.models import Q
+from django.utils import timezone
+
+from anywhere.clusters.connection import access_of
+from anywhere.clusters.gateways import Gateways, open_cluster
+from anywhere.kubernetes import kinds
+from anywhere.kubernetes.gateway import KubernetesGateway, Object, Ref
+from anywhere.kubernetes.objects import kind_of, mappings_at, name_of, text_at
+from anywhere.lib import redact
+from anywhere.lib.errors import AppError, ConflictFault
+from anywhere.operations.models import ACTIVE, Operation
+from services.backups import actions, selectors
+from services.backups.models import BackupSchedule, Storage, VolumeBackup, VolumeRepository
+from services.backups.operations import job_runs
+from services.backups.rules import jobs, reports
+from services.core.models import Service, ServiceState, Verdict
+from services.core.operations import live_objects, ownership
+from services.policies.selectors import pauses
+
+SYNC_INTERVAL = timedelta(minutes=10)
+DRILL_INTERVAL = timedelta(days=7)
+FIRST_DRILL_AFTER = timedelta(hours=1)
+BATCH = 100
+
+
+def sync(gateways: Gateways, service: Service) -> list[VolumeRepository]:
+    """Bring the CronJobs in line with the schedule and the pods; return the repositories of the mounted volumes."""
+    kubernetes, schedule = gateways.kubernetes, BackupSchedule.objects.get(service=service)
+    has_release = ownership.check_owner(gateways.helm, service)
+    manifest = gateways.helm.manifest(service.name, service.namespace) if has_release else []
+    live = live_objects.read_live_objects(kubernetes, manifest, service.namespace, events=False)
+    owner = next((obj for obj in live.objects if kind_of(obj) in kinds.ROLLED_OUT), None)
+    mounted = [
+        VolumeRepository.objects.update_or_create(
+            service=service, volume=name_of(claim), defaults={"mount": mount, "is_mounted": True}
+        )[0]
+        for claim in live.claims
+        if owner and (mount := jobs.mount_of(claim, live.pods))
+    ]
+    if mounted:  # without any pod, the volumes that were in use last are those to restore, and to miss a backup of
+        service.backup_repositories.exclude(pk__in=[one.pk for one in mounted]).update(is_mounted=False)
+    for repository in service.backup_repositories.all():
+        _read_jobs(kubernetes, repository)
+        meta = job_runs.metadata(repository, service.namespace, "backup", service.pk)
+        if owner and schedule.enabled and repository.is_mounted and not service.suspension:
+            meta = jobs.owned_by(meta, owner)  # so an uninstall takes them along
+            kubernetes.apply(jobs.secret(meta, selectors.environment(repository)), force=True)
+            kubernetes.apply(jobs.cron_job(meta, backup_pod(repository, meta["name"]), schedule.cron), force=True)
+        else:
+            for kind in ("CronJob", "Secret"):
+                kubernetes.delete(Ref.named(kind, meta["name"], service.namespace))
+    BackupSchedule.objects.filter(pk=schedule.pk).update(problem="")
+    return mounted
+
+
+def backup_pod(repository: VolumeRepository, secret: str) -> Object:
+    """Return the pod that backs a repository's volume up."""
+    paths = selectors.declared(repository.service).get("paths", ())
+    return jobs.backup_pod(secret, repository.mount, repository.volume, paths)
+
+
+def _read_jobs(kubernetes: KubernetesGateway, repository: VolumeRepository) -> None:
+    """Record the scheduled jobs that have ended since the last look, oldest first."""
+    namespace, selector = repository.service.namespace, f"{jobs.LABEL}={repository.pk}"
+    ended = [
+        (datetime.fromisoformat(state["lastTransitionTime"]), job)
+        for job in kubernetes.list(kinds.collection("Job"), namespace, label_selector=selector)
+        if mappings_at(job, "metadata", "ownerReferences")
+        for state in mappings_at(job, "status", "conditions")
+        if text_at(state, "type") in ("Complete", "Failed") and text_at(state, "status") == "True"
+    ]
+    for at, job in sorted(ended, key=lambda pair: pair[0]):
+        is_new = repository.reported_at is None or at > repository.reported_at
+        if is_new and (outcome := job_runs.outcome(kubernetes, repository, job)):
+            record(repository, outcome, at)
+
+
+@transaction.atomic
+def record(repository: VolumeRepository, outcome: job_runs.JobOutcome, at: datetime) -> None:
+    """Save how a backup ended; the snapshots that it listed replace those on record."""
+    VolumeRepository.objects.filter(pk=repository.pk).update(reported_at=at, problem=outcome.problem)
+    if listed := reports.snapshots(outcome.lines):
+        repository.backups.exclude(snapshot__in=[one.id for one in listed]).delete()
+        rows = [
+            VolumeBackup(repository=repository, snapshot=one.id, taken_at=one.taken_at, bytes=one.bytes)
+            for one in listed
+        ]
+        VolumeBackup.objects.bulk_create(rows, ignore_conflicts=True)
+
+
+def turn_on_for_new_services() -> None:
+    """Take the first backup of each healthy service with volumes that was installed after its storage was set."""
+    for storage in Storage.objects.only("organization", "created_at"):
+        new = Service.objects.filter(
+            organization=storage.organization_id, state=ServiceState.PRESENT, verdict=Verdict.HEALTHY,
+            created_at__gt=storage.created_at, applied_generation__gt=0, backup_schedule=None,
+            objects_seen__claims__0__isnull=False,
+        ).exclude(revisions__kind="adopt")  # fmt: skip
+        for service in new.select_related("cluster", "version", "package__latest")[:BATCH]:
+            if selectors.why_unsupported(service):
+                undecided = {"enabled": False, "cron": selectors.default_cron(service), "saved_at": timezone.now()}
+                BackupSchedule.objects.get_or_create(service=service, defaults=undecided)
+                continue
+            with suppress(ConflictFault):
+                actions.request_backup(service, None)
+
+
+def claim_due(now: datetime) -> list[tuple[UUID, UUID]]:
+    """Return (organization, service) of the schedules to sync now, and move their next sync ahead."""
+    due = BackupSchedule.objects.filter(next_sync_at__lte=now, service__state=ServiceState.PRESENT).order_by(
+        "next_sync_at"
+    )
+    claimed = list(due.values_list("service__organization", "service")[:BATCH])
+    BackupSchedule.objects.filter(service__in=[service for _, service in claimed]).update(
+        next_sync_at=now + SYNC_INTERVAL
+    )
+    return claimed
+
+
+def look_after(service_id: UUID, now: datetime) -> None:
+    """Sync one service, and request its drill when that is due."""
+    service = Service.objects.filter(pk=service_id, state=ServiceState.PRESENT).select_related("cluster").first()
+    if service is None:
+        return
+    schedule = BackupSchedule.objects.filter(service=service)
+    try:
+        with open_cluster(access_of(service.cluster)) as gateways:
+            sync(gateways, service)
+    except AppError as error:
+        if not getattr(error, "retryable", False):  # an outage has its own alert, and makes the backup late
+            schedule.update(problem=f"The schedule could not be applied: {redact.text(error.detail, limit=500)}")
+        return
+    schedule.filter(enabled=False, saved_at__lte=now).update(next_sync_at=None)
+    is_due = Q(drilled_at=None, created_at__lt=now - FIRST_DRILL_AFTER) | Q(drilled_at__lt=now - DRILL_INTERVAL)
+    drills = Operation.objects.filter(organization=service.organization_id, kind="drill", state__in=ACTIVE)
+    is_held = drills.exists() or pauses(service.organization_id, service.cluster_id).exists()
+    if not is_held and schedule.filter(is_due, enabled=True).exists():
+        with suppress(ConflictFault):
+            actions.request_drill(service, None)

@@ -1,0 +1,155 @@
+"""The Kubernetes objects that back a volume up, restore it and drill it."""
+
+from __future__ import annotations
+
+import hashlib
+from base64 import b64encode
+from collections.abc import Mapping, Sequence
+from importlib.resources import files
+from typing import Any, TypedDict
+
+from anywhere.kubernetes.objects import mapping_at, mappings_at, name_of, text_at
+
+Object = dict[str, Any]
+IMAGE = "docker.io/restic/restic:0.18.0"
+LABEL = "anywhere/backup-repository"
+SCRIPT = files("services.backups.rules").joinpath("restic.sh").read_text()
+JOB_SECONDS = 24 * 3600
+COUNT_FILES = {"command": ["sh", "-c", "find /data -type f | wc -l"], "unit": "files"}
+_RESOURCES = {"requests": {"cpu": "50m", "memory": "128Mi"}, "limits": {"memory": "1Gi"}}
+_LABELS_OF_A_REVISION = ("controller-revision-hash", "pod-template-hash", "pod-template-generation")
+_NOBODY = 65534
+
+
+class Mount(TypedDict):
+    """A volume as its pod uses it. `pod` has the settings that a job copies, so that it can read the same files."""
+
+    image: str
+    labels: dict[str, str]
+    pod: dict[str, Any]
+    claim: dict[str, Any]
+
+
+def mount_of(claim: Object, pods: Sequence[Object]) -> Mount | None:
+    """Return how one of the pods mounts the claim; None when none does."""
+    for pod in pods:
+        volumes = mappings_at(pod, "spec", "volumes")
+        names = {one["name"] for one in volumes if text_at(one, "persistentVolumeClaim", "claimName") == name_of(claim)}
+        for container in mappings_at(pod, "spec", "containers"):
+            if any(one["name"] in names for one in mappings_at(container, "volumeMounts")):
+                labels, spec = mapping_at(pod, "metadata", "labels"), claim["spec"]
+                copied = {key: pod["spec"][key] for key in ("tolerations", "imagePullSecrets") if key in pod["spec"]}
+                return Mount(
+                    image=container["image"],
+                    labels={key: value for key, value in labels.items() if key not in _LABELS_OF_A_REVISION},
+                    pod={**copied, "securityContext": _identity(pod, container)},
+                    claim={key: spec[key] for key in ("accessModes", "resources", "storageClassName") if key in spec},
+                )
+    return None
+
+
+def _identity(pod: Object, container: Mapping[str, Any]) -> dict[str, Any]:
+    """Return the user and groups of a container. The image's own user is unknown: root can read its files."""
+    given = {**mapping_at(pod, "spec", "securityContext"), **mapping_at(container, "securityContext")}
+    keys = ("runAsUser", "runAsGroup", "runAsNonRoot", "fsGroup", "supplementalGroups", "seLinuxOptions")
+    identity = {key: given[key] for key in keys if key in given}
+    if given.get("runAsNonRoot"):
+        identity.setdefault("runAsUser", given.get("fsGroup") or _NOBODY)
+    return {**identity, "fsGroupChangePolicy": "OnRootMismatch", "seccompProfile": {"type": "RuntimeDefault"}}
+
+
+def password(recovery_key: str, folder: str) -> str:
+    """Return the password of one repository; it opens no other."""
+    return hashlib.sha256(f"{recovery_key}:{folder}".encode()).hexdigest()
+
+
+def secret(metadata: Object, environment: Mapping[str, str]) -> Object:
+    """Return the Secret of the job or CronJob with the same metadata."""
+    data = {key: b64encode(value.encode()).decode() for key, value in environment.items()}
+    return {"apiVersion": "v1", "kind": "Secret", "metadata": metadata, "data": data}
+
+
+def owned_by(metadata: Object, owner: Object) -> Object:
+    """Return the metadata of an object that is deleted with its owner."""
+    reference = {key: owner[key] for key in ("apiVersion", "kind")} | {"name": name_of(owner)}
+    return {**metadata, "ownerReferences": [{**reference, "uid": owner["metadata"]["uid"]}]}
+
+
+def backup_pod(name: str, mount: Mount, volume: str, paths: Sequence[str]) -> Object:
+    """Return the pod that copies a volume; it runs on the node of the pod that has the volume attached."""
+    beside = {"labelSelector": {"matchLabels": mount["labels"]}, "topologyKey": "kubernetes.io/hostname"}
+    restic = _restic(name, mount, "backup", *([f"/data/{path}" for path in paths] or ["/data"]))
+    restic["volumeMounts"][0]["readOnly"] = True
+    pod = _pod(mount, {"persistentVolumeClaim": {"claimName": volume, "readOnly": True}}, restic)
+    return {**pod, "affinity": {"podAffinity": {"requiredDuringSchedulingIgnoredDuringExecution": [beside]}}}
+
+
+def restore_pod(name: str, mount: Mount, volume: str, snapshot: str) -> Object:
+    """Return the pod that fills a volume."""
+    return _pod(mount, {"persistentVolumeClaim": {"claimName": volume}}, _restic(name, mount, "restore", snapshot))
+
+
+def drill_pod(name: str, mount: Mount, snapshot: str, count: Mapping[str, Any] | None) -> Object:
+    """Return the pod that restores onto a volume of its own and counts: by the package's command, else the files."""
+    counter = _container("count", mount["image"] if count else IMAGE, (count or COUNT_FILES)["command"], mount)
+    if count:  # a server that loads the data needs more than restic
+        counter["resources"] = {"requests": _RESOURCES["requests"]}
+    pod = _pod(mount, {"ephemeral": {"volumeClaimTemplate": {"spec": mount["claim"]}}}, counter)
+    return {**pod, "initContainers": [_restic(name, mount, "drill", snapshot)]}
+
+
+def job(metadata: Object, pod: Object, retries: int = 0) -> Object:
+    """Return the job that runs a pod."""
+    spec = {
+        "backoffLimit": retries,
+        "activeDeadlineSeconds": JOB_SECONDS,
+        "ttlSecondsAfterFinished": 3 * JOB_SECONDS,
+        "template": {"metadata": {"labels": metadata["labels"]}, "spec": pod},
+    }
+    return {"apiVersion": "batch/v1", "kind": "Job", "metadata": metadata, "spec": spec}
+
+
+def cron_job(metadata: Object, pod: Object, cron: str) -> Object:
+    """Return the CronJob that runs a pod, also while the portal is down."""
+    spec = {
+        "schedule": cron,
+        "timeZone": "UTC",
+        "concurrencyPolicy": "Forbid",
+        "startingDeadlineSeconds": 3600,
+        "successfulJobsHistoryLimit": 1,
+        "failedJobsHistoryLimit": 1,
+        "jobTemplate": {"metadata": {"labels": metadata["labels"]}, "spec": job(metadata, pod, retries=2)["spec"]},
+    }
+    return {"apiVersion": "batch/v1", "kind": "CronJob", "metadata": metadata, "spec": spec}
+
+
+def _pod(mount: Mount, data: Object, container: Object) -> Object:
+    return {
+        **mount["pod"],
+        "restartPolicy": "Never",
+        "automountServiceAccountToken": False,
+        "enableServiceLinks": False,
+        "containers": [container],
+        "volumes": [{"name": "data", **data}, {"name": "tmp", "emptyDir": {}}],
+    }
+
+
+def _restic(secret_name: str, mount: Mount, *arguments: str) -> Object:
+    container = _container("restic", IMAGE, ["sh", "-c", SCRIPT, "restic.sh", *arguments], mount)
+    settings = {"RESTIC_CACHE_DIR": "/tmp/cache", "GOMEMLIMIT": "800MiB"}  # noqa: S108
+    environment = [{"name": key, "value": value} for key, value in settings.items()]
+    return {**container, "env": environment, "envFrom": [{"secretRef": {"name": secret_name}}]}
+
+
+def _container(name: str, image: str, command: Sequence[str], mount: Mount) -> Object:
+    security: Object = {"allowPrivilegeEscalation": False, "readOnlyRootFilesystem": True}
+    if mount["pod"]["securityContext"].get("runAsUser"):  # root needs its capabilities for the files of other users
+        security["capabilities"] = {"drop": ["ALL"]}
+    return {
+        "name": name,
+        "image": image,
+        "command": list(command),
+        "resources": _RESOURCES,
+        "securityContext": security,
+        "volumeMounts": [{"name": "data", "mountPath": "/data"}, {"name": "tmp", "mountPath": "/tmp"}],  # noqa: S108
+    }

@@ -1,0 +1,144 @@
+"""The state of a service's volume backups, read from the portal's own rows."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from dataclasses import dataclass
+from datetime import datetime, timedelta
+from typing import Any
+
+from django.db.models import Max, QuerySet
+
+from anywhere.operations.models import Operation
+from services.backups import errors
+from services.backups.models import BackupSchedule, Storage, VolumeBackup, VolumeRepository
+from services.backups.rules import jobs
+from services.core.models import Service, ServiceState
+from services.core.rules.conditions import in_force
+from services.core.selectors import effective_values
+from services.policies.rules import cron
+
+LATE_AFTER = timedelta(hours=6)
+SHOWN = 200
+OWN_ARCHIVE = "It has backups of its own, which can be restored to any moment."
+NO_CONTAINERS = "A practice cluster runs no containers, so its volumes have no data."
+NO_VOLUMES = "It has no volumes."
+
+
+@dataclass(frozen=True)
+class BackupStatus:
+    """Whether the volumes are backed up; `detail` says why they cannot be, or what is wrong."""
+
+    state: str
+    detail: str
+    schedule: str
+    last_at: datetime | None
+
+
+@dataclass(frozen=True)
+class VolumeBackups:
+    """The status, the backups with the newest first, and the latest backup or drill that was requested."""
+
+    status: BackupStatus
+    results: list[VolumeBackup]
+    operation: Operation | None
+
+
+def storage_of(service: Service) -> Storage:
+    """Return the storage of the service's organization; raise NoStorage."""
+    storage = Storage.objects.filter(organization=service.organization_id).first()
+    if storage is None:
+        raise errors.no_storage()
+    return storage
+
+
+def environment(repository: VolumeRepository) -> dict[str, str]:
+    """Return the variables with which restic opens a repository."""
+    storage = storage_of(repository.service)
+    return {
+        "RESTIC_REPOSITORY": f"s3:{storage.endpoint}/{storage.bucket}/{repository.folder}",
+        "RESTIC_PASSWORD": jobs.password(storage.keys["recovery_key"], repository.folder),
+        "AWS_ACCESS_KEY_ID": storage.keys["access_key_id"],
+        "AWS_SECRET_ACCESS_KEY": storage.keys["secret_access_key"],
+        "AWS_DEFAULT_REGION": storage.region,
+    }
+
+
+def declared(service: Service) -> Mapping[str, Any]:
+    """Return the entry of `volumeBackups` that applies. A version without the key uses that of the latest version."""
+    latest = service.package.latest
+    definitions = [service.version.definition, latest.definition if latest else {}]
+    if any("restore" in definition.get("backups", {}) for definition in definitions):
+        return {"unsupported": OWN_ARCHIVE}
+    entries = next((definition["volumeBackups"] for definition in definitions if "volumeBackups" in definition), None)
+    return next(iter(in_force(entries, effective_values.merged_values(service))), {})
+
+
+def why_unsupported(service: Service) -> str:
+    """Return why the service's volumes cannot be backed up; "" when they can."""
+    if reason := declared(service).get("unsupported"):
+        return str(reason)
+    if service.cluster.is_practice:
+        return NO_CONTAINERS
+    return "" if (service.objects_seen or {}).get("claims") or service.backup_repositories.exists() else NO_VOLUMES
+
+
+def backups_of(service: Service) -> QuerySet[VolumeBackup]:
+    """Return the service's backups, newest first."""
+    rows = VolumeBackup.objects.filter(repository__service=service).select_related("repository__service")
+    return rows.order_by("-taken_at", "repository__volume")
+
+
+def newest_of_each_volume(service: Service, at: datetime | None = None) -> list[VolumeBackup]:
+    """Return each volume's newest backup up to a time; without one, only of the volumes that were in use last."""
+    rows = backups_of(service).filter(taken_at__lte=at) if at else backups_of(service)
+    newest = list(rows.order_by("repository", "-taken_at").distinct("repository"))
+    return newest if at else [backup for backup in newest if backup.repository.is_mounted] or newest
+
+
+def default_cron(service: Service) -> str:
+    """Return a nightly schedule; services are spread over five hours."""
+    return f"{service.pk.int % 60} {service.pk.int // 60 % 5} * * *"
+
+
+def with_repositories(schedules: QuerySet[BackupSchedule]) -> list[tuple[BackupSchedule, list[VolumeRepository]]]:
+    """Return the schedules with the repositories of their mounted volumes, each of which has `last_at`."""
+    rows = VolumeRepository.objects.filter(service__in=schedules.values("service"), is_mounted=True)
+    by_service: dict[Any, list[VolumeRepository]] = {}
+    for repository in rows.annotate(last_at=Max("backups__taken_at")).defer("mount"):
+        by_service.setdefault(repository.service_id, []).append(repository)
+    return [(schedule, by_service.get(schedule.service_id, [])) for schedule in schedules]
+
+
+def problem(schedule: BackupSchedule, repositories: list[VolumeRepository], now: datetime) -> str:
+    """Return what is wrong with an enabled schedule's backups; "" when nothing is."""
+    for repository in repositories:
+        if repository.problem:
+            return f"The backup of {repository.volume} failed: {repository.problem}"
+        if repository.drill_problem:
+            return f"The drill of {repository.volume} failed: {repository.drill_problem}"
+        since = max(filter(None, (repository.last_at, repository.created_at, schedule.saved_at)))  # type: ignore[attr-defined]
+        due = cron.next_runs(schedule.cron, "UTC", since, 1)
+        if due and due[0] + LATE_AFTER < now:
+            return f"The backup of {repository.volume} is late: it was due on {due[0]:%Y-%m-%d at %H:%M} UTC."
+    return schedule.problem
+
+
+def status(service: Service, now: datetime) -> BackupStatus:
+    """Return whether the service's volumes are backed up."""
+    last_at = backups_of(service).values_list("taken_at", flat=True).first()
+    for schedule, repositories in with_repositories(BackupSchedule.objects.filter(service=service, enabled=True)):
+        if service.state == ServiceState.PRESENT:
+            return BackupStatus("on", problem(schedule, repositories, now), schedule.cron, last_at)
+    if reason := why_unsupported(service):
+        return BackupStatus("unsupported", reason, "", last_at)
+    has_storage = Storage.objects.filter(organization=service.organization_id).exists()
+    return BackupStatus("off" if has_storage else "no_storage", "", "", last_at)
+
+
+def volume_backups(service: Service, now: datetime) -> VolumeBackups:
+    """Return what the Backups tab shows."""
+    schedule = BackupSchedule.objects.filter(service=service).select_related("operation").first()
+    return VolumeBackups(
+        status(service, now), list(backups_of(service)[:SHOWN]), schedule.operation if schedule else None
+    )

@@ -1,0 +1,192 @@
+"""Backups, drills and restores on a cluster in memory, whose jobs end at once with a given output."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass, field
+from datetime import timedelta
+from typing import Any
+
+import pytest
+from django.utils import timezone
+
+from anywhere.kubernetes.gateway import Object
+from anywhere.kubernetes.objects import secret_entries
+from anywhere.operations.models import Operation
+from services.backups import observations
+from services.backups.models import BackupSchedule
+from services.backups.operations import sync
+from services.backups.rules import claims, jobs
+from services.core.actions import service_requests
+from services.core.models import Service
+from tests.services.core.operations.conftest import World, work
+from tests.services.core.operations.test_guided_scaling import RingCell
+from tests.support import factories
+
+pytestmark = pytest.mark.django_db(transaction=True)
+STORAGE = {
+    "endpoint": "https://s3.example.com",
+    "bucket": "copies",
+    "access_key_id": "id",
+    "secret_access_key": "s3-secret-1",
+}
+OLD, NEW = "a" * 64, "b" * 64
+LISTING = [f"snapshot {OLD} 2026-01-01T03:00:00.5Z 10", f"snapshot {NEW} 2026-01-02T04:00:00.123456789+01:00 20"]
+
+
+@dataclass
+class JobCell(RingCell):
+    """A cluster whose pods mount their claims, and whose jobs end with `output` and `exit_code`."""
+
+    output: list[str] = field(default_factory=lambda: LISTING)
+    exit_code: int = 0
+    jobs: list[Object] = field(default_factory=list)  # the pod of each
+
+    def put(self, obj: Object) -> Object:
+        meta = obj["metadata"]
+        if obj["kind"] != "Job":
+            stored = super().put(obj)
+            for pod in self.of("Pod"):
+                volume = {"name": "d", "persistentVolumeClaim": {"claimName": f"data-{pod['metadata']['name']}"}}
+                pod["spec"]["volumes"] = [volume]
+                pod["spec"]["containers"][0] |= {"image": "store:1", "volumeMounts": [{"name": "d"}]}
+            return stored
+        self.jobs.append(spec := obj["spec"]["template"]["spec"])
+        self.logs[meta["namespace"], meta["name"]] = self.output
+        ended = {"name": "restic", "state": {"terminated": {"exitCode": self.exit_code}}}
+        labels = {"batch.kubernetes.io/job-name": meta["name"]}
+        pod = {"apiVersion": "v1", "kind": "Pod", "metadata": {**meta, "labels": labels}, "spec": spec}
+        super().put({**pod, "status": {"containerStatuses": [ended]}})
+        state = {"type": "Failed" if self.exit_code else "Complete", "status": "True"}
+        stored = super().put(obj)
+        self.of("Job")[-1]["status"] = {"conditions": [state]}
+        return stored
+
+    def of(self, kind: str) -> list[Object]:
+        return [obj for key, obj in self.objects.items() if key[1] == kind]
+
+
+@pytest.fixture
+def cell() -> JobCell:
+    return JobCell()
+
+
+def post(world: World, path: str, body: Any = None) -> Any:
+    return factories.client(world.owner).post(f"/api/v1/{path}", body or {})
+
+
+def run(world: World, service: Service, verb: str = "", body: Any = None) -> Operation:
+    response = post(world, f"services/{service.pk}/volume-backups/{verb}", body)
+    assert response.status_code == 202, response.content
+    operation = Operation.objects.get(pk=response.json()["id"])
+    work(operation)
+    operation.refresh_from_db()
+    return operation
+
+
+def listed(world: World, service: Service) -> Any:
+    return factories.client(world.owner).get(f"/api/v1/services/{service.pk}/volume-backups/").json()
+
+
+def problems(after: timedelta = timedelta()) -> list[str]:
+    return [one.detail for one in observations.failing_backups([], timezone.now() + after)]
+
+
+def healthy(world: World, name: str) -> Service:
+    service = world.installed(name)
+    Service.objects.filter(pk=service.pk).update(verdict="healthy", objects_seen={"claims": [{"name": "data"}]})
+    return service
+
+
+@pytest.fixture
+def service(world) -> Service:
+    """Return a service from before the storage was set, which has been backed up."""
+    service = healthy(world, "db")
+    assert listed(world, service)["status"]["state"] == "no_storage"
+    assert post(world, f"organizations/{world.organization.slug}/backup-storage/", STORAGE).status_code == 200
+    sync.turn_on_for_new_services()
+    assert listed(world, service)["status"]["state"] == "off"
+    operation = run(world, service)
+    assert operation.state == "succeeded", operation.error
+    return service
+
+
+def test_the_list_follows_the_storage_and_the_recovery_key_opens_the_repository(world, service):
+    shown = listed(world, service)
+    assert [(one["snapshot"], one["taken_at"][:19]) for one in shown["results"]] == [
+        (NEW, "2026-01-02T03:00:00"), (OLD, "2026-01-01T03:00:00")
+    ]  # fmt: skip
+    address = f"organizations/{world.organization.slug}/backup-storage/"
+    key = post(world, f"{address}recovery-key/").json()["recovery_key"]
+    passwords = {secret_entries(one).get("RESTIC_PASSWORD") for one in world.cell.of("Secret")} - {None}
+    assert passwords == {jobs.password(key, shown["results"][0]["folder"])}
+
+    assert post(world, address, {**STORAGE, "bucket": "other"}).json()["code"] == "backup.storage_in_use"
+    assert post(world, address, {**STORAGE, "bucket": "other", "is_moved": True}).status_code == 200
+    assert post(world, f"{address}recovery-key/").json()["recovery_key"] == key
+
+    world.cell.output = LISTING[1:]
+    run(world, service)
+    assert [one["snapshot"] for one in listed(world, service)["results"]] == [NEW]
+
+
+def test_a_late_or_failed_backup_alerts_without_its_secrets(world, service):
+    assert problems() == []
+    assert "late" in problems(timedelta(hours=31))[0]
+    world.cell.output, world.cell.exit_code = ["denied for s3-secret-1"], 1
+    assert run(world, service).error["code"] == "backup.failed"
+    assert "denied" in problems()[0] and "s3-secret-1" not in problems()[0]
+    assert len(listed(world, service)["results"]) == 2
+
+    post(world, f"services/{service.pk}/volume-backups/schedule/", {"enabled": False})
+    assert len(world.cell.of("CronJob")) == 1
+    sync.look_after(service.pk, timezone.now())
+    assert (problems(), world.cell.of("CronJob")) == ([], [])
+
+
+def test_new_services_are_backed_up_and_drilled_weekly(world, service):
+    new = healthy(world, "new")
+    sync.turn_on_for_new_services()
+    assert work(BackupSchedule.objects.get(service=new).operation) == "succeeded"
+
+    world.cell.output = ["loading", "510000"]
+    sync.look_after(new.pk, timezone.now() + timedelta(hours=2))
+    assert work(Operation.objects.get(kind="drill")) == "succeeded"
+    assert listed(world, new)["results"][0]["counted"] == "510 000 files"
+    sync.look_after(new.pk, timezone.now() + timedelta(days=6))
+    assert Operation.objects.filter(kind="drill").count() == 1
+
+    world.cell.output, world.cell.exit_code = ["ciphertext verification failed"], 1
+    sync.look_after(new.pk, timezone.now() + timedelta(days=8))
+    assert work(Operation.objects.get(kind="drill", state="queued")) == "failed"
+    assert (listed(world, new)["results"][0]["counted"], "ciphertext" in problems()[0]) == ("", True)
+
+
+def test_a_service_starts_only_after_its_restore_has_succeeded(world, service):
+    world.cell.exit_code = 1
+    failed = run(world, service, "restore/", {"name": "copy", "namespace": "copy", "at": "2026-01-01T03:00:00Z"})
+    assert failed.error["code"] == "backup.restore_failed"
+    assert (world.cell.states("copy"), world.cell.claims("copy")) == ([], [])
+
+    world.cell.exit_code = 0
+    copy = Service.objects.get(name="copy")
+    assert work(service_requests.request_retry(copy, world.owner)) == "succeeded"
+    assert [pod["containers"][0]["command"][-2:] for pod in world.cell.jobs[1:]] == [["restore", OLD]] * 2
+    assert copy.secrets == service.secrets != {}
+
+
+def test_a_restore_overwrites_no_volume(world, service):
+    assert work(service_requests.request_uninstall(service, world.owner, delete_data=False, confirm="")) == "succeeded"
+    assert run(world, service, "restore/", {"name": "db"}).error["code"] == "backup.restore_failed"
+    assert (len(world.cell.jobs), world.cell.claims("db")) == (1, ["data-db-0"])
+
+
+@pytest.mark.parametrize(
+    ("new", "old", "releases", "expected"),
+    [
+        (["data-data-0", "data-data-1"], ["data-a-0", "data-a-1"], ("data", "a"), ["data-a-0", "data-a-1"]),
+        (["x-redis"], ["redis"], ("x", "redis"), ["redis"]),
+        (["b-logs", "b-new"], ["a-logs", "a-gone"], ("b", "a"), ["a-logs"]),
+    ],
+)
+def test_volumes_are_paired_by_their_names(new, old, releases, expected):
+    assert list(claims.pairs(new, old, *releases).values()) == expected
