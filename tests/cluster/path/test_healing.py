@@ -89,7 +89,8 @@ def test_a_pod_leaves_a_dead_node_once_a_person_confirms(aw: CommandLine, kubect
         kubectl("-n", name, "delete", "pod", f"{name}-0", "--wait=false", "--grace-period=1")  # the eviction, sooner
         [sign] = aw.wait_for(lambda: aw.json("healing", "check", name)["signs"], 90, "the silent node is named")
         assert (sign["playbook"], sign["node"]) == ("lost_node", node)
-        assert aw.json("healing", "repair", name, "lost_node", code=None)["code"] == "healing.node_not_confirmed"
+        refused = aw.json("healing", "repair", name, "lost_node", code=None)
+        assert refused["error"]["code"] == "healing.node_not_confirmed"
         aw.json("healing", "repair", name, "lost_node", "--confirm", node, "--wait")
         ready = 'jsonpath={.status.conditions[?(@.type=="Ready")].status}'
         aw.wait_for(lambda: kubectl("-n", name, "get", "pod", f"{name}-0", "-o", ready, check=False) == "True", 150)
