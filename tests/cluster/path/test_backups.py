@@ -4,16 +4,45 @@ from __future__ import annotations
 
 import time
 from collections.abc import Callable, Iterator
+from pathlib import Path
 from typing import Any
 
 import pytest
 
+from tests.catalog.archives import chart
+from tests.cluster.charts import s3_client
+from tests.cluster.path.foreign import SHELL
 from tests.cluster.path.test_bound_elsewhere import UTC_NOW, binding
 from tests.support.command_line import CommandLine
 
 pytestmark = [pytest.mark.cluster, pytest.mark.slow, pytest.mark.timeout(600)]
 Kubectl = Callable[..., str]
 SMALL = ("--cluster", "real", "--plan", "small", "--set", "resources.cpu=50m")
+NOTES = """\
+apiVersion: v1
+kind: PersistentVolumeClaim
+metadata: {name: {{ .Release.Name }}-notes}
+spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 100Mi}}}
+---
+apiVersion: apps/v1
+kind: Deployment
+metadata: {name: {{ .Release.Name }}}
+spec:
+  selector: {matchLabels: {app: {{ .Release.Name }}}}
+  template:
+    metadata: {labels: {app: {{ .Release.Name }}}}
+    spec:
+      terminationGracePeriodSeconds: 1
+      containers: [{name: notes, image: IMAGE, command: [sleep, "9999"], volumeMounts: [{name: d, mountPath: /notes}]}]
+      volumes: [{name: d, persistentVolumeClaim: {claimName: {{ .Release.Name }}-notes}}]
+""".replace("IMAGE", SHELL)
+
+
+def notes(folder: Path, name: str) -> Path:
+    archive = folder / "notes.tgz"
+    metadata = f"apiVersion: v2\nname: {name}\nversion: 1.0.0\ndescription: Notes.\n"
+    archive.write_bytes(chart({"templates/notes.yaml": NOTES, "values.yaml": "{}\n"}, name, metadata))
+    return archive
 
 
 def done(aw: CommandLine, *arguments: str) -> Any:
@@ -63,6 +92,43 @@ def test_valkey_is_backed_up_drilled_and_restored_to_a_time(
     done(aw, "backups", "create", name)
     done(aw, "backups", "restore", name, "--as", "earlier", "--at", before)
     assert (ask("earlier", "DBSIZE"), ask("earlier", "GET", "key7"), ask(name, "DBSIZE")) == ("12000", "7", "11999")
+
+
+def test_any_chart_is_restored_without_its_namespace_and_a_damaged_backup_fails_its_drill(
+    aw: CommandLine, kubectl: Kubectl, store: str, name: str, package: Callable[..., str], forward: Callable[..., Any]
+) -> None:
+    done(aw, "install", f"others/{package(notes)}", name, "--cluster", "real")
+    first_backup(aw, name)
+    write = "mkdir /notes/a; echo kept >/notes/a/one; head -c 3000000 /dev/urandom >/notes/two; chown -R 70 /notes/a"
+    kubectl("-n", name, "exec", f"deploy/{name}", "--", "sh", "-c", write)
+
+    # The schedule's own job, as the cluster starts it; the portal learns of its backup from the job's listing.
+    cron_job = kubectl("-n", name, "get", "cronjobs", "-o", "name").strip()
+    kubectl("-n", name, "create", "job", "nightly", "--from", cron_job)
+    kubectl("-n", name, "wait", "job/nightly", "--for=condition=Complete", "--timeout=80s")
+    aw.run("backups", "schedule", name, "--cron", "30 2 * * *")
+    aw.wait_for(lambda: len(aw.json("backups", "list", name)["results"]) == 2, 60, "the scheduled backup is listed")
+    assert kubectl("-n", name, "get", cron_job, "-o", "jsonpath={.spec.schedule}") == "30 2 * * *"
+    assert done(aw, "backups", "drill", name) == {"counted": {f"{name}-notes": "2 files"}}
+
+    kubectl("delete", "namespace", name, "--wait=false")
+    done(aw, "backups", "restore", name, "--as", "again", "--namespace", store)
+    read = "cat /notes/a/one; stat -c %u /notes/a/one; wc -c </notes/two"
+    assert kubectl("-n", store, "exec", "deploy/again", "--", "sh", "-c", read).split() == ["kept", "70", "3000000"]
+
+    first_backup(aw, "again")
+    folder = aw.json("backups", "list", "again")["results"][0]["folder"]
+    login = binding(kubectl, store, f"{store}-binding")
+    with forward(store, store, 8333) as port:
+        s3, bucket = s3_client.store(f"127.0.0.1:{port}", login, attempts=5), login["bucket"]
+        packs = s3.list_objects_v2(Bucket=bucket, Prefix=f"{folder}/data/")["Contents"]
+        key = max(packs, key=lambda pack: pack["Size"])["Key"]
+        content = bytearray(s3.get_object(Bucket=bucket, Key=key)["Body"].read())
+        content[len(content) // 2] ^= 1
+        s3.put_object(Bucket=bucket, Key=key, Body=bytes(content))
+    assert aw.json("backups", "drill", "again", "--wait", code=None)["error"]["code"] == "backup.drill_failed"
+    listed = aw.json("backups", "list", "again")
+    assert (listed["results"][0]["counted"], "drill of again-notes failed" in listed["status"]["detail"]) == ("", True)
 
 
 def test_postgresql_is_restored_to_the_moment_before_a_wrong_delete(aw: CommandLine, store: str, name: str) -> None:
