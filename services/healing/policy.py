@@ -8,7 +8,7 @@ from functools import partial
 from typing import Any
 from uuid import UUID
 
-from django.db.models import Exists, OuterRef
+from django.db.models import Exists, F, OuterRef, Q
 from rest_framework import serializers
 
 from anywhere.lib import redact
@@ -142,4 +142,6 @@ def add_and_wake(now: datetime) -> None:
         for service, operation in lacking.values_list("pk", "operation")[:BATCH]
     ]
     Policy.objects.bulk_create(rows, ignore_conflicts=True)
-    own.filter(service__verdict__in=selectors.SICK, next_at__gt=now + WHILE_SICK).update(next_at=now)
+    is_new = Q(service__health_since__gt=now - GRACE, next_at__gt=F("service__health_since") + GRACE)
+    late = own.filter(is_new | Q(next_at__gt=now + WHILE_SICK), service__verdict__in=selectors.SICK)
+    late.update(next_at=now)

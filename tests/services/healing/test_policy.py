@@ -12,7 +12,7 @@ from services.healing import actions, live
 from services.healing.operations import examine
 from services.healing.rules import drift
 from services.policies.actions import policies
-from services.policies.models import Action
+from services.policies.models import Action, Policy
 from tests.services.healing.conftest import CONFIG, SECRET, STORE, WEB
 from tests.support import factories
 from tests.support.waiting import wait_for
@@ -41,6 +41,13 @@ def test_by_default_a_deleted_object_is_restored_once_and_an_edit_is_told_once(s
     shop.practice.call("DELETE", WEB)
     assert shop.after(minutes=15) == []
     assert shop.policy.note == "It came back after its repair, so it is left alone. Deployment web was deleted."
+
+
+def test_a_repair_does_not_wait_for_a_daily_check_that_is_near(shop):
+    Policy.objects.update(next_at=shop.now + timedelta(minutes=10))
+    shop.practice.call("DELETE", WEB)
+    shop.fall_sick()
+    assert (shop.after(seconds=30), shop.after(seconds=31)) == ([], ["Restore 1 object"])
 
 
 def test_it_reverts_only_what_a_person_changed_and_nobody_kept(shop):
