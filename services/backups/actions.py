@@ -14,7 +14,6 @@ from anywhere.accounts.models import Organization, User
 from anywhere.clusters.models import Cluster
 from anywhere.operations import actions as operations
 from anywhere.operations.models import Operation
-from catalog.rules.values import insert_secrets
 from services.backups import errors, selectors
 from services.backups.models import BackupSchedule, PendingRestore, Storage, VolumeBackup
 from services.core.actions import service_requests
@@ -120,18 +119,18 @@ def request_restore(
     source: Service, user: User, *, name: str, namespace: str, cluster: Cluster, at: datetime | None
 ) -> Operation:
     """Return the install of a new service from backups, with the version, values and secrets of their time."""
-    backups = selectors.newest_of_each_volume(source, at)
+    backups = selectors.newest_of_each_volume(source, at or timezone.now())
     if not backups:
         raise errors.no_backup(source.name, has_time=at is not None)
     if cluster.is_practice:
         raise errors.NotBackedUp(selectors.NO_CONTAINERS)
     revisions = source.revisions.exclude(status="failed").order_by("-number")
     then = revisions.filter(created_at__lte=max(one.taken_at for one in backups)).first() or revisions.last() or source
-    values = dict(insert_secrets(then.values, then.secrets or {}))
+    values = dict(then.values)
     values.pop("fullnameOverride", None)
     service, operation = service_requests.request_install(
         source.organization, user, cluster=cluster, version=then.version, name=name, namespace=namespace,
-        plan=then.plan or None, values=values, labels=source.labels,
+        plan=then.plan or None, values=values, labels=source.labels, secrets=then.secrets,
     )  # fmt: skip
     snapshots = {backup.repository.volume: backup.snapshot for backup in backups}
     PendingRestore.objects.create(service=service, source=source, snapshots=snapshots)

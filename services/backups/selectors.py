@@ -9,7 +9,7 @@ from typing import Any
 
 from django.db.models import Max, QuerySet
 
-from anywhere.operations.models import Operation
+from anywhere.operations.models import Operation, State
 from services.backups import errors
 from services.backups.models import BackupSchedule, Storage, VolumeBackup, VolumeRepository
 from services.backups.rules import jobs
@@ -20,7 +20,7 @@ from services.policies.rules import cron
 
 LATE_AFTER = timedelta(hours=6)
 SHOWN = 200
-OWN_ARCHIVE = "It has backups of its own, which can be restored to any moment."
+OWN_ARCHIVE = "It takes backups of its own, once they are turned on in its values and an object store is bound."
 NO_CONTAINERS = "A practice cluster runs no containers, so its volumes have no data."
 NO_VOLUMES = "It has no volumes."
 
@@ -61,6 +61,7 @@ def environment(repository: VolumeRepository) -> dict[str, str]:
         "AWS_ACCESS_KEY_ID": storage.keys["access_key_id"],
         "AWS_SECRET_ACCESS_KEY": storage.keys["secret_access_key"],
         "AWS_DEFAULT_REGION": storage.region,
+        "MAY_CREATE": "" if repository.backups.exists() else "yes",
     }
 
 
@@ -107,7 +108,13 @@ def with_repositories(schedules: QuerySet[BackupSchedule]) -> list[tuple[BackupS
     by_service: dict[Any, list[VolumeRepository]] = {}
     for repository in rows.annotate(last_at=Max("backups__taken_at")).defer("mount"):
         by_service.setdefault(repository.service_id, []).append(repository)
-    return [(schedule, by_service.get(schedule.service_id, [])) for schedule in schedules]
+    return [(schedule, by_service.get(schedule.service_id, [])) for schedule in schedules.select_related("operation")]
+
+
+def due_at(schedule: BackupSchedule, repository: VolumeRepository) -> datetime | None:
+    """Return when the next backup is or was due, for a repository from `with_repositories`."""
+    since = max(filter(None, (repository.last_at, repository.created_at, schedule.saved_at)))  # type: ignore[attr-defined]
+    return next(iter(cron.next_runs(schedule.cron, "UTC", since, 1)), None)
 
 
 def problem(schedule: BackupSchedule, repositories: list[VolumeRepository], now: datetime) -> str:
@@ -117,10 +124,13 @@ def problem(schedule: BackupSchedule, repositories: list[VolumeRepository], now:
             return f"The backup of {repository.volume} failed: {repository.problem}"
         if repository.drill_problem:
             return f"The drill of {repository.volume} failed: {repository.drill_problem}"
-        since = max(filter(None, (repository.last_at, repository.created_at, schedule.saved_at)))  # type: ignore[attr-defined]
-        due = cron.next_runs(schedule.cron, "UTC", since, 1)
-        if due and due[0] + LATE_AFTER < now:
-            return f"The backup of {repository.volume} is late: it was due on {due[0]:%Y-%m-%d at %H:%M} UTC."
+        if (due := due_at(schedule, repository)) and due + LATE_AFTER < now:
+            return f"The backup of {repository.volume} is late: it was due on {due:%Y-%m-%d at %H:%M} UTC."
+    last = schedule.operation
+    if last and last.state == State.FAILED:  # also before any job could report
+        is_past = any(one.reported_at and one.reported_at > (last.finished_at or now) for one in repositories)
+        if last.kind == "drill" or not is_past:
+            return f"{last.summary}: {(last.error or {}).get('title', 'it failed')}."
     return schedule.problem
 
 

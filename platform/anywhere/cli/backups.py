@@ -126,6 +126,11 @@ def restore(
     client = connected()
     moment = times.moment(at).isoformat() if at else ""
     source = _service(client, name, "", "")
+    former = [row for row in client.pages(f"{client.org}services/", state="uninstalled") if row["name"] == name]
+    former = [row for row in former if client.get(f"services/{row['id']}/volume-backups/")["results"]]
+    if len(namesakes := {row["id"]: row for row in (source, *former)}) > 1:
+        choices = [f"{id_} (installed {times.local(row['created_at'])})" for id_, row in namesakes.items()]
+        raise errors.ambiguous("service", choices, "Name it by its id.")
     target = client.cluster(cluster) if cluster else source["cluster"]
     body = {"name": new, "namespace": namespace or source["namespace"], "cluster": target["id"]}
     if own := _own_restore(client, source):

@@ -29,6 +29,8 @@ def back_up(run: Run) -> None:
             run.left_behind = "The jobs that had started run to their end."
             started = {}
             for repository in repositories:
+                if run.operation.requested_by_id and jobs.FOLDER_MISSING in repository.problem:
+                    repository.backups.all().delete()  # those that are there after all are listed again
                 meta = job_runs.metadata(repository, service.namespace, "backup", run.operation.pk)
                 pod = partial(sync.backup_pod, repository)
                 started[repository] = job_runs.start(gateways.kubernetes, repository, meta, pod)

@@ -43,6 +43,12 @@ def volumes_unmatched(volumes: Iterable[str]) -> OperationFailed:
     return restore_failed({", ".join(sorted(volumes)): "The new service has no volume that corresponds to it."})
 
 
+def volumes_not_its_own(volumes: Iterable[str]) -> OperationFailed:
+    """Return the failure of a restore whose pods would write to an existing claim that the values name."""
+    why = "The values name this existing claim, so the new service would write to it. Restore it with restic."
+    return restore_failed({", ".join(sorted(volumes)): why})
+
+
 def volume_exists(volume: str) -> OperationFailed:
     """Return the failure of a restore that would overwrite data."""
     return restore_failed({volume: "This volume exists and is not overwritten. Restore under another name."})

@@ -6,6 +6,7 @@ from collections.abc import Sequence
 from functools import partial
 
 from anywhere.clusters.gateways import Gateways
+from anywhere.kubernetes import kinds
 from anywhere.kubernetes.gateway import KubernetesGateway, Object, Ref
 from anywhere.kubernetes.objects import mapping_at, name_of, text_at
 from anywhere.operations.run import Run
@@ -13,7 +14,7 @@ from services.backups.models import PendingRestore
 from services.backups.operations import failures, job_runs
 from services.backups.rules import claims, jobs
 from services.core.models import Service
-from services.core.operations import desired_release, ownership
+from services.core.operations import desired_release, live_objects, ownership
 from services.core.operations.rendering import template
 
 STEP = "restore"
@@ -34,6 +35,9 @@ def fill_volumes(run: Run, gateways: Gateways, service: Service) -> None:
         objects = template(service.cluster, gateways, desired_release.of_service(service).request())
         own = [ownership.with_release_marks(claim, service) for claim in claims.plain(objects)]
         wanted = {name_of(claim): claim for claim in (*own, *claims.of_stateful_sets(objects))}
+        mounted = live_objects.claim_names([kinds.pod_template(obj) or {} for obj in objects])
+        if shared := (mounted - wanted.keys()) & restore.snapshots.keys():
+            raise failures.volumes_not_its_own(shared)
         pairs = claims.pairs(wanted, restore.snapshots, service.name, source.name)
         empty, unused = wanted.keys() - pairs.keys(), restore.snapshots.keys() - set(pairs.values())
         if unused and (empty or not pairs):

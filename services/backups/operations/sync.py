@@ -21,10 +21,10 @@ from anywhere.operations.models import ACTIVE, Operation
 from services.backups import actions, selectors
 from services.backups.models import BackupSchedule, Storage, VolumeBackup, VolumeRepository
 from services.backups.operations import job_runs
-from services.backups.rules import jobs, reports
+from services.backups.rules import claims, jobs, reports
 from services.core.models import Service, ServiceState, Verdict
 from services.core.operations import live_objects, ownership
-from services.policies.selectors import pauses
+from services.policies.selectors import operations, pauses
 
 SYNC_INTERVAL = timedelta(minutes=10)
 DRILL_INTERVAL = timedelta(days=7)
@@ -47,7 +47,9 @@ def sync(gateways: Gateways, service: Service) -> list[VolumeRepository]:
         if owner and (mount := jobs.mount_of(claim, live.pods))
     ]
     if mounted:  # without any pod, the volumes that were in use last are those to restore, and to miss a backup of
-        service.backup_repositories.exclude(pk__in=[one.pk for one in mounted]).update(is_mounted=False)
+        wanted = map(name_of, (*claims.plain(manifest), *claims.of_stateful_sets(live.objects)))
+        in_use = {*wanted, *(one.volume for one in mounted)}  # a pod may be away for a while
+        service.backup_repositories.exclude(volume__in=in_use).update(is_mounted=False)
     for repository in service.backup_repositories.all():
         _read_jobs(kubernetes, repository)
         meta = job_runs.metadata(repository, service.namespace, "backup", service.pk)
@@ -110,6 +112,8 @@ def turn_on_for_new_services() -> None:
                 undecided = {"enabled": False, "cron": selectors.default_cron(service), "saved_at": timezone.now()}
                 BackupSchedule.objects.get_or_create(service=service, defaults=undecided)
                 continue
+            if pauses(service.organization_id, service.cluster_id).exists():
+                continue
             with suppress(ConflictFault):
                 actions.request_backup(service, None)
 
@@ -126,6 +130,16 @@ def claim_due(now: datetime) -> list[tuple[UUID, UUID]]:
     return claimed
 
 
+def _was_missed_while_suspended(service: Service) -> bool:
+    """Return whether a backup came due before the service was resumed; a new CronJob does not catch up."""
+    resumed = operations(service).filter(kind="resume").values_list("finished_at", flat=True).first()
+    if resumed is None or service.suspension:
+        return False
+    schedules = BackupSchedule.objects.filter(service=service, enabled=True).exclude(operation__created_at__gt=resumed)
+    found = selectors.with_repositories(schedules)
+    return any((selectors.due_at(schedule, one) or resumed) < resumed for schedule, mounted in found for one in mounted)
+
+
 def look_after(service_id: UUID, now: datetime) -> None:
     """Sync one service, and request its drill when that is due."""
     service = Service.objects.filter(pk=service_id, state=ServiceState.PRESENT).select_related("cluster").first()
@@ -140,6 +154,9 @@ def look_after(service_id: UUID, now: datetime) -> None:
             schedule.update(problem=f"The schedule could not be applied: {redact.text(error.detail, limit=500)}")
         return
     schedule.filter(enabled=False, saved_at__lte=now).update(next_sync_at=None)
+    if _was_missed_while_suspended(service) and not pauses(service.organization_id, service.cluster_id).exists():
+        with suppress(ConflictFault):
+            actions.request_backup(service, None)
     is_due = Q(drilled_at=None, created_at__lt=now - FIRST_DRILL_AFTER) | Q(drilled_at__lt=now - DRILL_INTERVAL)
     drills = Operation.objects.filter(organization=service.organization_id, kind="drill", state__in=ACTIVE)
     is_held = drills.exists() or pauses(service.organization_id, service.cluster_id).exists()

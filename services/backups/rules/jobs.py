@@ -14,6 +14,7 @@ Object = dict[str, Any]
 IMAGE = "docker.io/restic/restic:0.18.0"
 LABEL = "anywhere/backup-repository"
 SCRIPT = files("services.backups.rules").joinpath("restic.sh").read_text()
+FOLDER_MISSING = "The folder with its earlier backups is missing."  # as the script says it
 JOB_SECONDS = 24 * 3600
 COUNT_FILES = {"command": ["sh", "-c", "find /data -type f | wc -l"], "unit": "files"}
 _RESOURCES = {"requests": {"cpu": "50m", "memory": "128Mi"}, "limits": {"memory": "1Gi"}}

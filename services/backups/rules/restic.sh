@@ -9,7 +9,9 @@ status=0
 timeout 60 restic --no-lock cat config >/dev/null 2>/tmp/open || status=$?
 case $status:$action in
   0:*) ;;
-  10:backup) restic init >/dev/null ;;  # only a repository that is missing may be created
+  10:backup)  # only a repository that is missing may be created, and none that had backups
+    [ -n "${MAY_CREATE:-}" ] || { echo "The folder with its earlier backups is missing. Put it back, or back up by hand to start again."; exit 1; }
+    restic init >/dev/null ;;
   *) echo "The backup storage could not be opened: $(grep -v '^$' /tmp/open | head -n 2 | tr '\n' ' ')"; exit 1 ;;
 esac
 restic -q unlock  # those of killed jobs

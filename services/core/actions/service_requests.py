@@ -43,8 +43,9 @@ def request_install(
     values: Mapping[str, Any] | None = None,
     hook_seconds: int | None = None,
     labels: Mapping[str, str] | None = None,
+    secrets: Mapping[str, str] | None = None,
 ) -> tuple[Service, Operation]:
-    """Return the new service and the operation that installs it.
+    """Return the new service and the operation that installs it; `secrets` go with another service's `values`.
 
     Raise ServiceNameTaken, InvalidServiceName, InvalidLabels, InvalidValues or ClusterNotConnected.
     """
@@ -53,7 +54,8 @@ def request_install(
         raise errors.InvalidServiceName.of_field(*problem)
     check_labels(labels or {})
     values = values_of_new(version, plan, values or {})
-    choice = validated_choice(version, plan, values, secrets_of_predecessor(cluster, namespace, name, version, values))
+    kept = secrets or secrets_of_predecessor(cluster, namespace, name, version, values)
+    choice = validated_choice(version, plan, values, kept)
     try:
         with transaction.atomic():
             free_names.lock_namespace(cluster, namespace)

@@ -41,7 +41,7 @@ spec:
 def notes(folder: Path, name: str) -> Path:
     archive = folder / "notes.tgz"
     metadata = f"apiVersion: v2\nname: {name}\nversion: 1.0.0\ndescription: Notes.\n"
-    archive.write_bytes(chart({"templates/notes.yaml": NOTES, "values.yaml": "{}\n"}, name, metadata))
+    archive.write_bytes(chart({"templates/deployment.yaml": NOTES, "values.yaml": "{}\n"}, name, metadata))
     return archive
 
 

@@ -12,8 +12,8 @@ from django.utils import timezone
 from anywhere.kubernetes.gateway import Object
 from anywhere.kubernetes.objects import secret_entries
 from anywhere.operations.models import Operation
-from services.backups import observations
-from services.backups.models import BackupSchedule
+from services.backups import actions, observations, selectors
+from services.backups.models import BackupSchedule, PendingRestore
 from services.backups.operations import sync
 from services.backups.rules import claims, jobs
 from services.core.actions import service_requests
@@ -172,6 +172,43 @@ def test_a_service_starts_only_after_its_restore_has_succeeded(world, service):
     assert work(service_requests.request_retry(copy, world.owner)) == "succeeded"
     assert [pod["containers"][0]["command"][-2:] for pod in world.cell.jobs[1:]] == [["restore", OLD]] * 2
     assert copy.secrets == service.secrets != {}
+
+
+def test_a_restore_takes_a_volume_whose_pod_was_away(world, service):
+    away = service.backup_repositories.create(volume="data-db-1", is_mounted=False)
+    away.backups.create(snapshot="c" * 64, taken_at=timezone.now(), bytes=1)
+    post(world, f"services/{service.pk}/volume-backups/restore/", {"name": "copy", "namespace": "copy"})
+    assert PendingRestore.objects.get().snapshots == {"data-db-0": NEW, "data-db-1": "c" * 64}
+
+
+def test_only_a_person_starts_a_missing_repository_again(world, service):
+    def may_create() -> str:
+        return selectors.environment(service.backup_repositories.get())["MAY_CREATE"]
+
+    assert jobs.FOLDER_MISSING in jobs.SCRIPT
+    world.cell.output, world.cell.exit_code = [jobs.FOLDER_MISSING], 1
+    run(world, service)
+    assert work(actions.request_backup(service, None)) == "failed" and not may_create()
+    run(world, service)
+    assert may_create()
+
+
+def test_a_drill_that_could_not_start_alerts(world, service):
+    drill = actions.request_drill(service, None)
+    Operation.objects.filter(pk=drill.pk).update(state="failed", error={"title": "The quota is used up"})
+    assert problems() == [f"{drill.summary}: The quota is used up."]
+
+
+def test_a_backup_that_was_missed_during_a_suspension_is_taken_once(world, service):
+    resumed = service_requests.start_operation(service, world.owner, "resume", "Resume")
+    Operation.objects.filter(pk=resumed.pk).update(state="succeeded", finished_at=timezone.now())
+    two_days_ago = timezone.now() - timedelta(days=2)
+    BackupSchedule.objects.update(saved_at=two_days_ago)
+    service.backup_repositories.update(created_at=two_days_ago)
+    for _ in range(2):
+        sync.look_after(service.pk, timezone.now())
+        Operation.objects.filter(state="queued").update(state="succeeded")
+    assert Operation.objects.filter(kind="back_up", requested_by=None).count() == 1
 
 
 def test_a_restore_overwrites_no_volume(world, service):
