@@ -93,7 +93,8 @@ SUITES = (
     ],
     [Slice("backups", path("backups"), "restic")],
     [
-        Slice("postgresql-failures", charts("postgresql_survives", "postgresql_power"), "postgres-earlier"),
+        Slice("postgresql-failures", charts("postgresql_survives"), "postgres-earlier"),
+        Slice("postgresql-failover", charts("postgresql_power", "postgresql_move")),
         Slice("postgresql-others", (*charts("postgresql"), *plans("postgresql")), "postgres-exporter"),
     ],
     [

@@ -1,8 +1,8 @@
 apiVersion: v2
 name: postgresql
-description: PostgreSQL, the relational database, as one server or as a primary with replicas that can be promoted.
+description: PostgreSQL, the relational database, as one server or as a primary with replicas and automatic failover.
 type: application
-version: 1.2.7
+version: 1.3.0
 appVersion: "18.6"
 kubeVersion: ">=1.29.0-0"
 dependencies:

@@ -15,14 +15,14 @@ properties:
   replicas:
     type: integer
     title: Servers
-    description: One primary; the others replicate from it, serve reads and can be promoted. Replicas can be added and removed freely.
+    description: One primary; the others replicate from it, serve reads and take over when it fails. Replicas can be added and removed freely.
     minimum: 1
     maximum: 10
     form: {group: Basics}
   primary:
     type: integer
     title: Primary
-    description: "The ordinal of the server that accepts writes. Changing it switches over without losing acknowledged commits."
+    description: "Changing it switches over to the server with this ordinal, without losing acknowledged commits. After a failover or a restart, another server may be the primary."
     minimum: 0
     maximum: 9
     form: {group: Basics, level: advanced, showIf: {path: replicas, above: 1}, keepIfSet: true}
@@ -37,6 +37,18 @@ properties:
         minimum: 0
         maximum: 9
         form: {group: Basics, level: advanced, showIf: {path: replicas, above: 1}, keepIfSet: true}
+  patroni:
+    type: object
+    title: Patroni
+    properties:
+      index:
+        type: string
+        title: Package index
+        description: With several servers, each fetches Patroni from here at its first start. PyPI or a mirror of it.
+        pattern: ^https?://[A-Za-z0-9][A-Za-z0-9.:_~/+-]*$
+        words: "an address without a password, such as https://pypi.org/simple"
+        form: {group: Advanced, showIf: {path: replicas, above: 1}}
+      image: {use: otherImage, title: Python image}
   auth:
     type: object
     title: Access
@@ -132,7 +144,7 @@ properties:
     use: resources
     properties:
       memory:
-        description: Request and limit of each server. At least 128Mi.
+        description: Request and limit of each server. At least 128Mi, or 256Mi with several servers.
   persistence:
     use: persistence
   service:

@@ -1,6 +1,6 @@
 apiVersion: anywhere/v1
 title: PostgreSQL
-summary: The general-purpose relational database, as one server or as a primary with replicas that can be promoted.
+summary: The general-purpose relational database, as one server or as a primary with replicas and automatic failover.
 category: databases
 keywords: [sql, postgres, pg, psql, relational, database, db, replication, high availability]
 license: PostgreSQL
@@ -20,6 +20,7 @@ creates:
   - "3 Services: one for the primary, one for reads from all servers, and a headless one"
   - 2 Secrets, one with the passwords and one for applications to bind to
   - 1 ConfigMap, 1 PodDisruptionBudget and 1 NetworkPolicy
+  - With several servers, 4 more ConfigMaps and a service account with a Role, for Patroni
   - With backups, 1 CronJob and a small sidecar in each server pod
 nodes:
   - component: server
@@ -68,12 +69,12 @@ upgrades:
     from: ">=17.0 <18.0"
     to: ">=17.0 <18.0"
     how: rolling
-    reason: Servers restart one at a time, highest ordinal first. With server 0 as the primary, the replicas restart first.
+    reason: Servers restart one at a time. The primary hands over to a replica before it restarts.
   - path: serverVersion
     from: ">=18.0 <19.0"
     to: ">=18.0 <19.0"
     how: rolling
-    reason: Servers restart one at a time, highest ordinal first. With server 0 as the primary, the replicas restart first.
+    reason: Servers restart one at a time. The primary hands over to a replica before it restarts.
   - path: serverVersion
     from: "<18.0"
     to: ">=18.0"
@@ -93,13 +94,20 @@ procedures:
     showIf: {path: backup.enabled, equals: true}
     steps:
       - {title: List the backups, pods: one, component: server, container: postgresql, command: [bash, /etc/postgresql/conf/backup.sh, list], timeoutSeconds: 300}
+  - name: test-failover
+    title: Test failover
+    summary: Stops the primary, lets a replica take over, and measures how long writes pause. The former primary comes back as a replica.
+    showIf: {path: replicas, above: 1}
+    danger: Connections to the primary are closed, and writes pause for a few seconds. No acknowledged commit is lost.
+    steps:
+      - {title: Replace the primary, pods: one, component: server, container: postgresql, command: [bash, /etc/postgresql/conf/node.sh, test-failover], timeoutSeconds: 330}
   - name: promote
     title: Promote without the former primary
-    summary: For a primary that is permanently lost. First set the value primary to a replica; this promotes that replica, unless another one is further ahead.
+    summary: For when no replica takes over by itself, because it may lack commits. Promotes the one that is furthest ahead.
     showIf: {path: replicas, above: 1}
-    danger: Commits that only the former primary had are lost. With synchronous replication, none of them was acknowledged. Make sure that the former primary is no longer running.
+    danger: Commits that only unavailable servers have are lost, even acknowledged ones. Use it only if these servers will not come back.
     steps:
-      - {title: "Promote the designated server", pods: one, component: server, container: postgresql, command: [bash, /etc/postgresql/conf/node.sh, promote], timeoutSeconds: 180}
+      - {title: Promote a replica, pods: one, component: server, container: postgresql, command: [bash, /etc/postgresql/conf/node.sh, promote], timeoutSeconds: 180}
 backups:
   enabled: backup.enabled
   destination: bindings.objectStore
@@ -109,8 +117,17 @@ backups:
   list: {title: List the backups, pods: one, component: server, container: postgresql, command: [bash, /etc/postgresql/conf/backup.sh, list]}
   restore: {folder: restore.prefix, time: restore.time, without: [primary, service, fullnameOverride]}
 failover:
-  - {when: {path: replicas, above: 1}, mode: manual, summary: "No automatic failover: a replica takes over only when you make it the primary."}
-  - {mode: none, summary: "One server. Replicas allow a manual switchover, not automatic failover.", fix: scale}
+  - when: [{path: replicas, above: 2}, {path: synchronous.replicas, above: 0}]
+    mode: automatic
+    summary: A replica takes over within about 30 seconds, with every acknowledged commit.
+  - when: [{path: replicas, above: 1}, {path: synchronous.replicas, above: 0}]
+    mode: manual
+    summary: "Writes wait while either of the two servers is away, because each commit needs both. A third server lets them go on."
+    fix: scale
+  - when: {path: replicas, above: 1}
+    mode: automatic
+    summary: A replica takes over within about 30 seconds. Without synchronous replicas, the latest commits may be lost.
+  - {mode: none, summary: "One server. With replicas, one of them takes over when it fails.", fix: scale}
 consoles:
   - name: psql
     title: psql
@@ -167,5 +184,5 @@ snippets:
       volumes:
         - {name: postgresql, secret: {secretName: "{service}-binding"}}
 notes: >-
-  Changing the value primary switches over to that server as soon as it has caught up, without data loss. There is no automatic
-  failover: when the primary is permanently lost, set primary to a replica, then run the procedure Promote.
+  With several servers, Patroni replaces a failed primary, also while the portal is down. Each server fetches it from PyPI at its
+  first start. Changing the value primary switches over to that server without data loss.

@@ -2,9 +2,17 @@
 
 serverVersion: "18.6"          # 18.x or 17.x. The major version cannot change once data exists.
 replicas: 1                    # servers: one primary, and the others are replicas
-primary: 0                     # the ordinal of the primary; changing it causes a switchover
+primary: 0                     # the ordinal of the first primary; changing it causes a switchover
 synchronous:
   replicas: 0                  # how many replicas have a commit on disk before it is acknowledged
+
+patroni:                       # runs the servers when there are several
+  index: https://pypi.org/simple   # each server fetches it from here at its first start, checked by digests
+  image:                       # Python 3.13; with the packages in /wheels (files/Containerfile), nothing is fetched
+    registry: docker.io
+    repository: library/python
+    tag: 3.13-slim
+    digest: ""
 
 auth:
   database: app                # created at the first start, owned by username

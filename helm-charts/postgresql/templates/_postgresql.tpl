@@ -21,15 +21,6 @@
 {{- include "common.secretValue" (dict "context" . "key" "replication-password" "given" .Values.auth.replicationPassword) -}}
 {{- end }}
 
-{{/* The synchronous standby names: every possible server, so that scaling changes nothing here. */}}
-{{- define "postgresql.synchronous" -}}
-{{- if gt (int .Values.synchronous.replicas) 0 -}}
-{{- $names := list -}}
-{{- range $ordinal := until 10 }}{{ $names = append $names (printf "\"%s-%d\"" (include "common.fullname" $) $ordinal) }}{{ end -}}
-{{- printf "ANY %d (%s)" (int .Values.synchronous.replicas) (join ", " $names) -}}
-{{- end -}}
-{{- end }}
-
 {{/* postgresql.conf. Nothing here may depend on the number of servers, or on which one is the primary. */}}
 {{- define "postgresql.configuration" -}}
 {{- $memory := include "common.mebibytes" .Values.resources.memory | int64 -}}
@@ -54,7 +45,6 @@
   "wal_sender_timeout" "30s"
   "wal_receiver_timeout" "20s"
   "wal_retrieve_retry_interval" "1s"
-  "synchronous_standby_names" (include "postgresql.synchronous" .)
 -}}
 {{- if .Values.backup.enabled -}}
 {{- $own = merge $own (dict
@@ -63,9 +53,8 @@
   "archive_timeout" (int .Values.backup.archiveTimeout)
 ) -}}
 {{- end -}}
-{{- /* Written by the scripts: how much WAL may be retained on this disk, and which server this one follows. */}}
+{{- /* Written by start.sh: how much WAL may be retained on this disk. */}}
 include_if_exists = '/var/run/postgresql/disk.conf'
-include_if_exists = '/var/run/postgresql/follows.conf'
 {{- range $name, $value := merge (dict) .Values.settings.extra $own }}
 {{ $name }} = {{ if kindIs "string" $value }}'{{ $value | replace "'" "''" }}'{{ else if and (kindIs "float64" $value) (eq (floor $value) $value) }}{{ $value | int64 }}{{ else }}{{ $value }}{{ end }}
 {{- end }}
@@ -124,8 +113,8 @@ include_if_exists = '/var/run/postgresql/follows.conf'
 {{- if and (gt $now 0) (gt $replicas $now) (ne $known (include "postgresql.replicationPassword" .)) -}}
 {{- fail (printf "\n\nThe replication password is changing, so no server can be added in the same step: it could not log in. Upgrade with replicas: %d first, wait until all servers are ready, then scale to %d.\n" $now $replicas) -}}
 {{- end -}}
-{{- if and (gt $now 0) (ge $before $replicas) -}}
-{{- fail (printf "\n\nThe primary is %s-%d, which %d servers would not include. Set primary to a remaining server, wait until it has taken over, then scale down.\n" $name $before $replicas) -}}
+{{- if and (gt $now 0) (ge $before $replicas) (include "postgresql.plainPrimary" .) -}}
+{{- fail (printf "\n\nThe primary is %s-%d, which %d servers would not include. Upgrade with as many servers as there are and primary set to a remaining one, then scale down.\n" $name $before $replicas) -}}
 {{- end -}}
 {{- if and (gt $now 0) (ne $before $primary) -}}
 {{- $pod := lookup "v1" "Pod" .Release.Namespace (printf "%s-%d" $name $primary) | default dict -}}

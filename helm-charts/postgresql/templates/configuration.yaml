@@ -9,7 +9,7 @@ data:
     {{- .Files.Get "files/pg_hba.conf" | nindent 4 }}
   replicas: {{ .Values.replicas | quote }}
   primary: {{ .Values.primary | quote }}
-  {{- range $file := list "start.sh" "servers.sh" "watch.sh" "node.sh" "backup.sh" "exchange.sh" "store.sh" }}
-  {{ $file }}: |
-    {{- $.Files.Get (printf "files/%s" $file) | nindent 4 }}
+  {{- (.Files.Glob "files/*.sh").AsConfig | nindent 2 }}
+  {{- if include "postgresql.hasPatroni" . }}
+  {{- (.Files.Glob "files/*.{py,txt}").AsConfig | nindent 2 }}
   {{- end }}

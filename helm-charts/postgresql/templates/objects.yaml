@@ -1,4 +1,9 @@
-{{- $primary := dict "statefulset.kubernetes.io/pod-name" (printf "%s-%d" (include "common.fullname" .) (int .Values.primary)) -}}
+{{- $primary := dict "statefulset.kubernetes.io/pod-name" (printf "%s-0" (include "common.fullname" .)) -}}
+{{- $inner := list "postgresql" -}}
+{{- if include "postgresql.hasPatroni" . -}}
+{{- $primary = dict "anywhere/role" "primary" -}}
+{{- $inner = append $inner "patroni" -}}
+{{- end -}}
 {{ include "common.clientService" (dict "context" . "name" "postgresql" "port" 5432 "selector" $primary) }}
 ---
 {{ include "common.clientService" (dict "context" . "name" "postgresql" "port" 5432 "suffix" "read" "service" dict) }}
@@ -8,6 +13,6 @@
 {{ include "common.disruptionBudget" (dict "context" .) }}
 {{- if .Values.networkPolicy.enabled }}
 ---
-{{ include "common.networkPolicy" (dict "context" . "ports" (list "postgresql") "inner" (list "postgresql")) }}
+{{ include "common.networkPolicy" (dict "context" . "ports" (list "postgresql") "inner" $inner) }}
 {{- end }}
 {{- include "common.monitoring" (dict "context" .) }}

@@ -1,3 +1,4 @@
+{{- $patroni := include "postgresql.hasPatroni" . -}}
 apiVersion: apps/v1
 kind: StatefulSet
 metadata:
@@ -7,6 +8,10 @@ spec:
   replicas: {{ .Values.replicas }}
   # A pod that never became ready is replaced at the next change, too.
   podManagementPolicy: Parallel
+  {{- if $patroni }}
+  # Patroni needs a moment to count a restarted replica as synchronous again.
+  minReadySeconds: 5
+  {{- end }}
   selector:
     matchLabels:
       {{- include "common.selectorLabels" . | nindent 6 }}
@@ -17,17 +22,29 @@ spec:
       labels:
         {{- include "common.selectorLabels" . | nindent 8 }}
         app.kubernetes.io/component: server
+        {{- if $patroni }}
+        anywhere/patroni: {{ include "postgresql.scope" . }}
+        {{- end }}
       annotations:
         checksum/configuration: {{ include "common.checksum" (cat (include "postgresql.configuration" .) (.Files.Glob "files/*").AsConfig) }}
         checksum/passwords: {{ include "common.checksum" (cat (include "postgresql.password" .) (include "postgresql.adminPassword" .) (include "postgresql.replicationPassword" .)) }}
         {{- include "common.metricsAnnotations" (dict "context" . "port" 9187) | nindent 8 }}
     spec:
+      {{- if $patroni }}
+      {{- include "postgresql.podWithAccount" (dict "context" . "component" "patroni") | nindent 6 }}
+      {{- else }}
       {{- include "common.pod" (dict "context" . "uid" 999) | nindent 6 }}
+      {{- end }}
       {{- include "common.spread" (dict "context" .) | nindent 6 }}
       terminationGracePeriodSeconds: {{ .Values.terminationGracePeriodSeconds }}
-      {{- if include "postgresql.stores" . }}
+      {{- if or $patroni (include "postgresql.stores" .) }}
       initContainers:
+        {{- if $patroni }}
+        {{- include "postgresql.installPatroni" . | nindent 8 }}
+        {{- end }}
+        {{- if include "postgresql.stores" . }}
         {{- include "postgresql.store" . | nindent 8 }}
+        {{- end }}
       {{- end }}
       containers:
         - name: postgresql
@@ -43,15 +60,27 @@ spec:
             - {name: APP_USER, value: {{ .Values.auth.username | quote }}}
             - {name: APP_DATABASE, value: {{ .Values.auth.database | quote }}}
             {{- include "postgresql.storeEnv" . | nindent 12 }}
+            {{- if $patroni }}
+            {{- include "postgresql.patroniEnv" . | nindent 12 }}
+            - {name: POD_IP, valueFrom: {fieldRef: {fieldPath: status.podIP}}}
+            {{- end }}
           ports:
             - {name: postgresql, containerPort: 5432}
+          {{- if $patroni }}
+            - {name: patroni, containerPort: 8008}
+          # A primary that is told to stop hands over to a replica after its last checkpoint, which this one shortens.
+          lifecycle:
+            preStop:
+              exec:
+                command: [bash, -c, "timeout 30 psql -Xqh /var/run/postgresql -U postgres -c CHECKPOINT || true"]
+          {{- end }}
           # A new replica copies all data first, which may take many hours.
           startupProbe:
             exec:
-              command: [pg_isready, --quiet, --host=127.0.0.1, --username=postgres]
-            periodSeconds: 2
+              command: [bash, /etc/postgresql/conf/node.sh, started]
+            periodSeconds: 1
             timeoutSeconds: 5
-            failureThreshold: 86400
+            failureThreshold: 172800
           readinessProbe:
             exec:
               command: [pg_isready, --quiet, --host=127.0.0.1, --username=postgres]
@@ -59,8 +88,13 @@ spec:
             timeoutSeconds: 5
           livenessProbe:
             exec:
+              {{- if $patroni }}
+              # Patroni restarts PostgreSQL; Kubernetes restarts Patroni.
+              command: [bash, -c, '[ -e /tmp/busy ] || { exec 3<>"/dev/tcp/$POD_IP/8008" && printf "GET /liveness HTTP/1.0\r\n\r\n" >&3 && grep -q " 200 " <&3; }']
+              {{- else }}
               # 2 means no response. 1 means the server is in recovery: it is left alone, like one that is still being prepared.
               command: [bash, -c, "[ -e /tmp/busy ] || pg_isready --quiet --host=127.0.0.1 --username=postgres; [ $? -lt 2 ]"]
+              {{- end }}
             periodSeconds: 15
             timeoutSeconds: 10
             failureThreshold: 6

@@ -8,8 +8,10 @@ import psycopg2.extensions
 
 from tests.cluster.charts.release import Release, eventually, internal
 
+PATRONI = {"image": {"tag": "3.13-slim-patroni"}}  # pods of the test cluster reach no package index
 # Values for servers with minimal resources.
 CHEAP = {
+    "patroni": PATRONI,
     "resources": {"cpu": "50m", "memory": "256Mi"},
     "persistence": {"size": "1Gi"},
     "settings": {"maxConnections": 30, "sharedBuffers": "32MB"},
@@ -75,7 +77,7 @@ def rows(release: Release, statement: str, pod: str = "", **more: str) -> list[t
 def answers(release: Release) -> bool:
     """Return whether the primary's address routes to it; a node may learn of a new pod later than the test does."""
     with suppress(psycopg2.OperationalError):
-        return bool(rows(release, "SELECT 1"))
+        return rows(release, "SELECT pg_is_in_recovery()") == [(False,)]
     return False
 
 
@@ -106,24 +108,10 @@ def wait_for_copies(release: Release, number: int, behind: int = 0, seconds: flo
     eventually(streaming, f"{number} replicas are in step", seconds)
 
 
-def promote(release: Release, pod: str) -> None:
-    """Promote the declared server as soon as the former primary is found to be unresponsive."""
-
-    def promoted() -> bool:
-        with suppress(AssertionError):
-            return "is the primary" in release.procedure("promote", pod)
-        return False
-
-    eventually(promoted, f"{pod} is promoted", 120)
-
-
-def with_most(release: Release, replicas: list[str]) -> str:
-    """Return the replica with the most WAL; each replica also reports its lag."""
-    psql = ["psql", "-XAtqh", "/var/run/postgresql", "-U", "postgres", "-d", "postgres", "-c"]
-    place = "SELECT pg_last_wal_receive_lsn() - '0/0'"
-    for pod in replicas:
-        assert int(release.execute(pod, "bash", "/etc/postgresql/conf/node.sh", "lag", container="postgresql")) >= 0
-    return max(replicas, key=lambda pod: int(release.execute(pod, *psql, place, container="postgresql")))
+def primary(release: Release) -> str:
+    """Return the only server that accepts writes; nothing if there is none or more than one."""
+    found = [pod for pod, role in roles(release).items() if role == "primary"]
+    return found[0] if len(found) == 1 else ""
 
 
 class Writer:

@@ -28,7 +28,7 @@ LESS: dict[str, dict] = {
         **{part: {"resources": {"cpu": "20m", "memory": "256Mi"}} for part in ("volume", "filer", "master")},
     },
     "monitoring": {"resources": {"cpu": "50m", "memory": "512Mi"}, "persistence": DISK},
-    "postgresql": {"resources": postgresql_client.CHEAP["resources"], "persistence": DISK},
+    "postgresql": {key: postgresql_client.CHEAP[key] for key in ("resources", "persistence", "patroni")},
     "spark": {
         "workers": {"resources": JAVA, "scratch": "1Gi", "autoscaling": {"maximum": 3}},
         "connect": {"resources": JAVA},

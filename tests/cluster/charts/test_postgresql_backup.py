@@ -102,8 +102,6 @@ def test_a_row_written_just_after_a_start_is_stored_in_time(kept: Kept) -> None:
     stored = "SELECT archived_count FROM pg_stat_archiver"
     kept.orders.delete_pod(int(kept.primary().rsplit("-", 1)[1]))
     eventually(lambda: answers(kept.orders), "the Service routes to the new pod", 30)
-    timeline = rows(kept.orders, "SELECT left(pg_walfile_name(pg_current_wal_lsn()), 8)", **kept.admin())
-    assert timeline == [("00000002",)], "the previous primary must not take over during the restart"
     rows(kept.orders, "CREATE TABLE fresh AS SELECT 1 AS number")
     before = rows(kept.orders, stored, **kept.admin())
     eventually(lambda: rows(kept.orders, stored, **kept.admin()) > before, "the first log after a start is stored", 60)

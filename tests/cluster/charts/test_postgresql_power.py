@@ -1,68 +1,82 @@
-"""Tests of three PostgreSQL servers whose primary's node loses power or network while a client writes.
+"""Tests of three PostgreSQL servers whose primary's node loses power or network while a client writes. No portal runs.
 
 $ANYWHERE_CLUSTER_TOOL is a command that cuts the power of a machine or its network: TOOL node off|on|cut|heal NAME.
 """
 
+import os
 import time
-from collections.abc import Callable, Iterator
+from collections.abc import Callable
 
 import pytest
 
 from tests.cluster.charts.ledger import Ledger
-from tests.cluster.charts.postgresql_client import (
-    Writer,
-    numbers,
-    promote,
-    reachable,
-    roles,
-    wait_for_copies,
-    with_most,
-)
+from tests.cluster.charts.postgresql_client import Writer, numbers, primary, reachable, roles, rows, wait_for_copies
 from tests.cluster.charts.release import Release, eventually
+from tests.support.power import off
 
 pytestmark = [pytest.mark.cluster, pytest.mark.slow]
+# A client that stays with the primary when its node is cut off. It notes each acknowledged write on the volume.
+BESIDE = """
+: >$VOLUME/acknowledged
+for id in $(seq $0 $(($0 + 600))); do
+  psql -Xqh /var/run/postgresql -U postgres -d app -c "INSERT INTO ledger (id) VALUES (-$id)" &&
+    echo "-$id $(date +%s.%N)" >>$VOLUME/acknowledged
+  sleep 0.3
+done </dev/null >/dev/null 2>&1 &
+"""
 
 
 @pytest.fixture(scope="module")
-def shop(release: Callable[[str, str], Release]) -> Iterator[tuple[Release, dict]]:
-    """Return three servers on three nodes, and their values; a commit is acknowledged once two servers have it."""
+def shop(release: Callable[[str, str], Release]) -> Release:
+    """Return three servers on three nodes; a commit is acknowledged once two servers have it."""
     made = release("shop", "postgresql")
-    values = {**reachable(made), "replicas": 3, "synchronous": {"replicas": 1}}
-    made.bring_up(values)
+    made.bring_up({**reachable(made), "replicas": 3, "synchronous": {"replicas": 1}})
     wait_for_copies(made, 2)
-    yield made, values
+    assert len(made.places()) == 3
+    return made
 
 
-@pytest.mark.parametrize(("what", "back", "first"), [("off", "on", 0), ("cut", "heal", 100_000)])
-def test_a_replica_is_promoted_when_the_primarys_machine_is_down(
-    shop: tuple[Release, dict], power: Callable[[str, str], None], what: str, back: str, first: int
+@pytest.mark.parametrize(("what", "back", "first"), [("off", "on", 100_000), ("cut", "heal", 200_000)])
+def test_a_replica_takes_over_by_itself_when_the_primarys_machine_is_down(
+    shop: Release, power: Callable[[str, str], None], what: str, back: str, first: int
 ) -> None:
-    release, values = shop
-    old = next(pod for pod, role in roles(release).items() if role == "primary")
-    node = next(pod.spec.node_name for pod in release.pods() if pod.metadata.name == old)
-    replicas = sorted(pod for pod, role in roles(release).items() if role == "replica")
-    ledger = Ledger(write=Writer(release, apart_from=node), first=first)
+    old = primary(shop)
+    node = next(pod.spec.node_name for pod in shop.pods() if pod.metadata.name == old)
+    ledger = Ledger(write=Writer(shop, apart_from=node), first=first)
     with ledger.running():
-        power(what, node)
+        shop.execute(old, "bash", "-c", BESIDE, str(first), container="postgresql")
+        ledger.wait_for(100)
         try:
-            chosen = with_most(release, replicas)
-            values["primary"] = int(chosen[-1])
-            answer = release.apply(values)
-            assert answer.returncode == 0, answer.stderr
-            started = time.monotonic()
-            promote(release, chosen)
-            seconds = time.monotonic() - started
+            power(what, node)
+            lost_at = time.time()
             ledger.wait_for(100, 120)
+            load = os.getloadavg()[0]
         finally:
             power(back, node)
-        eventually(lambda: sorted(roles(release).values()) == ["primary", "replica", "replica"], "one primary", 600)
-        wait_for_copies(release, 2, behind=10**7, seconds=600)
-    assert roles(release)[chosen] == "primary"
-    found = [number for number in numbers(release) if first <= number < first + 100_000]
-    report = ledger.report(
-        f"postgresql, three servers: the primary's machine {what}, a replica promoted", found, seconds
+        eventually(lambda: sorted(roles(shop).values()) == ["primary", "replica", "replica"], "one primary", 300)
+        wait_for_copies(shop, 2, behind=10**7, seconds=300)
+    assert primary(shop) != old
+    found = [number for number in numbers(shop) if first <= number < first + 100_000]
+    report = ledger.report(f"postgresql, three servers: the primary's machine {what}, at a load of {load:.1f}", found)
+    assert report.lost == 0 and report.longest_pause <= 35
+
+    noted = shop.execute(old, "bash", "-c", "cat $VOLUME/acknowledged", container="postgresql")
+    beside = {int(number): float(at) for number, at in map(str.split, noted.splitlines())}
+    [(taken_over,)] = rows(
+        shop, f"SELECT extract(epoch FROM min(at)) FROM ledger WHERE at > to_timestamp({lost_at + 5})"
     )
-    assert report.lost == 0
-    wait_for_copies(release, 2)
-    for pod in roles(release):
-        assert set(numbers(release, pod)) >= set(ledger.acknowledged)
+    assert beside and max(beside.values()) < taken_over, "two primaries acknowledged"
+    wait_for_copies(shop, 2)
+    for pod in roles(shop):
+        assert set(numbers(shop, pod)) >= {*ledger.acknowledged, *beside}
+
+
+def test_the_primary_goes_on_while_the_api_server_is_away(shop: Release) -> None:
+    before, ledger = primary(shop), Ledger(write=Writer(shop), first=300_000)
+    with ledger.running():
+        with off("api"):
+            time.sleep(35)  # the lock lasts 20 seconds
+        ledger.wait_for(500)
+    found = [number for number in numbers(shop) if number >= 300_000]
+    report = ledger.report("postgresql, three servers: the API server away", found)
+    assert report.failed == 0 and report.longest_pause <= 5 and primary(shop) == before

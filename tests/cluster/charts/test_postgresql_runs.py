@@ -6,7 +6,7 @@ import psycopg2
 import pytest
 
 from tests.cluster.charts.ledger import found_again
-from tests.cluster.charts.postgresql_client import reachable, roles, rows
+from tests.cluster.charts.postgresql_client import answers, reachable, roles, rows
 from tests.cluster.charts.release import Release, eventually
 
 pytestmark = pytest.mark.cluster
@@ -118,6 +118,7 @@ def test_a_replica_serves_reads_and_takes_over_when_declared_primary(release: Ca
     pair = release("pair", "postgresql")
     values = {**reachable(pair), "replicas": 2}
     pair.install(values, pods=2)
+    eventually(lambda: answers(pair), "the Service routes to the primary", 30)
     rows(pair, "CREATE TABLE word (text text)")
     rows(pair, "INSERT INTO word VALUES ('first')")
     assert roles(pair) == {"pair-0": "primary", "pair-1": "replica"}
@@ -127,10 +128,9 @@ def test_a_replica_serves_reads_and_takes_over_when_declared_primary(release: Ca
     assert pair.execute("pair-1", "bash", "/etc/postgresql/conf/node.sh", "lag").strip() == "0"
     pair.install({**values, "primary": 1}, pods=2)
     eventually(lambda: roles(pair) == {"pair-0": "replica", "pair-1": "primary"}, "the other is the primary", 90)
+    eventually(lambda: answers(pair), "the Service routes to it", 30)
     rows(pair, "INSERT INTO word VALUES ('second')")
     eventually(lambda: len(rows(pair, "SELECT * FROM word", "pair-0")) == 2, "the former primary follows", 60)
-    refused = pair.apply({**values, "replicas": 1})
-    assert "The primary is pair-1, which 1 servers would not include" in refused.stderr
     pair.uninstall()
 
 

@@ -13,13 +13,13 @@ from tests.cluster.charts.ledger import Ledger, found_again
 from tests.cluster.charts.postgresql_client import (
     CHEAP,
     Writer,
+    answers,
     numbers,
-    promote,
+    primary,
     reachable,
     roles,
     rows,
     wait_for_copies,
-    with_most,
 )
 from tests.cluster.charts.release import Release, eventually
 
@@ -53,12 +53,6 @@ def shop(release: Callable[[str, str], Release]) -> Shop:
     made.change()
     wait_for_copies(made.release, 2)
     return made
-
-
-def primary(release: Release) -> str:
-    """Return the only server that accepts writes; nothing if there is none or more than one."""
-    found = [pod for pod, role in roles(release).items() if role == "primary"]
-    return found[0] if len(found) == 1 else ""
 
 
 def test_replicas_answer_reads_and_refuse_writes(shop: Shop) -> None:
@@ -102,27 +96,17 @@ def test_a_killed_primary_comes_back_with_all_that_was_acknowledged(shop: Shop) 
 
 
 def test_a_primary_that_lost_its_disk_is_replaced_instead_of_starting_empty(shop: Shop) -> None:
-    release = shop.release
+    release, lost = shop.release, primary(shop.release)
     before = sorted(numbers(release))
-    release.api.delete_namespaced_persistent_volume_claim("data-shop-0", release.namespace)
-    release.api.delete_namespaced_pod("shop-0", release.namespace, grace_period_seconds=0)
-    says = "this server is the designated primary and has no data, but shop-"
-    eventually(lambda: says in release.log(0), "it does not begin a new database", 120)
-    chosen = with_most(release, ["shop-1", "shop-2"])
-    shop.values["primary"] = int(chosen[-1])
-    answer = release.apply(shop.values)
-    assert answer.returncode == 0, answer.stderr
-    promote(release, chosen)
+    release.api.delete_namespaced_persistent_volume_claim(f"data-{lost}", release.namespace)
+    release.delete_pod(int(lost[-1]), grace=0)
     wait_for_copies(release, 2)
-    assert primary(release) == chosen and sorted(numbers(release)) == before == sorted(numbers(release, "shop-0"))
-    release.wait_for_all()
-    shop.change(primary=0)
-    eventually(lambda: primary(release) == "shop-0", "the first is the primary again", 120)
-    wait_for_copies(release, 2)
+    assert primary(release) != lost and sorted(numbers(release)) == before == sorted(numbers(release, lost))
 
 
-def test_a_planned_switchover_and_switchback_lose_nothing(shop: Shop) -> None:
-    for number, first in ((1, 200_000), (0, 300_000)):
+def test_a_change_of_the_value_primary_switches_over_and_loses_nothing(shop: Shop) -> None:
+    shop.release.wait_for_all()
+    for number, first in ((1, 200_000), (2, 300_000)):
         ledger = Ledger(write=Writer(shop.release), first=first)
         with ledger.running():
             started = time.monotonic()
@@ -130,26 +114,32 @@ def test_a_planned_switchover_and_switchback_lose_nothing(shop: Shop) -> None:
             eventually(lambda number=number: primary(shop.release) == f"shop-{number}", "the other is the primary", 120)
             seconds = time.monotonic() - started
         report = ledger.report(f"postgresql, three servers: handed over to {number}", _from(shop, first), seconds)
-        assert report.lost == 0 and report.longest_pause <= 30
+        assert report.lost == 0 and report.longest_pause <= 15
         wait_for_copies(shop.release, 2)
 
 
-def test_replicas_can_be_added_and_removed_but_not_the_primary(shop: Shop) -> None:
+def test_the_failover_test_replaces_the_primary_and_the_new_one_stays(shop: Shop) -> None:
+    ledger = Ledger(write=Writer(shop.release), first=600_000)
+    with ledger.running():
+        output = shop.release.procedure("test-failover")
+    assert ledger.report("postgresql, three servers: Test failover", _from(shop, 600_000)).lost == 0
+    successor = primary(shop.release)
+    assert f"{successor} took over from shop-2. Writes paused for " in output and "shop-2 is a replica now" in output
+    assert shop.release.procedure("promote") == f"{successor} is the primary.\n"
+
+
+def test_servers_can_be_added_and_removed_also_the_primary(shop: Shop) -> None:
     ledger = Ledger(write=Writer(shop.release), first=400_000)
     with ledger.running():
-        for number in (MOST, 2, 3):
-            shop.change(replicas=number)
+        shop.change(replicas=MOST)
+        shop.change(primary=MOST - 1)
+        eventually(lambda: primary(shop.release) == f"shop-{MOST - 1}", "the last is the primary", 120)
+        wait_for_copies(shop.release, MOST - 1, behind=10**7)
+        for number in (2, 3):
+            shop.change(replicas=number, primary=0)
             wait_for_copies(shop.release, number - 1, behind=10**7)
     report = ledger.report("postgresql: three servers to five to two to three", _from(shop, 400_000))
-    assert report.lost == 0 and report.longest_pause <= 10
-    shop.change(primary=2)
-    eventually(lambda: primary(shop.release) == "shop-2", "the last is the primary", 120)
-    refused = shop.release.apply({**shop.values, "primary": 0, "replicas": 2})
-    assert "The primary is shop-2, which 2 servers would not include" in refused.stderr
-    assert "primary is 2, but 2 servers" in shop.release.apply({**shop.values, "replicas": 2}).stderr
-    shop.change(primary=0)
-    eventually(lambda: primary(shop.release) == "shop-0", "the first is the primary again", 120)
-    wait_for_copies(shop.release, 2)
+    assert report.lost == 0 and report.longest_pause <= 15 and primary(shop.release) == "shop-0"
 
 
 def test_a_server_that_is_not_ready_does_not_become_the_primary(shop: Shop) -> None:
@@ -160,24 +150,24 @@ def test_a_server_that_is_not_ready_does_not_become_the_primary(shop: Shop) -> N
 def test_a_replica_whose_wal_is_gone_resyncs_fully(shop: Shop) -> None:
     release = shop.release
     admin = {"user": "postgres", "password": release.secret("auth")["admin-password"], "dbname": "postgres"}
-    stays = "SELECT 1 FROM pg_replication_slots WHERE slot_name = 'server_2' AND active"
-    eventually(lambda: rows(release, stays, **admin), "the primary keeps its log for it", 180)
     shop.change(replicas=2)
-    left = "SELECT 1 FROM pg_replication_slots WHERE slot_name = 'server_2' AND NOT active"
-    eventually(lambda: rows(release, left, **admin), "the primary sees that it left", 90)
-    # Also drops the slots of the temporary servers, which are kept for ten minutes.
-    rows(release, "SELECT pg_drop_replication_slot(slot_name) FROM pg_replication_slots WHERE NOT active", **admin)
+    left = "SELECT 1 FROM pg_replication_slots WHERE slot_name = 'shop_2' AND NOT active"
+    eventually(lambda: rows(release, left, **admin), "the primary keeps its log for it", 90)
+    rows(release, "ALTER SYSTEM SET max_slot_wal_keep_size = 16", **admin)
+    rows(release, "SELECT pg_reload_conf()", **admin)
     for number in range(6):
         rows(release, f"INSERT INTO word VALUES ('more {number}')")
         rows(release, "SELECT pg_switch_wal()", **admin)
     rows(release, "CHECKPOINT", **admin)
+    rows(release, "ALTER SYSTEM RESET max_slot_wal_keep_size", **admin)
+    rows(release, "SELECT pg_reload_conf()", **admin)
     shop.change(replicas=3)
     wait_for_copies(release, 2, seconds=400)
-    assert "copying the data of shop-0" in release.log(2)
+    assert "cannot follow shop-0: copying its data again" in release.log(2, "postgresql")
     assert sorted(numbers(release, "shop-2")) == sorted(numbers(release))
 
 
-def test_a_later_minor_version_reaches_the_replicas_first(shop: Shop) -> None:
+def test_the_primary_hands_over_before_it_restarts_with_a_later_minor_version(shop: Shop) -> None:
     assert rows(shop.release, "SHOW server_version")[0][0].startswith("17.10")
     ledger = Ledger(write=Writer(shop.release), first=500_000)
     with ledger.running():
@@ -187,9 +177,19 @@ def test_a_later_minor_version_reaches_the_replicas_first(shop: Shop) -> None:
         seconds = time.monotonic() - started
     assert {rows(shop.release, "SHOW server_version", f"shop-{n}")[0][0].split()[0] for n in range(3)} == {"17.12"}
     report = ledger.report("postgresql, three servers: 17.10 to 17.12", _from(shop, 500_000), seconds)
+    assert report.lost == 0 and report.longest_pause <= 15 and primary(shop.release) != "shop-0"
+
+
+def test_new_passwords_and_a_lower_limit_reach_every_server(shop: Shop) -> None:
+    auth = {"adminPassword": "Another.admin/2", "replicationPassword": "Another.copy/2"}
+    ledger = Ledger(write=Writer(shop.release), first=700_000)
+    with ledger.running():
+        shop.change(auth=auth, settings={**shop.values["settings"], "maxConnections": 26})
+        wait_for_copies(shop.release, 2, behind=10**7)
+    report = ledger.report("postgresql, three servers: new passwords and settings", _from(shop, 700_000))
     assert report.lost == 0 and report.longest_pause <= 30
-    started_at = [pod.status.start_time for pod in shop.release.pods()]
-    assert started_at[0] == max(started_at), "the primary was last"
+    assert rows(shop.release, "SHOW max_connections", user="postgres", password=auth["adminPassword"]) == [("26",)]
+    assert not [password for password in auth.values() for number in range(3) if password in shop.release.log(number)]
 
 
 def test_a_downgrade_and_another_major_version_are_refused_with_instructions(shop: Shop) -> None:
@@ -203,6 +203,8 @@ def test_a_reinstall_keeps_the_data_of_every_server(shop: Shop) -> None:
     before = sorted(numbers(shop.release))
     shop.release.uninstall()
     assert shop.release.claims() == {f"data-shop-{number}" for number in range(MOST)}
+    left = shop.release.api.list_namespaced_config_map(shop.release.namespace).items
+    assert [one.metadata.name for one in left] == ["kube-root-ca.crt"]
     started = time.monotonic()
     shop.change()
     wait_for_copies(shop.release, 2)
@@ -211,6 +213,22 @@ def test_a_reinstall_keeps_the_data_of_every_server(shop: Shop) -> None:
     assert found_again("postgresql, several servers: installed again", before, after, seconds).lost == 0
     assert after == before
     assert all("copying" not in shop.release.log(number) for number in range(3))
+
+
+def test_one_server_goes_on_without_patroni_and_gets_its_replicas_back(shop: Shop) -> None:
+    release = shop.release
+    shop.change(primary=1)
+    eventually(lambda: primary(release) == "shop-1", "the second is the primary", 120)
+    wait_for_copies(release, 2)
+    ledger = Ledger(write=Writer(release), first=800_000)
+    with ledger.running():
+        shop.change(replicas=1, primary=0, synchronous={"replicas": 0})
+        assert not release.pods()[0].spec.init_containers
+        ledger.wait_for(50)
+        shop.change(replicas=3, synchronous={"replicas": 1})
+    assert ledger.report("postgresql: three servers to one to three", _from(shop, 800_000)).lost == 0
+    wait_for_copies(release, 2)
+    assert answers(release) and sorted(numbers(release, "shop-2")) == sorted(numbers(release))
 
 
 def _from(shop: Shop, first: int) -> list[int]:

@@ -12,6 +12,7 @@ import psycopg2
 import redis
 from confluent_kafka.admin import AdminClient, ConfigResource
 
+from tests.cluster.charts.postgresql_client import PATRONI
 from tests.cluster.path.test_kafka import Client
 
 CACHE = """\
@@ -59,7 +60,7 @@ class Postgresql(Installed):
     package, plan, servers, changed = "postgresql", "small", 2, 60
 
     def values(self, setting: int | None = None) -> dict[str, Any]:
-        return {"settings": {"maxConnections": setting}} if setting else {}
+        return {"patroni": PATRONI, **({"settings": {"maxConnections": setting}} if setting else {})}
 
     def setting(self) -> int:
         return int(self._run("show max_connections")[0])

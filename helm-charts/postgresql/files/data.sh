@@ -1,0 +1,137 @@
+#!/bin/bash
+# Works on this server's data: data.sh create | copy HOST | replica [HOST] | timeline | archive_again | prepare
+set -euo pipefail
+umask 077
+. /etc/postgresql/conf/servers.sh
+trap stopping TERM INT
+parent=$(dirname "$PGDATA")
+
+control() { LC_ALL=C pg_controldata -D "${2:-$PGDATA}" | sed -n "s/^$1: *//p"; }
+timeline() { { control "Latest checkpoint's TimeLineID"; control "Min recovery ending loc's timeline"; } | sort -n | tail -1; }
+
+# Moves the new directory into place; the target must be missing or empty.
+put_in_place() {
+  [ ! -d "$PGDATA" ] || rmdir "$PGDATA"
+  mv "$parent/partial" "$PGDATA"
+  sync "$parent"
+}
+
+make_database() {
+  echo "start: creating a new database in $PGDATA"
+  rm -rf "$parent/partial"; mkdir -p "$parent"
+  initdb --pgdata "$parent/partial" --username postgres --pwfile /etc/postgresql/auth/admin-password --encoding UTF8 --locale en_US.utf8 \
+    --data-checksums --auth-local trust --auth-host scram-sha-256 --no-instructions
+  put_in_place
+}
+
+# Restores a base backup and recovers to RESTORE_TIME, or to the end of the WAL, before anybody can connect.
+restore_database() {
+  local target=()
+  echo "start: restoring from $RESTORE_PREFIX${RESTORE_TIME:+ as of $RESTORE_TIME}"
+  rm -rf "$parent/partial"; mkdir -p "$parent/partial"
+  slow bash $settings/backup.sh restore "$parent/partial" || stop "the backup could not be restored"
+  touch "$parent/partial/recovery.signal"
+  [ -z "$RESTORE_TIME" ] || target=(-c "recovery_target_time=$RESTORE_TIME" -c recovery_target_action=promote)
+  options=()
+  room "$parent/partial"
+  signal=INT
+  postgres -D "$parent/partial" -c config_file=$settings/postgresql.conf -c hba_file=$settings/pg_hba.conf "${options[@]}" -c listen_addresses= \
+    -c archive_mode=off -c "restore_command=bash $settings/backup.sh fetch %f %p" "${target[@]}" & child=$!
+  until [ "$(own "SELECT pg_is_in_recovery()")" = f ]; do
+    kill -0 $child 2>/dev/null || { [ -z "$ending" ] || exit 0; stop "the backup could not be recovered to ${RESTORE_TIME:-the end of the WAL}; see the PostgreSQL log above. Install again with another restore.time"; }
+    sleep 1
+  done
+  pg_ctl stop -D "$parent/partial" -m fast -t 3600 >/dev/null
+  wait $child || true
+  child=
+  [ -z "$ending" ] || exit 0
+  # The timeline history file must be archived, or a later restore would stop here.
+  mkdir -p "$parent/partial/pg_wal/archive_status"
+  for file in "$parent"/partial/pg_wal/*.history; do [ ! -e "$file" ] || touch "$parent/partial/pg_wal/archive_status/${file##*/}.ready"; done
+  put_in_place
+  echo "start: the data is restored"
+}
+
+create() { if [ -n "$RESTORE_PREFIX" ]; then restore_database; else make_database; fi; }
+
+copy() {
+  echo "start: copying the data of $1"
+  rm -rf "$parent/partial"; mkdir -p "$parent"
+  slow pg_basebackup -D "$parent/partial" -d "$(at "$1") application_name=copy" -X stream -c fast
+  touch "$parent/partial/standby.signal"
+  put_in_place
+}
+
+# A replica or a restored backup does not start with lower limits than its primary had. Takes the data directory.
+room() {
+  local setting least
+  for setting in max_connections max_worker_processes max_wal_senders max_prepared_xacts max_locks_per_xact; do
+    least=$(control "$setting setting" "$1")
+    case $setting in max_prepared_xacts) setting=max_prepared_transactions ;; max_locks_per_xact) setting=max_locks_per_transaction ;; esac
+    if [ "$least" -gt "$(postgres -D "$1" -c config_file=$settings/postgresql.conf -C $setting)" ]; then options+=(-c "$setting=$least"); fi
+  done
+}
+
+# Runs a replica without Patroni.
+replica() {
+  options=(-c "primary_conninfo=${1:+$(at "$1") passfile=$PGPASSFILE application_name=$HOSTNAME}")
+  room "$PGDATA"
+  touch "$PGDATA/standby.signal"
+  exec postgres -D "$PGDATA" -c config_file=$settings/postgresql.conf -c hba_file=$settings/pg_hba.conf "${options[@]}"
+}
+
+# After a promotion: the previous primary may have left WAL that is not archived yet. A segment archived twice is identical.
+archive_again() {
+  [ "$(own "SHOW archive_mode")" = on ] || return 0
+  for file in "$PGDATA"/pg_wal/archive_status/????????????????????????.done; do
+    [ ! -e "$file" ] || mv "$file" "${file%.done}.ready"
+  done
+}
+
+# Runs the statements of a pipe in a database: nothing secret is an argument, nothing is logged, and no replica is waited for.
+statements() {
+  PGDATABASE=$1 PGOPTIONS="-c log_statement=none -c log_min_error_statement=panic -c log_min_duration_statement=-1 -c statement_timeout=0 \
+    -c pg_stat_statements.track_utility=off -c synchronous_commit=local -c default_transaction_read_only=off -c search_path=pg_catalog" \
+    psql -XAtq -v ON_ERROR_STOP=1 -v VERBOSITY=terse -h $socket -U postgres
+}
+text() { printf "'%s'" "${1//\'/\'\'}"; }
+name() { printf '"%s"' "${1//\"/\"\"}"; }
+role() {
+  echo "DO \$\$BEGIN IF NOT EXISTS (SELECT FROM pg_roles WHERE rolname = $(text "$1")) THEN CREATE ROLE $(name "$1"); END IF; END\$\$;"
+  echo "ALTER ROLE $(name "$1") LOGIN $3 PASSWORD $(text "$(cat "/etc/postgresql/auth/$2")");"
+}
+
+# Gives a running primary the roles and passwords of the Secret, and the database.
+prepare() {
+  local stale database
+  stale=$({
+    role "$APP_USER" password ""
+    role postgres admin-password ""
+    role replicator replication-password REPLICATION
+    # The privileges it needs to monitor the others and run pg_rewind.
+    echo "SET client_min_messages = warning; GRANT pg_monitor, pg_checkpoint TO replicator;"
+    echo "GRANT EXECUTE ON FUNCTION pg_ls_dir(text, boolean, boolean), pg_stat_file(text, boolean), pg_read_binary_file(text)," \
+      "pg_read_binary_file(text, bigint, bigint, boolean) TO replicator;"
+    echo "SELECT format('CREATE DATABASE %I OWNER %I', $(text "$APP_DATABASE"), $(text "$APP_USER"))" \
+      "WHERE NOT EXISTS (SELECT FROM pg_database WHERE datname = $(text "$APP_DATABASE")) \\gexec"
+    echo "SELECT datname FROM pg_database WHERE datallowconn AND datcollversion <> pg_database_collation_actual_version(oid);"
+  } | statements postgres) || stop "the passwords could not be set"
+  while IFS= read -r database; do [ -z "$database" ] || sort_anew "$database"; done <<<"$stale"
+  touch /tmp/prepared
+  # The checkpointer looks at archive_timeout only when it wakes up. It goes to sleep while the server still starts, for as long as
+  # checkpoint_timeout, and would archive the first WAL segment that late.
+  own CHECKPOINT || true
+}
+
+# An image based on another Debian release may collate text differently from the one that built the indexes, which would then miss rows.
+sort_anew() {
+  say "this image has a different collation version than the previous one: rebuilding the text indexes in $1"
+  {
+    echo "DO \$\$DECLARE one regclass; BEGIN FOR one IN SELECT indexrelid FROM pg_index WHERE EXISTS" \
+      "(SELECT FROM unnest(indcollation) AS used WHERE used NOT IN (0, 'pg_catalog.\"C\"'::regcollation, 'pg_catalog.\"POSIX\"'::regcollation))" \
+      "LOOP EXECUTE format('REINDEX INDEX %s', one); END LOOP; END\$\$;"
+    echo "ALTER DATABASE $(name "$1") REFRESH COLLATION VERSION;"
+  } | statements "$1" || stop "the indexes of $1 could not be rebuilt"
+}
+
+"$@"

@@ -1,0 +1,82 @@
+"""A release of a chart from before Patroni moves to it in place while a client writes."""
+
+import os
+import shutil
+import subprocess
+from collections.abc import Callable
+from dataclasses import replace
+from pathlib import Path
+
+import pytest
+
+from tests.charts.chart import REPOSITORY
+from tests.cluster.charts.ledger import Ledger
+from tests.cluster.charts.postgresql_client import PATRONI, Writer, numbers, primary, reachable, wait_for_copies
+from tests.cluster.charts.release import Release
+
+pytestmark = [pytest.mark.cluster, pytest.mark.slow]
+# A package index that has what the test image has.
+INDEX = """
+cd /tmp
+for wheel in /wheels/*; do name=${wheel##*/}; name=$(echo ${name%%-*} | tr _ -); mkdir -p $name; cp $wheel $name; done
+exec python3 -m http.server 8080
+"""
+
+
+def earlier_chart(commit: str, folder: Path) -> Path:
+    """Return the chart as it was at a commit, with its library."""
+    archive = subprocess.run(
+        ["git", "archive", commit, "helm-charts"], cwd=REPOSITORY, capture_output=True, check=False
+    )
+    if archive.returncode != 0:
+        pytest.skip(f"the history of this checkout does not reach {commit}")
+    subprocess.run(["tar", "-x", "-C", folder], input=archive.stdout, check=True)
+    shutil.copytree(folder / "helm-charts/common", folder / "helm-charts/postgresql/charts/common")
+    return folder / "helm-charts/postgresql"
+
+
+@pytest.fixture(scope="module")
+def index(release: Callable[[str, str], Release]) -> str:
+    """Return the address of a package index in the namespace."""
+    made = release("index", "postgresql")
+    container = {
+        "name": "index", "image": f"docker.io/library/python:{PATRONI['image']['tag']}", "command": ["sh", "-c", INDEX],
+        "securityContext": {"allowPrivilegeEscalation": False, "capabilities": {"drop": ["ALL"]}},
+    }  # fmt: skip
+    security = {"runAsNonRoot": True, "runAsUser": 999, "seccompProfile": {"type": "RuntimeDefault"}}
+    metadata = {"name": "index", "labels": {"app": "index"}}
+    pod = {"securityContext": security, "containers": [container], "terminationGracePeriodSeconds": 0}
+    made.api.create_namespaced_pod(made.namespace, {"metadata": metadata, "spec": pod})
+    service = {"selector": metadata["labels"], "ports": [{"port": 8080}]}
+    made.api.create_namespaced_service(made.namespace, {"metadata": metadata, "spec": service})
+    return "http://index:8080"
+
+
+@pytest.mark.parametrize(("commit", "ordinal"), [("9e4c5da", 0), ("f1d4247e", 2)])
+def test_the_data_the_address_and_the_passwords_stay(
+    release: Callable[[str, str], Release], index: str, tmp_path: Path, commit: str, ordinal: int
+) -> None:
+    shop = release(f"shop-{commit}", "postgresql")
+    values = {**reachable(shop), "replicas": 3, "primary": ordinal, "synchronous": {"replicas": 1}}
+    del values["patroni"]
+    replace(shop, chart=earlier_chart(commit, tmp_path)).bring_up(values)
+    wait_for_copies(shop, 2)
+
+    def kept() -> tuple:
+        service = shop.api.read_namespaced_service(shop.name, shop.namespace)
+        return service.spec.cluster_ip, shop.binding(), shop.secret("auth"), shop.claims()
+
+    before, pods = kept(), {pod.metadata.uid for pod in shop.pods()}
+    ledger = Ledger(write=Writer(shop))
+    with ledger.running():
+        assert shop.apply({**values, "patroni": {"index": f"{index}/empty"}}).returncode != 0
+        assert {pod.metadata.uid for pod in shop.staying()} == pods and ledger.failed == 0
+        seconds = shop.bring_up({**values, "patroni": {"index": index}})
+    what = f"postgresql of {commit} moved to Patroni, at a load of {os.getloadavg()[0]:.1f}"
+    report = ledger.report(what, numbers(shop), seconds)
+    assert report.lost == 0 and report.longest_pause <= 60
+    assert kept() == before and primary(shop) == f"{shop.name}-{ordinal}"
+    wait_for_copies(shop, 2)
+    assert f"took over from {shop.name}-{ordinal}" in shop.procedure("test-failover")
+    assert set(numbers(shop)) >= set(ledger.acknowledged)
+    shop.uninstall()
