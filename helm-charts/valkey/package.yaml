@@ -114,6 +114,13 @@ procedures:
     showIf: {path: replicas, above: 1}
     steps:
       - {title: Fail over to a replica, pods: one, component: server, container: valkey, command: [sh, /settings/node.sh, switch], timeoutSeconds: 120}
+  - name: test-failover
+    title: Test failover
+    summary: Has the sentinels promote a replica. The former primary becomes a replica.
+    showIf: [{path: cluster.enabled, equals: false}, {path: replicas, above: 2}]
+    danger: Connections to the primary are closed, and writes pause for a few seconds.
+    steps:
+      - {title: Replace the primary, pods: one, component: server, container: valkey, command: [sh, /settings/node.sh, switch], timeoutSeconds: 120}
   - name: rebalance
     title: Rebalance the keys
     summary: Gives every primary an equal share of slots and its replicas, moving keys as needed. Reads and writes continue.

@@ -76,6 +76,22 @@ def test_a_database_is_backed_up_and_restored_without_typing_a_value(
     assert seat.faults() == []
 
 
+@pytest.mark.long
+def test_the_failover_of_a_database_with_replicas_is_tested_from_its_overview(
+    sit: Callable[..., Seat], api: Any, org: str, service: str
+) -> None:
+    cluster = api.call("GET", f"services/{service}/")["cluster"]["id"]
+    ledger = api.finished(api.install(org, "postgresql", "ledger", cluster, "standard"))["subject"]["id"]
+    seat = sit()
+    page = seat.open(f"/o/{org}/services/{ledger}")
+    failover = page.get_by_role("region", name="Protection").get_by_role("group", name="Failover")
+    expect(failover).to_contain_text("with every acknowledged commit")
+    failover.get_by_role("link", name="Test failover").click()
+    page.get_by_role("dialog").get_by_role("button", name="Test failover").click()
+    assert followed(page, api)["result"] == {"procedure": "test-failover"}
+    assert seat.faults() == []
+
+
 @pytest.mark.parametrize(("former", "present"), [
     ("{id}/timeline?range=6h&kind=operation", "/activity?range=6h&kind=operation"),
     ("{id}/events", "/activity"),

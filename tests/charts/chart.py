@@ -157,7 +157,7 @@ def pod_specs(objects: list[dict]) -> Iterator[tuple[str, dict]]:
 
 def told_pods(objects: list[dict]) -> list[dict]:
     """Return the pod specs stored as templates in ConfigMaps; the program that creates them sets their resources."""
-    texts = [text for item in of_kind(objects, "ConfigMap") for text in item["data"].values()]
+    texts = [text for item in of_kind(objects, "ConfigMap") for text in item.get("data", {}).values()]
     return [yaml.safe_load(text)["spec"] for text in texts if re.search("^kind: Pod$", text, re.MULTILINE)]
 
 

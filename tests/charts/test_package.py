@@ -123,7 +123,9 @@ def test_scalable_workloads_exist_in_every_example(chart: Chart) -> None:
 
 
 def test_scripts_that_commands_name_are_files_of_the_chart(chart: Chart) -> None:
-    files = {key for objects in chart.rendered.values() for m in of_kind(objects, "ConfigMap") for key in m["data"]}
+    files = {
+        key for objects in chart.rendered.values() for m in of_kind(objects, "ConfigMap") for key in m.get("data", {})
+    }
     text = yaml.safe_dump(chart.package)
     assert set(re.findall(r"/(?:settings|scripts|anywhere)/([\w.-]+\.(?:sh|py))", text)) <= files
 

@@ -113,7 +113,7 @@ def test_pods_obey_the_restricted_pod_security_standard(chart: Chart) -> None:
         for name, pod in pod_specs(objects):
             assert_restricted(pod)
             known = re.sub(DIGEST, "", name)  # a Job's name ends with a digest
-            assert pod["automountServiceAccountToken"] is (known in with_token), name
+            assert pod["automountServiceAccountToken"] is (known in with_token and "serviceAccountName" in pod), name
             for container in containers(pod):
                 assert container["resources"]["requests"].keys() == {"cpu", "memory"}
                 assert container["resources"]["limits"]["memory"] == container["resources"]["requests"]["memory"]

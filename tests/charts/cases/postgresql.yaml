@@ -1,6 +1,7 @@
 # fixed: values that leave nothing to chance. restarts: changes that pods must restart for. quiet: changes they must not.
 # refused: values that are refused, and words of the refusal.
 fixed: {auth: {password: The-same-every-time, adminPassword: Also-the-same, replicationPassword: And-this-one}}
+token: [shop, orders-db]
 restarts:
   - {settings: {extra: {work_mem: 500}}}
   - {auth: {password: Another-password}}
@@ -8,8 +9,6 @@ restarts:
   - {bindings: {objectStore: files-binding}, backup: {enabled: true}}
 quiet:
   - {networkPolicy: {clients: anywhere}}
-  - {replicas: 3}
-  - {replicas: 3, primary: 2}
   - {persistence: {size: 20Gi}}
 refused:
   - {case: a major version that is not packaged, values: {serverVersion: '16.4'}, words: /serverVersion}

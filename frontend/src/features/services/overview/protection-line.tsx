@@ -11,6 +11,7 @@ import { ago } from '../../../lib/format'
 import { muteOf } from '../../../lib/mutes'
 import { useMayChange } from '../../../lib/session'
 import { alertRulesQuery } from '../api/get-alert-rules'
+import { proceduresQuery } from '../api/procedures'
 import { protectionQuery } from '../api/protection'
 import { updatesQuery } from '../api/updates'
 import {
@@ -31,6 +32,7 @@ function fixes(org: string, id: string): Record<Fix, [label: string, link: LinkP
     'open-backups': ['Open backups', { to: '/o/$org/services/$id/backups', params }],
     'back-up': ['Back up now', { to: '/o/$org/services/$id/backups', params, search: { run: 'backup' } }],
     scale: ['Add replicas', { to: '/o/$org/services/$id/settings/plan', params }],
+    'test-failover': ['Test failover', { to: '/o/$org/services/$id', params, search: { run: 'test-failover' } }],
     'add-channel': ['Add a channel', { to: '/o/$org/settings/channels', params: { org }, search: { add: true } }],
     unmute: ['Show mutes', { to: '/o/$org/alerts', params: { org } }],
     monitoring: ['Set up monitoring', { to: '/o/$org/services/$id/metrics', params }],
@@ -44,11 +46,13 @@ export function ProtectionLine({ service, org }: { service: Service; org: string
   const rules = useQuery(alertRulesQuery(service.id)).data?.state
   const isMuted = muteOf(service, useQuery(mutesQuery(org)).data ?? []) !== null
   const mayChange = useMayChange()
+  const procedures = useQuery({ ...proceduresQuery(service.id), enabled: mayChange }).data?.results
+  const canTest = procedures?.some((one) => one.name === 'test-failover')
   const { data } = protection
   const missing = ({ isError }: { isError: boolean }) => (isError ? notLoaded : undefined)
   const parts = {
     Backups: data ? backupsSafeguard(data, (at) => ago(at, Date.now())) : missing(protection),
-    Failover: data ? failoverSafeguard(data) : missing(protection),
+    Failover: data ? failoverSafeguard(data, canTest) : missing(protection),
     Alerts: data ? alertsSafeguard(data.alert_channels, isMuted, rules) : missing(protection),
     Updates: updates.data ? updatesSafeguard(updates.data, service.update?.version) : missing(updates),
   }

@@ -23,6 +23,12 @@ test.each([
   expect(shown.word === protectionTexts.noBackups).toBe(verdict === 'degraded')
 })
 
+test('the failover test is offered unless replicas are missing', () => {
+  const fix = (can_scale: boolean, canTest: boolean) =>
+    failoverSafeguard({ ...nothing, failover: { state: 'automatic', summary: '', can_scale } }, canTest).fix
+  expect([fix(false, true), fix(false, false), fix(true, true)]).toEqual(['test-failover', undefined, 'scale'])
+})
+
 test('only automatic failover counts as protection', () => {
   const verdicts = (['automatic', 'manual', 'none'] as const).map(
     (state) => failoverSafeguard({ ...nothing, failover: { state, summary: '', can_scale: false } }).verdict,

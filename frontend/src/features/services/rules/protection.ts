@@ -6,7 +6,7 @@ import { serviceTexts, protectionTexts as texts } from './texts'
 import { windowText } from './updates'
 
 export type Fix =
-  'enable-backups' | 'open-backups' | 'back-up' | 'scale' | 'add-channel' | 'unmute' | 'monitoring' | 'updates'
+  'enable-backups' | 'open-backups' | 'back-up' | 'scale' | 'test-failover' | 'add-channel' | 'unmute' | 'monitoring' | 'updates'
 
 export interface Safeguard {
   verdict: VerdictName
@@ -54,9 +54,11 @@ const modes = {
   none: { verdict: 'suspended', word: 'Off' },
 } as const
 
-export function failoverSafeguard({ failover }: Protection): Safeguard {
+/** `canTest`: the service has the procedure that tests its failover. */
+export function failoverSafeguard({ failover }: Protection, canTest = false): Safeguard {
   if (!failover) return { verdict: 'unknown', word: 'Unknown', text: texts.failoverNotDeclared }
-  return { ...modes[failover.state], text: failover.summary, fix: failover.can_scale ? 'scale' : undefined }
+  const test = canTest ? 'test-failover' : undefined
+  return { ...modes[failover.state], text: failover.summary, fix: failover.can_scale ? 'scale' : test }
 }
 
 export function alertsSafeguard(channels: number, isMuted: boolean, rules: AlertRules['state'] | undefined): Safeguard {
