@@ -69,10 +69,11 @@ spec:
           {{- if $patroni }}
             - {name: patroni, containerPort: 8008}
           # A primary that is told to stop hands over to a replica after its last checkpoint, which this one shortens.
+          # When all servers stop at once, the replicas stay for its last WAL.
           lifecycle:
             preStop:
               exec:
-                command: [bash, -c, "timeout 30 psql -Xqh /var/run/postgresql -U postgres -c CHECKPOINT || true"]
+                command: [bash, -c, "timeout 30 psql -Xqh /var/run/postgresql -U postgres -c CHECKPOINT; [ ! -e $PGDATA/standby.signal ] || sleep 3"]
           {{- end }}
           # A new replica copies all data first, which may take many hours.
           startupProbe:

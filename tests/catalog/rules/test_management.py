@@ -18,7 +18,7 @@ def read(chart: str, file: str) -> dict:
 @pytest.mark.parametrize(
     ("chart", "expected"),
     [
-        ("postgresql", Management("scheduled", "manual", ["standard", "large"], has_alert_rules=True)),
+        ("postgresql", Management("scheduled", "automatic", ["standard", "large"], has_alert_rules=True)),
         ("kafka", Management("none", "automatic", ["standard", "large"], has_alert_rules=True)),
         ("cassandra", Management("procedure", "automatic", ["standard", "large", "zones"], has_alert_rules=True)),
         ("jupyter", Management("on_demand", "none", [], has_alert_rules=True)),

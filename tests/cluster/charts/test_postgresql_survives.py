@@ -199,6 +199,18 @@ def test_a_downgrade_and_another_major_version_are_refused_with_instructions(sho
     assert "Install 18 under another name, copy the data with pg_dump and pg_restore" in later.stderr
 
 
+def test_the_servers_find_a_primary_after_all_were_stopped(shop: Shop) -> None:
+    release = shop.release
+    ledger = Ledger(write=Writer(release), first=900_000)
+    scale = (release.kubectl, "-n", release.namespace, "scale", "statefulset/shop")
+    with ledger.running():
+        release.run(*scale, "--replicas=0")
+        eventually(lambda: not release.pods(), "the pods are gone", 120)
+        release.run(*scale, "--replicas=3")
+    assert ledger.report("postgresql, three servers: all stopped and started", _from(shop, 900_000)).lost == 0
+    wait_for_copies(release, 2)
+
+
 def test_a_reinstall_keeps_the_data_of_every_server(shop: Shop) -> None:
     before = sorted(numbers(shop.release))
     shop.release.uninstall()

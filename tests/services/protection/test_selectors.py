@@ -50,7 +50,8 @@ def shown(service: Service, part: str = "protection") -> Any:
 
 @pytest.mark.parametrize(("chart", "values", "backups", "failover"), [
     ("postgresql", {}, "off", "none"),
-    ("postgresql", {"replicas": 3, **BACKED_UP}, "scheduled", "manual"),
+    ("postgresql", {"replicas": 3, **BACKED_UP}, "scheduled", "automatic"),
+    ("postgresql", {"replicas": 2, "synchronous": {"replicas": 1}}, "off", "manual"),
     ("jupyter", BACKED_UP, "on_demand", "none"),
     ("valkey", {}, "on_demand", "none"),
     ("valkey", {"replicas": 3}, "on_demand", "automatic"),
