@@ -181,6 +181,15 @@ def test_pods_of_a_component_are_spread_over_nodes_and_zones(chart: Chart) -> No
         assert all(entry["labelSelector"]["matchLabels"].items() <= labels.items() for entry in spread)
 
 
+def test_pods_leave_a_lost_node_after_30_seconds_unless_the_values_say_otherwise(
+    chart: Chart, write_values: Callable
+) -> None:
+    patient = {"key": "node.kubernetes.io/unreachable", "operator": "Exists", "tolerationSeconds": 600}
+    for item in of_kind(chart.render(write_values({"tolerations": [{**patient, "effect": "NoExecute"}]})), *WORKLOADS):
+        seconds = [(one["key"], one["tolerationSeconds"]) for one in item["spec"]["template"]["spec"]["tolerations"]]
+        assert seconds == [(patient["key"], 600), ("node.kubernetes.io/not-ready", 30)]
+
+
 def test_an_unhealthy_pod_does_not_block_a_drain(chart: Chart) -> None:
     for objects in chart.rendered.values():
         budgets = [item["spec"] for item in of_kind(objects, "PodDisruptionBudget")]

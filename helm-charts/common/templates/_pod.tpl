@@ -1,6 +1,7 @@
 {{/*
 Pod settings of the restricted Pod Security Standard. Takes a component with "uid", "gid" when it differs,
 "arch" when its image is built for one architecture only, and "sysctls" (dict "NAME" VALUE), of those that the standard allows.
+"stays" keeps Kubernetes' own wait for a lost node, for a pod whose work an eviction would lose.
 With global.openshift the platform assigns the IDs, and the pod requests none.
 */}}
 {{- define "common.pod" -}}
@@ -41,7 +42,18 @@ affinity:
       nodeSelectorTerms:
         - matchExpressions: [{key: kubernetes.io/arch, operator: In, values: [{{ . }}]}]
 {{- end }}
-{{- with .context.Values.tolerations }}
+{{- /* Kubernetes would leave a pod on a lost node for five minutes. A toleration of the values for the same taint replaces this one. */}}
+{{- $tolerations := .context.Values.tolerations | default list }}
+{{- range $taint := ternary list (list "node.kubernetes.io/not-ready" "node.kubernetes.io/unreachable") (hasKey . "stays") }}
+{{- $isGiven := false }}
+{{- range $tolerations }}
+{{- if and (has (default "" .key) (list "" $taint)) (has (default "" .effect) (list "" "NoExecute")) }}{{ $isGiven = true }}{{ end }}
+{{- end }}
+{{- if not $isGiven }}
+{{- $tolerations = append $tolerations (dict "key" $taint "operator" "Exists" "effect" "NoExecute" "tolerationSeconds" 30) }}
+{{- end }}
+{{- end }}
+{{- with $tolerations }}
 tolerations:
   {{- toYaml . | nindent 2 }}
 {{- end }}

@@ -6,7 +6,7 @@ metadata:
   labels:
     {{- include "common.selector" (dict "context" . "component" "executor") | nindent 4 }}
 spec:
-  {{- include "common.pod" (dict "context" . "uid" 185) | nindent 2 }}
+  {{- include "common.pod" (dict "context" . "uid" 185 "stays" true) | nindent 2 }}
   {{- include "common.spread" (dict "context" . "component" "executor") | nindent 2 }}
   {{- if .Values.bindings.kafka }}
   initContainers:

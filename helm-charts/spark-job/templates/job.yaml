@@ -35,7 +35,7 @@ spec:
     spec:
       restartPolicy: Never
       serviceAccountName: {{ include "common.fullname" . }}
-      {{- include "common.pod" (dict "context" . "uid" 185) | replace "automountServiceAccountToken: false" "automountServiceAccountToken: true" | nindent 6 }}
+      {{- include "common.pod" (dict "context" . "uid" 185 "stays" true) | replace "automountServiceAccountToken: false" "automountServiceAccountToken: true" | nindent 6 }}
       {{- $pod | nindent 6 }}
 {{- if .Values.networkPolicy.enabled }}
 ---
