@@ -46,7 +46,7 @@ def copy_python(folder: Path) -> None:
     shutil.copy(interpreter, folder / "bin/interpreter")
     launcher = folder / "bin/python"
     launcher.write_text(
-        f"#!/bin/sh\nexport PYTHONPATH={folder}/packages\n"
+        f"#!/bin/sh\nexport PYTHONPATH={folder}/packages:{REQUIREMENTS.parent}\n"
         f'exec {loader} --library-path {folder}/lib --argv0 {launcher} {folder}/bin/interpreter "$@"\n'
     )
     launcher.chmod(0o755)

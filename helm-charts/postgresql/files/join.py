@@ -119,9 +119,8 @@ class Joining:
 def join() -> None:
     """Return when Patroni may start, with PostgreSQL stopped."""
     signal.signal(signal.SIGTERM, lambda *_: sys.exit(0))
-    signal.signal(
-        signal.SIGINT, lambda *_: sys.exit(0)
-    )  # a shell's background process ignores it, as would its children
+    # A shell's background process ignores SIGINT, as would its children.
+    signal.signal(signal.SIGINT, lambda *_: sys.exit(0))
     joining, is_reset = Joining(), False
     try:
         while True:

@@ -13,6 +13,7 @@ import cluster
 import join
 import server
 import urllib3.util.ssl_
+from patroni.__main__ import main as patroni
 from server import NAME, PASSWORDS, POD, SETTINGS
 
 IP, PORT = os.environ["POD_IP"], 8008
@@ -122,8 +123,6 @@ def follow_value() -> None:
 
 def main() -> None:
     """Become Patroni once it may start."""
-    from patroni.__main__ import main as patroni  # here, because each start of PostgreSQL imports this file again
-
     join.join()
     # The certificate authorities of many clusters lack extensions that Python demands since 3.13.
     urllib3.util.ssl_.VERIFY_X509_STRICT = 0
@@ -133,7 +132,3 @@ def main() -> None:
     Path("/tmp/busy").unlink()
     sys.argv[1:] = [str(file)]
     patroni()
-
-
-if __name__ == "__main__":
-    main()

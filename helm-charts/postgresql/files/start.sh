@@ -37,7 +37,8 @@ if [ -n "${SCOPE:-}" ]; then
   if [ -e "$PGDATA/backup_label" ] && [ ! -e "$PGDATA/global/pg_control" ] || [ -e "$VOLUME/copy-anew" ]; then
     rm -rf "$PGDATA" "$VOLUME/copy-anew"
   fi
-  slow "$VOLUME/patroni/bin/python" $settings/member.py
+  # Not as a script: Python would run it again at each start of PostgreSQL, from a folder that a change of the ConfigMap removes.
+  slow "$VOLUME/patroni/bin/python" -c "import member; member.main()"
   exit
 fi
 
