@@ -52,7 +52,7 @@ def index(release: Callable[[str, str], Release]) -> str:
     return "http://index:8080"
 
 
-@pytest.mark.parametrize(("commit", "ordinal"), [("9e4c5da", 0), ("f1d4247e", 2)])
+@pytest.mark.parametrize(("commit", "ordinal"), [("1e0dbc52", 0), ("f1d4247e", 2)])
 def test_the_data_the_address_and_the_passwords_stay(
     release: Callable[[str, str], Release], index: str, tmp_path: Path, commit: str, ordinal: int
 ) -> None:
