@@ -94,7 +94,7 @@ SUITES = (
     [Slice("backups", path("backups"), "restic")],
     [
         Slice("postgresql-failures", charts("postgresql_survives"), "postgres-earlier"),
-        Slice("postgresql-failover", charts("postgresql_power", "postgresql_move")),
+        Slice("postgresql-failover", charts("postgresql_power", "postgresql_move", "one_namespace")),
         Slice("postgresql-others", (*charts("postgresql"), *plans("postgresql")), "postgres-exporter"),
     ],
     [

@@ -46,7 +46,7 @@ def join(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Iterator[ModuleType
 
 
 def is_first(join: ModuleType, positions: tuple, preferred: int = 0) -> bool:
-    known = {f"shop-{number}": join.Position(*one) for number, one in enumerate(positions) if one}
+    known = {f"shop-{number}": join.WalPosition(*one) for number, one in enumerate(positions) if one}
     return join.Joining().is_first(known, 3, f"shop-{preferred}")
 
 

@@ -14,7 +14,7 @@ import time
 
 import cluster
 import server
-from server import DATA, NAME, POD, Position
+from server import DATA, NAME, POD, WalPosition
 
 POSITION = "anywhere/position"
 
@@ -25,8 +25,8 @@ class Joining:
     def __init__(self) -> None:
         self.replica: subprocess.Popen[bytes] | None = None
         self.followed = self.message = self.published = ""
-        self.last_seen: Position | None = None
-        self.progress = server.Progress()
+        self.last_seen: WalPosition | None = None
+        self.progress = server.ReplayProgress()
 
     def tell(self, message: str) -> None:
         """Log what the server waits for, once."""
@@ -57,11 +57,11 @@ class Joining:
         known = {name: position for name, position in plain.items() if position}
         for name, pod in pods.items():
             if POSITION in pod["annotations"]:
-                known[name] = Position(*json.loads(pod["annotations"][POSITION]) or (0, False, 0))
-        known[POD] = mine or Position(0, False, 0)
+                known[name] = WalPosition(*json.loads(pod["annotations"][POSITION]) or (0, False, 0))
+        known[POD] = mine or WalPosition(0, False, 0)
         return self.is_first(known, int(config["replicas"]), f"{NAME}-{config['primary']}")
 
-    def is_first(self, known: dict[str, Position], replicas: int, preferred: str) -> bool:
+    def is_first(self, known: dict[str, WalPosition], replicas: int, preferred: str) -> bool:
         """Return whether this server is to be the first primary; create the database if no server has one."""
         silent = sorted({f"{NAME}-{number}" for number in range(replicas)} - known.keys())
         # A primary that never ran under Patroni has not been replaced behind its back.
@@ -77,11 +77,11 @@ class Joining:
             sys.exit(1)
         return True
 
-    def position(self) -> Position | None:
+    def position(self) -> WalPosition | None:
         """Return the position of the data here; None while a replica still replays its WAL."""
         if self.replica is None:
             output = subprocess.check_output(server.data_command("timeline"), text=True)
-            self.last_seen = Position(int(output), True, 0)
+            self.last_seen = WalPosition(int(output), True, 0)
             return self.last_seen
         before, self.last_seen = self.last_seen, server.position()
         return before if before == self.last_seen else None

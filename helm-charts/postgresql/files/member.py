@@ -70,7 +70,7 @@ class Duties:
         self.started_with = cluster.state("config")["config"]
         self.led_timeline = self.round = 0
         self.passwords: list[str] = []
-        self.progress = server.Progress()
+        self.progress = server.ReplayProgress()
 
     def run(self) -> None:
         """Look after the server for as long as Patroni runs."""

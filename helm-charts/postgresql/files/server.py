@@ -23,7 +23,7 @@ FACTS = """SELECT
     ELSE pg_current_wal_flush_lsn() END - '0/0')::bigint"""
 
 
-class Position(NamedTuple):
+class WalPosition(NamedTuple):
     """How far a server's data is; the greater of two has the later commits."""
 
     timeline: int
@@ -56,10 +56,10 @@ def query(statement: str, host: str = "") -> tuple[Any, ...] | None:
         return None
 
 
-def position(pod: str = "") -> Position | None:
+def position(pod: str = "") -> WalPosition | None:
     """Return the position of this server or of another; None when it does not answer."""
     row = query(FACTS, pod and address(pod))
-    return Position(*row) if row else None
+    return WalPosition(*row) if row else None
 
 
 def is_primary(pod: str) -> bool:
@@ -77,7 +77,7 @@ def run(*arguments: str) -> bool:
     return subprocess.run(data_command(*arguments), check=False).returncode == 0
 
 
-class Progress:
+class ReplayProgress:
     """Notices a replica that cannot follow: it has diverged, or the primary no longer has the WAL that it needs."""
 
     def __init__(self) -> None:

@@ -10,6 +10,7 @@ from kubernetes import client
 
 from anywhere.clusters.rules import access
 from tests.charts.chart import CHARTS
+from tests.cluster.charts.postgresql_client import CHEAP
 from tests.cluster.charts.release import LOOKING, Release
 
 pytestmark = pytest.mark.cluster
@@ -63,3 +64,12 @@ def test_a_missing_secret_is_refused(release: Callable[[str, str], Release], cha
     key = BOUND[chart]
     answer = release("one", chart)._helm("template", *LOOKING, values={"bindings": {key: "not-there"}}, plan="small")
     assert "names the Secret not-there, which is not in the namespace" in answer.stderr
+
+
+@pytest.mark.slow
+@pytest.mark.usefixtures("tenant")
+def test_the_account_may_give_patroni_its_permissions(release: Callable[[str, str], Release]) -> None:
+    orders = release("orders", "postgresql")
+    orders.bring_up(CHEAP)
+    orders.bring_up({**CHEAP, "replicas": 2})
+    assert orders.told("server") == {"orders-0": "primary", "orders-1": "replica"}

@@ -1,17 +1,22 @@
 """A release of a chart from before Patroni moves to it in place while a client writes."""
 
 import os
-import shutil
-import subprocess
 from collections.abc import Callable
 from dataclasses import replace
 from pathlib import Path
 
 import pytest
 
-from tests.charts.chart import REPOSITORY
 from tests.cluster.charts.ledger import Ledger
-from tests.cluster.charts.postgresql_client import PATRONI, Writer, numbers, primary, reachable, wait_for_copies
+from tests.cluster.charts.postgresql_client import (
+    PATRONI,
+    Writer,
+    chart_at,
+    numbers,
+    primary,
+    reachable,
+    wait_for_copies,
+)
 from tests.cluster.charts.release import Release
 
 pytestmark = [pytest.mark.cluster, pytest.mark.slow]
@@ -21,18 +26,6 @@ cd /tmp
 for wheel in /wheels/*; do name=${wheel##*/}; name=$(echo ${name%%-*} | tr _ -); mkdir -p $name; cp $wheel $name; done
 exec python3 -m http.server 8080
 """
-
-
-def earlier_chart(commit: str, folder: Path) -> Path:
-    """Return the chart as it was at a commit, with its library."""
-    archive = subprocess.run(
-        ["git", "archive", commit, "helm-charts"], cwd=REPOSITORY, capture_output=True, check=False
-    )
-    if archive.returncode != 0:
-        pytest.skip(f"the history of this checkout does not reach {commit}")
-    subprocess.run(["tar", "-x", "-C", folder], input=archive.stdout, check=True)
-    shutil.copytree(folder / "helm-charts/common", folder / "helm-charts/postgresql/charts/common")
-    return folder / "helm-charts/postgresql"
 
 
 @pytest.fixture(scope="module")
@@ -59,7 +52,7 @@ def test_the_data_the_address_and_the_passwords_stay(
     shop = release(f"shop-{commit}", "postgresql")
     values = {**reachable(shop), "replicas": 3, "primary": ordinal, "synchronous": {"replicas": 1}}
     del values["patroni"]
-    replace(shop, chart=earlier_chart(commit, tmp_path)).bring_up(values)
+    replace(shop, chart=chart_at(commit, tmp_path)).bring_up(values)
     wait_for_copies(shop, 2)
 
     def kept() -> tuple:
