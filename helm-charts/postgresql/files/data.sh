@@ -22,7 +22,8 @@ make_database() {
   initdb --pgdata "$parent/partial" --username postgres --pwfile /etc/postgresql/auth/admin-password --encoding UTF8 --locale en_US.utf8 \
     --data-checksums --auth-local trust --auth-host scram-sha-256 --no-instructions
   # Patroni promotes only a server whose timeline it can ask for, as this role.
-  echo "CREATE ROLE replicator LOGIN REPLICATION" | postgres --single -D "$parent/partial" -c log_checkpoints=off postgres >/dev/null
+  echo "CREATE ROLE replicator LOGIN REPLICATION" |
+    postgres --single -D "$parent/partial" -c config_file=$settings/postgresql.conf -c log_checkpoints=off postgres >/dev/null
   put_in_place
 }
 

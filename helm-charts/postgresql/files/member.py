@@ -97,8 +97,9 @@ class Duties:
                 if name != POD and pod["labels"].get(cluster.ROLE_LABEL) == "primary":
                     cluster.patch(f"pods/{name}", labels={cluster.ROLE_LABEL: None})
             # A replica runs with the limits of its former primary; lower ones need a restart as the primary.
-            if status.get("pending_restart") and cluster.state("config")["config"] == self.started_with:
-                ask_patroni("POST", "/restart")
+            is_due = status.get("pending_restart") and cluster.state("config")["config"] == self.started_with
+            if is_due and ask_patroni("POST", "/restart")[0] != 200:
+                return  # Patroni refuses until the promotion has ended
             server.run("archive_again")
             self.led_timeline = status["timeline"]
         # Replicas restart first, and cannot log in with a new password until the primary has it.

@@ -60,6 +60,7 @@ def test_replicas_answer_reads_and_refuse_writes(shop: Shop) -> None:
     rows(release, "CREATE TABLE word (text text)")
     rows(release, "INSERT INTO word VALUES ('first')")
     assert roles(release) == {"shop-0": "primary", "shop-1": "replica", "shop-2": "replica"}
+    assert rows(release, "SHOW max_connections") == [("30",)]
     for pod in ("shop-1", "shop-2"):
         eventually(
             lambda pod=pod: rows(release, "SELECT text FROM word", pod) == [("first",)], f"{pod} has the row", 30
