@@ -57,6 +57,7 @@ class Kept:
 
     def store_all(self) -> None:
         """Switch to a new WAL segment and wait until the previous one is archived in the object store."""
+        rows(self.orders, "SELECT pg_current_xact_id()")  # an empty segment is neither switched nor archived
         last = rows(self.orders, "SELECT pg_walfile_name(pg_switch_wal())", **self.admin())[0][0]
         question = "SELECT last_archived_wal FROM pg_stat_archiver"
         eventually(lambda: rows(self.orders, question, **self.admin())[0][0] >= last, "the log is stored", 300)
