@@ -37,6 +37,8 @@ if [ -n "${SCOPE:-}" ]; then
   if [ -e "$PGDATA/backup_label" ] && [ ! -e "$PGDATA/global/pg_control" ] || [ -e "$VOLUME/copy-anew" ]; then
     rm -rf "$PGDATA" "$VOLUME/copy-anew"
   fi
+  # Patroni can hang after it has stopped PostgreSQL, which would hold up a rollout for the whole grace period.
+  trap 'stopping; { while [ -e "$PGDATA/postmaster.pid" ]; do sleep 1; done; sleep 15; kill -KILL $child; } &' TERM INT
   # Not as a script: Python would run it again at each start of PostgreSQL, from a folder that a change of the ConfigMap removes.
   slow "$VOLUME/patroni/bin/python" -c "import member; member.main()"
   exit
