@@ -86,6 +86,8 @@ subjects:
 {{/* common.pod with the token of a component's account. Takes a component. */}}
 {{- define "postgresql.podWithAccount" -}}
 serviceAccountName: {{ include "common.componentName" . }}
+{{- /* Kubernetes copies the name here and back. Unless Helm owns both fields, the name stays when the account is removed. */}}
+serviceAccount: {{ include "common.componentName" . }}
 {{ include "common.pod" (dict "context" .context "uid" 999) | replace "automountServiceAccountToken: false" "automountServiceAccountToken: true" }}
 {{- end }}
 
