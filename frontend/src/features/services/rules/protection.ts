@@ -6,7 +6,15 @@ import { serviceTexts, protectionTexts as texts } from './texts'
 import { windowText } from './updates'
 
 export type Fix =
-  'enable-backups' | 'open-backups' | 'back-up' | 'scale' | 'test-failover' | 'add-channel' | 'unmute' | 'monitoring' | 'updates'
+  | 'enable-backups'
+  | 'open-backups'
+  | 'back-up'
+  | 'scale'
+  | 'test-failover'
+  | 'add-channel'
+  | 'unmute'
+  | 'monitoring'
+  | 'updates'
 
 export interface Safeguard {
   verdict: VerdictName
