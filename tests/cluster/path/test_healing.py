@@ -11,16 +11,18 @@ from functools import partial
 
 import pytest
 
+from tests.cluster.charts.postgresql_client import PATRONI
 from tests.support.command_line import CommandLine
 from tests.support.power import off
 
 pytestmark = [pytest.mark.cluster, pytest.mark.slow, pytest.mark.timeout(600)]
 Kubectl = Callable[..., str]
+TWO_SERVERS = f"postgresql --set replicas=2 --set patroni.image.tag={PATRONI['image']['tag']}"
 NOTHING = {"differences": [], "signs": [], "unchecked": []}
 
 
-def install(aw: CommandLine, name: str, package: str) -> None:
-    aw.json("install", package, name, "--cluster", "real", "--plan", "small", "--wait")
+def install(aw: CommandLine, name: str, package: str, *options: str) -> None:
+    aw.json("install", package, name, "--cluster", "real", "--plan", "small", *options, "--wait")
 
 
 def valkey(aw: CommandLine, kubectl: Kubectl, name: str, *command: str) -> str:
@@ -29,9 +31,9 @@ def valkey(aw: CommandLine, kubectl: Kubectl, name: str, *command: str) -> str:
     return kubectl("-n", name, "exec", "-i", f"{name}-0", "--", "valkey-cli", stdin=lines).split()[-1]
 
 
-@pytest.mark.parametrize("package", ["postgresql", "object-store"])
+@pytest.mark.parametrize("package", [TWO_SERVERS, "object-store"], ids=["postgresql", "object-store"])
 def test_what_the_portal_does_is_no_drift(aw: CommandLine, name: str, package: str) -> None:
-    install(aw, name, package)
+    install(aw, name, *package.split())
     assert aw.json("healing", "check", name) == NOTHING
     for command in ("restart", "suspend", "resume"):
         aw.json("services", command, name, "--wait")
