@@ -55,6 +55,10 @@ prepare() {
     [ ! -e "$PGDATA/standby.signal" ] || [ "$(cat $settings/replicas)" != 1 ] || own "SELECT pg_promote()" >/dev/null || true
     sleep 0.2
   done
+  # The slots of removed servers would keep WAL, and keep VACUUM from removing rows.
+  local servers=${HOSTNAME%-*}
+  [ "$(cat $settings/replicas)" != 1 ] || own "SELECT pg_drop_replication_slot(slot_name) FROM pg_replication_slots
+    WHERE slot_type = 'physical' AND NOT active AND slot_name ~ '^(server|${servers//[.-]/_})_[0-9]+\$'" >/dev/null || true
   until bash $settings/data.sh prepare; do sleep 5; done
   rm -f /tmp/busy
 }

@@ -85,6 +85,24 @@ include_if_exists = '/var/run/postgresql/disk.conf'
 {{- fail "\n\nrestore.time sets the recovery target, and restore.prefix selects the backups. Set restore.prefix too.\n" -}}
 {{- end -}}
 {{- include "postgresql.refusePrimary" . -}}
+{{- include "postgresql.refuseFewer" . -}}
+{{- end }}
+
+{{/* Refuses fewer servers while no primary can hand over: one that is left out may be the only one with the latest data. */}}
+{{- define "postgresql.refuseFewer" -}}
+{{- $namespace := .Release.Namespace -}}
+{{- $primary := include "common.remembered" (dict "context" . "key" "primary") | default "0" | int -}}
+{{- $servers := include "common.remembered" (dict "context" . "key" "servers") | default (add1 $primary) | int -}}
+{{- if lt (int .Values.replicas) $servers -}}
+{{- $last := printf "data-%s-%d" (include "common.fullname" .) (sub $servers 1) -}}
+{{- $config := lookup "v1" "ConfigMap" $namespace (printf "%s-config" (include "postgresql.scope" .)) | default dict -}}
+{{- $lock := lookup "v1" "ConfigMap" $namespace (printf "%s-leader" (include "postgresql.scope" .)) | default dict -}}
+{{- if and (not (include "common.live" . | fromJson)) (lookup "v1" "PersistentVolumeClaim" $namespace $last) -}}
+{{- fail (printf "\n\nThe kept volumes are those of %d servers, and any of them may have the latest data. Install %d servers, then scale down.\n" $servers $servers) -}}
+{{- else if and (dig "metadata" "annotations" "initialize" "" $config) (not (dig "metadata" "annotations" "leader" "" $lock)) -}}
+{{- fail (printf "\n\nNo server is the primary now, and any of the %d may have the latest data. Scale down once there is a primary.\n" $servers) -}}
+{{- end -}}
+{{- end -}}
 {{- end }}
 
 {{- define "postgresql.refuseDowngrade" -}}
@@ -112,6 +130,9 @@ include_if_exists = '/var/run/postgresql/disk.conf'
 {{- $known := get (get (include "common.kept" . | fromJson) "data" | default dict) "replication-password" | default "" | b64dec -}}
 {{- if and (gt $now 0) (gt $replicas $now) (ne $known (include "postgresql.replicationPassword" .)) -}}
 {{- fail (printf "\n\nThe replication password is changing, so no server can be added in the same step: it could not log in. Upgrade with replicas: %d first, wait until all servers are ready, then scale to %d.\n" $now $replicas) -}}
+{{- end -}}
+{{- if and (include "postgresql.plainPrimary" .) (include "postgresql.hasPatroni" .) $known (ne $known (include "postgresql.replicationPassword" .)) -}}
+{{- fail "\n\nThe replication password cannot change in the upgrade that brings Patroni. Upgrade first, then change it.\n" -}}
 {{- end -}}
 {{- if and (gt $now 0) (ge $before $replicas) (include "postgresql.plainPrimary" .) -}}
 {{- fail (printf "\n\nThe primary is %s-%d, which %d servers would not include. Upgrade with as many servers as there are and primary set to a remaining one, then scale down.\n" $name $before $replicas) -}}

@@ -24,6 +24,7 @@ from tests.cluster.charts.postgresql_client import (
 from tests.cluster.charts.release import Release, eventually
 
 pytestmark = [pytest.mark.cluster, pytest.mark.slow]
+ALONE = {"replicas": 1, "primary": 0, "synchronous": {"replicas": 0}}
 MOST = 5  # the peak number of servers
 
 
@@ -207,6 +208,7 @@ def test_the_servers_find_a_primary_after_all_were_stopped(shop: Shop) -> None:
     with ledger.running():
         release.run(*scale, "--replicas=0")
         eventually(lambda: not release.pods(), "the pods are gone", 120)
+        assert "No server is the primary now" in release.apply({**shop.values, **ALONE}).stderr
         release.run(*scale, "--replicas=3")
     assert ledger.report("postgresql, three servers: all stopped and started", _from(shop, 900_000)).lost == 0
     wait_for_copies(release, 2)
@@ -218,6 +220,7 @@ def test_a_reinstall_keeps_the_data_of_every_server(shop: Shop) -> None:
     assert shop.release.claims() == {f"data-shop-{number}" for number in range(MOST)}
     left = shop.release.api.list_namespaced_config_map(shop.release.namespace).items
     assert [one.metadata.name for one in left] == ["kube-root-ca.crt"]
+    assert "Install 3 servers, then scale down" in shop.release.apply({**shop.values, **ALONE}).stderr
     started = time.monotonic()
     shop.change()
     wait_for_copies(shop.release, 2)
@@ -235,9 +238,10 @@ def test_one_server_goes_on_without_patroni_and_gets_its_replicas_back(shop: Sho
     wait_for_copies(release, 2)
     ledger = Ledger(write=Writer(release), first=800_000)
     with ledger.running():
-        shop.change(replicas=1, primary=0, synchronous={"replicas": 0})
+        shop.change(**ALONE)
         assert not release.pods()[0].spec.init_containers
         ledger.wait_for(50)
+        assert rows(release, "SELECT slot_name FROM pg_replication_slots") == []
         shop.change(replicas=3, synchronous={"replicas": 1})
     assert ledger.report("postgresql: three servers to one to three", _from(shop, 800_000)).lost == 0
     wait_for_copies(release, 2)
