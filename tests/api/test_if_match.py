@@ -16,7 +16,7 @@ from tests.support import factories
 
 NOTHING_READABLE_CHANGES = (
     "/inspect/", "/received/", "/test/", "/names/", "/reveal/", "/open/", "/plan/", "/preflight/", "/corrections/",
-    "/policies/preview/",
+    "/policies/preview/", "/recovery-key/",
 )  # fmt: skip
 READ_FROM_A_CLUSTER = ("/adopt/", ">/practice/", "/healing/revert/", "/healing/accept/", "/healing/repair/")
 BODIES = {"/channel/": {"channel": ""}, "/rollback/": {"revision": 1}, "/scale/": {"component": "node", "replicas": 2}}
