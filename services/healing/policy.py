@@ -133,7 +133,7 @@ def _request(found: Examination, signs: list[Sign]) -> Request:
 
 
 def add_and_wake(now: datetime) -> None:
-    """Give the policy to services that lack it, and make it due where a service has become unhealthy."""
+    """Create the policy for services that lack it, and make it due where a service has become unhealthy."""
     own = Policy.objects.filter(kind=selectors.KIND)
     lacking = Service.objects.filter(~Exists(own.filter(service=OuterRef("pk"))), state=ServiceState.PRESENT)
     facts = {"kind": selectors.KIND, "spec": DEFAULTS, "saved_at": now, "memory": {"checked_at": now.isoformat()}}

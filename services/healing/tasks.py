@@ -10,5 +10,5 @@ from services.healing import policy
 
 @shared_task(name="healing.add_and_wake", ignore_result=True, expires=30)
 def add_and_wake() -> None:
-    """Give new services their healing policy, and wake that of unhealthy ones."""
+    """Create the healing policy of new services, and make that of unhealthy ones due."""
     policy.add_and_wake(timezone.now())

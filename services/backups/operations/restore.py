@@ -6,7 +6,6 @@ from collections.abc import Sequence
 from functools import partial
 
 from anywhere.clusters.gateways import Gateways
-from anywhere.kubernetes import kinds
 from anywhere.kubernetes.gateway import KubernetesGateway, Object, Ref
 from anywhere.kubernetes.objects import mapping_at, name_of, text_at
 from anywhere.operations.run import Run
@@ -35,7 +34,7 @@ def fill_volumes(run: Run, gateways: Gateways, service: Service) -> None:
         objects = template(service.cluster, gateways, desired_release.of_service(service).request())
         own = [ownership.with_release_marks(claim, service) for claim in claims.plain(objects)]
         wanted = {name_of(claim): claim for claim in (*own, *claims.of_stateful_sets(objects))}
-        mounted = live_objects.claim_names([kinds.pod_template(obj) or {} for obj in objects])
+        mounted = live_objects.template_claim_names(objects)
         if shared := (mounted - wanted.keys()) & restore.snapshots.keys():
             raise failures.volumes_not_its_own(shared)
         pairs = claims.pairs(wanted, restore.snapshots, service.name, source.name)

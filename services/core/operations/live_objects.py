@@ -75,6 +75,11 @@ def claim_names(pods: Sequence[Mapping[str, Any]]) -> set[str]:
     return {name for pod in pods for name in mounted_claims(pod)}
 
 
+def template_claim_names(objects: Sequence[Object]) -> set[str]:
+    """Return the names of the claims that the pod templates of these objects mount."""
+    return claim_names([kinds.pod_template(obj) or {} for obj in objects])
+
+
 def _list(kubernetes: KubernetesGateway, resource: str, namespace: str) -> list[Object]:
     try:
         return kubernetes.list(resource, namespace)

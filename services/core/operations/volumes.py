@@ -71,7 +71,7 @@ def remove_reused(service: Service, rendered: Sequence[Object]) -> None:
 def _claim_names(rendered: Sequence[Object]) -> set[str]:
     """Return the names of the claims that a release consists of, and of those that its pods mount."""
     own = {str(obj["metadata"]["name"]) for obj in rendered if obj.get("kind") == CLAIM}
-    return own | live_objects.claim_names([kinds.pod_template(obj) or {} for obj in rendered])
+    return own | live_objects.template_claim_names(rendered)
 
 
 def _uses(obj: Object, claim: str) -> bool:
