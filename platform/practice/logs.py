@@ -9,7 +9,7 @@ from dataclasses import dataclass
 from functools import lru_cache
 
 from anywhere.lib.times import second_prefix
-from practice import images
+from practice import images, restic
 from practice.clock import seconds
 from practice.cluster import SimulatedCluster
 from practice.controllers.containers import will_crash
@@ -32,6 +32,7 @@ class ContainerLog:
     began: int  # nanoseconds since 1970
     ended: int | None
     rate: float
+    has_own_times: bool = True  # the program prints the time on each line
 
     def count(self, now: int) -> int:
         """Return how many lines there are by now."""
@@ -61,7 +62,7 @@ class ContainerLog:
             later = number - len(self.first)
             line = self.first[number] if later < 0 else images.later_line(self.image, later)
             stamp = f"{_stamp(whole)}.{rest:09d}Z " if with_times else ""
-            shown.append(f"{stamp}{_stamp(whole)}Z {line}\n")
+            shown.append(f"{stamp}{_stamp(whole)}Z {line}\n" if self.has_own_times else f"{stamp}{line}\n")
         return "".join(shown).encode()
 
 
@@ -90,10 +91,11 @@ def container_log(cluster: SimulatedCluster, pod: Obj, query: Mapping[str, str])
     ended = run.get("finishedAt")
     fails = bool(run.get("exitCode")) if ended else will_crash(cluster, pod) and not row.get("ready")
     is_short = fails or pod["spec"].get("restartPolicy") != "Always" or one not in pod["spec"]["containers"]
+    printed = restic.output(pod, run)
     return ContainerLog(
-        one["image"], images.log_lines(one["image"], fails, bool(ended) and is_short),
+        one["image"], printed or images.log_lines(one["image"], fails, bool(ended) and is_short),
         int(seconds(run.get("startedAt"))) * _SECOND, int(seconds(ended)) * _SECOND if ended else None,
-        0.0 if is_short else cluster.settings.log_rate,
+        0.0 if is_short else cluster.settings.log_rate, not printed,
     )  # fmt: skip
 
 

@@ -35,7 +35,8 @@ def set_storage(organization: Organization, user: User, given: Mapping[str, str]
     Organization.objects.select_for_update(no_key=True).get(pk=organization.pk)
     storage = Storage.objects.filter(organization=organization).first() or Storage(organization=organization)
     place = given["endpoint"].rstrip("/"), given["bucket"]
-    has_backups = VolumeBackup.objects.filter(repository__service__organization=organization).exists()
+    backups = VolumeBackup.objects.filter(repository__service__organization=organization)
+    has_backups = backups.exclude(repository__service__cluster__is_practice=True).exists()  # those are in no bucket
     if has_backups and place != (storage.endpoint, storage.bucket) and not is_moved:
         raise errors.storage_in_use(storage.bucket)
     storage.endpoint, storage.bucket = place
@@ -122,8 +123,6 @@ def request_restore(
     backups = selectors.newest_of_each_volume(source, at or timezone.now())
     if not backups:
         raise errors.no_backup(source.name, has_time=at is not None)
-    if cluster.is_practice:
-        raise errors.NotBackedUp(selectors.NO_CONTAINERS)
     revisions = source.revisions.exclude(status="failed").order_by("-number")
     then = revisions.filter(created_at__lte=max(one.taken_at for one in backups)).first() or revisions.last() or source
     values = dict(then.values)

@@ -21,7 +21,6 @@ from services.policies.rules import cron
 LATE_AFTER = timedelta(hours=6)
 SHOWN = 200
 OWN_ARCHIVE = "It takes backups of its own, once they are turned on in its values and an object store is bound."
-NO_CONTAINERS = "A practice cluster runs no containers, so its volumes have no data."
 NO_VOLUMES = "It has no volumes."
 
 
@@ -79,8 +78,6 @@ def why_unsupported(service: Service) -> str:
     """Return why the service's volumes cannot be backed up; "" when they can."""
     if reason := declared(service).get("unsupported"):
         return str(reason)
-    if service.cluster.is_practice:
-        return NO_CONTAINERS
     return "" if (service.objects_seen or {}).get("claims") or service.backup_repositories.exists() else NO_VOLUMES
 
 
