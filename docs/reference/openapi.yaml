@@ -18182,7 +18182,7 @@ components:
           type: array
           items:
             $ref: '#/components/schemas/WaysEnum'
-          maxItems: 3
+          maxItems: 4
         hook_seconds:
           type: integer
           maximum: 86400
@@ -20401,6 +20401,10 @@ components:
           type: boolean
           description: 'Run no hook of the chart: what it would save or clean up is
             not done.'
+        skip_backup:
+          type: boolean
+          description: Delete the data without the backup that is taken first while
+            backups are on.
       additionalProperties: false
     Update:
       type: object
@@ -20996,6 +21000,7 @@ components:
       - adopt
       - recreate_jobs
       - skip_hooks
+      - skip_backup
       type: string
     WhoseEnum:
       enum:

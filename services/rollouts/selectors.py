@@ -9,6 +9,7 @@ from typing import Any
 from uuid import UUID
 
 from django.db.models import Count, Q, QuerySet
+from django.utils import timezone
 
 from anywhere.accounts import access
 from anywhere.accounts.models import User
@@ -17,6 +18,7 @@ from catalog.models import Package, Provider, Version
 from catalog.rules import versions
 from catalog.rules.values import find
 from catalog.selectors import LARGE_FIELDS
+from services.backups import selectors as backups
 from services.core.models import Revision, Service, ServiceState
 from services.core.rules import procedures
 from services.core.rules.causes import title_of
@@ -38,6 +40,7 @@ from services.rollouts.rules import levels, outcomes
 from services.rollouts.rules.progress import RolloutCounts
 
 LARGE = ("definition", *LARGE_FIELDS)
+TO_STORAGE = "Copies its data to the backup storage."
 
 
 def rollouts(provider: Provider | None = None) -> QuerySet[Rollout]:
@@ -139,7 +142,18 @@ def update_policies() -> QuerySet[Policy]:
 
 
 def backup_summary(service: Service) -> str:
-    """Return what the package's backup procedure does; "" when it has none that is switched on."""
+    """Return what the backup before an update does; "" when none is taken."""
+    return TO_STORAGE if _has_backups(service) else backup_procedure(service)
+
+
+def _has_backups(service: Service) -> bool:
+    return backups.status(service, timezone.now()).state == "on"
+
+
+def backup_procedure(service: Service) -> str:
+    """Return what the package's backup procedure does; "" when it is off, or the update itself takes a backup."""
+    if _has_backups(service):
+        return ""
     offered = procedures.offered(service.version.definition, merged_values(service))
     return next((one["summary"] or one["title"] for one in offered if one["name"] == "backup"), "")
 

@@ -7104,6 +7104,8 @@ export interface components {
             forget?: boolean;
             /** @description Run no hook of the chart: what it would save or clean up is not done. */
             skip_hooks?: boolean;
+            /** @description Delete the data without the backup that is taken first while backups are on. */
+            skip_backup?: boolean;
         };
         /** @description A newer version. */
         Update: {
@@ -7350,7 +7352,7 @@ export interface components {
             manifest?: string;
         };
         /** @enum {string} */
-        WaysEnum: "adopt" | "recreate_jobs" | "skip_hooks";
+        WaysEnum: "adopt" | "recreate_jobs" | "skip_hooks" | "skip_backup";
         /** @enum {string} */
         WhoseEnum: "yours" | "cluster" | "package" | "ours";
         /** @description What connecting creates in the cluster. */

@@ -7,7 +7,7 @@ import { useMe } from './session'
 import { invalidateSubject } from './subjects'
 
 /** The optional remedies for retrying a service. */
-const RETRY_WAYS = ['adopt', 'recreate_jobs', 'skip_hooks', 'uninstall_without_hooks'] as const
+const RETRY_WAYS = ['adopt', 'recreate_jobs', 'skip_hooks', 'skip_backup', 'uninstall_without_hooks'] as const
 export type RetryAction = (typeof RETRY_WAYS)[number]
 
 export function isRetryAction(action: string): action is RetryAction {

@@ -111,7 +111,7 @@ def listing(found: Sequence[Any], columns: Sequence[str], row: Callable[[Any], S
 
 RETRIES = {
     "grant": "--wait", "adopt": "--adopt", "recreate_jobs": "--recreate-jobs", "skip_hooks": "--skip-hooks",
-    "hook_timeout": "--hook-timeout SECONDS",
+    "hook_timeout": "--hook-timeout SECONDS", "skip_backup": "--skip-backup",
 }  # fmt: skip
 
 

@@ -265,6 +265,7 @@ def retry(
         bool, typer.Option("--recreate-jobs", help="Delete finished jobs that cannot be changed, and recreate them.")
     ] = False,
     skip_hooks: Annotated[bool, typer.Option("--skip-hooks", help="Run no hook of the chart this time.")] = False,
+    skip_backup: Annotated[bool, typer.Option("--skip-backup", help="Upgrade without taking a backup first.")] = False,
     hook_timeout: HookTimeout = 0,
     cluster: Cluster = "",
     namespace: Namespace = "",
@@ -274,7 +275,7 @@ def retry(
     """Apply the desired state again."""
     client = connected()
     service = client.service(name, cluster, namespace)
-    permissions = {"adopt": adopt, "recreate_jobs": recreate_jobs, "skip_hooks": skip_hooks}
+    permissions = {"adopt": adopt, "recreate_jobs": recreate_jobs, "skip_hooks": skip_hooks, "skip_backup": skip_backup}
     body: dict[str, Any] = {"hook_seconds": hook_timeout} if hook_timeout else {}
     if allowed := [permission for permission, is_allowed in permissions.items() if is_allowed]:
         body["ways"] = allowed
@@ -430,6 +431,9 @@ def uninstall(
     skip_hooks: Annotated[
         bool, typer.Option("--skip-hooks", help="Run no hook of the chart: what it would save or clean up is not done.")
     ] = False,
+    skip_backup: Annotated[
+        bool, typer.Option("--skip-backup", help="Delete the data without taking a backup first.")
+    ] = False,
     dry_run: Annotated[bool, typer.Option("--dry-run", help="Only show what would be deleted and kept.")] = False,
     wait: WaitForEnd = False,
     timeout: Timeout = 900,
@@ -446,5 +450,6 @@ def uninstall(
     body |= {"force": True} if force else {}
     body |= {"forget": True} if forget else {}
     body |= {"skip_hooks": True} if skip_hooks else {}
+    body |= {"skip_backup": True} if skip_backup else {}
     done = f"{service['name']} is {'removed from the portal' if forget else 'uninstalled'}."
     return output.follow(client, client.act(service, "uninstall", body), wait, timeout, done)

@@ -2,9 +2,11 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Mapping
+from collections.abc import Iterable, Mapping, Sequence
 
 from anywhere.operations.errors import OperationFailed
+from services.core.models import Service
+from services.core.rules.refused_apply import SKIP_BACKUP
 
 NOT_STARTED = "The service was not started."
 
@@ -57,3 +59,31 @@ def volume_exists(volume: str) -> OperationFailed:
 def source_gone(service: str) -> OperationFailed:
     """Return the failure of a restore whose source was removed with its cluster."""
     return restore_failed({service: "The portal no longer has a record of the backups."})
+
+
+def not_upgraded(service: Service, revision: int | None, why: str) -> OperationFailed:
+    """Return the failure of the backup before an upgrade; `revision` is the one that runs, if it works."""
+    retry = {"action": "retry", "title": "Retry", "detail": "Take the backup again, then upgrade."}
+    skip = {
+        "action": SKIP_BACKUP, "title": "Upgrade without a backup",
+        "detail": "If the upgrade damages the data, only earlier backups can be restored.",
+    }  # fmt: skip
+    back = {"action": "rollback", "title": "Roll back", "detail": "Stay with the version that runs."}
+    ways: list[Mapping[str, object]] = [retry, skip, *([{**back, "revision": revision}] if revision else [])]
+    return _not_taken(service, why, f"{service.name} was not upgraded.", ways)
+
+
+def not_deleted(service: Service, why: str) -> OperationFailed:
+    """Return the failure of the backup before an uninstall that deletes the data."""
+    again = {
+        "action": "uninstall", "title": "Uninstall again, with or without a backup",
+        "detail": "Without one, what was written since the last backup is lost. Clear “Take a backup first”, "
+        "or add --skip-backup to the command.",
+    }  # fmt: skip
+    return _not_taken(service, why, f"{service.name} was not uninstalled, and nothing was deleted.", [again])
+
+
+def _not_taken(service: Service, why: str, kept: str, ways: Sequence[Mapping[str, object]]) -> OperationFailed:
+    if service.stack_id:  # the stack's operation shows this detail, but not the ways
+        why += f" For its stack to go on without a backup, turn the backups of {service.name} off."
+    return OperationFailed(why, code="backup.not_taken", title="No backup could be taken first", kept=kept, next=ways)

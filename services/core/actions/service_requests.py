@@ -308,6 +308,7 @@ def request_uninstall(
     forget: bool = False,
     skip_hooks: bool = False,
     delete_data_later: bool = False,
+    skip_backup: bool = False,
 ) -> Operation:
     """Return the uninstall operation; deleting the data requires the name as confirmation (ConfirmationMissing).
 
@@ -323,7 +324,9 @@ def request_uninstall(
         return start_operation(row, user, "uninstall", "Remove the entry only", {"forget": True})
     data = {"delete_data": delete_data, "delete_data_later": delete_data_later and not delete_data}
     summary = undo.uninstall_summary(**data) + (", without hooks" if skip_hooks else "")
-    return start_operation(row, user, "uninstall", summary, {**data, "skip_hooks": skip_hooks})
+    summary += ", without a backup" if skip_backup else ""
+    skipped = {"skip_hooks": skip_hooks, "skip_backup": skip_backup}
+    return start_operation(row, user, "uninstall", summary, data | skipped)
 
 
 def request_preflight(

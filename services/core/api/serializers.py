@@ -347,7 +347,7 @@ class RetryIn(In):
     """Options of a retry beyond applying the same state again: the actions that an error's `next` offers."""
 
     ways = serializers.ListField(
-        child=serializers.ChoiceField(choices=list(RETRY_OPTIONS)), required=False, max_length=3
+        child=serializers.ChoiceField(choices=list(RETRY_OPTIONS)), required=False, max_length=len(RETRY_OPTIONS)
     )
     hook_seconds = _hook_seconds()
 
@@ -489,6 +489,9 @@ class UninstallIn(In):
     )
     skip_hooks = serializers.BooleanField(
         required=False, help_text="Run no hook of the chart: what it would save or clean up is not done."
+    )
+    skip_backup = serializers.BooleanField(
+        required=False, help_text="Delete the data without the backup that is taken first while backups are on."
     )
 
 

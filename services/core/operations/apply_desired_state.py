@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 from typing import Any
+from uuid import UUID
 
 from django.db.models.functions import Greatest
 
@@ -18,7 +19,8 @@ from anywhere.helm.render import has_subcharts
 from anywhere.kubernetes.errors import Conflict, Stopped
 from anywhere.kubernetes.gateway import Object, Ref
 from anywhere.kubernetes.objects import is_hook, kind_of, name_of
-from anywhere.operations.errors import Cancelled, OperationFailed
+from anywhere.operations.errors import Cancelled, OperationFailed, WaitFor
+from anywhere.operations.models import ACTIVE, Operation
 from anywhere.operations.registry import handler
 from anywhere.operations.run import Run
 from services.core.errors import service_uninstalled
@@ -57,6 +59,7 @@ UNUSED_OF_VERSION = ("values_yaml", "readme", "icon", "release_notes", "reach", 
 
 def apply_desired_state(run: Run) -> None:
     """Apply the desired state of the operation's service; raise ServiceUninstalled when there is none."""
+    _keep_waiting(run)
     service = _load_service(run)
     if service.state == ServiceState.UNINSTALLED:
         raise service_uninstalled(service.name)
@@ -66,6 +69,13 @@ def apply_desired_state(run: Run) -> None:
 
 for _kind in ("install", "change", "scale", "rollback", "retry"):
     handler(_kind, steps=STEPS, deadline_seconds=DEADLINE_SECONDS, verifies=True)(apply_desired_state)
+
+
+def _keep_waiting(run: Run) -> None:
+    """Raise WaitFor while another operation carries out a step, instead of repeating the steps before it."""
+    for step in run.steps:
+        if (other := step.get("operation")) and Operation.objects.filter(pk=other, state__in=ACTIVE).exists():
+            raise WaitFor(UUID(other))
 
 
 def _apply(run: Run, service: Service) -> None:

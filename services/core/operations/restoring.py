@@ -21,6 +21,8 @@ from services.core.operations.volume_expansion import HELM_FIELD_MANAGER
 ISSUED_BY_CLUSTER = "kubernetes.io/service-account-token"
 # Features add what must be in the namespace before Helm runs, such as volumes that are filled from a backup.
 BEFORE_APPLY: list[Callable[[Run, Gateways, Service], None]] = []
+# And what must be done while the service still runs, before an uninstall that deletes its data.
+BEFORE_DELETION: list[Callable[[Run, Service], None]] = []
 
 
 def save_secrets(run: Run, gateways: Gateways, service: Service) -> None:

@@ -56,6 +56,9 @@ def uninstall(run: Run) -> None:
     if run.input.get("forget") or not has_data:
         _delete_service(run, service)
         return
+    if service.is_installed and (delete_data or run.input.get("delete_data_later")):
+        for prepare in restoring.BEFORE_DELETION:
+            prepare(run, service)
     with recovery.requeued_after_outage(run, service.cluster), run.connect(access_of(service.cluster)) as gateways:
         newest = recovery.recover_release(run, gateways, service)
         run.confirm()

@@ -7,6 +7,7 @@ from __future__ import annotations
 
 TITLES = {
     "archive.too_large": "The chart and its values are too large",
+    "backup.not_taken": "The backup before it could not be taken",
     "chart.bad_manifest": "The chart rendered something that is not a Kubernetes object",
     "chart.manifest_too_large": "The chart rendered more than a release can hold",
     "chart.not_in_cache": "The archive of the chart was missing",

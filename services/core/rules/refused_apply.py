@@ -6,11 +6,12 @@ import re
 from collections.abc import Mapping
 from dataclasses import dataclass
 
-ADOPT, RECREATE_JOBS, SKIP_HOOKS = "adopt", "recreate_jobs", "skip_hooks"
+ADOPT, RECREATE_JOBS, SKIP_HOOKS, SKIP_BACKUP = "adopt", "recreate_jobs", "skip_hooks", "skip_backup"
 RETRY_OPTIONS = {  # the options of a retry, with their wording in its summary
     ADOPT: "adopt existing objects",
     RECREATE_JOBS: "recreate finished jobs",
     SKIP_HOOKS: "without hooks",
+    SKIP_BACKUP: "without a backup",
 }
 
 Action = Mapping[str, str]

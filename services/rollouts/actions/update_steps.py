@@ -30,7 +30,7 @@ BACKUP_AGE = timedelta(days=1)
 UP_TO_DATE = "There is no update to install."
 WATCHING = "Watching the last update."
 UNHEALTHY = "Waiting until the service is healthy."
-NO_BACKUP = "No backup is taken: the package has no backup procedure that is switched on."
+NO_BACKUP = "No backup is taken: its backups are off."
 
 
 def next_step(policy: Policy, now: datetime) -> Decision:
@@ -60,7 +60,7 @@ def _step_towards(policy: Policy, service: Service, target: Target, now: datetim
     if waiting := _wait_for_service(policy, target, now) or _wait_for_window(policy, target, now):
         return waiting
     reason = reason_for(service, target)
-    if selectors.backup_summary(service) and not _has_fresh_backup(service, now):
+    if selectors.backup_procedure(service) and not _has_fresh_backup(service, now):
         request = partial(request_procedure, user=None, name="backup")
         return Decision(now + SOON, f"Backing up before the update to {target}.", reason, request)
     if target.row and target.row.is_staged:

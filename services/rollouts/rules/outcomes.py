@@ -10,7 +10,11 @@ UNHEALTHY_FOR = timedelta(seconds=20)  # replacing pods makes a service degraded
 UNHEALTHY = ("failed", "degraded")
 WORKING = ("healthy", "suspended")
 STOPPED = ("cancelled", "superseded")
-TEMPORARY = ("image.", "preflight.", "cluster.unreachable", "cluster.timed_out", "cluster.unauthorized", "release.busy")
+NO_BACKUP = "backup.not_taken"  # the version was not applied
+TEMPORARY = (
+    "image.", "preflight.", "cluster.unreachable", "cluster.timed_out", "cluster.unauthorized", "release.busy",
+    NO_BACKUP,
+)  # fmt: skip
 
 
 class UpgradeOutcome(StrEnum):
@@ -43,10 +47,10 @@ def assess(seen: UpgradeObservation, now: datetime, watch: timedelta) -> tuple[U
 
     The upgrade failed if its operation failed, or if a previously healthy service stays failed or degraded for a while.
     A service that is neither working nor failed or degraded is watched for twice the watch time, then counts as `left`.
-    So does an upgrade that failed preflight, since nothing was changed in the cluster, and a service that is failed or
-    degraded after somebody ran another operation on it.
+    So does an upgrade whose preflight or backup failed, since nothing was changed in the cluster, and a service that is
+    failed or degraded after somebody ran another operation on it.
     """
-    if seen.operation == "failed" and seen.error.startswith("preflight."):
+    if seen.operation == "failed" and seen.error.startswith(("preflight.", NO_BACKUP)):
         return UpgradeOutcome.LEFT, ""
     if seen.operation == "failed":
         return UpgradeOutcome.FAILED, seen.error or "operation.failed"

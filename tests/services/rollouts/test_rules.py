@@ -81,6 +81,7 @@ def test_the_next_step_follows_from_the_counts(
             UpgradeObservation(True, "failed", ago(1), "preflight.forbidden"),
             (UpgradeOutcome.LEFT, ""),
         ),  # the cluster is the cause
+        (UpgradeObservation(True, "failed", ago(1), "backup.not_taken"), (UpgradeOutcome.LEFT, "")),
         (UpgradeObservation(False, "succeeded", ago(1)), (UpgradeOutcome.LEFT, "")),
         (UpgradeObservation(True, "cancelled", ago(1)), (UpgradeOutcome.LEFT, "")),
         (UpgradeObservation(True, "succeeded", ago(9)), (UpgradeOutcome.WATCHED, "")),

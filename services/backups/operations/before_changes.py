@@ -1,0 +1,77 @@
+"""The step that takes a backup before an upgrade, and before an uninstall that deletes the data."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from functools import partial
+
+from django.utils import timezone
+
+from anywhere.clusters.gateways import Gateways
+from anywhere.lib.errors import AppError
+from anywhere.operations.errors import OperationFailed, OperationInProgress, WaitFor
+from anywhere.operations.models import ACTIVE, Operation, State
+from anywhere.operations.run import Run
+from services.backups import actions, selectors
+from services.backups.operations import failures
+from services.backups.rules import jobs
+from services.core.models import Revision, Service
+from services.core.operations import desired_release
+from services.core.rules.refused_apply import SKIP_BACKUP
+from services.core.selectors.effective_values import server_version
+
+STEP = "backup"
+
+
+def before_upgrade(run: Run, gateways: Gateways, service: Service) -> None:
+    """Back up before another version is applied. A rollback takes none: it has to work on a broken service."""
+    if run.operation.kind in ("install", "rollback"):
+        return
+    last = service.revisions.select_related("version").order_by("-number").first()
+    if last and _versions(last) != _versions(service):
+        failure = partial(failures.not_upgraded, service, last.number if last.status == "current" else None)
+        _back_up(run, service, failure, is_skipped=SKIP_BACKUP in (run.input.get("ways") or ()))
+
+
+def before_deletion(run: Run, service: Service) -> None:
+    """Back up before an uninstall that deletes the data, now or later: afterwards no pod has the volumes."""
+    _back_up(run, service, partial(failures.not_deleted, service), is_skipped=bool(run.input.get(SKIP_BACKUP)))
+
+
+def _versions(state: Revision | Service) -> tuple[object, str]:
+    return state.version_id, server_version(state.version, state.plan, state.values)
+
+
+def _back_up(run: Run, service: Service, failure: Callable[[str], OperationFailed], *, is_skipped: bool) -> None:
+    """Return once a backup that began after the request has succeeded; the operation holds no worker meanwhile."""
+    has_begun = any(step["name"] == STEP for step in run.steps)
+    if run.is_done(STEP) or not (has_begun or selectors.status(service, timezone.now()).state == "on"):
+        return
+    following = next((step["name"] for step in run.steps if step["state"] == "pending"), "")
+    run.insert_steps([(STEP, "Take a backup")], before=following)
+    if is_skipped:
+        run.skip(STEP, "as requested")
+        return
+    run.extend_deadline(jobs.JOB_SECONDS, STEP)
+    with run.step(STEP):
+        try:
+            backup = Operation.objects.filter(parent=run.operation).first() or _request(run, service)
+        except OperationInProgress as busy:
+            backup = Operation.objects.get(pk=busy.extra["operation"])
+            run.set_step_operation(STEP, backup.pk)
+            run.detail(STEP, f"Waiting for the end of “{backup.summary}”")
+            raise WaitFor(backup.pk) from None
+        except AppError as refusal:
+            raise failure(refusal.detail) from refusal
+        run.set_step_operation(STEP, backup.pk)
+        if backup.state in ACTIVE:
+            raise WaitFor(backup.pk)
+        if backup.state != State.SUCCEEDED:
+            raise failure("It was cancelled." if backup.state != State.FAILED else (backup.error or {})["detail"])
+
+
+def _request(run: Run, service: Service) -> Operation:
+    with desired_release.locked(service), run.fenced():
+        backup = actions.request_backup(service, None)
+        Operation.objects.filter(pk=backup.pk).update(parent=run.operation)
+    return backup

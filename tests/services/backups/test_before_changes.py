@@ -1,0 +1,113 @@
+"""The backup before an upgrade, and before an uninstall that deletes the data."""
+
+from __future__ import annotations
+
+from typing import Any
+
+import pytest
+
+from anywhere.operations import actions as operations
+from anywhere.operations.models import Operation
+from catalog.publishing.actions import publish_archive
+from services.backups import actions
+from services.core.actions import service_requests
+from services.core.models import Service
+from services.rollouts import selectors as rollouts
+from services.rollouts.rules import outcomes
+from tests.catalog.archives import chart
+from tests.services.backups.test_backups import cell, post, service
+from tests.services.core.operations.conftest import CHART, PACKAGE, SCHEMA, TEMPLATE, VALUES, World, due, work
+
+__all__ = ["cell", "service"]
+pytestmark = pytest.mark.django_db(transaction=True)
+DELETE = {"delete_data": True, "confirm": "db"}
+
+
+def upgrade(world: World, service: Service) -> Operation:
+    files = {
+        "values.yaml": VALUES, "values.schema.json": SCHEMA, "package.yaml": PACKAGE, "templates/set.yaml": TEMPLATE,
+        "plans/small.yaml": "replicas: 1\n", "templates/deployment.yaml": "",
+    }  # fmt: skip
+    newer = publish_archive(world.version.package.provider, chart(files, "store", CHART.replace("1.0.0", "1.1.0")))
+    return world.change(service, version=newer)
+
+
+def requested(world: World, service: Service, verb: str, body: Any) -> Operation:
+    return Operation.objects.get(pk=post(world, f"services/{service.pk}/{verb}/", body).json()["id"])
+
+
+def with_backup(operation: Operation) -> str:
+    """Run an operation, the backup that it waits for, and the operation again."""
+    assert work(operation) == "waiting"
+    work(operation.children.get())
+    state = work(operation)
+    operation.refresh_from_db()
+    return state
+
+
+def steps(operation: Operation) -> dict[str, str]:
+    operation.refresh_from_db()
+    return {step["name"]: step["state"] for step in operation.steps}
+
+
+def test_an_upgrade_waits_for_one_backup_and_other_changes_take_none(world, service):
+    values = world.change(service, values={"replicas": 2})
+    assert work(values) == "succeeded" and "backup" not in steps(values)
+
+    operation, applied = upgrade(world, service), len(world.cell.applied)
+    assert work(operation) == "waiting"
+    calls = len(world.cell.calls)
+    due(operation)
+    assert (work(operation), len(world.cell.calls), len(world.cell.applied)) == ("waiting", calls, applied)
+    assert work(operation.children.get()) == "succeeded"
+    assert (work(operation), len(world.cell.applied)) == ("succeeded", applied + 1)
+    assert list(steps(operation))[:4] == ["preflight", "namespace", "backup", "apply"]
+    assert rollouts.backup_summary(service) and not rollouts.backup_procedure(service)
+
+
+def test_a_failed_backup_stops_the_upgrade_until_it_is_skipped(world, service):
+    world.cell.exit_code, applied = 1, len(world.cell.applied)
+    operation = upgrade(world, service)
+    assert with_backup(operation) == "failed"
+    assert operation.error["code"] == outcomes.NO_BACKUP
+    assert [way["action"] for way in operation.error["next"]] == ["retry", "skip_backup", "rollback"]
+    assert with_backup(requested(world, service, "retry", {})) == "failed"
+    assert len(world.cell.applied) == applied
+
+    skipping = requested(world, service, "retry", {"ways": ["skip_backup"]})
+    assert (work(skipping), steps(skipping)["backup"]) == ("succeeded", "skipped")
+    assert work(service_requests.request_rollback(service, world.owner, 1)) == "succeeded"
+
+
+def test_a_backup_that_began_earlier_does_not_count_and_a_cancelled_one_fails_the_upgrade(world, service):
+    earlier, operation = actions.request_backup(service, world.owner), upgrade(world, service)
+    assert (work(operation), operation.children.count()) == ("waiting", 0)
+    work(earlier)
+    due(operation)
+    assert work(operation) == "waiting"
+    operations.cancel(operation.children.get())
+    assert (work(operation), steps(operation)["apply"]) == ("failed", "pending")
+
+
+def test_without_backups_an_upgrade_has_no_such_step(world, service):
+    actions.set_schedule(service, world.owner, enabled=False)
+    operation = upgrade(world, service)
+    assert work(operation) == "succeeded" and "backup" not in steps(operation)
+
+
+@pytest.mark.parametrize("choice", ["delete_data", "delete_data_later"])
+def test_data_is_deleted_only_after_a_backup(world, service, choice):
+    world.cell.exit_code, body = 1, {choice: True, "confirm": "db"}
+    assert with_backup(requested(world, service, "uninstall", body)) == "failed"
+    assert (world.cell.states(), world.cell.claims("db")) == (["deployed"], ["data-db-0"])
+    world.cell.exit_code = 0
+    assert with_backup(requested(world, service, "uninstall", body)) == "succeeded"
+    assert post(world, f"services/{service.pk}/volume-backups/restore/", {"name": "copy"}).status_code == 202
+
+
+def test_a_service_that_cannot_be_backed_up_is_deleted_on_request(world, service):
+    Service.objects.filter(pk=service.pk).update(suspension="suspended")
+    refused = requested(world, service, "uninstall", DELETE)
+    assert (work(refused), steps(refused)["backup"], world.cell.claims("db")) == ("failed", "failed", ["data-db-0"])
+    assert work(requested(world, service, "uninstall", {**DELETE, "skip_backup": True})) == "succeeded"
+    assert world.cell.claims("db") == []
