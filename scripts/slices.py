@@ -91,7 +91,10 @@ SUITES = (
             "spark spark-connectors jupyter jupyter-pyspark",
         ),
     ],
-    [Slice("backups", path("backups"), "restic")],
+    [
+        Slice("backups", path("backups"), "restic jupyter"),
+        Slice("backup-hooks", path("backup_hooks"), "restic cassandra"),
+    ],
     [
         Slice("postgresql-failures", charts("postgresql_survives"), "postgres-earlier"),
         Slice("postgresql-failover", charts("postgresql_power", "postgresql_move", "one_namespace")),

@@ -145,6 +145,7 @@ def _read(archive: ChartFiles, definition: Mapping[str, Any] | None) -> Chart:
         package = definitions.read(archive, package_schema())
     else:
         package = derive.definition_of(metadata, values)
+    package = definitions.with_hook_scripts(package, archive)
     monitoring.read_panels(archive, package, monitoring_schema())
     monitoring.read_alerts(archive, package, monitoring_schema())
     plans = definitions.read_plans(package, archive)

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterator, Mapping
+from copy import deepcopy
 from typing import Any
 
 from catalog.rules import clients, documents, pages, validation
@@ -31,6 +32,7 @@ CATEGORIES = {
 }
 NAME = re.compile(r"^[a-z0-9]([a-z0-9-]{0,51}[a-z0-9])?$")
 VERSION_RULES = frozenset({"same-major", "no-downgrade", "no-skip-major"})
+MAX_SCRIPT = 60_000  # bytes; it is passed in a variable
 _MISSING = object()
 NAMING_VALUES = (
     "scaling", "guards", "volumes", "upgrades", "costs", "procedures", "consoles", "clients", "endpoints", "pages",
@@ -104,6 +106,17 @@ def read_plans(definition: Mapping[str, Any], archive: ChartFiles) -> list[dict[
     if len(names) != len(set(names)):
         raise ArchiveRefused("package.plan", "Two plans have the same name.")
     return plans
+
+
+def with_hook_scripts(definition: Mapping[str, Any], archive: ChartFiles) -> dict[str, Any]:
+    """Return the definition with the text of each backup hook's script, which also serves earlier versions."""
+    copy = deepcopy(dict(definition))
+    for hooks in (entry.get("hooks", {}) for entry in copy.get("volumeBackups") or []):
+        if path := hooks.get("script"):
+            hooks["text"] = archive.text(path)
+            if not 0 < len(hooks["text"].encode()) <= MAX_SCRIPT:
+                raise ArchiveRefused("package.invalid", f"The script {path} is missing, or larger than 60 000 bytes.")
+    return copy
 
 
 def inconsistencies(

@@ -9952,6 +9952,100 @@ paths:
               schema:
                 $ref: '#/components/schemas/Problem'
           description: A refusal, with a stable code.
+  /api/v1/services/{id}/volume-backups/hooks/:
+    get:
+      operationId: backups_hooks
+      description: Return the hooks. Viewers may not read them.
+      parameters:
+      - in: path
+        name: id
+        schema:
+          type: string
+          format: uuid
+        required: true
+      tags:
+      - backups
+      security:
+      - token: []
+      - cookieAuth: []
+      responses:
+        '200':
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/BackupHooks'
+          description: ''
+        default:
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+          description: A refusal, with a stable code.
+    post:
+      operationId: backups_set_hooks
+      description: Set the hooks for the next backups. A service that is restored
+        from this one gets them too.
+      parameters:
+      - in: path
+        name: id
+        schema:
+          type: string
+          format: uuid
+        required: true
+      tags:
+      - backups
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: '#/components/schemas/BackupHooksRequest'
+        required: true
+      security:
+      - token: []
+      - cookieAuth: []
+      responses:
+        '200':
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/BackupHooks'
+          description: ''
+        default:
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+          description: A refusal, with a stable code.
+    delete:
+      operationId: backups_remove_hooks
+      description: 'Remove the hooks: files are copied again.'
+      parameters:
+      - in: header
+        name: If-Match
+        schema:
+          type: string
+        description: The ETag of this resource or, for an action, of its parent resource.
+          If the ETag has changed, the response is 412.
+      - in: path
+        name: id
+        schema:
+          type: string
+          format: uuid
+        required: true
+      tags:
+      - backups
+      security:
+      - token: []
+      - cookieAuth: []
+      responses:
+        '204':
+          description: No response body
+        default:
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+          description: A refusal, with a stable code.
   /api/v1/services/{id}/volume-backups/restore/:
     post:
       operationId: backups_restore
@@ -11383,6 +11477,46 @@ components:
       required:
       - at
       - detail
+    BackupHooks:
+      type: object
+      description: The hooks that a person has set; all is empty without them.
+      properties:
+        export_command:
+          type: string
+          default: ''
+        import_command:
+          type: string
+          default: ''
+        container:
+          type: string
+          default: ''
+    BackupHooksRequest:
+      type: object
+      description: Shell commands that run with the image, variables and Secrets of
+        a container. $HOST is the service's address.
+      properties:
+        export_command:
+          type: string
+          minLength: 1
+          description: Writes the data to standard output.
+          maxLength: 4000
+          pattern: ^[!-~][ -~\n]*$
+        import_command:
+          type: string
+          minLength: 1
+          description: Loads standard input into $HOST.
+          maxLength: 4000
+          pattern: ^[!-~][ -~\n]*$
+        container:
+          type: string
+          minLength: 1
+          description: The export replaces only its volumes. By default, all.
+          maxLength: 63
+          pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?$
+      required:
+      - export_command
+      - import_command
+      additionalProperties: false
     BackupList:
       type: object
       description: Backups, newest first. Unless `is_complete`, they are only those
@@ -20810,6 +20944,7 @@ components:
           description: Its ID in restic.
         volume:
           type: string
+          description: Or Export, for the output of hooks.
         folder:
           type: string
           description: Its repository in the bucket.
@@ -20851,6 +20986,9 @@ components:
           type: string
           format: date-time
           nullable: true
+        note:
+          type: string
+          description: What its backups leave out.
       required:
       - detail
       - last_at

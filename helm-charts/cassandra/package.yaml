@@ -126,7 +126,13 @@ procedures:
     steps:
       - {title: "Restore the snapshot of {pod}", pods: each, component: server, container: cassandra, command: [bash, /settings/ring.sh, restore], timeoutSeconds: 86400}
 volumeBackups:
-  - unsupported: "A copy of a running server's files cannot be restored as a new ring. Take a snapshot, then volume snapshots."
+  - note: Rows are read while the ring runs, so a backup is not of one moment. Their write times are not kept.
+    hooks:
+      script: backup/hooks.py
+      export: python3 -c "$SCRIPT" export
+      import: python3 -c "$SCRIPT" import
+      count: python3 -c "$SCRIPT" count
+      unit: rows
 failover:
   - {when: {path: replicas, above: 2}, mode: automatic, summary: "The other servers continue, for keyspaces with three replicas."}
   - {mode: none, summary: "With fewer than three servers, the loss of one interrupts the service.", fix: scale}

@@ -129,7 +129,13 @@ procedures:
     steps:
       - {title: Rebalance partitions across all brokers, pods: one, component: server, container: kafka, command: [bash, /etc/kafka/settings/move.sh, spread, "{replicas}"], timeoutSeconds: 86400}
 volumeBackups:
-  - unsupported: "Records, topics and users are not backed up: a copy of the brokers' files is not consistent. Mirror them to a second cluster."
+  - note: Only topics with their settings, users and ACLs are backed up. Records and consumer offsets are not; mirror them to a second cluster.
+    hooks:
+      script: backup/hooks.sh
+      export: bash -c "$SCRIPT" hooks export
+      import: bash -c "$SCRIPT" hooks import
+      count: awk '$1 == "topic" {topics++} END {print topics + 0}'
+      unit: topics
 failover:
   - {when: {path: replicas, above: 2}, mode: automatic, summary: "Other brokers take over, for topics with more than one replica."}
   - {mode: none, summary: "One broker. With three, new topics survive the loss of one.", fix: scale}
@@ -246,5 +252,4 @@ snippets:
 notes: >-
   Clients outside the cluster need external.enabled or a forwarded port, because Kafka sends them to the address of each broker.
   After going from one broker to three, the topics that exist keep their one replica.
-  There is no procedure for a backup: Kafka has no snapshot that could be restored. A second cluster, kept up to date with MirrorMaker,
-  is its backup.
+  Backups have topics, users and ACLs, but no records and no consumer offsets. For these, keep a second cluster up to date with MirrorMaker.

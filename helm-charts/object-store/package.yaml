@@ -133,7 +133,14 @@ procedures:
     steps:
       - {title: "Restore filer metadata from {pod}", pods: one, component: volume, command: [sh, /etc/anywhere/keep-names.sh, load], timeoutSeconds: 7200}
 volumeBackups:
-  - unsupported: "A copy of a running store's files is not consistent. Copy the objects to another S3 store."
+  - note: Earlier versions of objects, and the policies and lifecycle rules of buckets, are not backed up.
+    hooks:
+      script: backup/hooks.py
+      image: docker.io/library/python:3.13-slim
+      export: python3 -c "$SCRIPT" export
+      import: python3 -c "$SCRIPT" import
+      count: python3 -c "$SCRIPT" count
+      unit: objects
 failover:
   - {when: {path: filer.replicas, equals: 1}, mode: none, summary: "There is one filer: while it is down, nothing can be read or written."}
   - {mode: none, summary: "One server: while it is down, nothing can be read or written."}

@@ -147,7 +147,15 @@ procedures:
     steps:
       - {title: "Restore the keys saved on {pod}", pods: each, component: server, container: valkey, command: [sh, /settings/restore.sh], timeoutSeconds: 86400}
 volumeBackups:
-  - {when: {path: cluster.enabled, equals: true}, unsupported: "A cluster's files are tied to its slots, so a copy cannot be restored as a new service. Write a snapshot instead."}
+  - when: {path: cluster.enabled, equals: true}
+    note: Keys are read while the cluster runs, so a backup is not of one moment. Functions are not backed up.
+    hooks:
+      script: backup/hooks.py
+      image: docker.io/library/python:3.13-slim
+      export: python3 -c "$SCRIPT" export
+      import: python3 -c "$SCRIPT" import
+      count: python3 -c "$SCRIPT" count
+      unit: keys
   - paths: [appendonlydir]
     count:
       unit: keys

@@ -36,8 +36,8 @@ def finish(cluster: SimulatedCluster, pod: Obj) -> tuple[int, str] | None:
     action = container["command"][container["command"].index(SCRIPT) + 1]
     repository = _repository(cluster, pod, container)
     count = 1000 + zlib.crc32(repository.encode()) % 500_000
-    lines = _back_up(cluster, repository, 200 * count) if action == "backup" else []
-    return 0, "\n".join([NOTE, *lines, *([str(count)] if action == "drill" else [])])
+    lines = _back_up(cluster, repository, 200 * count) if action in ("backup", "export") else []
+    return 0, "\n".join([NOTE, *lines, *([str(count)] if action in ("drill", "count") else [])])
 
 
 def _repository(cluster: SimulatedCluster, pod: Obj, container: Obj) -> str:

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 import secrets
 from collections.abc import Mapping
 from datetime import datetime
@@ -13,9 +14,10 @@ from anywhere.accounts.actions import write_audit
 from anywhere.accounts.models import Organization, User
 from anywhere.clusters.models import Cluster
 from anywhere.operations import actions as operations
-from anywhere.operations.models import Operation
+from anywhere.operations.models import ACTIVE, Operation
 from services.backups import errors, selectors
-from services.backups.models import BackupSchedule, PendingRestore, Storage, VolumeBackup
+from services.backups.models import BackupHooks, BackupSchedule, PendingRestore, Storage, VolumeBackup
+from services.backups.rules import hooks
 from services.core.actions import service_requests
 from services.core.errors import service_suspended
 from services.core.models import Service
@@ -47,7 +49,10 @@ def set_storage(organization: Organization, user: User, given: Mapping[str, str]
         "recovery_key": (storage.keys or {}).get("recovery_key") or secrets.token_hex(32),
     }
     storage.save()
-    BackupSchedule.objects.filter(service__organization=organization, enabled=True).update(next_sync_at=timezone.now())
+    schedules = BackupSchedule.objects.filter(service__organization=organization, enabled=True)
+    schedules.update(next_sync_at=timezone.now())
+    stores = Service.objects.filter(pk__in=schedules.values("service"), binding__keys__contains="secret-access-key")
+    schedules.filter(service__in=[one for one in stores if selectors.is_storage(one)]).update(enabled=False)
     write_audit(organization, user, "organization.set_backup_storage", organization, {"bucket": storage.bucket})
     return storage
 
@@ -80,6 +85,29 @@ def set_schedule(service: Service, user: User | None, *, enabled: bool, schedule
 
 
 @transaction.atomic
+def set_hooks(service: Service, user: User, commands: hooks.Hooks) -> None:
+    """Back up what a command exports in place of files, from the next backup on; without commands, files again."""
+    service = service_requests.lock_present(service)
+    BackupHooks.objects.filter(service=service).delete()
+    if commands:
+        if not re.search(r"\$\{?HOST\b", commands["import"]):
+            raise errors.import_without_host()
+        if reason := selectors.why_unsupported(service):
+            raise errors.NotBackedUp(reason)
+        if "hooks" in selectors.declared(service):
+            raise errors.has_own_hooks(service.name)
+        _save_hooks(service, commands)
+    BackupSchedule.objects.filter(service=service, enabled=True).update(next_sync_at=timezone.now())
+    write_audit(service.organization, user, "service.set_backup_hooks", service, {"enabled": bool(commands)})
+
+
+def _save_hooks(service: Service, commands: hooks.Hooks) -> None:
+    row = BackupHooks(service=service)
+    row.commands = commands
+    row.save()
+
+
+@transaction.atomic
 def request_backup(service: Service, user: User | None) -> Operation:
     """Return the operation that backs the volumes up now. The first one also turns scheduled backups on."""
     service = service_requests.lock_present(service)
@@ -106,9 +134,16 @@ def request_drill(service: Service, user: User | None) -> Operation:
 
 
 def _request(service: Service, user: User | None, kind: str, summary: str) -> Operation:
-    """Start an operation on the service's backups: it may take hours, in which the service can be changed."""
+    """Start an operation on the service's backups: it may take hours, in which the service can be changed.
+
+    An automatic drill gives way to a person and to a backup, and is due again afterwards.
+    """
+    automatic = Operation.objects.filter(subject_id=service.pk, kind="drill", state__in=ACTIVE, requested_by=None)
+    has_priority = (user is not None or kind != "drill") and automatic.filter(superseded_by=None).exists()
+    if has_priority and kind != "drill":
+        BackupSchedule.objects.filter(service=service).update(drilled_at=None)
     operation = operations.request(
-        kind=kind, organization=service.organization, summary=summary, requested_by=user, supersede=False,
+        kind=kind, organization=service.organization, summary=summary, requested_by=user, supersede=has_priority,
         subject=("backups", service.pk, service.name),
     )  # fmt: skip
     BackupSchedule.objects.filter(service=service).update(operation=operation)
@@ -123,6 +158,9 @@ def request_restore(
     backups = selectors.newest_of_each_volume(source, at or timezone.now())
     if not backups:
         raise errors.no_backup(source.name, has_time=at is not None)
+    snapshots = {backup.repository.volume: backup.snapshot for backup in backups}
+    if hooks.EXPORT in snapshots and not selectors.hooks_of(source):
+        raise errors.no_import(source.name)
     revisions = source.revisions.exclude(status="failed").order_by("-number")
     then = revisions.filter(created_at__lte=max(one.taken_at for one in backups)).first() or revisions.last() or source
     values = dict(then.values)
@@ -131,7 +169,8 @@ def request_restore(
         source.organization, user, cluster=cluster, version=then.version, name=name, namespace=namespace,
         plan=then.plan or None, values=values, labels=source.labels, secrets=then.secrets,
     )  # fmt: skip
-    snapshots = {backup.repository.volume: backup.snapshot for backup in backups}
+    for own in BackupHooks.objects.filter(service=source):
+        _save_hooks(service, own.commands)
     PendingRestore.objects.create(service=service, source=source, snapshots=snapshots)
     write_audit(source.organization, user, "service.restore_backup", source, {"name": name})
     return operation

@@ -13,9 +13,10 @@ class BackupsConfig(AppConfig):
     def ready(self) -> None:
         """Register the alert source, the operations, and their steps in installs, upgrades and uninstalls."""
         from services.backups import observations  # noqa: F401
-        from services.backups.operations import back_up, before_changes, restore  # noqa: F401
+        from services.backups.operations import back_up, before_changes, import_export, restore  # noqa: F401
         from services.core.operations import restoring
 
         restoring.BEFORE_APPLY.append(restore.fill_volumes)
         restoring.BEFORE_APPLY.append(before_changes.before_upgrade)
         restoring.BEFORE_DELETION.append(before_changes.before_deletion)
+        restoring.AFTER_SETTLE.append(import_export.import_export)

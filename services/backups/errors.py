@@ -35,6 +35,11 @@ def not_an_object_store(service: str) -> InvalidBackupSettings:
     return InvalidBackupSettings.of_field("service", f"{service} is not an S3 object store of this organization.")
 
 
+def import_without_host() -> InvalidBackupSettings:
+    """Return the error for an import that would write to a fixed address, such as the old service's."""
+    return InvalidBackupSettings.of_field("import_command", "It must connect to $HOST, which is the new service.")
+
+
 class StorageInUse(ConflictFault):
     """The storage holds backups of installed services, which another bucket would not have."""
 
@@ -54,6 +59,16 @@ class NotBackedUp(ConflictFault):
 
     code = "backup.unsupported"
     title = "Its volumes cannot be backed up"
+
+
+def has_own_hooks(service: str) -> NotBackedUp:
+    """Return the error for hooks that would replace those of the package."""
+    return NotBackedUp(f"The package of {service} has hooks of its own.")
+
+
+def no_import(service: str) -> NotBackedUp:
+    """Return the error for a restore of an export whose hooks were removed."""
+    return NotBackedUp(f"This backup is an export, and {service} has no hooks to import it. Set them again.")
 
 
 class NoBackup(ConflictFault):

@@ -42,6 +42,18 @@ class BackupSchedule(Row):
         return self.cron
 
 
+class BackupHooks(Row):
+    """The commands that a person has set to export and import a service's data."""
+
+    service = models.OneToOneField(Service, on_delete=models.CASCADE, related_name="+")
+    commands_blob = SealedField()  # rules.hooks.Hooks
+
+    commands = Sealed("commands_blob")
+
+    def __str__(self) -> str:
+        return str(self.service_id)
+
+
 class VolumeRepository(Row):
     """The restic repository of one volume, with what it takes to restore it when the volume is gone."""
 
@@ -85,11 +97,12 @@ class VolumeBackup(Row):
 
 
 class PendingRestore(Row):
-    """While it exists, a new service must not start: its volumes are still to be filled from another's backups."""
+    """What a new service still lacks of another's backups: volumes before it starts, an export once it is ready."""
 
     service = models.OneToOneField(Service, on_delete=models.CASCADE, related_name="+")
     source = models.ForeignKey(Service, null=True, on_delete=models.SET_NULL, related_name="+")
     snapshots = models.JSONField()  # by the name of the source's volume
+    has_volumes = models.BooleanField(default=False)  # only the export is left
 
     def __str__(self) -> str:
         return str(self.service_id)

@@ -11,8 +11,8 @@ from django.db.models import Max, QuerySet
 
 from anywhere.operations.models import Operation, State
 from services.backups import errors
-from services.backups.models import BackupSchedule, Storage, VolumeBackup, VolumeRepository
-from services.backups.rules import jobs
+from services.backups.models import BackupHooks, BackupSchedule, Storage, VolumeBackup, VolumeRepository
+from services.backups.rules import hooks, jobs
 from services.core.models import Service, ServiceState
 from services.core.rules.conditions import in_force
 from services.core.selectors import effective_values
@@ -21,6 +21,7 @@ from services.policies.rules import cron
 LATE_AFTER = timedelta(hours=6)
 SHOWN = 200
 OWN_ARCHIVE = "It takes backups of its own, once they are turned on in its values and an object store is bound."
+IS_STORAGE = "It is the backup storage, and is not backed up into itself. Copy its objects to another S3 store."
 NO_VOLUMES = "It has no volumes."
 
 
@@ -32,6 +33,7 @@ class BackupStatus:
     detail: str
     schedule: str
     last_at: datetime | None
+    note: str = ""
 
 
 @dataclass(frozen=True)
@@ -74,10 +76,26 @@ def declared(service: Service) -> Mapping[str, Any]:
     return next(iter(in_force(entries, effective_values.merged_values(service))), {})
 
 
+def hooks_of(service: Service) -> hooks.Hooks:
+    """Return the hooks that a person has set, else those of the package; they are empty when files are copied."""
+    own = BackupHooks.objects.filter(service=service).first()
+    return own.commands if own else declared(service).get("hooks", {})
+
+
+def is_storage(service: Service) -> bool:
+    """Return whether the service is the object store that has its organization's backups, at whichever address."""
+    if "secret-access-key" not in service.binding.get("keys", ()):
+        return False
+    storage = Storage.objects.filter(organization=service.organization_id).first()
+    return storage is not None and storage.keys["secret_access_key"] in service.secret_texts
+
+
 def why_unsupported(service: Service) -> str:
     """Return why the service's volumes cannot be backed up; "" when they can."""
     if reason := declared(service).get("unsupported"):
         return str(reason)
+    if is_storage(service):
+        return IS_STORAGE
     return "" if (service.objects_seen or {}).get("claims") or service.backup_repositories.exists() else NO_VOLUMES
 
 
@@ -91,6 +109,11 @@ def newest_of_each_volume(service: Service, at: datetime | None = None) -> list[
     """Return each volume's newest backup up to a time; without one, only of the volumes that were in use last."""
     rows = backups_of(service).filter(taken_at__lte=at) if at else backups_of(service)
     newest = list(rows.order_by("repository", "-taken_at").distinct("repository"))
+    if export := next((one for one in newest if one.repository.volume == hooks.EXPORT), None):
+        # Hooks were set or removed at some time: the export or the files that it stands for, whichever is newer.
+        files = [one for one in newest if hooks.replaces(export.repository.mount, one.repository.volume)]
+        older = [export] if any(one.taken_at > export.taken_at for one in files) else files
+        newest = [one for one in newest if one not in older]
     return newest if at else [backup for backup in newest if backup.repository.is_mounted] or newest
 
 
@@ -134,13 +157,14 @@ def problem(schedule: BackupSchedule, repositories: list[VolumeRepository], now:
 def status(service: Service, now: datetime) -> BackupStatus:
     """Return whether the service's volumes are backed up."""
     last_at = backups_of(service).values_list("taken_at", flat=True).first()
+    note = declared(service).get("note", "")
     for schedule, repositories in with_repositories(BackupSchedule.objects.filter(service=service, enabled=True)):
         if service.state == ServiceState.PRESENT:
-            return BackupStatus("on", problem(schedule, repositories, now), schedule.cron, last_at)
+            return BackupStatus("on", problem(schedule, repositories, now), schedule.cron, last_at, note)
     if reason := why_unsupported(service):
         return BackupStatus("unsupported", reason, "", last_at)
     has_storage = Storage.objects.filter(organization=service.organization_id).exists()
-    return BackupStatus("off" if has_storage else "no_storage", "", "", last_at)
+    return BackupStatus("off" if has_storage else "no_storage", "", "", last_at, note)
 
 
 def volume_backups(service: Service, now: datetime) -> VolumeBackups:

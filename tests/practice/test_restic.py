@@ -5,7 +5,7 @@ from __future__ import annotations
 from typing import Any
 
 from practice import restic
-from services.backups.rules import jobs, reports
+from services.backups.rules import hooks, jobs, reports
 from tests.support.waiting import wait_for
 
 from .session import Session
@@ -21,7 +21,7 @@ def run(practice: Session, name: str, spec: dict[str, Any], repository: str = "s
     practice.make(f"{CORE}/secrets", jobs.secret({"name": name}, {"RESTIC_REPOSITORY": repository}))
     practice.make(f"{CORE}/pods", {"metadata": {"name": name}, "spec": spec})
     wait_for(lambda: practice.get(f"{CORE}/pods/{name}")["status"]["phase"] in ("Succeeded", "Failed"))
-    with practice.open("GET", f"{CORE}/pods/{name}/log") as log:
+    with practice.open("GET", f"{CORE}/pods/{name}/log?container={spec['containers'][0]['name']}") as log:
         return practice.get(f"{CORE}/pods/{name}")["status"]["phase"], log.read().decode().splitlines()
 
 
@@ -36,6 +36,11 @@ def test_backups_are_listed_by_repository_and_a_drill_counts(practice: Session) 
     phase, lines = run(practice, "drill", jobs.drill_pod("drill", MOUNT, first[0].id, None))
     assert (phase, lines[0]) == ("Succeeded", restic.NOTE)
     assert reports.counted(lines, "files")
+
+    export = hooks.export_pod("export", {"export": "dump"}, hooks.HookClient(MOUNT, {}, []))
+    (exported,) = reports.snapshots(run(practice, "export", export, "s3:c")[1])
+    count = hooks.drill_pod("count", hooks.COUNT_BYTES, MOUNT, exported.id)
+    assert reports.counted(run(practice, "count", count, "s3:c")[1], "bytes")
 
     practice.configure(fail="command")
     restore = jobs.restore_pod("restore", MOUNT, "data", first[0].id)

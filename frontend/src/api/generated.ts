@@ -3042,6 +3042,25 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/services/{id}/volume-backups/hooks/": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** @description Return the hooks. Viewers may not read them. */
+        get: operations["backups_hooks"];
+        put?: never;
+        /** @description Set the hooks for the next backups. A service that is restored from this one gets them too. */
+        post: operations["backups_set_hooks"];
+        /** @description Remove the hooks: files are copied again. */
+        delete: operations["backups_remove_hooks"];
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/services/{id}/volume-backups/restore/": {
         parameters: {
             query?: never;
@@ -3569,6 +3588,24 @@ export interface components {
             /** Format: date-time */
             at: string;
             detail: string;
+        };
+        /** @description The hooks that a person has set; all is empty without them. */
+        BackupHooks: {
+            /** @default  */
+            export_command?: string;
+            /** @default  */
+            import_command?: string;
+            /** @default  */
+            container?: string;
+        };
+        /** @description Shell commands that run with the image, variables and Secrets of a container. $HOST is the service's address. */
+        BackupHooksRequest: {
+            /** @description Writes the data to standard output. */
+            export_command: string;
+            /** @description Loads standard input into $HOST. */
+            import_command: string;
+            /** @description The export replaces only its volumes. By default, all. */
+            container?: string;
         };
         /** @description Backups, newest first. Unless `is_complete`, they are only those that were taken through the portal. */
         BackupList: {
@@ -7271,6 +7308,7 @@ export interface components {
         VolumeBackup: {
             /** @description Its ID in restic. */
             snapshot: string;
+            /** @description Or Export, for the output of hooks. */
             volume: string;
             /** @description Its repository in the bucket. */
             folder: string;
@@ -7291,6 +7329,8 @@ export interface components {
             schedule: string;
             /** Format: date-time */
             last_at: string | null;
+            /** @description What its backups leave out. */
+            note?: string;
         };
         /** @enum {string} */
         VolumeBackupStatusStateEnum: "on" | "off" | "no_storage" | "unsupported";
@@ -15722,6 +15762,102 @@ export interface operations {
                 content: {
                     "application/json": components["schemas"]["Operation"];
                 };
+            };
+            /** @description A refusal, with a stable code. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    backups_hooks: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["BackupHooks"];
+                };
+            };
+            /** @description A refusal, with a stable code. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    backups_set_hooks: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["BackupHooksRequest"];
+            };
+        };
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["BackupHooks"];
+                };
+            };
+            /** @description A refusal, with a stable code. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    backups_remove_hooks: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description The ETag of this resource or, for an action, of its parent resource. If the ETag has changed, the response is 412. */
+                "If-Match"?: string;
+            };
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description No response body */
+            204: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
             };
             /** @description A refusal, with a stable code. */
             default: {

@@ -58,7 +58,8 @@ def list_backups(name: ServiceName, cluster: ClusterOfService = "", namespace: N
         note = listed["problem"]
         output.table(("TAKEN", "DETAILS"), [(times.local(b["at"]), b["detail"]) for b in listed["results"]], "None.")
     else:
-        note = listed["status"]["detail"] or STATES.get(listed["status"]["state"])
+        status = listed["status"]
+        note = "\n".join(filter(None, (status["detail"] or STATES.get(status["state"]), status.get("note"))))
         rows = [
             (times.local(b["taken_at"], "%Y-%m-%dT%H:%M:%S"), b["volume"], f"{b['bytes'] / 2**20:.1f} MiB", _drill(b))
             for b in listed["results"]
@@ -96,6 +97,31 @@ def schedule(
     address = f"services/{client.service(name, cluster, namespace)['id']}/volume-backups/schedule/"
     saved = client.post(address, {"enabled": not off} | ({"schedule": cron} if cron else {}))
     output.result(saved, STATES["off"] if off else f"Backups are scheduled: {saved['status']['schedule']} (UTC).")
+
+
+@app.command()
+def hooks(
+    name: ServiceName,
+    export: Annotated[str, typer.Option(help="A shell command that writes the data of $HOST to its output.")] = "",
+    load: Annotated[str, typer.Option("--import", help="One that loads its input into $HOST.")] = "",
+    container: Annotated[str, typer.Option(help="The export replaces only its volumes. By default, all.")] = "",
+    off: Annotated[bool, typer.Option("--off", help="Copy files again.")] = False,
+    cluster: ClusterOfService = "",
+    namespace: Namespace = "",
+) -> None:
+    """Back up what a command such as pg_dump writes, in place of files. Without options, show the commands."""
+    client = connected()
+    address = f"services/{client.service(name, cluster, namespace)['id']}/volume-backups/hooks/"
+    given = {"export_command": export, "import_command": load, "container": container}
+    body = {key: value for key, value in given.items() if value}
+    if off:
+        client.call("DELETE", address)
+    elif body:
+        advice = f"The hooks are set. Try them: `anywhere backups create {name} --wait`, then restore that backup."
+        return output.result(client.post(address, body), advice)
+    saved = client.get(address)
+    lines = [f"{key.removesuffix('_command')}: {value}" for key, value in saved.items() if value]
+    return output.result(saved, "\n".join(lines) or "No hooks are set.")
 
 
 @app.command()

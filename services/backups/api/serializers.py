@@ -8,6 +8,7 @@ from anywhere.lib.api.serializers import In, Out
 from anywhere.operations.api.serializers import OperationOut
 
 NAME = r"^[a-z0-9]([-a-z0-9]*[a-z0-9])?$"
+COMMAND = r"^[!-~][ -~\n]*$"
 KEY = r"^[!-~]+$"
 
 
@@ -46,6 +47,24 @@ class BackupScheduleIn(In):
     )
 
 
+class BackupHooksIn(In):
+    """Shell commands that run with the image, variables and Secrets of a container. $HOST is the service's address."""
+
+    export_command = serializers.RegexField(COMMAND, max_length=4000, help_text="Writes the data to standard output.")
+    import_command = serializers.RegexField(COMMAND, max_length=4000, help_text="Loads standard input into $HOST.")
+    container = serializers.RegexField(
+        NAME, max_length=63, required=False, help_text="The export replaces only its volumes. By default, all."
+    )
+
+
+class BackupHooksOut(Out):
+    """The hooks that a person has set; all is empty without them."""
+
+    export_command = serializers.CharField(source="export", default="", allow_blank=True)
+    import_command = serializers.CharField(source="import", default="", allow_blank=True)
+    container = serializers.CharField(default="", allow_blank=True)
+
+
 class RestoreBackupIn(In):
     """The new service. By default it is beside the old one, and has the newest backup."""
 
@@ -62,13 +81,14 @@ class VolumeBackupStatusOut(Out):
     detail = serializers.CharField(allow_blank=True, help_text="Why it is unsupported; when it is on, what is wrong.")
     schedule = serializers.CharField(allow_blank=True, help_text="Cron, in UTC.")
     last_at = serializers.DateTimeField(allow_null=True)
+    note = serializers.CharField(required=False, allow_blank=True, help_text="What its backups leave out.")
 
 
 class VolumeBackupOut(Out):
     """The backup of one volume. After a drill, `counted` or `problem` says how that ended."""
 
     snapshot = serializers.CharField(help_text="Its ID in restic.")
-    volume = serializers.CharField(source="repository.volume")
+    volume = serializers.CharField(source="repository.volume", help_text="Or Export, for the output of hooks.")
     folder = serializers.CharField(source="repository.folder", help_text="Its repository in the bucket.")
     taken_at = serializers.DateTimeField()
     bytes = serializers.IntegerField()

@@ -9,6 +9,7 @@ urlpatterns = [
     path("organizations/<slug:org>/backup-storage/recovery-key/", views.RecoveryKey.as_view()),
     path("services/<uuid:id>/volume-backups/", views.ServiceVolumeBackups.as_view()),
     path("services/<uuid:id>/volume-backups/schedule/", views.ServiceBackupSchedule.as_view()),
+    path("services/<uuid:id>/volume-backups/hooks/", views.ServiceBackupHooks.as_view()),
     path("services/<uuid:id>/volume-backups/drill/", views.Drill.as_view()),
     path("services/<uuid:id>/volume-backups/restore/", views.RestoreBackup.as_view()),
 ]

@@ -16,6 +16,8 @@ from anywhere.lib.api.views import ApiRequest, ApiView
 from anywhere.operations.api.serializers import OperationOut
 from services.backups import actions, errors, selectors
 from services.backups.api.serializers import (
+    BackupHooksIn,
+    BackupHooksOut,
     BackupScheduleIn,
     BackupStorageIn,
     BackupStorageOut,
@@ -23,7 +25,7 @@ from services.backups.api.serializers import (
     RestoreBackupIn,
     VolumeBackupsOut,
 )
-from services.backups.models import Storage
+from services.backups.models import BackupHooks, Storage
 from services.core.access import get_service
 from services.core.live import connection
 
@@ -92,6 +94,32 @@ class ServiceBackupSchedule(ApiView):
         service = get_service(request.user, id, to="change")
         actions.set_schedule(service, request.user, **self.read(BackupScheduleIn))
         return self.show(VolumeBackupsOut, selectors.volume_backups(service, timezone.now()))
+
+
+class ServiceBackupHooks(ApiView):
+    """The commands that export and import the data of a chart whose files cannot be copied while it runs."""
+
+    keep_answers = "no"
+
+    @extend_schema(operation_id="backups_hooks", responses=BackupHooksOut)
+    def get(self, request: ApiRequest, id: UUID) -> Response:
+        """Return the hooks. Viewers may not read them."""
+        row = BackupHooks.objects.filter(service=get_service(request.user, id, to="change")).first()
+        return self.show(BackupHooksOut, row.commands if row else {})
+
+    @extend_schema(operation_id="backups_set_hooks", request=BackupHooksIn, responses=BackupHooksOut)
+    def post(self, request: ApiRequest, id: UUID) -> Response:
+        """Set the hooks for the next backups. A service that is restored from this one gets them too."""
+        service, body = get_service(request.user, id, to="change"), self.read(BackupHooksIn)
+        commands = {key.removesuffix("_command"): value for key, value in body.items()}
+        actions.set_hooks(service, request.user, commands)
+        return self.show(BackupHooksOut, commands)
+
+    @extend_schema(operation_id="backups_remove_hooks", responses={204: None})
+    def delete(self, request: ApiRequest, id: UUID) -> Response:
+        """Remove the hooks: files are copied again."""
+        actions.set_hooks(get_service(request.user, id, to="change"), request.user, {})
+        return Response(status=204)
 
 
 class Drill(ApiView):

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Callable
 from functools import partial
 
 from django.utils import timezone
@@ -11,7 +12,8 @@ from anywhere.operations.run import Run
 from services.backups import selectors
 from services.backups.models import VolumeBackup, VolumeRepository
 from services.backups.operations import failures, job_runs, sync
-from services.backups.rules import jobs, reports
+from services.backups.rules import hooks, jobs, reports
+from services.core.models import Service
 from services.core.operations.opened_release import opened_release
 
 STEPS = (("schedule", "Find the volumes"), ("copy", "Copy them to the backup storage"))
@@ -24,15 +26,15 @@ def back_up(run: Run) -> None:
         with run.step("schedule"):
             repositories = sync.sync(gateways, service)
             if not repositories:
-                raise failures.nothing_mounted(service.name)
+                raise failures.nothing_mounted(service.name, has_hooks=bool(selectors.hooks_of(service)))
         with run.step("copy"):
             run.left_behind = "The jobs that had started run to their end."
             started = {}
-            for repository in repositories:
+            for repository, pod in repositories.items():
+                job_runs.stop_drills(gateways.kubernetes, repository)
                 if run.operation.requested_by_id and jobs.FOLDER_MISSING in repository.problem:
                     repository.backups.all().delete()  # those that are there after all are listed again
                 meta = job_runs.metadata(repository, service.namespace, "backup", run.operation.pk)
-                pod = partial(sync.backup_pod, repository)
                 started[repository] = job_runs.start(gateways.kubernetes, repository, meta, pod)
             outcomes = job_runs.finish(run, gateways.kubernetes, started, "copy")
             with run.fenced():
@@ -48,14 +50,14 @@ def drill(run: Run) -> None:
     counts, problems = {}, {}
     with opened_release(run) as (service, gateways, _), run.step("drill"):
         run.left_behind = "The job that had started runs to its end."
-        count = selectors.declared(service).get("count")
         for backup in selectors.newest_of_each_volume(service):
             repository = backup.repository
             meta = job_runs.metadata(repository, service.namespace, "drill", run.operation.pk)
-            pod = partial(jobs.drill_pod, mount=repository.mount, snapshot=backup.snapshot, count=count)
+            job_runs.stop_drills(gateways.kubernetes, repository, but=meta["name"])
+            pod, unit = _drill_of(service, backup)
             ref = job_runs.start(gateways.kubernetes, repository, meta, pod)
             outcome = job_runs.finish(run, gateways.kubernetes, {repository: ref}, "drill")[repository]
-            counted = reports.counted(outcome.lines, str((count or jobs.COUNT_FILES)["unit"]))
+            counted = reports.counted(outcome.lines, unit)
             problem = outcome.problem or ("" if counted else "The count did not end with a number.")
             with run.fenced():
                 VolumeBackup.objects.filter(pk=backup.pk).update(
@@ -70,3 +72,15 @@ def drill(run: Run) -> None:
         if problems:
             raise failures.drill_failed(problems)
     run.result = {"counted": counts}
+
+
+def _drill_of(service: Service, backup: VolumeBackup) -> tuple[Callable[[str], jobs.Object], str]:
+    """Return the pod of a backup's drill, by the name of its Secret, and the unit of its count."""
+    mount, snapshot = backup.repository.mount, backup.snapshot
+    if backup.repository.volume == hooks.EXPORT:
+        commands = selectors.hooks_of(service)
+        commands = commands if "count" in commands else hooks.COUNT_BYTES
+        return partial(hooks.drill_pod, hooks=commands, mount=mount, snapshot=snapshot), commands["unit"]
+    count = selectors.declared(service).get("count")
+    unit = str((count or jobs.COUNT_FILES)["unit"])
+    return partial(jobs.drill_pod, mount=mount, snapshot=snapshot, count=count), unit

@@ -5,10 +5,12 @@ from __future__ import annotations
 from collections.abc import Iterable, Mapping, Sequence
 
 from anywhere.operations.errors import OperationFailed
+from services.backups.rules.hooks import NO_CLIENT
 from services.core.models import Service
 from services.core.rules.refused_apply import SKIP_BACKUP
 
 NOT_STARTED = "The service was not started."
+NO_RECORD = "The portal no longer has a record of the backups."
 
 
 def _each(problems: Mapping[str, str]) -> str:
@@ -20,9 +22,9 @@ def backup_failed(problems: Mapping[str, str]) -> OperationFailed:
     return OperationFailed(_each(problems), code="backup.failed", title="The backup failed", kept="Earlier ones stay.")
 
 
-def nothing_mounted(service: str) -> OperationFailed:
-    """Return the failure of a service whose pods have no volume."""
-    return backup_failed({service: "None of its pods has a volume mounted."})
+def nothing_mounted(service: str, *, has_hooks: bool = False) -> OperationFailed:
+    """Return the failure of a service whose pods have no volume, or no container for its hooks."""
+    return backup_failed({service: NO_CLIENT if has_hooks else "None of its pods has a volume mounted."})
 
 
 def drill_failed(problems: Mapping[str, str]) -> OperationFailed:
@@ -38,6 +40,14 @@ def restore_failed(problems: Mapping[str, str]) -> OperationFailed:
     return OperationFailed(
         _each(problems), code="backup.restore_failed", title="The backup could not be restored", kept=NOT_STARTED
     )
+
+
+def import_failed(problem: str) -> OperationFailed:
+    """Return the failure of a restore whose service runs already."""
+    return OperationFailed(
+        problem, code="backup.restore_failed", title="The backup could not be restored",
+        kept="The service runs without all of its data. A retry imports the backup again.",
+    )  # fmt: skip
 
 
 def volumes_unmatched(volumes: Iterable[str]) -> OperationFailed:
@@ -58,7 +68,7 @@ def volume_exists(volume: str) -> OperationFailed:
 
 def source_gone(service: str) -> OperationFailed:
     """Return the failure of a restore whose source was removed with its cluster."""
-    return restore_failed({service: "The portal no longer has a record of the backups."})
+    return restore_failed({service: NO_RECORD})
 
 
 def not_upgraded(service: Service, revision: int | None, why: str) -> OperationFailed:

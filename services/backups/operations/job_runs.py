@@ -49,6 +49,14 @@ def start(
     return Ref.of(job)
 
 
+def stop_drills(kubernetes: KubernetesGateway, repository: VolumeRepository, but: str = "") -> None:
+    """Delete the jobs of drills that were stopped: they would keep the repository locked."""
+    namespace, selector = repository.service.namespace, f"{jobs.LABEL}={repository.pk}"
+    for job in kubernetes.list(kinds.collection("Job"), namespace, label_selector=selector):
+        if name_of(job).startswith("drill-") and name_of(job) != but:
+            kubernetes.delete(Ref.named("Job", name_of(job), namespace))
+
+
 def finish(
     run: Run, kubernetes: KubernetesGateway, started: Mapping[VolumeRepository, Ref], step: str
 ) -> dict[VolumeRepository, JobOutcome]:
@@ -77,7 +85,9 @@ def outcome(kubernetes: KubernetesGateway, repository: VolumeRepository, job: Ob
     if not is_failed:
         return JobOutcome(lines)
     environment = selectors.environment(repository)
-    secrets = {environment[key] for key in ("RESTIC_PASSWORD", "AWS_SECRET_ACCESS_KEY")}
+    secrets = {
+        environment[key] for key in ("RESTIC_PASSWORD", "AWS_SECRET_ACCESS_KEY")
+    } | repository.service.secret_texts
     cause = reports.cause([redact.text(line, secrets) for line in lines])
     return JobOutcome([], cause or text_at(condition(job, "Failed"), "message")[:500] or "Its job failed.")
 
@@ -105,10 +115,10 @@ def _output(kubernetes: KubernetesGateway, pod: Object | None) -> list[str]:
 
 
 def _why_waiting(pod: Object | None) -> str:
-    """Return why none of a pod's containers has started; "" when one has."""
+    """Return why a pod or one of its containers does not start; "" when nothing holds them up."""
     if pod is None:
         return "the cluster did not create its pod. Check the namespace's quota and Pod Security level."
-    if any(one.get("containerID") for one in _statuses(pod)):
-        return ""
-    waiting = (text_at(one, "state", "waiting", "message") for one in _statuses(pod))
-    return next(filter(None, waiting), text_at(condition(pod, "PodScheduled"), "message") or "its pod is pending.")
+    waiting = next(filter(None, (text_at(one, "state", "waiting", "message") for one in _statuses(pod))), "")
+    if waiting or any(one.get("containerID") for one in _statuses(pod)):
+        return waiting
+    return text_at(condition(pod, "PodScheduled"), "message") or "its pod is pending."

@@ -11,7 +11,7 @@ from anywhere.kubernetes.objects import mapping_at, name_of, text_at
 from anywhere.operations.run import Run
 from services.backups.models import PendingRestore
 from services.backups.operations import failures, job_runs
-from services.backups.rules import claims, jobs
+from services.backups.rules import claims, hooks, jobs
 from services.core.models import Service
 from services.core.operations import desired_release, live_objects, ownership
 from services.core.operations.rendering import template
@@ -23,9 +23,10 @@ RESTORED_FOR = "anywhere/restored-for"
 def fill_volumes(run: Run, gateways: Gateways, service: Service) -> None:
     """Restore the volumes of a service that is installed from backups. No operation applies it before that is done."""
     restore = PendingRestore.objects.filter(service=service).select_related("source").first()
-    if restore is None:
+    if restore is None or restore.has_volumes:
         return
-    run.insert_steps([(STEP, "Restore the volumes")], before="apply")
+    export = restore.snapshots.pop(hooks.EXPORT, None)
+    run.insert_steps([(STEP, "Restore the volumes" if restore.snapshots else "Check the volumes")], before="apply")
     run.extend_deadline(jobs.JOB_SECONDS, STEP)
     with run.step(STEP):
         if restore.source is None:
@@ -35,18 +36,17 @@ def fill_volumes(run: Run, gateways: Gateways, service: Service) -> None:
         own = [ownership.with_release_marks(claim, service) for claim in claims.plain(objects)]
         wanted = {name_of(claim): claim for claim in (*own, *claims.of_stateful_sets(objects))}
         mounted = live_objects.template_claim_names(objects)
-        if shared := (mounted - wanted.keys()) & restore.snapshots.keys():
+        if shared := (mounted - wanted.keys()) & (mounted if export else restore.snapshots.keys()):
             raise failures.volumes_not_its_own(shared)
         pairs = claims.pairs(wanted, restore.snapshots, service.name, source.name)
         empty, unused = wanted.keys() - pairs.keys(), restore.snapshots.keys() - set(pairs.values())
         if unused and (empty or not pairs):
             raise failures.volumes_unmatched(unused)
-        for name in sorted(empty):
-            run.log(f"{name} has no backup and starts empty.", level="warning", step=STEP)
+        _check_empty(run, kubernetes, service, sorted(empty), is_imported=bool(export))
         for name in sorted(unused):
             run.log(f"{name} is not restored: the service did not have it at that time.", level="warning", step=STEP)
         created = _create_claims(run, kubernetes, service, [wanted[name] for name in pairs])
-        run.left_behind = f"The volumes {', '.join(pairs)} are partly restored. A retry continues."
+        run.left_behind = f"The volumes {', '.join(pairs)} are partly restored. A retry continues." if pairs else ""
         started = {}
         for name, volume in pairs.items():
             repository = source.backup_repositories.get(volume=volume)
@@ -59,7 +59,20 @@ def fill_volumes(run: Run, gateways: Gateways, service: Service) -> None:
                 kubernetes.delete(ref)
             raise failures.restore_failed(problems)
         with run.fenced():
-            restore.delete()
+            pending = PendingRestore.objects.filter(pk=restore.pk)
+            pending.update(has_volumes=True)
+            pending.exclude(snapshots__has_key=hooks.EXPORT).delete()
+
+
+def _check_empty(
+    run: Run, kubernetes: KubernetesGateway, service: Service, names: Sequence[str], *, is_imported: bool
+) -> None:
+    """Warn of the volumes without a backup. An import is for those, and must not write to the data of another."""
+    for name in names:
+        if not is_imported:
+            run.log(f"{name} has no backup and starts empty.", level="warning", step=STEP)
+        elif kubernetes.find(Ref.named(claims.CLAIM, name, service.namespace)):
+            raise failures.volume_exists(name)
 
 
 def _create_claims(run: Run, kubernetes: KubernetesGateway, service: Service, wanted: Sequence[Object]) -> list[Ref]:

@@ -2,8 +2,10 @@
 
 from __future__ import annotations
 
+from collections.abc import Callable
 from contextlib import suppress
 from datetime import datetime, timedelta
+from functools import partial
 from uuid import UUID
 
 from django.db import transaction
@@ -21,7 +23,7 @@ from anywhere.operations.models import ACTIVE, Operation
 from services.backups import actions, selectors
 from services.backups.models import BackupSchedule, Storage, VolumeBackup, VolumeRepository
 from services.backups.operations import job_runs
-from services.backups.rules import claims, jobs, reports
+from services.backups.rules import claims, hooks, jobs, reports
 from services.core.models import Service, ServiceState, Verdict
 from services.core.operations import live_objects, ownership
 from services.policies.selectors import operations, pauses
@@ -32,40 +34,50 @@ FIRST_DRILL_AFTER = timedelta(hours=1)
 BATCH = 100
 
 
-def sync(gateways: Gateways, service: Service) -> list[VolumeRepository]:
-    """Bring the CronJobs in line with the schedule and the pods; return the repositories of the mounted volumes."""
+def sync(gateways: Gateways, service: Service) -> dict[VolumeRepository, Callable[[str], Object]]:
+    """Bring the CronJobs in line with the schedule and the pods; return what can be backed up now, with its pod."""
     kubernetes, schedule = gateways.kubernetes, BackupSchedule.objects.get(service=service)
     has_release = ownership.check_owner(gateways.helm, service)
     manifest = gateways.helm.manifest(service.name, service.namespace) if has_release else []
     live = live_objects.read_live_objects(kubernetes, manifest, service.namespace, events=False)
     owner = next((obj for obj in live.objects if kind_of(obj) in kinds.ROLLED_OUT), None)
+    mounts = {name_of(claim): mount for claim in live.claims if owner and (mount := jobs.mount_of(claim, live.pods))}
+    wanted = {*map(name_of, (*claims.plain(manifest), *claims.of_stateful_sets(live.objects))), *mounts}
+    commands = selectors.hooks_of(service)
+    client = hooks.client_of(commands, manifest, live.pods) if commands and owner else None
+    if client:
+        mounts[hooks.EXPORT] = client.mount
+        wanted = {hooks.EXPORT, *(volume for volume in wanted if not hooks.replaces(client.mount, volume))}
     mounted = [
         VolumeRepository.objects.update_or_create(
-            service=service, volume=name_of(claim), defaults={"mount": mount, "is_mounted": True}
+            service=service, volume=volume, defaults={"mount": mount, "is_mounted": True}
         )[0]
-        for claim in live.claims
-        if owner and (mount := jobs.mount_of(claim, live.pods))
+        for volume, mount in mounts.items()
+        if volume in wanted and (client or not commands)
     ]
     if mounted:  # without any pod, the volumes that were in use last are those to restore, and to miss a backup of
-        wanted = map(name_of, (*claims.plain(manifest), *claims.of_stateful_sets(live.objects)))
-        in_use = {*wanted, *(one.volume for one in mounted)}  # a pod may be away for a while
-        service.backup_repositories.exclude(volume__in=in_use).update(is_mounted=False)
+        service.backup_repositories.exclude(volume__in=wanted).update(is_mounted=False)  # a pod may be away for a while
     for repository in service.backup_repositories.all():
         _read_jobs(kubernetes, repository)
         meta = job_runs.metadata(repository, service.namespace, "backup", service.pk)
         if owner and schedule.enabled and repository.is_mounted and not service.suspension:
             meta = jobs.owned_by(meta, owner)  # so an uninstall takes them along
             kubernetes.apply(jobs.secret(meta, selectors.environment(repository)), force=True)
-            kubernetes.apply(jobs.cron_job(meta, backup_pod(repository, meta["name"]), schedule.cron), force=True)
+            if client or repository.volume != hooks.EXPORT:  # while its pods are away, an export's CronJob stays
+                pod = _backup_pod(repository, client, meta["name"])
+                kubernetes.apply(jobs.cron_job(meta, pod, schedule.cron), force=True)
         else:
             for kind in ("CronJob", "Secret"):
                 kubernetes.delete(Ref.named(kind, meta["name"], service.namespace))
-    BackupSchedule.objects.filter(pk=schedule.pk).update(problem="")
-    return mounted
+    is_misplaced = commands and live.pods and not client
+    BackupSchedule.objects.filter(pk=schedule.pk).update(problem=hooks.NO_CLIENT if is_misplaced else "")
+    return {repository: partial(_backup_pod, repository, client) for repository in mounted}
 
 
-def backup_pod(repository: VolumeRepository, secret: str) -> Object:
-    """Return the pod that backs a repository's volume up."""
+def _backup_pod(repository: VolumeRepository, client: hooks.HookClient | None, secret: str) -> Object:
+    """Return the pod that backs a repository's volume or export up."""
+    if client and repository.volume == hooks.EXPORT:
+        return hooks.export_pod(secret, selectors.hooks_of(repository.service), client)
     paths = selectors.declared(repository.service).get("paths", ())
     return jobs.backup_pod(secret, repository.mount, repository.volume, paths)
 

@@ -6,7 +6,7 @@ import hashlib
 from base64 import b64encode
 from collections.abc import Mapping, Sequence
 from importlib.resources import files
-from typing import Any, TypedDict
+from typing import Any, NotRequired, TypedDict
 
 from anywhere.kubernetes.objects import mapping_at, mappings_at, name_of, text_at
 
@@ -29,6 +29,7 @@ class Mount(TypedDict):
     labels: dict[str, str]
     pod: dict[str, Any]
     claim: dict[str, Any]
+    replaces: NotRequired[list[str]]  # of an export: see hooks.replaces
 
 
 def mount_of(claim: Object, pods: Sequence[Object]) -> Mount | None:
@@ -39,14 +40,19 @@ def mount_of(claim: Object, pods: Sequence[Object]) -> Mount | None:
         for container in mappings_at(pod, "spec", "containers"):
             if any(one["name"] in names for one in mappings_at(container, "volumeMounts")):
                 labels, spec = mapping_at(pod, "metadata", "labels"), claim["spec"]
-                copied = {key: pod["spec"][key] for key in ("tolerations", "imagePullSecrets") if key in pod["spec"]}
                 return Mount(
                     image=container["image"],
                     labels={key: value for key, value in labels.items() if key not in _LABELS_OF_A_REVISION},
-                    pod={**copied, "securityContext": _identity(pod, container)},
+                    pod=settings_of(pod, container),
                     claim={key: spec[key] for key in ("accessModes", "resources", "storageClassName") if key in spec},
                 )
     return None
+
+
+def settings_of(pod: Object, container: Mapping[str, Any]) -> dict[str, Any]:
+    """Return the settings that a job takes from a pod."""
+    copied = {key: pod["spec"][key] for key in ("tolerations", "imagePullSecrets") if key in pod["spec"]}
+    return {**copied, "securityContext": _identity(pod, container)}
 
 
 def _identity(pod: Object, container: Mapping[str, Any]) -> dict[str, Any]:
@@ -79,24 +85,26 @@ def owned_by(metadata: Object, owner: Object) -> Object:
 def backup_pod(name: str, mount: Mount, volume: str, paths: Sequence[str]) -> Object:
     """Return the pod that copies a volume; it runs on the node of the pod that has the volume attached."""
     beside = {"labelSelector": {"matchLabels": mount["labels"]}, "topologyKey": "kubernetes.io/hostname"}
-    restic = _restic(name, mount, "backup", *([f"/data/{path}" for path in paths] or ["/data"]))
+    restic = restic_container(name, mount, "backup", *([f"/data/{path}" for path in paths] or ["/data"]))
     restic["volumeMounts"][0]["readOnly"] = True
-    pod = _pod(mount, {"persistentVolumeClaim": {"claimName": volume, "readOnly": True}}, restic)
+    pod = pod_of(mount, {"persistentVolumeClaim": {"claimName": volume, "readOnly": True}}, restic)
     return {**pod, "affinity": {"podAffinity": {"requiredDuringSchedulingIgnoredDuringExecution": [beside]}}}
 
 
 def restore_pod(name: str, mount: Mount, volume: str, snapshot: str) -> Object:
     """Return the pod that fills a volume."""
-    return _pod(mount, {"persistentVolumeClaim": {"claimName": volume}}, _restic(name, mount, "restore", snapshot))
+    return pod_of(
+        mount, {"persistentVolumeClaim": {"claimName": volume}}, restic_container(name, mount, "restore", snapshot)
+    )
 
 
 def drill_pod(name: str, mount: Mount, snapshot: str, count: Mapping[str, Any] | None) -> Object:
     """Return the pod that restores onto a volume of its own and counts: by the package's command, else the files."""
-    counter = _container("count", mount["image"] if count else IMAGE, (count or COUNT_FILES)["command"], mount)
+    counter = container_of("count", mount["image"] if count else IMAGE, (count or COUNT_FILES)["command"], mount)
     if count:  # a server that loads the data needs more than restic
         counter["resources"] = {"requests": _RESOURCES["requests"]}
-    pod = _pod(mount, {"ephemeral": {"volumeClaimTemplate": {"spec": mount["claim"]}}}, counter)
-    return {**pod, "initContainers": [_restic(name, mount, "drill", snapshot)]}
+    pod = pod_of(mount, {"ephemeral": {"volumeClaimTemplate": {"spec": mount["claim"]}}}, counter)
+    return {**pod, "initContainers": [restic_container(name, mount, "drill", snapshot)]}
 
 
 def job(metadata: Object, pod: Object, retries: int = 0) -> Object:
@@ -124,7 +132,8 @@ def cron_job(metadata: Object, pod: Object, cron: str) -> Object:
     return {"apiVersion": "batch/v1", "kind": "CronJob", "metadata": metadata, "spec": spec}
 
 
-def _pod(mount: Mount, data: Object, container: Object) -> Object:
+def pod_of(mount: Mount, data: Object, container: Object) -> Object:
+    """Return the pod of a job, with the source of its volume `data`."""
     return {
         **mount["pod"],
         "restartPolicy": "Never",
@@ -135,14 +144,16 @@ def _pod(mount: Mount, data: Object, container: Object) -> Object:
     }
 
 
-def _restic(secret_name: str, mount: Mount, *arguments: str) -> Object:
-    container = _container("restic", IMAGE, ["sh", "-c", SCRIPT, "restic.sh", *arguments], mount)
+def restic_container(secret_name: str, mount: Mount, *arguments: str) -> Object:
+    """Return the container that runs restic.sh."""
+    container = container_of("restic", IMAGE, ["sh", "-c", SCRIPT, "restic.sh", *arguments], mount)
     settings = {"RESTIC_CACHE_DIR": "/tmp/cache", "GOMEMLIMIT": "800MiB"}  # noqa: S108
     environment = [{"name": key, "value": value} for key, value in settings.items()]
     return {**container, "env": environment, "envFrom": [{"secretRef": {"name": secret_name}}]}
 
 
-def _container(name: str, image: str, command: Sequence[str], mount: Mount) -> Object:
+def container_of(name: str, image: str, command: Sequence[str], mount: Mount) -> Object:
+    """Return a container of a job."""
     security: Object = {"allowPrivilegeEscalation": False, "readOnlyRootFilesystem": True}
     if mount["pod"]["securityContext"].get("runAsUser"):  # root needs its capabilities for the files of other users
         security["capabilities"] = {"drop": ["ALL"]}

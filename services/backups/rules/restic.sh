@@ -1,8 +1,23 @@
 #!/bin/sh
 # restic.sh backup PATH… | restore SNAPSHOT | drill SNAPSHOT. The volume is at /data. rules/reports.py reads the output.
+# restic.sh export | import SNAPSHOT | count SNAPSHOT do the same with a stream from or to hook.sh.
 set -eu -o pipefail
 action=$1
 shift
+
+# In the background, so that a job that is deleted releases its lock at once.
+run() { restic -q --retry-lock 1h "$@" & child=$!; wait $child; }
+trap 'kill ${child:-} 2>/dev/null && wait; exit 143' TERM
+
+# When the hook fails, its output has the cause, and its container fails the job.
+trap '! grep -qsvx 0 /pipe/status || exit 0' EXIT
+case $action in
+  export)
+    exec 3</pipe/stream
+    action=backup
+    set -- --stdin-filename export --stdin-from-command -- sh -c 'cat <&3 && grep -qsx 0 /pipe/status' ;;
+  import | count) exec 3>/pipe/stream ;;
+esac
 
 # restic waits a quarter of an hour for a storage that does not answer.
 status=0
@@ -19,17 +34,21 @@ restic -q unlock  # those of killed jobs
 case $action in
   backup)
     status=0
-    restic -q --retry-lock 1h backup --json --host anywhere --exclude /data/lost+found "$@" >/tmp/summary || status=$?
+    run backup --json --host anywhere --exclude /data/lost+found "$@" >/tmp/summary || status=$?
     if [ $status = 3 ]; then  # it has stored a snapshot without the files that it could not read
-      restic -q --retry-lock 1h forget "$(jq -r 'select(.message_type == "summary").snapshot_id' /tmp/summary)"
+      run forget "$(jq -r 'select(.message_type == "summary").snapshot_id' /tmp/summary)"
       echo "Some files could not be read, so this backup was discarded."
     fi
     [ $status = 0 ] || exit $status
-    restic -q --retry-lock 1h forget --group-by host --keep-within 2d --keep-daily 7 --keep-weekly 4 --keep-monthly 6 --prune
+    run forget --group-by host --keep-within 2d --keep-daily 7 --keep-weekly 4 --keep-monthly 6 --prune
     restic snapshots --no-lock --json | jq -r '.[] | "snapshot \(.id) \(.time) \(.summary.total_bytes_processed // 0)"'
     ;;
   restore | drill)
-    [ "$action" = restore ] || restic -q --retry-lock 1h check
-    restic -q --retry-lock 1h restore "$1:/data" --target /data --verify
+    [ "$action" = restore ] || run check
+    run restore "$1:/data" --target /data --verify
+    ;;
+  import | count)
+    [ "$action" = import ] || run check
+    run dump "$1" /export >&3
     ;;
 esac

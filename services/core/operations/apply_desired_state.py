@@ -116,6 +116,7 @@ def _apply(run: Run, service: Service) -> None:
                 settle(run, gateways, service, manifest)
             for one in guided_scaling.rounds_after_settle(run):
                 guided_scaling.run_commands_after(run, gateways, service, one)
+            restoring.complete(run, gateways, service, manifest)
             with run.step("binding", defer_end=True):
                 found = binding.read(service, gateways, manifest, release.revision)
                 if _save_applied_state(run, service, release, found).number > 1:

@@ -23,6 +23,8 @@ ISSUED_BY_CLUSTER = "kubernetes.io/service-account-token"
 BEFORE_APPLY: list[Callable[[Run, Gateways, Service], None]] = []
 # And what must be done while the service still runs, before an uninstall that deletes its data.
 BEFORE_DELETION: list[Callable[[Run, Service], None]] = []
+# And what needs the running service, given its manifest, such as the import of a backup.
+AFTER_SETTLE: list[Callable[[Run, Gateways, Service, list[Object]], None]] = []
 
 
 def save_secrets(run: Run, gateways: Gateways, service: Service) -> None:
@@ -58,6 +60,12 @@ def put_secrets_back(gateways: Gateways, service: Service) -> None:
         secret = ownership.with_release_marks(secret, service)
         if gateways.kubernetes.find(Ref.of(secret)) is None:
             gateways.kubernetes.apply(secret, field_manager=HELM_FIELD_MANAGER)
+
+
+def complete(run: Run, gateways: Gateways, service: Service, manifest: list[Object]) -> None:
+    """Run what features have added for a service that is ready."""
+    for step in AFTER_SETTLE:
+        step(run, gateways, service, manifest)
 
 
 def finish(run: Run, service: Service) -> None:

@@ -15,6 +15,7 @@ commands:
   audit: [audit_list]
   backups create: [backups_create]
   backups drill: [backups_drill]
+  backups hooks: [backups_hooks, backups_set_hooks, backups_remove_hooks]
   backups list: [backups_list, services_backups, services_protection]
   backups restore: [backups_restore]
   backups schedule: [backups_schedule]

@@ -2,13 +2,16 @@
 
 from __future__ import annotations
 
+import re
 import time
 from collections.abc import Callable, Iterator
 from pathlib import Path
 from typing import Any
 
+import httpx2 as httpx
 import pytest
 
+from services.backups.rules.jobs import FOLDER_MISSING
 from tests.catalog.archives import chart
 from tests.cluster.charts import s3_client
 from tests.cluster.path.foreign import SHELL
@@ -64,7 +67,7 @@ def store(aw: CommandLine, kubectl: Kubectl) -> Iterator[str]:
     name = f"store-{time.time_ns() % 10**6}"
     try:
         done(aw, "install", "object-store", name, *SMALL)
-        aw.run("backups", "storage", "set", "--service", name)
+        aw.run("backups", "storage", "set", "--service", name, "--moved")
         yield name
     finally:
         kubectl("delete", "namespace", name, "--wait=false", "--ignore-not-found", check=False)
@@ -129,6 +132,32 @@ def test_any_chart_is_restored_without_its_namespace_and_a_damaged_backup_fails_
     assert aw.json("backups", "drill", "again", "--wait", code=None)["error"]["code"] == "backup.drill_failed"
     listed = aw.json("backups", "list", "again")
     assert (listed["results"][0]["counted"], "drill of again-notes failed" in listed["status"]["detail"]) == ("", True)
+
+
+def test_jupyter_is_restored_and_a_missing_folder_is_started_again_only_by_a_person(
+    aw: CommandLine, kubectl: Kubectl, store: str, name: str, forward: Callable[..., Any]
+) -> None:
+    done(aw, "install", "jupyter", name, *SMALL)
+    first_backup(aw, name)
+    kubectl("-n", name, "exec", f"{name}-0", "--", "sh", "-c", "echo kept >~/notes.txt")
+
+    folder = aw.json("backups", "list", name)["results"][0]["folder"]
+    login = binding(kubectl, store, f"{store}-binding")
+    with forward(store, store, 8333) as port:
+        s3 = s3_client.store(f"127.0.0.1:{port}", login, attempts=5)
+        for one in s3.list_objects_v2(Bucket=login["bucket"], Prefix=f"{folder}/")["Contents"]:
+            s3.delete_object(Bucket=login["bucket"], Key=one["Key"])
+    assert FOLDER_MISSING in aw.json("backups", "create", name, "--wait", code=None)["error"]["detail"]
+    done(aw, "backups", "create", name)
+    assert len(aw.json("backups", "list", name)["results"]) == 1
+    (counted,) = done(aw, "backups", "drill", name)["counted"].values()
+    assert re.fullmatch("[1-9][0-9]* files?", counted)
+
+    done(aw, "backups", "restore", name, "--as", "again-ada")
+    token = {"Authorization": f"token {binding(kubectl, name, 'again-ada-binding')['token']}"}
+    with forward(name, "again-ada", 8888) as port:
+        notes = httpx.get(f"http://127.0.0.1:{port}/api/contents/notes.txt", headers=token, timeout=30)
+    assert notes.json()["content"] == "kept\n"
 
 
 def test_postgresql_is_restored_to_the_moment_before_a_wrong_delete(aw: CommandLine, store: str, name: str) -> None:

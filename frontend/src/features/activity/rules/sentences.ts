@@ -55,6 +55,7 @@ const sentences: Record<string, (detail: Detail) => string> = {
   'service.back_up': () => `Started a backup of ${it}`,
   'service.drill': () => `Started a drill of the backup of ${it}`,
   'service.schedule_backups': (d) => `Turned scheduled backups of ${it} ${d.enabled ? 'on' : 'off'}`,
+  'service.set_backup_hooks': (d) => `${d.enabled ? 'Set' : 'Removed'} the backup hooks of ${it}`,
   'service.restore_backup': (d) => `Restored a backup of ${it}${part(' as ', d.name)}`,
   'service.label': (d) => (d.labels ? `Set the labels of ${it} to ${d.labels}` : `Removed the labels of ${it}`),
   'service.choose_updates': (d) => `Turned automatic updates of ${it} ${d.automatic ? 'on' : 'off'}`,

@@ -51,6 +51,16 @@ test('a verified backup shows its count and is restored as a new service', async
   await waitFor(() => expect(restored[0]?.body).toEqual({ name, namespace: service.namespace, cluster: 'c1', at }))
 })
 
+test('the tab says what is left out, and an automatic drill does not hold a backup up', async () => {
+  given('on')
+  const status = { state: 'on', detail: '', schedule: '0 3 * * *', last_at: null, note: 'No records.' }
+  const operation = { id: 'o1', kind: 'drill', state: 'running', summary: 'Verify', requested_by: null }
+  answer('get', 'services/s1/volume-backups/', { status, results: [], operation })
+  renderAt(address)
+  await screen.findByText('No records.')
+  expect(screen.getByRole('button', { name: 'Back up now' })).toBeEnabled()
+})
+
 test('a row is restored with the other volumes of its run', () => {
   const times = ['21T03:00:09', '21T03:00:02', '20T03:00:08', '20T03:00:01'].map((time) => `2026-11-${time}Z`)
   const rows = times.map((time, index) => row(`data-${index % 2}`, time))

@@ -94,12 +94,13 @@ function Cards({ status, results, operation }: VolumeBackups): ReactElement {
   const mayAct = useMayChange() && service.state === 'present'
   const [isSetting, setSetting] = useState(false)
   const act = useBackupAction(service.id)
+  const givesWay = operation?.kind === 'drill' && !operation.requested_by
   const button = (action: BackupAction, label: string, variant: 'main' | 'plain' = 'plain') =>
     mayAct && (
       <Button
         small
         variant={variant}
-        disabled={act.isPending || isActive(operation)}
+        disabled={act.isPending || (isActive(operation) && !givesWay)}
         onClick={() => act.mutate(action)}
       >
         {label}
@@ -123,6 +124,7 @@ function Cards({ status, results, operation }: VolumeBackups): ReactElement {
         </header>
         {act.error && <ProblemPanel problem={asProblem(act.error)} alert />}
         {status.detail && <p className="pad break">{status.detail}</p>}
+        {status.note && <p className="pad">{status.note}</p>}
         {operation && isActive(operation) && (
           <p className="pad" role="status">
             In progress:{' '}

@@ -27,10 +27,11 @@ export interface Safeguard {
 export const offersVolumeBackups = ({ volume_backups }: Protection): boolean =>
   volume_backups.state !== 'unsupported' || volume_backups.last_at !== null
 
-function volumesSafeguard({ state, detail, schedule, last_at }: Protection['volume_backups']): Safeguard {
+function volumesSafeguard({ state, detail, schedule, last_at, note = '' }: Protection['volume_backups']): Safeguard {
   const fix = 'open-backups'
   if (state === 'on' && detail) return { verdict: 'failed', word: 'Failing', text: detail, fix }
-  if (state === 'on' && last_at) return { verdict: 'healthy', word: 'On', text: `${scheduleText(schedule)}.` }
+  if (state === 'on' && last_at)
+    return { verdict: 'healthy', word: 'On', text: `${scheduleText(schedule)}. ${note}`.trim() }
   const text = state === 'on' ? texts.noneTaken : state === 'off' ? texts.backupsOff : backupTexts.noStorage
   return { verdict: 'degraded', word: texts.noBackups, text, fix }
 }

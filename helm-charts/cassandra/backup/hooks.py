@@ -1,0 +1,210 @@
+"""hooks.py export | import | count: the schema, roles and rows of a ring as lines of JSON.
+
+Values stay the bytes that the server sends, so no type loses anything. The import may be repeated.
+"""
+
+from __future__ import annotations
+
+import glob
+import json
+import os
+import shutil
+import struct
+import sys
+import time
+import zipfile
+from base64 import b64decode, b64encode
+from collections import deque
+from collections.abc import Iterator
+from functools import cache
+from pathlib import Path
+from typing import Any
+
+ROLE_TABLES = ("roles", "role_members", "role_permissions", "resource_role_permissons_index", "network_permissions")
+SYSTEM = ("system", "system_auth", "system_distributed", "system_schema", "system_traces")
+WRITES_AT_ONCE = 32
+
+
+def use_driver_of_cqlsh() -> None:
+    """Make the driver importable: it is in the server's lib folder, or in the environment that cqlsh is in."""
+    for archive in glob.glob(os.path.expandvars("$CASSANDRA_HOME/lib/*.zip")):
+        folders = {name.split("/")[0] for name in zipfile.ZipFile(archive).namelist()}
+        sys.path += [archive, *(f"{archive}/{folder}" for folder in folders)]
+    sys.path += map(str, Path(shutil.which("cqlsh") or "").resolve().parents[1].glob("lib/python*/site-packages"))
+
+
+class RingSession:
+    """A session of the superuser in which every value is bytes."""
+
+    def __init__(self) -> None:
+        use_driver_of_cqlsh()
+        from cassandra import ConsistencyLevel, auth, cluster, cqltypes, policies, protocol, query
+
+        class BytesResult(protocol.ResultMessage):
+            @classmethod
+            def read_type(cls, *arguments: Any) -> Any:
+                protocol.ResultMessage.read_type(*arguments)
+                return cqltypes.BytesType
+
+        class BytesHandler(protocol.ProtocolHandler):
+            message_types_by_opcode = {
+                **protocol.ProtocolHandler.message_types_by_opcode,
+                BytesResult.opcode: BytesResult,
+            }
+
+        profile = cluster.ExecutionProfile(
+            policies.RoundRobinPolicy(), consistency_level=ConsistencyLevel.LOCAL_QUORUM, request_timeout=120,
+            row_factory=query.tuple_factory,
+        )  # fmt: skip
+        self.session = cluster.Cluster(
+            [os.environ["HOST"]], protocol_version=4, execution_profiles={cluster.EXEC_PROFILE_DEFAULT: profile},
+            auth_provider=auth.PlainTextAuthProvider("admin", Path("/auth/admin-password").read_text()),
+            schema_metadata_enabled=False, token_metadata_enabled=False, connect_timeout=60,
+            control_connection_timeout=60,
+        ).connect()  # fmt: skip
+        self.session.client_protocol_handler, self.session.default_fetch_size = BytesHandler, 500
+        self.bytes_type, self.pending = cqltypes.BytesType, deque[Any]()
+        self.prepared = cache(self._prepare)
+
+    def _prepare(self, cql: str) -> Any:
+        statement = self.session.prepare(cql)
+        statement.column_metadata = [one._replace(type=self.bytes_type) for one in statement.column_metadata]
+        statement.result_metadata = None
+        return statement
+
+    def texts(self, cql: str) -> list[list[str]]:
+        """Return the rows of a query whose columns are text."""
+        return [[value.decode() for value in row] for row in self.session.execute(cql)]
+
+    def write(self, cql: str, values: list[Any]) -> None:
+        """Start a write; `flush` waits for all."""
+        self.pending.append(self.session.execute_async(self.prepared(cql), values))
+        self.flush(WRITES_AT_ONCE)
+
+    def flush(self, leave: int = 0) -> None:
+        """Wait for the oldest writes, and raise their errors."""
+        while len(self.pending) > leave:
+            self.pending.popleft().result()
+
+
+def quoted(name: str) -> str:
+    """Return a name as CQL."""
+    return '"' + name.replace('"', '""') + '"'
+
+
+def exported(ring: RingSession) -> Iterator[Any]:
+    """Yield the statements of the schema, then each table and its rows: [value, expiry] for each column."""
+    for row in ring.texts("DESCRIBE SCHEMA"):
+        yield {"schema": row[3]}
+    tables = ring.texts("SELECT keyspace_name, table_name FROM system_schema.tables")
+    for keyspace, table in tables:
+        if keyspace in SYSTEM and not (keyspace == "system_auth" and table in ROLE_TABLES):
+            continue
+        where = f"keyspace_name = '{keyspace}' AND table_name = '{table}'"
+        columns = ring.texts(f"SELECT column_name, kind, type FROM system_schema.columns WHERE {where}")
+        name = f"{quoted(keyspace)}.{quoted(table)}"
+        yield {"table": name, "columns": columns}
+        expiring = [one for one, kind, type_ in columns if kind in ("regular", "static") and type_ != "counter"]
+        selected = [*(quoted(one[0]) for one in columns), *(f"ttl({quoted(one)})" for one in expiring)]
+        for values in ring.session.execute(f"SELECT {', '.join(selected)} FROM {name}"):
+            ends = dict(zip(expiring, map(expiry, values[len(columns) :]), strict=True))
+            yield [
+                [None if value is None else b64encode(value).decode(), ends.get(column[0], 0)]
+                for column, value in zip(columns, values, strict=False)
+            ]
+
+
+def expiry(ttl: bytes | None) -> int:
+    """Return when a value expires, or 0; a collection expires with its last element."""
+    numbers = [number for (number,) in struct.iter_unpack(">i", ttl or b"")]
+    each = numbers[2::2] or numbers  # a list has its count, then length and value of each; the length of null is -1
+    return int(time.time()) + max(each) if each and min(numbers) > 0 else 0
+
+
+def load(ring: RingSession) -> None:
+    """Create what is missing of the schema, and write the rows."""
+    roles = {row[0].encode() for row in ring.texts("SELECT role FROM system_auth.roles")}
+    table: dict[str, Any] = {}
+    for line in map(json.loads, sys.stdin):
+        if isinstance(line, list):
+            cells = {
+                quoted(name): (kind, type_, b64decode(value), end)
+                for (name, kind, type_), (value, end) in zip(table["columns"], line, strict=True)
+                if value is not None
+            }
+            if table["table"] == '"system_auth"."roles"' and cells['"role"'][2] in roles:
+                cells.pop('"salted_hash"', None)  # the service's own roles keep the passwords of its Secret
+            write_row(ring, table, cells)
+        elif "table" in line:
+            table = line
+        else:
+            try:
+                ring.session.execute(line["schema"])
+            except Exception as error:
+                if "already exists" not in str(error):
+                    raise
+    ring.flush()
+
+
+def write_row(ring: RingSession, table: dict[str, Any], cells: dict[str, tuple[str, str, bytes, int]]) -> None:
+    """Write a row with one statement for each expiry, and its static columns apart."""
+    partition = {name: cell[2] for name, cell in cells.items() if cell[0] == "partition_key"}
+    clustering = {name: cell[2] for name, cell in cells.items() if cell[0] == "clustering"}
+    groups: dict[tuple[str, int], dict[str, bytes]] = {}
+    for name, (kind, type_, value, end) in cells.items():
+        if type_ == "counter":
+            ring.flush()
+            set_counter(ring, table["table"], partition if kind == "static" else partition | clustering, name, value)
+        elif kind in ("regular", "static"):
+            groups.setdefault((kind, end), {})[name] = value
+    kinds = {cell[0] for cell in cells.values()}
+    if "regular" not in kinds and (clustering or "static" not in kinds):  # a row that is only its key
+        key = partition | clustering
+        ring.write(f"INSERT INTO {table['table']} ({', '.join(key)}) VALUES ({marks(key)})", list(key.values()))
+    for (kind, end), values in groups.items():
+        ttl = end and end - int(time.time())
+        if not end or ttl > 0:
+            row = partition | (clustering if kind == "regular" else {}) | values
+            cql = f"INSERT INTO {table['table']} ({', '.join(row)}) VALUES ({marks(row)}) USING TTL ?"
+            ring.write(cql, [*row.values(), ttl.to_bytes(4, "big")])
+
+
+def marks(columns: dict[str, bytes]) -> str:
+    """Return a bind marker for each column."""
+    return ", ".join("?" * len(columns))
+
+
+def set_counter(ring: RingSession, table: str, key: dict[str, bytes], name: str, value: bytes) -> None:
+    """Add what a counter lacks of its value."""
+    where = " AND ".join(f"{column} = ?" for column in key)
+    row = ring.session.execute(
+        ring.prepared(f"SELECT {name} FROM {table} WHERE {where} LIMIT 1"), [*key.values()]
+    ).one()
+    lacking = (int.from_bytes(value, "big") - int.from_bytes((row and row[0]) or b"", "big")) % 2**64
+    update = ring.prepared(f"UPDATE {table} SET {name} = {name} + ? WHERE {where}")
+    ring.session.execute(update, [lacking.to_bytes(8, "big"), *key.values()])
+
+
+def count() -> int:
+    """Return the number of rows, without those of the roles."""
+    rows, table = 0, ""
+    for line in map(json.loads, sys.stdin):
+        if isinstance(line, dict):
+            table = line.get("table", "")
+        elif not table.startswith('"system_auth"'):
+            rows += 1
+    return rows
+
+
+def main(action: str) -> None:
+    """Run a hook."""
+    if action == "export":
+        sys.stdout.writelines(json.dumps(line, separators=(",", ":")) + "\n" for line in exported(RingSession()))
+    elif action == "import":
+        load(RingSession())
+    else:
+        print(count())
+
+
+if __name__ == "__main__":
+    main(sys.argv[1])

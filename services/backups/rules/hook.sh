@@ -1,0 +1,12 @@
+#!/bin/sh
+# hook.sh export|import COMMAND. Runs in the service's image, with restic.sh at the other end of the pipe.
+# The pipe stays open until the status is written, so the other end can tell a whole export from one that broke off.
+shell=$(command -v bash) || shell=sh
+options=-e
+! "$shell" -o pipefail -c : 2>/dev/null || options="-e -o pipefail"
+if [ "$1" = export ]; then exec >/pipe/stream; else exec </pipe/stream; fi
+"$shell" $options -c "$2"
+status=$?
+[ "$1:$status" != import:0 ] || cat >/dev/null  # what it did not need, such as padding
+echo $status >/pipe/status
+exit $status
