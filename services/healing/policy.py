@@ -11,6 +11,7 @@ from uuid import UUID
 from django.db.models import Exists, F, OuterRef, Q
 from rest_framework import serializers
 
+from anywhere.kubernetes.health.verdicts import UNHEALTHY
 from anywhere.lib import redact
 from anywhere.lib.api.serializers import In
 from anywhere.operations.models import State
@@ -59,7 +60,7 @@ class Healing(PolicyKind):
         """Return the first repair that is due, else what is new to tell."""
         policy, service, now = situation.policy, situation.service, situation.now
         later = _next_check(service.pk, now)
-        if is_sick := service.verdict in selectors.SICK:
+        if is_sick := service.verdict in UNHEALTHY:
             since = service.health_since or now
             if now < since + GRACE:
                 return Decision(since + GRACE, policy.note)
@@ -143,5 +144,5 @@ def add_and_wake(now: datetime) -> None:
     ]
     Policy.objects.bulk_create(rows, ignore_conflicts=True)
     is_new = Q(service__health_since__gt=now - GRACE, next_at__gt=F("service__health_since") + GRACE)
-    late = own.filter(is_new | Q(next_at__gt=now + WHILE_SICK), service__verdict__in=selectors.SICK)
+    late = own.filter(is_new | Q(next_at__gt=now + WHILE_SICK), service__verdict__in=UNHEALTHY)
     late.update(next_at=now)

@@ -9,14 +9,14 @@ from datetime import datetime, timedelta
 from django.db.models import Count, Q
 from django.utils.crypto import salted_hmac
 
-from services.core.models import Service, ServiceState, Verdict
+from anywhere.kubernetes.health.verdicts import UNHEALTHY
+from services.core.models import Service, ServiceState
 from services.healing.models import Exemption
 from services.healing.rules import playbooks
 from services.healing.rules.drift import Deviation
 from services.policies.models import Action
 
 KIND = "healing"
-SICK = (Verdict.DEGRADED, Verdict.FAILED)
 TOGETHER = timedelta(minutes=15)
 
 
@@ -36,8 +36,8 @@ def states(service: Service, differences: Sequence[Deviation]) -> dict[str, str]
 
 def why_not_act(service: Service, now: datetime) -> str:
     """Return why no policy should repair the service now; "" when one may."""
-    if service.verdict in SICK and (since := service.health_since):
-        together = Q(verdict__in=SICK, health_since__range=(since - TOGETHER, since + TOGETHER))
+    if service.verdict in UNHEALTHY and (since := service.health_since):
+        together = Q(verdict__in=UNHEALTHY, health_since__range=(since - TOGETHER, since + TOGETHER))
         others = Service.objects.filter(cluster=service.cluster_id, state=ServiceState.PRESENT)
         if reason := playbooks.outbreak(**others.aggregate(sick=Count("pk", filter=together), services=Count("pk"))):
             return reason

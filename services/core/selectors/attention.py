@@ -10,13 +10,13 @@ from anywhere.accounts.models import Organization
 from anywhere.clusters import selectors as clusters
 from anywhere.clusters.models import Cluster, ClusterState
 from anywhere.kubernetes.health.sentences import shorten
+from anywhere.kubernetes.health.verdicts import UNHEALTHY
 from anywhere.operations.models import Operation
 from services.core.models import Service, Stack, Verdict
 
 MAX_REASON = 300  # characters of an error message in a list
 REPEATED_TAIL = 40  # if this many trailing characters of a title appear in the detail, the detail repeats the title
 NOT_INSTALLED = "release.install_failed"
-_BAD = (Verdict.FAILED, Verdict.DEGRADED)
 _VERDICT_TEXTS = {Verdict.FAILED: "does not work", Verdict.DEGRADED: "is degraded"}
 
 
@@ -54,8 +54,10 @@ def needs_attention(organization: Organization, limit: int = 50) -> list[dict[st
             )  # fmt: skip
         )
     not_installed = Q(health_code=NOT_INSTALLED)  # shown as the failed operation, with its next actions
-    bad = Service.objects.filter(organization=organization, state="present", verdict__in=_BAD).exclude(not_installed)
-    for service in sorted(bad.select_related("cluster")[:50], key=lambda s: _BAD.index(Verdict(s.verdict))):
+    bad = Service.objects.filter(organization=organization, state="present", verdict__in=UNHEALTHY).exclude(
+        not_installed
+    )
+    for service in sorted(bad.select_related("cluster")[:50], key=lambda s: UNHEALTHY.index(s.verdict)):
         found.append(
             _attention(
                 f"service_{service.verdict}",
@@ -76,7 +78,7 @@ def needs_attention(organization: Organization, limit: int = 50) -> list[dict[st
         found.append(_operation_failed(slug, "stack", stack))
     failed = (
         Service.objects.filter(organization=organization, state="present", operation__state="failed")
-        .exclude(~not_installed, verdict__in=_BAD)
+        .exclude(~not_installed, verdict__in=UNHEALTHY)
         .exclude(operation__parent__in=stacks_failed.values("operation"))
         .select_related("operation", "cluster")
     )

@@ -15,11 +15,12 @@ from django.db.models.fields.json import KeyTextTransform
 from django.db.models.functions import RowNumber
 from django.utils import timezone
 
+from anywhere.kubernetes.health.verdicts import UNHEALTHY
 from anywhere.lib import csv_text
 from anywhere.lib.times import format_time
 from anywhere.operations.models import Operation
 from catalog.models import Package, Provider, Version, VersionState
-from services.core.models import Revision, Service, Verdict
+from services.core.models import Revision, Service
 from services.core.rules.causes import title_of
 from services.core.rules.version_history import versions_at
 
@@ -28,7 +29,6 @@ MAX_EXPORTED = 50_000
 HEADER = (
     "organization", "package", "version", "version_state", "newest", "health", "cause", "since", "cloud", "installed_at"
 )  # fmt: skip
-UNHEALTHY = (Verdict.FAILED, Verdict.DEGRADED)
 
 
 def installs(provider: Provider, package: str = "", version: str = "", is_affected: bool = False) -> QuerySet[Service]:

@@ -13,6 +13,7 @@ from anywhere.helm.gateway import DEPLOYED
 from anywhere.kubernetes import kinds
 from anywhere.kubernetes.errors import GatewayError, Invalid
 from anywhere.kubernetes.gateway import MANAGER, KubernetesGateway, Object, Ref
+from anywhere.kubernetes.health.verdicts import UNHEALTHY
 from anywhere.kubernetes.objects import kind_of, mapping_at, mappings_at, name_of, number_at, value_at
 from anywhere.lib import redact
 from anywhere.lib.log_context import ContextPool
@@ -146,7 +147,7 @@ def _risk_of_restoring(kubernetes: KubernetesGateway, obj: Object) -> str:
 
 def _crash_loop(service: Service) -> Iterator[Sign]:
     """Yield a sign when containers began to crash with a person's last change, and the package allows the way back."""
-    if service.verdict not in selectors.SICK or service.health_code not in CRASHES or not service.health_since:
+    if service.verdict not in UNHEALTHY or service.health_code not in CRASHES or not service.health_since:
         return
     last = service.revisions.select_related("operation").order_by("-number").first()
     if last is None or last.kind != "change" or last.operation is None or last.operation.policy:

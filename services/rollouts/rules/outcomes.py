@@ -6,8 +6,9 @@ from dataclasses import dataclass
 from datetime import datetime, timedelta
 from enum import StrEnum
 
+from anywhere.kubernetes.health.verdicts import UNHEALTHY
+
 UNHEALTHY_FOR = timedelta(seconds=20)  # replacing pods makes a service degraded for a moment
-UNHEALTHY = ("failed", "degraded")
 WORKING = ("healthy", "suspended")
 STOPPED = ("cancelled", "superseded")
 NO_BACKUP = "backup.not_taken"  # the version was not applied

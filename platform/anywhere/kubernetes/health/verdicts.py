@@ -13,6 +13,7 @@ DEGRADED = "degraded"
 FAILED = "failed"
 UNKNOWN = "unknown"
 ORDER = (HEALTHY, SUSPENDED, PROGRESSING, DEGRADED, FAILED, UNKNOWN)  # best to worst
+UNHEALTHY = (FAILED, DEGRADED)  # worst first
 
 
 @dataclass(frozen=True)
