@@ -2941,6 +2941,47 @@ paths:
               schema:
                 $ref: '#/components/schemas/Problem'
           description: A refusal, with a stable code.
+  /api/v1/organizations/{org}/backups/:
+    get:
+      operationId: backups_overview
+      description: Return a page of the services that have volumes or backups, also
+        uninstalled ones, by name.
+      parameters:
+      - in: query
+        name: cursor
+        schema:
+          type: string
+        description: '`next` or `previous` of a page, or the cursor in it.'
+      - in: query
+        name: limit
+        schema:
+          type: integer
+          minimum: 1
+        description: Rows per page, 50 by default. More than 200 means 200; `limit`
+          of the page is the value used.
+      - in: path
+        name: org
+        schema:
+          type: string
+        required: true
+      tags:
+      - services
+      security:
+      - token: []
+      - cookieAuth: []
+      responses:
+        '200':
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/BackupSummaryPage'
+          description: ''
+        default:
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+          description: A refusal, with a stable code.
   /api/v1/organizations/{org}/channel-kinds/:
     get:
       operationId: channels_kinds
@@ -11465,6 +11506,27 @@ components:
       - down_seconds
       - observed_seconds
       - percent
+    BackedUpService:
+      type: object
+      description: A service in the list of backups.
+      properties:
+        id:
+          type: string
+          format: uuid
+        name:
+          type: string
+        title:
+          type: string
+        cluster:
+          $ref: '#/components/schemas/ClusterRef'
+        namespace:
+          type: string
+      required:
+      - cluster
+      - id
+      - name
+      - namespace
+      - title
     Backup:
       type: object
       description: One backup.
@@ -11621,6 +11683,68 @@ components:
           default: false
           description: The existing backups were copied to this bucket.
       additionalProperties: false
+    BackupSummary:
+      type: object
+      description: Whether a service is backed up.
+      properties:
+        service:
+          $ref: '#/components/schemas/BackedUpService'
+        state:
+          allOf:
+          - $ref: '#/components/schemas/BackupSummaryStateEnum'
+          description: 'own: by its package, to a bound object store.'
+        detail:
+          type: string
+          description: What is wrong, or why they cannot be turned on.
+        last_at:
+          type: string
+          format: date-time
+          nullable: true
+        can_restore:
+          type: boolean
+          description: The backup storage has a backup of it.
+        drill:
+          allOf:
+          - $ref: '#/components/schemas/Drill'
+          nullable: true
+      required:
+      - can_restore
+      - detail
+      - drill
+      - last_at
+      - service
+      - state
+    BackupSummaryPage:
+      type: object
+      description: A page of BackupSummaryOut.
+      properties:
+        results:
+          type: array
+          items:
+            $ref: '#/components/schemas/BackupSummary'
+        next:
+          type: string
+          nullable: true
+        previous:
+          type: string
+          nullable: true
+        limit:
+          type: integer
+          description: The maximum number of rows per page.
+      required:
+      - limit
+      - next
+      - previous
+      - results
+    BackupSummaryStateEnum:
+      enum:
+      - 'on'
+      - none_yet
+      - failing
+      - own
+      - 'off'
+      - uninstalled
+      type: string
     Backups:
       type: object
       description: Whether and how a service is backed up. The procedure `backup`
@@ -13093,6 +13217,22 @@ components:
       required:
       - host
       additionalProperties: false
+    Drill:
+      type: object
+      description: 'The last drill of each volume, as one: as old as the oldest, and
+        failed if any has.'
+      properties:
+        at:
+          type: string
+          format: date-time
+        counted:
+          type: string
+        problem:
+          type: string
+      required:
+      - at
+      - counted
+      - problem
     Edit:
       type: object
       description: 'One edit of a service: who asked for what, when.'
@@ -13219,6 +13359,7 @@ components:
       - quota
       - crash_loop
       - slow
+      - command
       - unreachable
       type: string
     FailingChannel:

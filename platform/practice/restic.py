@@ -5,20 +5,26 @@ from __future__ import annotations
 import secrets
 import zlib
 from base64 import b64decode
+from itertools import pairwise
 
 from practice.clock import stamp
 from practice.cluster import SimulatedCluster
 from practice.kinds import Obj
 
-SCRIPT = "restic.sh"
+SCRIPTS = ("restic.sh", "archive.sh")
+BACKUPS, DRILLS = ("backup", "export"), ("drill", "count")
 KEPT = 20
-NOTE = "restic is not really run here: no data is copied, and sizes and counts are made up."
+NOTE = "This job is not really run here: no data is copied, and sizes and counts are made up."
 FAILURE = "The practice cluster is set to fail commands."
 
 
-def _script(pod: Obj) -> Obj | None:
-    containers = [*pod["spec"]["containers"], *(pod["spec"].get("initContainers") or [])]
-    return next((one for one in containers if SCRIPT in (one.get("command") or [])[:-1]), None)
+def _script(pod: Obj) -> tuple[Obj, str] | None:
+    """Return the container that runs a backup script, and the script's first argument."""
+    for container in (*pod["spec"]["containers"], *(pod["spec"].get("initContainers") or [])):
+        for word, action in pairwise(container.get("command") or []):
+            if word.rpartition("/")[2] in SCRIPTS:
+                return container, action
+    return None
 
 
 def output(pod: Obj, terminated: Obj) -> tuple[str, ...] | None:
@@ -28,16 +34,16 @@ def output(pod: Obj, terminated: Obj) -> tuple[str, ...] | None:
 
 def finish(cluster: SimulatedCluster, pod: Obj) -> tuple[int, str] | None:
     """Do what the pod's script would; return its exit code and output, or None for a pod without the script."""
-    container = _script(pod)
-    if container is None:
+    script = _script(pod)
+    if script is None:
         return None
     if cluster.settings.fail == "command":
         return 1, FAILURE
-    action = container["command"][container["command"].index(SCRIPT) + 1]
+    container, action = script
     repository = _repository(cluster, pod, container)
     count = 1000 + zlib.crc32(repository.encode()) % 500_000
-    lines = _back_up(cluster, repository, 200 * count) if action in ("backup", "export") else []
-    return 0, "\n".join([NOTE, *lines, *([str(count)] if action in ("drill", "count") else [])])
+    lines = _back_up(cluster, repository, 200 * count) if action in BACKUPS else []
+    return 0, "\n".join([NOTE, *lines, *([str(count)] if action in DRILLS else [])])
 
 
 def _repository(cluster: SimulatedCluster, pod: Obj, container: Obj) -> str:
@@ -45,7 +51,7 @@ def _repository(cluster: SimulatedCluster, pod: Obj, container: Obj) -> str:
         secret = cluster.store.get("secrets", pod["metadata"]["namespace"], source.get("secretRef", {}).get("name", ""))
         if secret and (address := (secret.obj().get("data") or {}).get("RESTIC_REPOSITORY")):
             return b64decode(address).decode(errors="replace")
-    return ""
+    return str((pod["metadata"].get("labels") or {}).get("anywhere/backup-repository", ""))
 
 
 def _back_up(cluster: SimulatedCluster, repository: str, size: int) -> list[str]:

@@ -14,7 +14,7 @@ class NoStorage(ConflictFault):
 
 def no_storage() -> NoStorage:
     """Return the error with the way to set the storage."""
-    return NoStorage("An owner sets it once, on a service's Backups tab or with `anywhere backups storage set`.")
+    return NoStorage("An owner sets it once, in Settings → Backup storage or with `anywhere backups storage set`.")
 
 
 class InvalidBackupSettings(UserFault):

@@ -67,6 +67,11 @@ def protection(service: Service) -> Protection:
     )
 
 
+def own_backups(service: Service) -> Backups | None:
+    """Return the backups that the service's package takes itself."""
+    return _backups(service, effective_values.last_running_values(service))
+
+
 def declared_backups(service: Service) -> dict[str, Any]:
     """Return `backups` of the service's package; empty when it has none."""
     version, latest = service.version, service.package.latest

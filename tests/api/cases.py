@@ -229,6 +229,7 @@ CASES: dict[tuple[str, str], str] = {
     ("services/<uuid:service>/procedures/<slug:procedure>/", "post"): CHANGE,
     ("services/<uuid:service>/nodes/", "get"): VIEW,
     ("services/<uuid:service>/protection/", "get"): VIEW,
+    ("organizations/<slug:org>/backups/", "get"): VIEW,
     ("services/<uuid:service>/backups/", "get"): VIEW,
     ("services/<uuid:service>/volume-backups/", "get"): VIEW,
     ("services/<uuid:service>/volume-backups/", "post"): CHANGE,

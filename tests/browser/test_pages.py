@@ -59,6 +59,8 @@ PAGES = {
     "settings of a cluster": "/o/{org}/clusters/{cluster}/settings",
     "adopt without a cluster": "/o/{empty}/adopt",
     "stacks": "/o/{org}/stacks",
+    "backups of all services": "/o/{org}/backups",
+    "backup storage": "/o/{org}/settings/backup-storage",
     "kept volumes": "/o/{org}/volumes",
     "connect a cluster": "/o/{org}/clusters/new",
     "alerts": "/o/{org}/alerts",

@@ -912,6 +912,23 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/organizations/{org}/backups/": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** @description Return a page of the services that have volumes or backups, also uninstalled ones, by name. */
+        get: operations["backups_overview"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/organizations/{org}/channel-kinds/": {
         parameters: {
             query?: never;
@@ -3583,6 +3600,15 @@ export interface components {
             observed_seconds: number;
             down_seconds: number;
         };
+        /** @description A service in the list of backups. */
+        BackedUpService: {
+            /** Format: uuid */
+            id: string;
+            name: string;
+            title: string;
+            cluster: components["schemas"]["ClusterRef"];
+            namespace: string;
+        };
         /** @description One backup. */
         Backup: {
             /** Format: date-time */
@@ -3648,6 +3674,29 @@ export interface components {
              */
             is_moved?: boolean;
         };
+        /** @description Whether a service is backed up. */
+        BackupSummary: {
+            service: components["schemas"]["BackedUpService"];
+            /** @description own: by its package, to a bound object store. */
+            state: components["schemas"]["BackupSummaryStateEnum"];
+            /** @description What is wrong, or why they cannot be turned on. */
+            detail: string;
+            /** Format: date-time */
+            last_at: string | null;
+            /** @description The backup storage has a backup of it. */
+            can_restore: boolean;
+            drill: components["schemas"]["Drill"] | null;
+        };
+        /** @description A page of BackupSummaryOut. */
+        BackupSummaryPage: {
+            results: components["schemas"]["BackupSummary"][];
+            next: string | null;
+            previous: string | null;
+            /** @description The maximum number of rows per page. */
+            limit: number;
+        };
+        /** @enum {string} */
+        BackupSummaryStateEnum: "on" | "none_yet" | "failing" | "own" | "off" | "uninstalled";
         /** @description Whether and how a service is backed up. The procedure `backup` takes a backup on demand. */
         Backups: {
             state: components["schemas"]["BackupsStateEnum"];
@@ -4213,6 +4262,13 @@ export interface components {
             tls_secret?: string;
             gateway?: string;
         };
+        /** @description The last drill of each volume, as one: as old as the oldest, and failed if any has. */
+        Drill: {
+            /** Format: date-time */
+            at: string;
+            counted: string;
+            problem: string;
+        };
         /** @description One edit of a service: who asked for what, when. */
         Edit: {
             /** Format: date-time */
@@ -4259,7 +4315,7 @@ export interface components {
             badges: components["schemas"]["Badge"][];
         };
         /** @enum {string} */
-        FailEnum: "image_pull" | "quota" | "crash_loop" | "slow" | "unreachable";
+        FailEnum: "image_pull" | "quota" | "crash_loop" | "slow" | "command" | "unreachable";
         /** @description A channel whose messages do not arrive. */
         FailingChannel: {
             name: string;
@@ -10028,6 +10084,41 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["RecoveryKey"];
+                };
+            };
+            /** @description A refusal, with a stable code. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    backups_overview: {
+        parameters: {
+            query?: {
+                /** @description `next` or `previous` of a page, or the cursor in it. */
+                cursor?: string;
+                /** @description Rows per page, 50 by default. More than 200 means 200; `limit` of the page is the value used. */
+                limit?: number;
+            };
+            header?: never;
+            path: {
+                org: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["BackupSummaryPage"];
                 };
             };
             /** @description A refusal, with a stable code. */

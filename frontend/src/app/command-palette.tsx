@@ -39,7 +39,7 @@ function useOpenService(org: string): Command[] {
     procedures: runs ? procedures?.results : [],
     pages,
     canShare: Boolean(connection?.domain),
-    hasBackups: Boolean(protection?.backups),
+    hasBackups: Boolean(protection && (protection.backups || protection.volume_backups.state !== 'unsupported')),
   }
   return service ? serviceCommands(org, service, mayChange, offered) : []
 }

@@ -18,6 +18,13 @@ export function NewMenu({ className }: { className?: string }): ReactElement {
     },
     {
       group: 'Service',
+      label: 'From a backup',
+      icon: 'shield',
+      disabled: forMembers,
+      link: { to: '/o/$org/backups', params, search: { restore: true } },
+    },
+    {
+      group: 'Service',
       label: 'From a Helm release',
       icon: 'down-load',
       disabled: forMembers,

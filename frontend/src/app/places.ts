@@ -49,6 +49,7 @@ export function organizationContext(org: string, name: string): Context {
         names: ['packages', 'catalog'],
       },
       { label: 'Clusters', icon: 'cluster', link: { to: '/o/$org/clusters', params } },
+      { label: 'Backups', icon: 'shield', link: { to: '/o/$org/backups', params }, names: ['restore'] },
       {
         label: 'Alerts',
         icon: 'bell',
@@ -119,6 +120,12 @@ export function settingsSections(org: string): Place[] {
       names: ['rename', 'consoles', 'pause'],
     },
     { label: 'Members', icon: 'user', link: { to: '/o/$org/settings/members', params }, names: ['people', 'invite'] },
+    {
+      label: 'Backup storage',
+      icon: 'shield',
+      link: { to: '/o/$org/settings/backup-storage', params },
+      names: ['s3', 'bucket', 'recovery key'],
+    },
     {
       label: 'Notification channels',
       icon: 'bell',

@@ -12,7 +12,7 @@ import { operationRoutes } from '../features/operations/routes'
 import { packageRoutes } from '../features/package/routes'
 import { approvalsRoute, newProviderRoute, providerRoutes } from '../features/providers/routes'
 import { repositoriesRoute } from '../features/repositories/routes'
-import { serviceRoutes } from '../features/services/routes'
+import { backupStorageRoute, serviceRoutes } from '../features/services/routes'
 import { stackRoutes } from '../features/stacks/routes'
 import { statusRoute } from '../features/status/routes'
 import { supportRoutes } from '../features/support/routes'
@@ -64,7 +64,7 @@ export const routeTree = rootRoute.addChildren([
       ...catalogRoutes,
       ...packageRoutes,
       ...installRoutes,
-      settingsRoute.addChildren([...organizationSettingsRoutes, channelsRoute, repositoriesRoute]),
+      settingsRoute.addChildren([...organizationSettingsRoutes, backupStorageRoute, channelsRoute, repositoriesRoute]),
     ]),
     providerRoute.addChildren([...providerRoutes, ...providerUsageRoutes, ...supportRoutes]),
   ]),

@@ -52,7 +52,18 @@ test('the navigation links to every section and marks the current one', async ()
     within(main)
       .getAllByRole('link')
       .map((link) => link.textContent),
-  ).toEqual(['Anywhere', 'Home', 'Services', 'Catalogue', 'Clusters', 'Alerts', 'Activity', 'Usage', 'Settings'])
+  ).toEqual([
+    'Anywhere',
+    'Home',
+    'Services',
+    'Catalogue',
+    'Clusters',
+    'Backups',
+    'Alerts',
+    'Activity',
+    'Usage',
+    'Settings',
+  ])
   await waitFor(() =>
     expect(within(main).getByRole('link', { name: 'Catalogue' })).toHaveAttribute('aria-current', 'page'),
   )

@@ -72,6 +72,8 @@ const lists: Record<string, Kind[]> = {
   invitations: ['audit'],
   repositories: ['repositories', 'audit'],
   volumes: ['operations'],
+  backups: ['operations', 'audit'],
+  'backup-storage': ['audit'],
 }
 const things: Record<string, Kind> = {
   service: 'services',

@@ -55,6 +55,9 @@ const always = [
   http.get('*/api/v1/providers/:provider/jobs/', () => HttpResponse.json(page([]))),
   http.get('*/packages/:name/channels/', () => HttpResponse.json(page([]))),
   http.get('*/api/v1/services/:id/protection/', () => HttpResponse.json(protection)),
+  http.get('*/api/v1/organizations/tern/backup-storage/', () =>
+    HttpResponse.json({ endpoint: 'https://s3.example.com', bucket: 'copies', region: '' }),
+  ),
   http.get('*/api/v1/services/:id/right-sizing/', () =>
     HttpResponse.json({ state: 'not_available', detail: 'There is no advice.', results: [], values: {} }),
   ),

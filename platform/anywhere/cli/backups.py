@@ -7,7 +7,7 @@ from typing import Annotated, Any
 import typer
 from rich.text import Text
 
-from anywhere.cli import errors, files, output, times
+from anywhere.cli import completion, errors, files, output, times
 from anywhere.cli.auth import connected
 from anywhere.cli.client import Client
 from anywhere.cli.completion import ClusterOfService, Namespace, ServiceName
@@ -16,6 +16,7 @@ from anywhere.cli.install import Timeout, Wait
 app = typer.Typer(help="Back services up, verify the backups and restore them.", no_args_is_help=True)
 storage_app = typer.Typer(help="Where the organization's backups go.", no_args_is_help=True)
 HOURS = 4 * 3600
+SIMULATED = "On a practice cluster no data is copied, and sizes and counts are made up."
 STATES = {
     "off": "Scheduled backups are off.",
     "no_storage": "There is no backup storage: `anywhere backups storage set`.",
@@ -38,17 +39,38 @@ def _own_restore(client: Client, service: Any) -> Any:
     return (client.get(f"services/{service['id']}/protection/")["backups"] or {}).get("restore")
 
 
-def _drill(backup: Any) -> str:
-    if not backup["drilled_at"]:
+def _drill(drill: Any) -> str:
+    if not drill or not (at := drill.get("drilled_at") or drill.get("at")):
         return ""
-    verdict = "failed" if backup["problem"] else "verified"
-    return f"{verdict} {output.age(backup['drilled_at'])} ago: {backup['problem'] or backup['counted']}"
+    verdict = "failed" if drill["problem"] else "verified"
+    return f"{verdict} {output.age(at)} ago: {drill['problem'] or drill['counted']}"
+
+
+def _summary(row: Any) -> tuple[str, ...]:
+    service, last = row["service"], f"{output.age(row['last_at'])} ago" if row["last_at"] else ""
+    cluster = service["cluster"]["name"] + (" (simulated)" if service["cluster"]["is_practice"] else "")
+    return service["name"], cluster, row["state"].replace("_", " "), last, _drill(row["drill"]), row["detail"]
 
 
 @app.command("list")
-def list_backups(name: ServiceName, cluster: ClusterOfService = "", namespace: Namespace = "") -> None:
-    """List the backups of a service, also of an uninstalled one, with the results of their drills."""
+def list_backups(
+    name: Annotated[
+        str, typer.Argument(help="A service; all when not given.", autocompletion=completion.services)
+    ] = "",
+    cluster: ClusterOfService = "",
+    namespace: Namespace = "",
+) -> None:
+    """List the backups of a service, or their state for all, also uninstalled ones, with the results of the drills."""
     client = connected()
+    if not name:
+        found = [
+            row
+            for row in client.pages(f"{client.org}backups/")
+            if cluster in ("", row["service"]["cluster"]["name"], row["service"]["cluster"]["id"])
+            and namespace in ("", row["service"]["namespace"])
+        ]
+        columns = ("NAME", "CLUSTER", "BACKUPS", "LAST", "DRILL", "NOTE")
+        return output.listing(found, columns, _summary, "No service has volumes or backups.")
     service = _service(client, name, cluster, namespace)
     is_own = _own_restore(client, service) is not None
     listed = client.get(f"services/{service['id']}/{'backups' if is_own else 'volume-backups'}/")
@@ -65,6 +87,8 @@ def list_backups(name: ServiceName, cluster: ClusterOfService = "", namespace: N
             for b in listed["results"]
         ]
         output.table(("TAKEN", "VOLUME", "SIZE", "DRILL"), rows, f"{service['name']} has no backups.")
+    if service["cluster"]["is_practice"]:
+        output.out.print(SIMULATED)
     return output.out.print(Text(note)) if note else None
 
 
@@ -167,7 +191,7 @@ def restore(
         operation = client.post(
             f"services/{source['id']}/volume-backups/restore/", body | ({"at": moment} if at else {})
         )
-    return output.follow(client, operation, wait, timeout)
+    return output.follow(client, operation, wait, timeout, f"{new} is restored from the backup of {source['name']}.")
 
 
 def _at_moment(own: Any, moment: str) -> Any:

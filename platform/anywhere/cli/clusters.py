@@ -179,6 +179,7 @@ class SimulatedFailure(StrEnum):
     QUOTA = "quota"
     CRASH_LOOP = "crash_loop"
     SLOW = "slow"
+    COMMAND = "command"
     UNREACHABLE = "unreachable"
 
 

@@ -44,4 +44,4 @@ def adopt(
     client = connected()
     body = {"name": name, "namespace": namespace}
     operation = client.post(f"clusters/{client.cluster(cluster)['id']}/releases/adopt/", body)
-    return output.follow(client, operation, wait, timeout)
+    return output.follow(client, operation, wait, timeout, f"{name} is adopted.")

@@ -80,6 +80,9 @@ def install(
     address = {"package": "services/", "stack": "stacks/"}[what]
     operation = client.post(client.org + address, body)
     code = output.follow(client, operation, wait, timeout)
+    if code == errors.DONE and not output.options.json:
+        with suppress(errors.CliError):
+            _offer_backup_storage(client, found, plan, operation["subject"])
     if wait and code == errors.DONE and not output.options.json:
         with suppress(errors.CliError):  # it is installed, also when the portal does not answer now
             _print_installed(client, address, operation["subject"]["id"])
@@ -103,6 +106,20 @@ def _warn_if_deprecated(package: dict[str, Any], version: str) -> None:
         if each["version"] == (version or package["version"]) and each.get("state") == "deprecated":
             notice = f"Warning: {package['name']} {releases.version_text(each)}"
             output.err.print(Text(notice, "yellow"), soft_wrap=True)
+
+
+def _offer_backup_storage(client: Client, package: dict[str, Any], plan: str, subject: dict[str, Any]) -> None:
+    """Say how to get backups for a service with volumes, while the organization has no backup storage."""
+    plans = [one for one in package.get("plans") or () if plan in ("", one["name"])]
+    if plans and all((one.get("requests") or {}).get("storage") for one in plans):
+        is_needed = not client.get(f"{client.org}backup-storage/")["bucket"]
+    else:  # its volumes are known only once they exist
+        address = f"services/{subject['id']}/volume-backups/"
+        is_needed = subject["type"] == "service" and client.get(address)["status"]["state"] == "no_storage"
+    if is_needed:
+        name = subject["name"] if subject["type"] == "service" else "SERVICE"
+        advice = f"`anywhere backups storage set` (an owner, once), then `anywhere backups schedule {name}`"
+        output.err.print(Text(f"There is no backup storage. To get backups: {advice}.", "yellow"), soft_wrap=True)
 
 
 def _print_installed(client: Client, address: str, subject_id: str) -> None:

@@ -57,7 +57,9 @@ def restore(
     """Undo an uninstall: install the service again with its data, values and passwords."""
     client = connected()
     service = _uninstalled(client, "service", name, cluster, namespace)
-    return output.follow(client, client.post(f"services/{service['id']}/restore/"), wait, timeout)
+    return output.follow(
+        client, client.post(f"services/{service['id']}/restore/"), wait, timeout, f"{service['name']} is restored."
+    )
 
 
 def restore_stack(
@@ -66,7 +68,9 @@ def restore_stack(
     """Undo the uninstall of a stack: install its services again with their data, values and passwords."""
     client = connected()
     stack = _uninstalled(client, "stack", name, cluster, namespace)
-    return output.follow(client, client.post(f"stacks/{stack['id']}/restore/"), wait, timeout)
+    return output.follow(
+        client, client.post(f"stacks/{stack['id']}/restore/"), wait, timeout, f"{stack['name']} is restored."
+    )
 
 
 def delete_data(

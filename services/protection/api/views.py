@@ -4,15 +4,19 @@ from __future__ import annotations
 
 from uuid import UUID
 
+from django.utils import timezone
 from drf_spectacular.utils import extend_schema
 from rest_framework import serializers
 from rest_framework.response import Response
 
-from anywhere.lib.api.serializers import Out
+from anywhere.accounts.access import get_organization
+from anywhere.lib.api.pagination import CursorPages
+from anywhere.lib.api.serializers import Out, page_of
 from anywhere.lib.api.views import ApiRequest, ApiView
 from services.backups.api.serializers import VolumeBackupStatusOut
 from services.core import access
-from services.protection import live, selectors
+from services.core.api.serializers import ClusterRefOut
+from services.protection import live, overview, selectors
 
 
 class BackupPathsOut(Out):
@@ -75,6 +79,50 @@ class BackupListOut(Out):
     results = BackupOut(many=True)
     is_complete = serializers.BooleanField()
     problem = serializers.CharField(allow_blank=True, help_text="Why the object store could not be asked.")
+
+
+class BackedUpServiceOut(Out):
+    """A service in the list of backups."""
+
+    id = serializers.UUIDField()
+    name = serializers.CharField()
+    title = serializers.CharField(source="package.title")
+    cluster = ClusterRefOut()
+    namespace = serializers.CharField()
+
+
+class DrillOut(Out):
+    """The last drill of each volume, as one: as old as the oldest, and failed if any has."""
+
+    at = serializers.DateTimeField()
+    counted = serializers.CharField(allow_blank=True)
+    problem = serializers.CharField(allow_blank=True)
+
+
+class BackupSummaryOut(Out):
+    """Whether a service is backed up."""
+
+    service = BackedUpServiceOut()
+    state = serializers.ChoiceField(overview.STATES, help_text="own: by its package, to a bound object store.")
+    detail = serializers.CharField(allow_blank=True, help_text="What is wrong, or why they cannot be turned on.")
+    last_at = serializers.DateTimeField(allow_null=True)
+    can_restore = serializers.BooleanField(help_text="The backup storage has a backup of it.")
+    drill = DrillOut(allow_null=True)
+
+
+class OrganizationBackups(ApiView):
+    """The backups of all services of an organization."""
+
+    is_paged = True
+    ordering = ("name", "id")
+
+    @extend_schema(operation_id="backups_overview", responses=page_of(BackupSummaryOut))
+    def get(self, request: ApiRequest, org: str) -> Response:
+        """Return a page of the services that have volumes or backups, also uninstalled ones, by name."""
+        pages, now = CursorPages(), timezone.now()
+        found = pages.paginate_queryset(overview.services_with_data(get_organization(request.user, org)), request, self)
+        summaries = [overview.summary(service, now) for service in found or ()]
+        return pages.get_paginated_response(BackupSummaryOut(summaries, many=True).data)
 
 
 class ServiceProtection(ApiView):

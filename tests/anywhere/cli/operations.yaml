@@ -16,7 +16,7 @@ commands:
   backups create: [backups_create]
   backups drill: [backups_drill]
   backups hooks: [backups_hooks, backups_set_hooks, backups_remove_hooks]
-  backups list: [backups_list, services_backups, services_protection]
+  backups list: [backups_list, backups_overview, services_backups, services_protection]
   backups restore: [backups_restore]
   backups schedule: [backups_schedule]
   backups storage recovery-key: [backups_recovery_key]

@@ -73,6 +73,15 @@ test.each([
   expect([...links].map((link) => link.textContent)).toEqual(fixes)
 })
 
+test('backups that are on but were never taken are a gap', async () => {
+  answer('get', 'organizations/tern/overview/', { needs_attention: [], counts, recent: [] })
+  totals([cluster('prod-eu', { healthy: 1 })], [kafka])
+  const volume_backups = { ...protection.volume_backups, state: 'on' }
+  answer('get', 'services/s1/protection/', { ...protection, volume_backups, alert_channels: 1 })
+  renderAt('/o/tern')
+  expect(await screen.findByRole('link', { name: 'Open backups' })).toBeInTheDocument()
+})
+
 test('it stays short with many clusters', async () => {
   answer('get', 'organizations/tern/overview/', { needs_attention: [], counts, recent: [] })
   totals(

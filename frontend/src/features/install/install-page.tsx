@@ -1,5 +1,5 @@
 /** The install page: name, plan and cluster suffice; everything else is collapsed with a summary of its values. */
-import { useQuery } from '@tanstack/react-query'
+import { usePrefetchQuery, useQuery } from '@tanstack/react-query'
 import { useParams, useSearch } from '@tanstack/react-router'
 import { lazy, type ReactElement, Suspense } from 'react'
 import type { Package, PackageForm, ServiceValues } from '../../api/types'
@@ -9,6 +9,7 @@ import { PageHead } from '../../components/page'
 import { ProblemPanel } from '../../components/problem-panel'
 import { Loading, Skeleton, SkeletonCard } from '../../components/states'
 import { Tile } from '../../components/tile'
+import { backupStorageQuery } from '../../lib/backup-storage'
 import { withoutMasks } from '../../lib/form/masks'
 import { mergeValues } from '../../lib/form/values'
 import { count, requestsText } from '../../lib/format'
@@ -17,6 +18,7 @@ import { pricesQuery } from '../../lib/prices'
 import { serviceValuesQuery } from '../../lib/service-values'
 import { useMayChange, useOrg } from '../../lib/session'
 import { packageVersionText, softwareName } from '../../lib/software'
+import { BackupsBlock } from './components/backups-block'
 import { CheckCard } from './components/check-card'
 import { ClusterBlock } from './components/cluster-block'
 import { HooksSection } from './components/hooks-section'
@@ -51,6 +53,7 @@ export function InstallPage(): ReactElement {
   const org = useOrg()
   const { package: name } = useParams({ from: '/app/o/$org/catalogue/$package/install' })
   const query = useQuery(packageQuery(name))
+  usePrefetchQuery(backupStorageQuery(org))
   return (
     <ChartView org={org} page query={query} what={name} skeleton={<InstallSkeleton />}>
       {(item) => <WithFormer key={item.name} org={org} item={item} />}
@@ -177,6 +180,7 @@ function Ready(props: Parameters<typeof useInstallForm>[0]): ReactElement {
               onCluster={state.setCluster}
               onCheck={state.checkAgain}
             />
+            {Boolean((takes ?? plan?.requests)?.storage) && <BackupsBlock org={org} />}
             {item.kind === 'stack' && (
               <MembersBlock
                 item={item}

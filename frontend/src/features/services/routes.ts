@@ -1,6 +1,6 @@
-/** /o/<org>/services and the pages of one service. */
+/** /o/<org>/services, the pages of one service, and the backups of all. */
 import { createRoute, lazyRouteComponent, type RouteComponent, redirect } from '@tanstack/react-router'
-import { orgRoute } from '../../lib/parent-routes'
+import { settingsRoute as organizationSettingsRoute, orgRoute } from '../../lib/parent-routes'
 import { readServiceFilters } from '../../lib/service-filters'
 import { readTimeSpan } from '../../lib/time-span'
 import { readConsoleTarget } from './console/rules/target'
@@ -82,7 +82,19 @@ const moved = <Path extends string>(path: Path, to: string) =>
     },
   })
 
+export const backupStorageRoute = createRoute({
+  getParentRoute: () => organizationSettingsRoute,
+  path: '/backup-storage',
+  component: lazyRouteComponent(() => import('./backups/storage-page'), 'StoragePage'),
+})
+
 export const serviceRoutes = [
+  createRoute({
+    getParentRoute: () => orgRoute,
+    path: '/backups',
+    validateSearch: ({ restore }): { restore?: true } => (restore === true ? { restore } : {}),
+    component: lazyRouteComponent(() => import('./backups/overview-page'), 'BackupsOverviewPage'),
+  }),
   servicesRoute,
   serviceRoute.addChildren([
     overviewRoute,

@@ -19,6 +19,7 @@ const failures: { value: PracticeSettings['fail']; title: string; detail: string
   { value: 'crash_loop', title: 'Containers crash', detail: 'New pods start, then exit with an error.' },
   { value: 'quota', title: 'Quota exceeded', detail: 'New pods are rejected.' },
   { value: 'slow', title: 'Slow', detail: 'Everything takes much longer.' },
+  { value: 'command', title: 'Commands fail', detail: 'Procedures, backups and restores fail.' },
   { value: 'unreachable', title: 'Unreachable', detail: 'The cluster is unreachable.' },
 ]
 

@@ -27,14 +27,14 @@ export function GapsCard({ org, gaps }: { org: string; gaps: Gaps }): ReactEleme
         <h2 id="gaps-head">Protection gaps</h2>
         <span className="faint small">of the services above</span>
       </header>
-      {gaps.backups.map(({ id, name }) => (
+      {gaps.backups.map(({ id, name, isOn }) => (
         <Line
           key={id}
           title={homeTexts.noBackups(name)}
-          text="If its volumes are lost, so is its data."
+          text={isOn ? 'They are on, but none has been taken.' : 'If its volumes are lost, so is its data.'}
           fix={
             <ButtonLink small to="/o/$org/services/$id/backups" params={{ org, id }}>
-              Set up backups
+              {isOn ? 'Open backups' : 'Set up backups'}
             </ButtonLink>
           }
         />

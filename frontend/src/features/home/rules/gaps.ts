@@ -4,14 +4,14 @@ import type { Protection } from '../../../api/types'
 type Named = { id: string; name: string }
 
 export interface Gaps {
-  /** Services whose package can take backups, but which have none. */
-  backups: Named[]
+  /** Services whose package can take backups, but which have none; `isOn`: only the first one is missing. */
+  backups: (Named & { isOn: boolean })[]
   /** Services whose alerts no channel gets. */
   alerts: Named[]
 }
 
-function lacksBackups({ backups, volume_backups: { state } }: Protection): boolean {
-  if (state === 'on') return false
+function lacksBackups({ backups, volume_backups: { state, last_at } }: Protection): boolean {
+  if (state === 'on') return last_at === null
   if (state !== 'unsupported' && !backups?.paths) return true
   return backups?.state === 'off' || (backups?.state === 'on_demand' && !backups.last_at)
 }
@@ -20,5 +20,7 @@ function lacksBackups({ backups, volume_backups: { state } }: Protection): boole
 export function gapsOf(services: Named[], protections: (Protection | undefined)[]): Gaps {
   const lacking = (lacks: (protection: Protection) => boolean) =>
     services.filter((_, i) => protections[i] && lacks(protections[i]))
-  return { backups: lacking(lacksBackups), alerts: lacking((protection) => protection.alert_channels === 0) }
+  const on = lacking(({ volume_backups }) => volume_backups.state === 'on')
+  const backups = lacking(lacksBackups).map((service) => ({ ...service, isOn: on.includes(service) }))
+  return { backups, alerts: lacking((protection) => protection.alert_channels === 0) }
 }

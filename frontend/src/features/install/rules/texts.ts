@@ -1,6 +1,7 @@
 /** UI strings for the install page. */
 
 export const installTexts = {
+  noBackupStorage: 'It will have no backups, since there is no backup storage.',
   noCluster: 'Connect a cluster first.',
   fitsNowhere: 'None of your clusters can run it. See the reason under each cluster.',
   clusterGone: 'The cluster you chose is no longer connected. Choose another.',

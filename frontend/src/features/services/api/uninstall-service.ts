@@ -15,6 +15,7 @@ export function useUninstallService(service: string) {
       confirm?: string
       force?: boolean
       forget?: boolean
+      skip_backup?: boolean
       seen: number
     }) => api.post('/services/{id}/uninstall/', { path: { id: service }, body, seen }),
     onSuccess: (operation) => invalidateSubject(queryClient, operation),

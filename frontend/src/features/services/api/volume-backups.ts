@@ -1,7 +1,7 @@
-/** The backups of a service's volumes, and the organization's backup storage. */
-import { queryOptions, useMutation, useQueryClient } from '@tanstack/react-query'
-import { api } from '../../../api/client'
-import type { BackupStorageRequest, RestoreBackupRequest } from '../../../api/types'
+/** The backups of a service's volumes, and their state for all services. */
+import { infiniteQueryOptions, queryOptions, useMutation, useQueryClient } from '@tanstack/react-query'
+import { api, nextCursor } from '../../../api/client'
+import type { RestoreBackupRequest } from '../../../api/types'
 import { isActive } from '../../../lib/operations'
 
 export const volumeBackupsQuery = (id: string) =>
@@ -11,35 +11,24 @@ export const volumeBackupsQuery = (id: string) =>
     refetchInterval: ({ state }) => (isActive(state.data?.operation ?? null) ? 2000 : 30_000),
   })
 
-export const backupStorageQuery = (org: string) =>
-  queryOptions({
-    queryKey: ['org', org, 'backup-storage'],
-    queryFn: ({ signal }) => api.get('/organizations/{org}/backup-storage/', { path: { org }, signal }),
-  })
-
-export const objectStoresQuery = (org: string) =>
-  queryOptions({
-    queryKey: ['org', org, 'services', 'object-stores'],
-    queryFn: ({ signal }) =>
-      api.get('/organizations/{org}/services/summaries/', {
-        path: { org },
-        query: { package: ['object-store'], limit: 200 },
-        signal,
-      }),
+export const backupSummariesQuery = (org: string) =>
+  infiniteQueryOptions({
+    queryKey: ['org', org, 'backups'],
+    queryFn: ({ pageParam: cursor, signal }) =>
+      api.get('/organizations/{org}/backups/', { path: { org }, query: { cursor }, signal }),
+    initialPageParam: '',
+    getNextPageParam: nextCursor,
   })
 
 export const revealRecoveryKey = async (org: string) =>
   (await api.post('/organizations/{org}/backup-storage/recovery-key/', { path: { org } })).recovery_key
 
-export function useSetBackupStorage(org: string) {
+export function useSetSchedule(id: string) {
   const queryClient = useQueryClient()
   return useMutation({
-    mutationFn: (body: BackupStorageRequest) =>
-      api.post('/organizations/{org}/backup-storage/', { path: { org }, body }),
-    onSuccess: (storage) => {
-      queryClient.setQueryData(backupStorageQuery(org).queryKey, storage)
-      void queryClient.invalidateQueries({ queryKey: ['service'] })
-    },
+    mutationFn: (schedule: string) =>
+      api.post('/services/{id}/volume-backups/schedule/', { path: { id }, body: { enabled: true, schedule } }),
+    onSuccess: () => queryClient.invalidateQueries({ queryKey: ['service', id] }),
   })
 }
 

@@ -93,5 +93,7 @@ test.each([
   given(backups)
   renderAt('/o/tern/services/s1')
   await within(await screen.findByRole('group', { name: 'Backups' })).findByText('No backups')
-  expect(screen.queryByRole('link', { name: 'Backups' }) !== null).toBe(hasTab)
+  expect(
+    within(screen.getByRole('navigation', { name: 'Service' })).queryByRole('link', { name: 'Backups' }) !== null,
+  ).toBe(hasTab)
 })

@@ -78,7 +78,7 @@ function Settings({ backups }: { backups: Backups }): ReactElement {
 }
 
 /** The newest backup is restored to the latest state: a time would fail if nothing was written after it. */
-function BackupList({ backups }: { backups: Backups }): ReactElement {
+function BackupList({ backups, isSecondary }: { backups: Backups; isSecondary: boolean }): ReactElement {
   const { service, org } = useService()
   const query = useQuery(backupsQuery(service.id))
   const mayChange = useMayChange()
@@ -87,7 +87,7 @@ function BackupList({ backups }: { backups: Backups }): ReactElement {
   return (
     <section className="card" aria-labelledby="backup-list">
       <header>
-        <h2 id="backup-list">Recent backups</h2>
+        <h2 id="backup-list">{isSecondary ? 'Backups by its package' : 'Recent backups'}</h2>
         {!mayChange && <span className="small dim">Owners and members can back up and restore.</span>}
         {mayChange && isActive(service.operation) && <span className="small dim">{serviceTexts.busy}</span>}
         <span className="end row">
@@ -97,7 +97,7 @@ function BackupList({ backups }: { backups: Backups }): ReactElement {
               Restore as a new service
             </Button>
           )}
-          <RunButton name="backup" isMain />
+          <RunButton name="backup" isMain={!isSecondary} />
         </span>
       </header>
       {!backups.paths && <p className="pad dim">On demand only. {backups.summary}</p>}
@@ -164,7 +164,7 @@ function BackupList({ backups }: { backups: Backups }): ReactElement {
   )
 }
 
-function Offered({ backups, isQuietWhenOff }: { backups: Backups; isQuietWhenOff: boolean }): ReactElement {
+function Offered({ backups, isSecondary }: { backups: Backups; isSecondary: boolean }): ReactElement {
   const { service, org } = useService()
   const { opened, open, close } = useDialog()
   const isPresent = service.state === 'present'
@@ -177,7 +177,7 @@ function Offered({ backups, isQuietWhenOff }: { backups: Backups; isQuietWhenOff
   return (
     <>
       {backups.state === 'off' ? (
-        !isQuietWhenOff && (
+        !isSecondary && (
           <section className="card">
             <Empty title={backupTexts.off(service.name)} action={mayChange && turnOn}>
               {protectionTexts.backupsOff} {!mayChange && isPresent && 'Owners and members can turn them on.'}
@@ -186,7 +186,7 @@ function Offered({ backups, isQuietWhenOff }: { backups: Backups; isQuietWhenOff
         )
       ) : (
         <>
-          <BackupList backups={backups} />
+          <BackupList backups={backups} isSecondary={isSecondary} />
           {isPresent && backups.paths && <Settings backups={backups} />}
         </>
       )}
@@ -205,10 +205,10 @@ export function BackupsPage(): ReactElement {
       {(protection) => {
         const { backups, volume_backups } = protection
         const hasVolumeBackups = offersVolumeBackups(protection)
+        const own = backups && <Offered backups={backups} isSecondary={hasVolumeBackups} />
         return (
           <>
-            {hasVolumeBackups && <VolumeBackupsSection />}
-            {backups && <Offered backups={backups} isQuietWhenOff={hasVolumeBackups} />}
+            {hasVolumeBackups ? <VolumeBackupsSection>{own}</VolumeBackupsSection> : own}
             {!backups && !hasVolumeBackups && (
               <section className="card">
                 <Empty title={backupTexts.off(service.name)}>

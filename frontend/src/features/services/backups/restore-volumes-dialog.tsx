@@ -2,6 +2,7 @@
 import { useQuery } from '@tanstack/react-query'
 import { type FormEvent, type ReactElement, useId, useState } from 'react'
 import { asProblem } from '../../../api/client'
+import type { Service } from '../../../api/types'
 import { Dialog, FormFooter } from '../../../components/dialog'
 import { Field } from '../../../components/field'
 import { ProblemPanel } from '../../../components/problem-panel'
@@ -9,11 +10,20 @@ import { useFollow } from '../../../lib/follow'
 import { fullTime } from '../../../lib/format'
 import { clustersQuery } from '../../../lib/subjects'
 import { useRestoreBackup } from '../api/volume-backups'
-import { useService } from '../use-service'
 import { backupTexts } from './rules/texts'
 
-export function RestoreVolumesDialog({ at, onClose }: { at: string; onClose: () => void }): ReactElement {
-  const { service, org } = useService()
+export function RestoreVolumesDialog({
+  service,
+  org,
+  at,
+  onClose,
+}: {
+  service: Pick<Service, 'id' | 'name' | 'namespace' | 'cluster'>
+  org: string
+  /** By default the newest backup is restored. */
+  at?: string
+  onClose: () => void
+}): ReactElement {
   const id = useId()
   const clusters = useQuery(clustersQuery(org)).data?.results ?? [service.cluster]
   const [chosen, setChosen] = useState({
@@ -35,7 +45,7 @@ export function RestoreVolumesDialog({ at, onClose }: { at: string; onClose: () 
   return (
     <Dialog title={`Restore ${service.name}`} opened onClose={onClose} size="36rem">
       <form className="stack" onSubmit={submit}>
-        <p className="dim">{backupTexts.volumesRestored(service.name, fullTime(at))}</p>
+        <p className="dim">{backupTexts.volumesRestored(service.name, at ? fullTime(at) : '')}</p>
         <Field label="Name of the new service" required errors={problem?.fields.name} {...input('name')} />
         <Field label="Namespace" required errors={problem?.fields.namespace} {...input('namespace')} />
         <div className="field">

@@ -1,4 +1,4 @@
-import { screen, waitFor, within } from '@testing-library/react'
+import { fireEvent, screen, waitFor, within } from '@testing-library/react'
 import type { VolumeBackups } from '../../../api/types'
 import { violations } from '../../../test/axe'
 import { renderAt } from '../../../test/render'
@@ -59,6 +59,16 @@ test('the tab says what is left out, and an automatic drill does not hold a back
   renderAt(address)
   await screen.findByText('No records.')
   expect(screen.getByRole('button', { name: 'Back up now' })).toBeEnabled()
+})
+
+test('the time of the schedule is set', async () => {
+  given('on')
+  const saved = answer('post', 'services/s1/volume-backups/schedule/', {})
+  const { user } = renderAt(address)
+  await user.click(await screen.findByRole('button', { name: 'Change the schedule' }))
+  fireEvent.change(screen.getByLabelText('Time (UTC)'), { target: { value: '22:05' } })
+  await user.click(screen.getByRole('button', { name: 'Save' }))
+  await waitFor(() => expect(saved[0]?.body).toEqual({ enabled: true, schedule: '5 22 * * *' }))
 })
 
 test('a row is restored with the other volumes of its run', () => {

@@ -1,31 +1,26 @@
 /** The backups of a service's volumes in the organization's storage, with their drills. */
 import { useQuery } from '@tanstack/react-query'
 import { Link } from '@tanstack/react-router'
-import { type ReactElement, useState } from 'react'
+import { type ReactElement, type ReactNode, useState } from 'react'
 import { asProblem } from '../../../api/client'
 import type { VolumeBackups } from '../../../api/types'
+import { StorageDialog } from '../../../components/backup-storage-dialog'
 import { Button } from '../../../components/button'
-import { CopyButton } from '../../../components/copy-button'
 import { ProblemPanel } from '../../../components/problem-panel'
 import { Empty, QueryView, SkeletonCard } from '../../../components/states'
 import { TableHead } from '../../../components/table-head'
-import { Instant, TimeAgo } from '../../../components/time'
-import { Verdict } from '../../../components/verdict'
+import { Instant } from '../../../components/time'
+import { backupStorageQuery, storageTexts } from '../../../lib/backup-storage'
 import { bytes } from '../../../lib/format'
 import { isActive } from '../../../lib/operations'
 import { useMayChange, useRole } from '../../../lib/session'
-import {
-  type BackupAction,
-  backupStorageQuery,
-  revealRecoveryKey,
-  useBackupAction,
-  volumeBackupsQuery,
-} from '../api/volume-backups'
+import { type BackupAction, useBackupAction, volumeBackupsQuery } from '../api/volume-backups'
 import { useService } from '../use-service'
+import { DrillResult } from './drill-result'
 import { RestoreVolumesDialog } from './restore-volumes-dialog'
 import { scheduleText } from './rules/schedule'
 import { backupTexts } from './rules/texts'
-import { StorageDialog } from './storage-dialog'
+import { ScheduleDialog } from './schedule-dialog'
 
 const TOGETHER_MS = 15 * 60_000
 
@@ -44,6 +39,7 @@ export function restoreTime(rows: VolumeBackups['results'], index: number): stri
 
 function Rows({ rows }: { rows: VolumeBackups['results'] }): ReactElement {
   const mayChange = useMayChange()
+  const { service, org } = useService()
   const [at, setAt] = useState('')
   return (
     <>
@@ -60,16 +56,7 @@ function Rows({ rows }: { rows: VolumeBackups['results'] }): ReactElement {
               </td>
               <td data-l="Size">{bytes(row.bytes)}</td>
               <td data-l="Drill" className="break">
-                {row.drilled_at ? (
-                  <Verdict verdict={row.problem ? 'failed' : 'healthy'}>
-                    <span>
-                      {row.problem ? 'Failed' : 'Verified'} <TimeAgo at={row.drilled_at} />
-                      {row.counted && `: ${row.counted}`}
-                    </span>
-                  </Verdict>
-                ) : (
-                  <span className="dim">Not verified</span>
-                )}
+                <DrillResult at={row.drilled_at} counted={row.counted} problem={row.problem} />
               </td>
               <td className="right">
                 {mayChange && (
@@ -82,7 +69,7 @@ function Rows({ rows }: { rows: VolumeBackups['results'] }): ReactElement {
           ))}
         </tbody>
       </table>
-      {at && <RestoreVolumesDialog at={at} onClose={() => setAt('')} />}
+      {at && <RestoreVolumesDialog service={service} org={org} at={at} onClose={() => setAt('')} />}
     </>
   )
 }
@@ -92,7 +79,7 @@ function Cards({ status, results, operation }: VolumeBackups): ReactElement {
   const storage = useQuery(backupStorageQuery(org)).data
   const isOwner = useRole() === 'owner'
   const mayAct = useMayChange() && service.state === 'present'
-  const [isSetting, setSetting] = useState(false)
+  const [dialog, setDialog] = useState<'storage' | 'schedule' | null>(null)
   const act = useBackupAction(service.id)
   const givesWay = operation?.kind === 'drill' && !operation.requested_by
   const button = (action: BackupAction, label: string, variant: 'main' | 'plain' = 'plain') =>
@@ -107,8 +94,8 @@ function Cards({ status, results, operation }: VolumeBackups): ReactElement {
       </Button>
     )
   const setStorage = isOwner && (
-    <Button small variant={storage?.bucket ? 'plain' : 'main'} onClick={() => setSetting(true)}>
-      {storage?.bucket ? 'Change the storage' : 'Set backup storage'}
+    <Button variant="main" onClick={() => setDialog('storage')}>
+      Set backup storage
     </Button>
   )
   return (
@@ -125,6 +112,7 @@ function Cards({ status, results, operation }: VolumeBackups): ReactElement {
         {act.error && <ProblemPanel problem={asProblem(act.error)} alert />}
         {status.detail && <p className="pad break">{status.detail}</p>}
         {status.note && <p className="pad">{status.note}</p>}
+        {service.cluster.is_practice && results.length > 0 && <p className="pad dim">{backupTexts.simulated}</p>}
         {operation && isActive(operation) && (
           <p className="pad" role="status">
             In progress:{' '}
@@ -137,17 +125,21 @@ function Cards({ status, results, operation }: VolumeBackups): ReactElement {
           <Rows rows={results} />
         ) : (
           <Empty title={backupTexts.off(service.name)} action={status.state === 'no_storage' && setStorage}>
-            {status.state === 'no_storage' ? backupTexts.noStorage : backupTexts.offer}
+            {status.state === 'no_storage' ? storageTexts.ownerSets : backupTexts.offer}
           </Empty>
         )}
       </section>
-      {storage?.bucket && (
+      {storage?.bucket && service.state === 'present' && (
         <section className="card" aria-labelledby="backup-storage">
           <header>
             <h2 id="backup-storage">Schedule and storage</h2>
             <span className="end row">
               {status.state === 'on' && button('turn-off', 'Turn off')}
-              {setStorage}
+              {status.state === 'on' && mayAct && (
+                <Button small onClick={() => setDialog('schedule')}>
+                  Change the schedule
+                </Button>
+              )}
             </span>
           </header>
           <dl className="pad kv">
@@ -156,26 +148,37 @@ function Cards({ status, results, operation }: VolumeBackups): ReactElement {
             <dt>Kept</dt>
             <dd>{backupTexts.retention}</dd>
             <dt>Storage</dt>
-            <dd className="break">{`${storage.endpoint}/${storage.bucket}`}</dd>
-            <dt>Recovery key</dt>
-            <dd>
-              {backupTexts.recoveryKey}{' '}
-              {isOwner && <CopyButton text={() => revealRecoveryKey(org)} label="the recovery key" />}
+            <dd className="break">
+              <Link to="/o/$org/settings/backup-storage" params={{ org }}>
+                {`${storage.endpoint}/${storage.bucket}`}
+              </Link>
             </dd>
           </dl>
         </section>
       )}
-      {isSetting && <StorageDialog org={org} onClose={() => setSetting(false)} />}
+      {dialog === 'storage' && <StorageDialog org={org} onClose={() => setDialog(null)} />}
+      {dialog === 'schedule' && (
+        <ScheduleDialog id={service.id} schedule={status.schedule} onClose={() => setDialog(null)} />
+      )}
     </>
   )
 }
 
-export function VolumeBackupsSection(): ReactElement {
-  const { service } = useService()
+/** `children` follow once it has loaded, so that they do not move. */
+export function VolumeBackupsSection({ children }: { children: ReactNode }): ReactElement {
+  const { service, org } = useService()
+  const storage = useQuery(backupStorageQuery(org))
   const query = useQuery(volumeBackupsQuery(service.id))
   return (
     <QueryView query={query} what="the backups of its volumes" skeleton={<SkeletonCard lines={5} />}>
-      {(backups) => <Cards {...backups} />}
+      {(backups) =>
+        !storage.isLoading && (
+          <>
+            <Cards {...backups} />
+            {children}
+          </>
+        )
+      }
     </QueryView>
   )
 }

@@ -20,7 +20,7 @@ import { useDialog } from '../use-dialog'
 
 function ActionsMenu({ service, org }: { service: Service; org: string }): ReactElement {
   const procedures = useQuery(proceduresQuery(service.id)).data?.results ?? []
-  const backups = useQuery(protectionQuery(service.id)).data?.backups
+  const { backups, volume_backups: volumes } = useQuery(protectionQuery(service.id)).data ?? {}
   const { data: revisions } = useQuery({ ...historyQuery(service.id), enabled: service.desired.generation > 1 })
   const navigate = useNavigate()
   const { open } = useDialog()
@@ -43,11 +43,17 @@ function ActionsMenu({ service, org }: { service: Service; org: string }): React
       icon: 'scale',
       onSelect: () => void navigate({ to: '/o/$org/services/$id/settings/plan', params }),
     },
-    backups?.state === 'off' && {
-      label: 'Turn on backups',
+    volumes?.state === 'on' && {
+      label: 'Back up or restore',
       icon: 'shield',
-      onSelect: () => void navigate({ to: '/o/$org/services/$id/backups', params, search: { do: 'backups' } }),
+      onSelect: () => void navigate({ to: '/o/$org/services/$id/backups', params }),
     },
+    backups?.state === 'off' &&
+      volumes?.state !== 'on' && {
+        label: 'Turn on backups',
+        icon: 'shield',
+        onSelect: () => void navigate({ to: '/o/$org/services/$id/backups', params, search: { do: 'backups' } }),
+      },
     ...procedures.map(({ name, title }): MenuItem | false =>
       name === 'restore' && backups?.restore
         ? {

@@ -9,6 +9,7 @@ import { RemovalList } from '../../../components/removal-list'
 import { useBaseGeneration } from '../../../lib/base-generation'
 import { useFollow } from '../../../lib/follow'
 import { removalQuery } from '../../../lib/removal'
+import { protectionQuery } from '../api/protection'
 import { useUninstallService } from '../api/uninstall-service'
 import { serviceTexts } from '../rules/texts'
 
@@ -30,17 +31,28 @@ export function UninstallDialog({
   const uninstall = useUninstallService(service.id)
   const [seen, setSeen] = useBaseGeneration(opened, service.desired.generation)
   const { data: removal } = useQuery({ ...removalQuery('services', service.id), enabled: opened })
+  const { data: protection } = useQuery({ ...protectionQuery(service.id), enabled: opened })
+  const [takesBackup, setTakesBackup] = useState(true)
+  const offersBackup = protection?.volume_backups.state === 'on' && (choice === 'now' || choice === 'later')
   const others = service.bound_by ?? []
   const silent = removal?.is_current === false
   const verbs = { ...uninstallVerbs, forget: 'Remove from the list' }
   const body = (how: Choice) => (how === 'forget' ? { delete_data: false, forget: true } : dataBody(how, service.name))
   const close = () => {
     setChoice('keep')
+    setTakesBackup(true)
     uninstall.reset()
     onClose()
   }
   const act = (how: Choice) =>
-    follow(uninstall.mutateAsync({ ...body(how), ...(others.length > 0 ? { force: true } : {}), seen }))
+    follow(
+      uninstall.mutateAsync({
+        ...body(how),
+        ...(offersBackup && !takesBackup && { skip_backup: true }),
+        ...(others.length > 0 ? { force: true } : {}),
+        seen,
+      }),
+    )
   if (service.installed === false && service.data_kept.length === 0) {
     return (
       <ConfirmDialog
@@ -91,6 +103,12 @@ export function UninstallDialog({
           </label>
         )}
       </DataChoices>
+      {offersBackup && (
+        <label className="row gap-top">
+          <input type="checkbox" checked={takesBackup} onChange={(event) => setTakesBackup(event.target.checked)} />
+          <span>Take a backup first</span>
+        </label>
+      )}
       {choice !== 'forget' && <RemovalList noun="services" id={service.id} deleteData={choice === 'now'} />}
     </ConfirmDialog>
   )

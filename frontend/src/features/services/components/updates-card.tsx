@@ -76,7 +76,7 @@ function ChooseUpdates({
         {automatic && (
           <p className="small dim">
             They are installed automatically while the service is healthy. One that fails is rolled back if the package
-            allows it. {isPolicy ? backupText(updates) : 'They run on your behalf, without a backup.'}
+            allows it. {isPolicy ? backupText(updates) : 'They run on your behalf, after a backup if backups are on.'}
           </p>
         )}
         {isPolicy && (

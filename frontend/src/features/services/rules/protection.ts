@@ -1,7 +1,7 @@
 /** The four parts of the protection line: each as a word, one sentence, and what fixes it. */
 import type { AlertRules, Protection, Updates, VerdictName } from '../../../api/types'
+import { storageTexts } from '../../../lib/backup-storage'
 import { scheduleText } from '../backups/rules/schedule'
-import { backupTexts } from '../backups/rules/texts'
 import { serviceTexts, protectionTexts as texts } from './texts'
 import { windowText } from './updates'
 
@@ -32,7 +32,7 @@ function volumesSafeguard({ state, detail, schedule, last_at, note = '' }: Prote
   if (state === 'on' && detail) return { verdict: 'failed', word: 'Failing', text: detail, fix }
   if (state === 'on' && last_at)
     return { verdict: 'healthy', word: 'On', text: `${scheduleText(schedule)}. ${note}`.trim() }
-  const text = state === 'on' ? texts.noneTaken : state === 'off' ? texts.backupsOff : backupTexts.noStorage
+  const text = state === 'on' ? texts.noneTaken : state === 'off' ? texts.backupsOff : storageTexts.ownerSets
   return { verdict: 'degraded', word: texts.noBackups, text, fix }
 }
 

@@ -58,8 +58,7 @@ export const serviceTexts = {
     minor: 'Minor and patch versions',
     rollouts: 'Versions that the publisher rolls out',
   },
-  noBackupBeforeUpdates:
-    'No backup is taken before an update: the package has no backup procedure that is switched on.',
+  noBackupBeforeUpdates: 'No backup is taken before an update: its backups are off.',
   dataKept: (cluster: string, namespace: string) => `Its data is kept in ${cluster}, namespace ${namespace}.`,
   localAccess: 'On your machine',
   worksInside: 'inside the cluster',

@@ -1,12 +1,11 @@
 /** Sets where all backups of the organization go. */
 import { useQuery } from '@tanstack/react-query'
 import { type FormEvent, type ReactElement, useId, useState } from 'react'
-import { asProblem } from '../../../api/client'
-import { Dialog, FormFooter } from '../../../components/dialog'
-import { Field } from '../../../components/field'
-import { ProblemPanel } from '../../../components/problem-panel'
-import { objectStoresQuery, useSetBackupStorage } from '../api/volume-backups'
-import { backupTexts } from './rules/texts'
+import { asProblem } from '../api/client'
+import { objectStoresQuery, storageTexts, useSetBackupStorage } from '../lib/backup-storage'
+import { Dialog, FormFooter } from './dialog'
+import { Field } from './field'
+import { ProblemPanel } from './problem-panel'
 
 const bucketFields = [
   { name: 'endpoint', label: 'Endpoint', type: 'url', help: 'Such as https://s3.eu-central-1.amazonaws.com' },
@@ -24,13 +23,14 @@ export function StorageDialog({ org, onClose }: { org: string; onClose: () => vo
   const problem = save.error ? asProblem(save.error) : null
   const submit = (event: FormEvent<HTMLFormElement>) => {
     event.preventDefault()
+    event.stopPropagation() // React passes it on to a form around the dialog
     const given = Object.fromEntries([...new FormData(event.currentTarget)].filter(([, value]) => value !== ''))
     save.mutate({ ...given, is_moved: 'is_moved' in given }, { onSuccess: onClose })
   }
   return (
     <Dialog title="Backup storage" opened onClose={onClose} size="36rem">
       <form className="stack" onSubmit={submit}>
-        <p className="dim">{backupTexts.storage}</p>
+        <p className="dim">{storageTexts.purpose}</p>
         <div className="field">
           <label htmlFor={id}>Store</label>
           <select id={id} className="in" name="service" onChange={(event) => setService(event.target.value)}>
@@ -41,7 +41,7 @@ export function StorageDialog({ org, onClose }: { org: string; onClose: () => vo
               </option>
             ))}
           </select>
-          {service && <span className="help">{backupTexts.sameCluster}</span>}
+          {service && <span className="help">{storageTexts.sameCluster}</span>}
         </div>
         {!service &&
           bucketFields.map((field) => (

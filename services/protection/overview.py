@@ -1,0 +1,66 @@
+"""The backups of all services of an organization, read from the portal's own rows."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+from datetime import datetime
+
+from django.db.models import Exists, OuterRef, Q, QuerySet
+
+from anywhere.accounts.models import Organization
+from services.backups import selectors as volume_backups
+from services.backups.models import VolumeBackup
+from services.core.models import Service, ServiceState
+from services.protection import selectors
+
+STATES = ("on", "none_yet", "failing", "own", "off", "uninstalled")
+
+
+@dataclass(frozen=True)
+class LastDrill:
+    """The last drill of each volume, as one: as old as the oldest, and failed if any has."""
+
+    at: datetime
+    counted: str
+    problem: str
+
+
+@dataclass(frozen=True)
+class BackupSummary:
+    """Whether a service is backed up. `can_restore`: the backup storage has a backup of it."""
+
+    service: Service
+    state: str
+    detail: str
+    last_at: datetime | None
+    can_restore: bool
+    drill: LastDrill | None
+
+
+def services_with_data(organization: Organization) -> QuerySet[Service]:
+    """Return the installed services that have volumes, and all services that have backups."""
+    has_backups = Exists(VolumeBackup.objects.filter(repository__service=OuterRef("pk")))
+    has_volumes = Q(objects_seen__claims__0__isnull=False) | Q(backup_schedule__enabled=True)
+    rows = Service.objects.filter(Q(state=ServiceState.PRESENT) & has_volumes | has_backups, organization=organization)
+    return rows.select_related("cluster").prefetch_related("version", "package__latest")
+
+
+def summary(service: Service, now: datetime) -> BackupSummary:
+    """Return the state of a service's backups, whether the portal takes them or its package."""
+    status = volume_backups.status(service, now)
+    state, detail, last_at = "off", status.detail, status.last_at
+    if service.state != ServiceState.PRESENT:
+        state, detail = "uninstalled", ""
+    elif status.state == "on":
+        state = "failing" if detail else "on" if last_at else "none_yet"
+    elif (own := selectors.own_backups(service)) and own.paths and own.state != "off":
+        state, detail, last_at = "own", "", own.last_at
+    return BackupSummary(service, state, detail, last_at, status.last_at is not None, _last_drill(service))
+
+
+def _last_drill(service: Service) -> LastDrill | None:
+    drilled = VolumeBackup.objects.filter(repository__service=service, repository__is_mounted=True)
+    newest = drilled.exclude(drilled_at=None).order_by("repository", "-drilled_at").distinct("repository")
+    times = [one.drilled_at for one in newest if one.drilled_at]
+    counted = ", ".join(one.counted for one in newest if one.counted)
+    return LastDrill(min(times), counted, next((one.problem for one in newest if one.problem), "")) if times else None
