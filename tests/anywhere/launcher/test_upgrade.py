@@ -20,6 +20,7 @@ import httpx2 as httpx
 import pytest
 
 from anywhere.launcher.paths import ROOT
+from tests.support.history import released_source
 from tests.support.portal import Portal, free_ports
 from tests.support.waiting import wait_for
 
@@ -38,16 +39,6 @@ tasks = {name: task for name, task in module.app.tasks.items() if not name.start
 parameters = {name: list(inspect.signature(task.run).parameters) for name, task in tasks.items()}
 print(json.dumps([parameters, [entry["task"] for entry in module.app.conf.beat_schedule.values()]]))
 """
-
-
-def released_source(commit: str, folder: Path) -> Path:
-    """Return the released version's source."""
-    archive = subprocess.run(["git", "archive", commit], cwd=ROOT, capture_output=True, check=False)
-    if archive.returncode != 0:
-        pytest.skip(f"the history of this checkout does not reach {commit}")
-    folder.mkdir()
-    subprocess.run(["tar", "-x", "-C", str(folder)], input=archive.stdout, check=True)
-    return folder
 
 
 def is_installed(name: str) -> bool:

@@ -1,17 +1,15 @@
 """A real PostgreSQL client outside the cluster: at a node port that leads to the primary, or at a pod's own address."""
 
 import shutil
-import subprocess
 from collections.abc import Iterator
 from contextlib import contextmanager, suppress
 from pathlib import Path
 
 import psycopg2
 import psycopg2.extensions
-import pytest
 
-from tests.charts.chart import REPOSITORY
 from tests.cluster.charts.release import Release, eventually, internal
+from tests.support.history import released_source
 
 PATRONI = {"image": {"tag": "3.13-slim-patroni"}}  # pods of the test cluster reach no package index
 # Values for servers with minimal resources.
@@ -32,12 +30,7 @@ PATIENCE = {
 
 def chart_at(commit: str, folder: Path) -> Path:
     """Return the chart as it was at a commit, with its library."""
-    archive = subprocess.run(
-        ["git", "archive", commit, "helm-charts"], cwd=REPOSITORY, capture_output=True, check=False
-    )
-    if archive.returncode != 0:
-        pytest.skip(f"the history of this checkout does not reach {commit}")
-    subprocess.run(["tar", "-x", "-C", folder], input=archive.stdout, check=True)
+    released_source(commit, folder, "helm-charts")
     shutil.copytree(folder / "helm-charts/common", folder / "helm-charts/postgresql/charts/common")
     return folder / "helm-charts/postgresql"
 
