@@ -441,7 +441,7 @@ def uninstall(
     """Uninstall a service; its volumes are kept unless you say otherwise. What is deleted and kept is listed first."""
     client = connected()
     service = client.service(name, cluster, namespace)
-    if dry_run or not (forget or output.options.json):
+    if dry_run or not (forget or output.options.json or service.get("deletion_protection")):
         removal.show(client.get(f"services/{service['id']}/uninstall/"), delete_data)
     if dry_run:
         return DONE

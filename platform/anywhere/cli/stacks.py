@@ -145,7 +145,8 @@ def uninstall(
     """Uninstall all services of a stack; their volumes are kept unless you say otherwise."""
     client = connected()
     stack = client.stack(name, cluster, namespace)
-    if dry_run or not output.options.json:
+    members = (client.get(f"services/{member['id']}/") for member in stack["members"])
+    if dry_run or not (output.options.json or any(member.get("deletion_protection") for member in members)):
         removal.show(client.get(f"stacks/{stack['id']}/uninstall/"), delete_data)
     if dry_run:
         return DONE

@@ -52,6 +52,7 @@ def test_a_stack_is_installed_by_the_same_verb_and_managed_as_one(aw: CommandLin
     assert aw.json("volumes", "list") == []
     aw.run("services", "protect", "mine-db")
     assert aw.json("stacks", "uninstall", "mine", code=4)["error"]["code"] == "service.deletion_protected"
+    assert aw.run("stacks", "uninstall", "mine", code=4) == aw.run("services", "uninstall", "mine-db", code=4) == ""
     aw.run("services", "protect", "mine-db", "--off")
     aw.run("stacks", "uninstall", "mine", "--delete-data-later", "--confirm", "mine", "--wait")
     assert all(row["delete_data_at"] for row in aw.json("services", "deleted"))
