@@ -87,10 +87,11 @@ def register(client: Any, patience: float = 300.0) -> None:
     wait_for(client, client.post("/api/v1/organizations/home/clusters/", json=body), patience)
 
 
-def wait_for(client: Any, answer: Any, patience: float = 300.0) -> None:
-    """Wait until the operation in the response has succeeded."""
+def wait_for(client: Any, answer: Any, patience: float = 300.0, pause: float = 0.05) -> Any:
+    """Wait until the operation in the response has succeeded, and return it."""
     answer.raise_for_status()
     end = time.monotonic() + patience
     while (found := client.get(f"/api/v1/operations/{answer.json()['id']}/").json())["state"] != "succeeded":
         assert found["state"] != "failed" and time.monotonic() < end, found
-        time.sleep(0.05)
+        time.sleep(pause)
+    return found
