@@ -3842,6 +3842,7 @@ paths:
           - autoscale
           - back_up
           - change
+          - change_copies
           - change_stack
           - delete_volume
           - drill
@@ -3862,6 +3863,7 @@ paths:
           - rollback
           - scale
           - suspend
+          - undo_copies
           - uninstall
           - uninstall_stack
       - in: query
@@ -3944,6 +3946,7 @@ paths:
           - autoscale
           - back_up
           - change
+          - change_copies
           - change_stack
           - delete_volume
           - drill
@@ -3964,6 +3967,7 @@ paths:
           - rollback
           - scale
           - suspend
+          - undo_copies
           - uninstall
           - uninstall_stack
       - in: query
@@ -7913,6 +7917,242 @@ paths:
               schema:
                 $ref: '#/components/schemas/Problem'
           description: A refusal, with a stable code.
+  /api/v1/services/{id}/copies/:
+    get:
+      operationId: copies_list
+      description: Return the services that have its package, name and namespace,
+        and their last staged change.
+      parameters:
+      - in: path
+        name: id
+        schema:
+          type: string
+          format: uuid
+        required: true
+      tags:
+      - copies
+      security:
+      - token: []
+      - cookieAuth: []
+      responses:
+        '200':
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/Copies'
+          description: ''
+        default:
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+          description: A refusal, with a stable code.
+    post:
+      operationId: copies_add
+      description: Return the operation that installs the service on a further cluster.
+        Uninstall a copy to remove it.
+      parameters:
+      - in: header
+        name: Idempotency-Key
+        schema:
+          type: string
+          minLength: 1
+          maxLength: 200
+          pattern: ^[ -~]+$
+        description: The same key with the same body replays the first response, for
+          24 hours.
+      - in: header
+        name: If-Match
+        schema:
+          type: string
+        description: The ETag of this resource or, for an action, of its parent resource.
+          If the ETag has changed, the response is 412.
+      - in: path
+        name: id
+        schema:
+          type: string
+          format: uuid
+        required: true
+      tags:
+      - copies
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: '#/components/schemas/AddCopyRequest'
+        required: true
+      security:
+      - token: []
+      - cookieAuth: []
+      responses:
+        '202':
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/Operation'
+          description: ''
+        default:
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+          description: A refusal, with a stable code.
+  /api/v1/services/{id}/copies/change/:
+    post:
+      operationId: copies_change
+      description: Return the operation that changes one copy after the other, and
+        stops at one that is not healthy.
+      parameters:
+      - in: header
+        name: Idempotency-Key
+        schema:
+          type: string
+          minLength: 1
+          maxLength: 200
+          pattern: ^[ -~]+$
+        description: The same key with the same body replays the first response, for
+          24 hours.
+      - in: header
+        name: If-Match
+        schema:
+          type: string
+        description: The ETag of the service or of its values as you saw them, or
+          the generation in quotes. When the service was changed since, the response
+          is 412 and lists the changes. Without the header the request is unconditional.
+      - in: path
+        name: id
+        schema:
+          type: string
+          format: uuid
+        required: true
+      tags:
+      - copies
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: '#/components/schemas/ChangeCopiesRequest'
+      security:
+      - token: []
+      - cookieAuth: []
+      responses:
+        '202':
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/Operation'
+          description: ''
+        '412':
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/ChangedMeanwhile'
+          description: ''
+        default:
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+          description: A refusal, with a stable code.
+  /api/v1/services/{id}/copies/continue/:
+    post:
+      operationId: copies_continue
+      description: Return the operation that continues the change that has stopped.
+      parameters:
+      - in: header
+        name: Idempotency-Key
+        schema:
+          type: string
+          minLength: 1
+          maxLength: 200
+          pattern: ^[ -~]+$
+        description: The same key with the same body replays the first response, for
+          24 hours.
+      - in: header
+        name: If-Match
+        schema:
+          type: string
+        description: The ETag of this resource or, for an action, of its parent resource.
+          If the ETag has changed, the response is 412.
+      - in: path
+        name: id
+        schema:
+          type: string
+          format: uuid
+        required: true
+      tags:
+      - copies
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: '#/components/schemas/EmptyRequest'
+      security:
+      - token: []
+      - cookieAuth: []
+      responses:
+        '202':
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/Operation'
+          description: ''
+        default:
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+          description: A refusal, with a stable code.
+  /api/v1/services/{id}/copies/undo/:
+    post:
+      operationId: copies_undo
+      description: Return the operation that rolls back the copies that have the last
+        change.
+      parameters:
+      - in: header
+        name: Idempotency-Key
+        schema:
+          type: string
+          minLength: 1
+          maxLength: 200
+          pattern: ^[ -~]+$
+        description: The same key with the same body replays the first response, for
+          24 hours.
+      - in: header
+        name: If-Match
+        schema:
+          type: string
+        description: The ETag of this resource or, for an action, of its parent resource.
+          If the ETag has changed, the response is 412.
+      - in: path
+        name: id
+        schema:
+          type: string
+          format: uuid
+        required: true
+      tags:
+      - copies
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: '#/components/schemas/EmptyRequest'
+      security:
+      - token: []
+      - cookieAuth: []
+      responses:
+        '202':
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/Operation'
+          description: ''
+        default:
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+          description: A refusal, with a stable code.
   /api/v1/services/{id}/delete-data/:
     post:
       operationId: services_delete_data
@@ -10797,6 +11037,18 @@ components:
       required:
       - acknowledged
       additionalProperties: false
+    AddCopyRequest:
+      type: object
+      description: The cluster that gets a copy.
+      properties:
+        cluster:
+          type: string
+          minLength: 1
+          description: Its id or name.
+          maxLength: 63
+      required:
+      - cluster
+      additionalProperties: false
     AddPolicyRequest:
       type: object
       description: A new policy.
@@ -11942,6 +12194,41 @@ components:
       - message
       - name
       - reason
+    ChangeCopiesRequest:
+      type: object
+      description: A change for several copies. `values` is a merge patch, so each
+        copy keeps what it does not name.
+      properties:
+        version:
+          type: string
+          minLength: 1
+          maxLength: 60
+        plan:
+          type: string
+          minLength: 1
+          maxLength: 40
+        values:
+          oneOf:
+          - type: object
+            additionalProperties: {}
+          - type: string
+            description: The text of a values file.
+        clusters:
+          type: array
+          items:
+            type: string
+            minLength: 1
+            maxLength: 63
+          description: Ids or names, in the order of the stages. By default all copies,
+            oldest first.
+          maxItems: 100
+        watch_seconds:
+          type: integer
+          maximum: 3600
+          minimum: 0
+          default: 60
+          description: How long a copy must stay healthy before the next one.
+      additionalProperties: false
     ChangeOrganizationRequest:
       type: object
       description: A new name, or who may open consoles of services.
@@ -12751,6 +13038,187 @@ components:
       - namespace
       - server
       - user
+    Copies:
+      type: object
+      description: A service on all its clusters, oldest first.
+      properties:
+        refusal:
+          type: string
+          description: Why it cannot have copies; empty when it can.
+        results:
+          type: array
+          items:
+            $ref: '#/components/schemas/Copy'
+        change:
+          allOf:
+          - $ref: '#/components/schemas/StagedChange'
+          nullable: true
+      required:
+      - change
+      - refusal
+      - results
+    Copy:
+      type: object
+      description: The service on one cluster.
+      properties:
+        id:
+          type: string
+          format: uuid
+        name:
+          type: string
+        organization:
+          type: string
+        cluster:
+          allOf:
+          - $ref: '#/components/schemas/ClusterRef'
+          readOnly: true
+        namespace:
+          type: string
+        package:
+          allOf:
+          - $ref: '#/components/schemas/ServicePackage'
+          readOnly: true
+        version:
+          type: string
+        version_state:
+          $ref: '#/components/schemas/VersionStateEnum'
+        version_reason:
+          type: string
+          description: Why its publisher deprecated or withdrew the version.
+        successor:
+          type: string
+          description: The version or package that its publisher says to use in its
+            place.
+        channel:
+          type: string
+          nullable: true
+          description: The release channel that the service follows.
+        server_version:
+          type: string
+          description: Return the version of the server itself; `version` is that
+            of its package. Empty when it is not known.
+          readOnly: true
+        plan:
+          type: string
+        desired:
+          allOf:
+          - $ref: '#/components/schemas/Desired'
+          readOnly: true
+        operation:
+          allOf:
+          - $ref: '#/components/schemas/Operation'
+          nullable: true
+        health:
+          allOf:
+          - $ref: '#/components/schemas/Health'
+          readOnly: true
+        availability:
+          allOf:
+          - $ref: '#/components/schemas/Availability'
+          nullable: true
+          readOnly: true
+        scaling:
+          type: array
+          items:
+            $ref: '#/components/schemas/Scaling'
+          readOnly: true
+        costs:
+          type: array
+          items:
+            $ref: '#/components/schemas/Cost'
+          readOnly: true
+        labels:
+          type: object
+          additionalProperties:
+            type: string
+        update:
+          allOf:
+          - $ref: '#/components/schemas/Update'
+          nullable: true
+          readOnly: true
+        state:
+          $ref: '#/components/schemas/ServiceStateEnum'
+        installed:
+          type: boolean
+        data_kept:
+          type: array
+          items:
+            $ref: '#/components/schemas/KeptClaim'
+        deletion_protection:
+          type: boolean
+        restorable_until:
+          type: string
+          format: date-time
+          nullable: true
+          description: Return the time until which its uninstall can be undone; null
+            when it cannot.
+          readOnly: true
+        delete_data_at:
+          type: string
+          format: date-time
+          nullable: true
+          description: When the data that it kept is deleted.
+        stack:
+          allOf:
+          - $ref: '#/components/schemas/StackRef'
+          nullable: true
+        bound_to:
+          type: array
+          items:
+            $ref: '#/components/schemas/BoundService'
+          nullable: true
+          readOnly: true
+        bound_by:
+          type: array
+          items:
+            $ref: '#/components/schemas/BoundService'
+          nullable: true
+          readOnly: true
+        created_at:
+          type: string
+          format: date-time
+        created_by:
+          type: string
+          format: email
+          nullable: true
+          readOnly: true
+        differences:
+          type: array
+          items:
+            $ref: '#/components/schemas/FieldChange'
+          readOnly: true
+      required:
+      - availability
+      - bound_by
+      - bound_to
+      - cluster
+      - costs
+      - created_at
+      - created_by
+      - data_kept
+      - delete_data_at
+      - desired
+      - differences
+      - health
+      - id
+      - installed
+      - labels
+      - name
+      - namespace
+      - operation
+      - organization
+      - package
+      - plan
+      - restorable_until
+      - scaling
+      - server_version
+      - stack
+      - state
+      - successor
+      - update
+      - version
+      - version_reason
+      - version_state
     Corrections:
       type: object
       description: A version as people see it, with its corrections.
@@ -19993,6 +20461,20 @@ components:
           default: ''
           maxLength: 63
       additionalProperties: false
+    StagedChange:
+      type: object
+      description: The last change of several copies, or its undoing.
+      properties:
+        operation:
+          $ref: '#/components/schemas/OperationLine'
+        can_continue:
+          type: boolean
+        can_undo:
+          type: boolean
+      required:
+      - can_continue
+      - can_undo
+      - operation
     StartRolloutRequest:
       type: object
       description: A version to roll out, with its stages, watch time and failure
@@ -20139,6 +20621,7 @@ components:
       - volume
       - repository
       - backups
+      - copies
       - none
       type: string
     Suggestion:

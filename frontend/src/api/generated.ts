@@ -2330,6 +2330,75 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/services/{id}/copies/": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** @description Return the services that have its package, name and namespace, and their last staged change. */
+        get: operations["copies_list"];
+        put?: never;
+        /** @description Return the operation that installs the service on a further cluster. Uninstall a copy to remove it. */
+        post: operations["copies_add"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/services/{id}/copies/change/": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** @description Return the operation that changes one copy after the other, and stops at one that is not healthy. */
+        post: operations["copies_change"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/services/{id}/copies/continue/": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** @description Return the operation that continues the change that has stopped. */
+        post: operations["copies_continue"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/services/{id}/copies/undo/": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** @description Return the operation that rolls back the copies that have the last change. */
+        post: operations["copies_undo"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/services/{id}/delete-data/": {
         parameters: {
             query?: never;
@@ -3314,6 +3383,11 @@ export interface components {
         AcknowledgeRequest: {
             acknowledged: boolean;
         };
+        /** @description The cluster that gets a copy. */
+        AddCopyRequest: {
+            /** @description Its id or name. */
+            cluster: string;
+        };
         /** @description A new policy. */
         AddPolicyRequest: {
             /** @description The fields of its kind, as docs/how-to/automate-a-service.md lists them. */
@@ -3776,6 +3850,21 @@ export interface components {
             message: string;
             log_tail: string[];
         };
+        /** @description A change for several copies. `values` is a merge patch, so each copy keeps what it does not name. */
+        ChangeCopiesRequest: {
+            version?: string;
+            plan?: string;
+            values?: {
+                [key: string]: unknown;
+            } | string;
+            /** @description Ids or names, in the order of the stages. By default all copies, oldest first. */
+            clusters?: string[];
+            /**
+             * @description How long a copy must stay healthy before the next one.
+             * @default 60
+             */
+            watch_seconds?: number;
+        };
         /** @description A new name, or who may open consoles of services. */
         ChangeOrganizationRequest: {
             name?: string;
@@ -4067,6 +4156,66 @@ export interface components {
             user: string;
             namespace: string;
             server: string;
+        };
+        /** @description A service on all its clusters, oldest first. */
+        Copies: {
+            /** @description Why it cannot have copies; empty when it can. */
+            refusal: string;
+            results: components["schemas"]["Copy"][];
+            change: components["schemas"]["StagedChange"] | null;
+        };
+        /** @description The service on one cluster. */
+        Copy: {
+            /** Format: uuid */
+            id: string;
+            name: string;
+            organization: string;
+            readonly cluster: components["schemas"]["ClusterRef"];
+            namespace: string;
+            readonly package: components["schemas"]["ServicePackage"];
+            version: string;
+            version_state: components["schemas"]["VersionStateEnum"];
+            /** @description Why its publisher deprecated or withdrew the version. */
+            version_reason: string;
+            /** @description The version or package that its publisher says to use in its place. */
+            successor: string;
+            /** @description The release channel that the service follows. */
+            channel?: string | null;
+            /** @description Return the version of the server itself; `version` is that of its package. Empty when it is not known. */
+            readonly server_version: string;
+            plan: string;
+            readonly desired: components["schemas"]["Desired"];
+            operation: components["schemas"]["Operation"] | null;
+            readonly health: components["schemas"]["Health"];
+            readonly availability: components["schemas"]["Availability"] | null;
+            readonly scaling: components["schemas"]["Scaling"][];
+            readonly costs: components["schemas"]["Cost"][];
+            labels: {
+                [key: string]: string;
+            };
+            readonly update: components["schemas"]["Update"] | null;
+            state: components["schemas"]["ServiceStateEnum"];
+            installed: boolean;
+            data_kept: components["schemas"]["KeptClaim"][];
+            deletion_protection?: boolean;
+            /**
+             * Format: date-time
+             * @description Return the time until which its uninstall can be undone; null when it cannot.
+             */
+            readonly restorable_until: string | null;
+            /**
+             * Format: date-time
+             * @description When the data that it kept is deleted.
+             */
+            delete_data_at: string | null;
+            stack: components["schemas"]["StackRef"] | null;
+            readonly bound_to: components["schemas"]["BoundService"][] | null;
+            readonly bound_by: components["schemas"]["BoundService"][] | null;
+            /** Format: date-time */
+            created_at: string;
+            /** Format: email */
+            readonly created_by: string | null;
+            readonly differences: components["schemas"]["FieldChange"][];
         };
         /** @description A version as people see it, with its corrections. */
         Corrections: {
@@ -6907,6 +7056,12 @@ export interface components {
             /** @default  */
             confirm?: string;
         };
+        /** @description The last change of several copies, or its undoing. */
+        StagedChange: {
+            operation: components["schemas"]["OperationLine"];
+            can_continue: boolean;
+            can_undo: boolean;
+        };
         /** @description A version to roll out, with its stages, watch time and failure limit. */
         StartRolloutRequest: {
             /** @description Its name, or `provider/name`. */
@@ -6968,7 +7123,7 @@ export interface components {
             name: string;
         };
         /** @enum {string} */
-        SubjectTypeEnum: "service" | "cluster" | "stack" | "volume" | "repository" | "backups" | "none";
+        SubjectTypeEnum: "service" | "cluster" | "stack" | "volume" | "repository" | "backups" | "copies" | "none";
         /** @description A well-known repository. */
         Suggestion: {
             name: string;
@@ -10852,7 +11007,7 @@ export interface operations {
                 cluster?: string;
                 /** @description `next` or `previous` of a page, or the cursor in it. */
                 cursor?: string;
-                kind?: "adopt" | "autoscale" | "back_up" | "change" | "change_stack" | "delete_volume" | "drill" | "finish" | "heal" | "install" | "install_stack" | "procedure" | "publish" | "refresh" | "refresh_repository" | "register" | "remove" | "replace_credential" | "restart" | "resume" | "retry" | "rollback" | "scale" | "suspend" | "uninstall" | "uninstall_stack";
+                kind?: "adopt" | "autoscale" | "back_up" | "change" | "change_copies" | "change_stack" | "delete_volume" | "drill" | "finish" | "heal" | "install" | "install_stack" | "procedure" | "publish" | "refresh" | "refresh_repository" | "register" | "remove" | "replace_credential" | "restart" | "resume" | "retry" | "rollback" | "scale" | "suspend" | "undo_copies" | "uninstall" | "uninstall_stack";
                 /** @description Rows per page, 50 by default. More than 200 means 200; `limit` of the page is the value used. */
                 limit?: number;
                 /** @description An id or a name. */
@@ -10896,7 +11051,7 @@ export interface operations {
                 cluster?: string;
                 /** @description `next` or `previous` of a page, or the cursor in it. */
                 cursor?: string;
-                kind?: "adopt" | "autoscale" | "back_up" | "change" | "change_stack" | "delete_volume" | "drill" | "finish" | "heal" | "install" | "install_stack" | "procedure" | "publish" | "refresh" | "refresh_repository" | "register" | "remove" | "replace_credential" | "restart" | "resume" | "retry" | "rollback" | "scale" | "suspend" | "uninstall" | "uninstall_stack";
+                kind?: "adopt" | "autoscale" | "back_up" | "change" | "change_copies" | "change_stack" | "delete_volume" | "drill" | "finish" | "heal" | "install" | "install_stack" | "procedure" | "publish" | "refresh" | "refresh_repository" | "register" | "remove" | "replace_credential" | "restart" | "resume" | "retry" | "rollback" | "scale" | "suspend" | "undo_copies" | "uninstall" | "uninstall_stack";
                 /** @description Rows per page, 50 by default. More than 200 means 200; `limit` of the page is the value used. */
                 limit?: number;
                 /** @description An id or a name. */
@@ -14125,6 +14280,200 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["Consoles"];
+                };
+            };
+            /** @description A refusal, with a stable code. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    copies_list: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Copies"];
+                };
+            };
+            /** @description A refusal, with a stable code. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    copies_add: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description The same key with the same body replays the first response, for 24 hours. */
+                "Idempotency-Key"?: string;
+                /** @description The ETag of this resource or, for an action, of its parent resource. If the ETag has changed, the response is 412. */
+                "If-Match"?: string;
+            };
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["AddCopyRequest"];
+            };
+        };
+        responses: {
+            202: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Operation"];
+                };
+            };
+            /** @description A refusal, with a stable code. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    copies_change: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description The same key with the same body replays the first response, for 24 hours. */
+                "Idempotency-Key"?: string;
+                /** @description The ETag of the service or of its values as you saw them, or the generation in quotes. When the service was changed since, the response is 412 and lists the changes. Without the header the request is unconditional. */
+                "If-Match"?: string;
+            };
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: {
+            content: {
+                "application/json": components["schemas"]["ChangeCopiesRequest"];
+            };
+        };
+        responses: {
+            202: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Operation"];
+                };
+            };
+            412: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["ChangedMeanwhile"];
+                };
+            };
+            /** @description A refusal, with a stable code. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    copies_continue: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description The same key with the same body replays the first response, for 24 hours. */
+                "Idempotency-Key"?: string;
+                /** @description The ETag of this resource or, for an action, of its parent resource. If the ETag has changed, the response is 412. */
+                "If-Match"?: string;
+            };
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: {
+            content: {
+                "application/json": components["schemas"]["EmptyRequest"];
+            };
+        };
+        responses: {
+            202: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Operation"];
+                };
+            };
+            /** @description A refusal, with a stable code. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    copies_undo: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description The same key with the same body replays the first response, for 24 hours. */
+                "Idempotency-Key"?: string;
+                /** @description The ETag of this resource or, for an action, of its parent resource. If the ETag has changed, the response is 412. */
+                "If-Match"?: string;
+            };
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: {
+            content: {
+                "application/json": components["schemas"]["EmptyRequest"];
+            };
+        };
+        responses: {
+            202: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Operation"];
                 };
             };
             /** @description A refusal, with a stable code. */

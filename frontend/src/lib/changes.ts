@@ -113,6 +113,7 @@ const also: Record<string, (id: string, changes: Changes) => boolean> = {
   'service/events': (id, { events }) => events.includes(id),
   'service/timeline': (id, { events, alerts }) => events.includes(id) || alerts.length > 0,
   'service/alert-rules': (_, { alerts }) => alerts.length > 0,
+  'service/copies': (_, { everything, services, operations }) => everything || services.length + operations.length > 0,
   'cluster/monitoring': (_, { operations }) => operations.length > 0,
   'operation/': (id, { steps }) => steps.includes(id),
 }

@@ -51,6 +51,13 @@ export const operationVerbs = {
   scale: { doing: 'Scaling', done: 'is scaled', undone: 'was not scaled', noun: 'Scale' },
   install_stack: { doing: 'Installing', done: 'is installed', undone: 'was not installed', noun: 'Install' },
   change_stack: { doing: 'Changing', done: 'is changed', undone: 'was not changed', noun: 'Change' },
+  change_copies: { doing: 'Changing', done: 'is changed', undone: 'was not changed everywhere', noun: 'Staged change' },
+  undo_copies: {
+    doing: 'Rolling back',
+    done: 'is rolled back',
+    undone: 'was not rolled back everywhere',
+    noun: 'Undo',
+  },
   uninstall_stack: { doing: 'Uninstalling', done: 'is uninstalled', undone: 'was not uninstalled', noun: 'Uninstall' },
   uninstall: { doing: 'Uninstalling', done: 'is uninstalled', undone: 'was not uninstalled', noun: 'Uninstall' },
   delete_volume: { doing: 'Deleting', done: 'is deleted', undone: 'was not deleted', noun: 'Delete volume' },

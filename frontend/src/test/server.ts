@@ -58,6 +58,7 @@ const always = [
   http.get('*/api/v1/organizations/tern/backup-storage/', () =>
     HttpResponse.json({ endpoint: 'https://s3.example.com', bucket: 'copies', region: '' }),
   ),
+  http.get('*/api/v1/services/:id/copies/', () => HttpResponse.json({ refusal: '', results: [], change: null })),
   http.get('*/api/v1/services/:id/right-sizing/', () =>
     HttpResponse.json({ state: 'not_available', detail: 'There is no advice.', results: [], values: {} }),
   ),

@@ -35,6 +35,7 @@ APPS = [  # ours: the routes, tasks and operations of each are found from this l
     "services.adoption",
     "services.alerting",
     "services.consoles",
+    "services.copies",
     "services.exports",
     "services.forwarding",
     "services.healing",

@@ -6,7 +6,6 @@ from collections.abc import Mapping
 from datetime import datetime
 from typing import Any
 
-from django.utils import timezone
 from drf_spectacular.utils import extend_schema_field
 from rest_framework import serializers
 
@@ -215,13 +214,10 @@ class ServiceOut(Out):
     @extend_schema_field(HealthOut)
     def get_health(self, service: Service) -> dict[str, Any]:
         """Return the observed health; it is stale when the service has not been observed recently."""
-        seen = service.observed_at
-        stale = (
-            service.cluster.reachable is False or seen is None or timezone.now() - seen > service_details.STALE_AFTER
-        )
         return {
             "verdict": service.verdict, "reason": service.reason, "code": service.health_code,
-            "since": service.health_since, "observed_at": seen, "stale": stale,
+            "since": service.health_since, "observed_at": service.observed_at,
+            "stale": service_details.is_stale(service),
         }  # fmt: skip
 
     @extend_schema_field(AvailabilityOut(allow_null=True))

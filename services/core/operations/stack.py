@@ -55,7 +55,7 @@ def _apply_members(run: Run, verb: str) -> None:
     stack = _load_stack(run)
     run.confirm()
     run.left_behind = _progress(stack, verb)
-    _stop_if_requested(run)
+    stop_if_requested(run)
     _preflight(run, stack)
     for service in stack_details.members(stack):
         if not run.is_done(service.member):
@@ -78,7 +78,7 @@ def _locked(stack: Stack) -> Iterator[None]:
         yield
 
 
-def _stop_if_requested(run: Run) -> None:
+def stop_if_requested(run: Run) -> None:
     """Cancel the running operations of members and wait for their end, when a stop was requested."""
     if run.is_stop_requested():
         children = Operation.objects.filter(parent=run.operation, state__in=ACTIVE)
@@ -265,7 +265,7 @@ def uninstall_stack(run: Run) -> None:
     stack = _load_stack(run)
     run.confirm()
     run.left_behind = _progress(stack, "uninstalled")
-    _stop_if_requested(run)
+    stop_if_requested(run)
     members = stack_details.members(stack)
     for service in reversed(members):
         if not run.is_done(service.member):

@@ -51,6 +51,12 @@ def with_measured(rows: QuerySet[Service]) -> QuerySet[Service]:
     )
 
 
+def is_stale(service: Service) -> bool:
+    """Return whether the service's health has not been observed recently."""
+    seen = service.observed_at
+    return service.cluster.reachable is False or seen is None or timezone.now() - seen > STALE_AFTER
+
+
 def scaling(service: Service) -> list[dict[str, Any]]:
     """Return [{component, title, replicas, minimum, maximum, allowed, in, out, reason}] as the package allows it."""
     if not service.version.definition.get("scaling"):

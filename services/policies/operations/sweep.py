@@ -86,6 +86,7 @@ def _claim(cluster_id: UUID, now: datetime) -> list[Policy]:
         rows.select_related("service")
         .defer(*(f"service__{name}" for name in UNUSED_OF_SERVICE))
         .annotate(service_state=F("service__operation__state"), stack_state=F("service__stack__operation__state"))
+        .annotate(parent_state=F("service__operation__parent__state"))
         .prefetch_related(
             Prefetch("service__version", Version.objects.defer(*UNUSED_OF_VERSION, "schema")),
             Prefetch("service__cluster", Cluster.objects.all()),
@@ -102,7 +103,7 @@ def _evaluate(situation: Situation) -> None:
             return
         if not _finish_pending(policy, pending, now):
             return
-    if policy.service_state in ACTIVE or policy.stack_state in ACTIVE:  # type: ignore[attr-defined]
+    if {policy.service_state, policy.stack_state, policy.parent_state} & set(ACTIVE):  # type: ignore[attr-defined]
         _claimed(policy).update(next_at=now + WHILE_BUSY, note=BUSY)
         return
     kind = registry.kinds()[policy.kind]

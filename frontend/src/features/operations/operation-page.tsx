@@ -79,9 +79,9 @@ function SubjectLink({ operation, org }: { operation: Operation; org: string }):
         {name}
       </Link>
     )
-  if (type === 'backups')
+  if (type === 'backups' || type === 'copies')
     return (
-      <Link to="/o/$org/services/$id/backups" params={{ org, id }}>
+      <Link to={`/o/$org/services/$id/${type === 'copies' ? 'settings' : 'backups'}`} params={{ org, id }}>
         {name}
       </Link>
     )
@@ -134,6 +134,12 @@ function Done({ operation, org }: { operation: Operation; org: string }): ReactE
     ) : (
       <ButtonLink variant="main" to="/o/$org/stacks/$id" params={{ org, id }}>
         Open the stack
+      </ButtonLink>
+    )
+  if (type === 'copies')
+    return (
+      <ButtonLink variant="main" to="/o/$org/services/$id/settings" params={{ org, id }}>
+        Open the copies
       </ButtonLink>
     )
   if (type === 'service')

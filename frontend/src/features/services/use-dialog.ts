@@ -19,12 +19,18 @@ export interface DialogSearch {
   do?: (typeof dialogs)[number]
   /** The name of a procedure. */
   run?: string
+  /** A change is meant for all copies. */
+  all?: true
 }
 
 /** Parses the dialog from the URL, ignoring unknown values. */
 export function readDialog(search: Record<string, unknown>): DialogSearch {
   const name = dialogs.find((each) => each === search.do)
-  return { ...(name && { do: name }), ...(typeof search.run === 'string' && search.run ? { run: search.run } : {}) }
+  return {
+    ...(name && { do: name }),
+    ...(typeof search.run === 'string' && search.run ? { run: search.run } : {}),
+    ...(search.all === true && { all: true }),
+  }
 }
 
 export function useDialog(): { opened: DialogSearch; open: (dialog: DialogSearch) => void; close: () => void } {
@@ -33,7 +39,7 @@ export function useDialog(): { opened: DialogSearch; open: (dialog: DialogSearch
   const show = (dialog: DialogSearch, replace: boolean) =>
     void navigate({
       to: '.',
-      search: (others) => ({ ...others, do: dialog.do, run: dialog.run }),
+      search: (others) => ({ ...others, do: dialog.do, run: dialog.run, all: dialog.all }),
       replace,
       resetScroll: false,
     })

@@ -15,7 +15,9 @@ from anywhere.operations.rules.steps import is_applied
 class SubjectOut(Out):
     """What an operation works on."""
 
-    type = serializers.ChoiceField(choices=["service", "cluster", "stack", "volume", "repository", "backups", "none"])
+    type = serializers.ChoiceField(
+        choices=["service", "cluster", "stack", "volume", "repository", "backups", "copies", "none"]
+    )
     id = serializers.UUIDField(allow_null=True)
     name = serializers.CharField()
 

@@ -45,6 +45,8 @@ const sentences: Record<string, (detail: Detail) => string> = {
   'service.heal': (d) => `Started a repair of ${it}${part(': ', d.summary)}`,
   'service.accept_drift': (d) =>
     `${d.state === 'open' ? 'Stopped accepting' : 'Accepted'} drift of ${it}${part(': ', d.summary)}`,
+  'service.change_copies': (d) => `Started changing the copies of ${it}${part(': ', asked(d))}`,
+  'service.undo_copies': () => `Started undoing the change of the copies of ${it}`,
   'service.restart': () => `Started a restart of ${it}`,
   'service.suspend': () => `Started suspending ${it}`,
   'service.resume': () => `Started resuming ${it}`,

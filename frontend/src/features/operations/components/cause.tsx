@@ -62,6 +62,12 @@ function NextStep({
         </ButtonLink>
       )
     }
+    if (operation.subject.type === 'copies')
+      return (
+        <ButtonLink variant={variant} to="/o/$org/services/$id/settings" params={{ org, id }}>
+          Open the copies
+        </ButtonLink>
+      )
     if (operation.subject.type !== 'service' && operation.subject.type !== 'stack') return null
     if (way.action === 'retry') {
       return (

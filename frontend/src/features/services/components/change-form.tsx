@@ -19,7 +19,16 @@ import { packageFormQuery, packageQuery, referenceOf } from '../../../lib/packag
 import { serviceValuesQuery } from '../../../lib/service-values'
 import { serviceQuery } from '../../../lib/subjects'
 import { useChangeService } from '../api/change-service'
-import { type ChangeDraft, changeRequest, draftOf, type RequestedChange, rebaseDraft } from '../rules/change'
+import { useChangeCopies } from '../api/copies'
+import { useStages } from '../copies/use-stages'
+import {
+  type ChangeDraft,
+  type ChangeRequest,
+  changeRequest,
+  draftOf,
+  type RequestedChange,
+  rebaseDraft,
+} from '../rules/change'
 import { PlanDialog } from './plan-dialog'
 import { ReleaseNotesPanel } from './release-notes'
 import { SizeChoice } from './size-choice'
@@ -181,9 +190,13 @@ export function ChangeForm({
   const [errors, setErrors] = useState<FieldErrors>({})
   const [unreadable, onUnreadable] = useParseErrors()
   const follow = useFollow(org)
-  const change = useChangeService(service.id)
   const form = useQuery(packageFormQuery(referenceOf(service.package), draft.version))
   const request = changeRequest(seen, draft)
+  const [stages, stageFields] = useStages(service, request)
+  const [changeOne, changeAll] = [useChangeService(service.id), useChangeCopies(service.id)]
+  const change = stages ? changeAll : changeOne
+  const apply = (asked: { request: ChangeRequest; seen: number }) =>
+    follow(stages ? changeAll.mutateAsync({ ...asked, stages }) : changeOne.mutateAsync(asked))
   const refused = change.error ? asProblem(change.error).fields : {}
   const update = (next: ChangeDraft) => {
     setDraft(next)
@@ -255,14 +268,15 @@ export function ChangeForm({
       <PlanDialog
         title={`Change ${service.name}`}
         service={service.id}
-        verb="Apply changes"
+        verb={stages ? 'Apply in stages' : 'Apply changes'}
+        lead={stageFields}
         request={checking ? request : null}
         seen={seen.generation}
         onTop={() => void rebase()}
         busy={change.isPending}
         problem={change.error}
         onClose={() => setChecking(false)}
-        onApply={() => request && follow(change.mutateAsync({ request, seen: seen.generation }))}
+        onApply={() => request && apply({ request, seen: seen.generation })}
       />
     </>
   )

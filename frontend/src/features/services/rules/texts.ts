@@ -114,3 +114,11 @@ export const protectionTexts = {
     available ? `${serviceTexts.updateAvailable(available)}.` : 'You install new versions yourself.',
   automaticUpdates: (which: string, window: string) => `${which}${window && `: ${window}`}.`,
 }
+
+export const copyTexts = {
+  none: 'It has no volumes, so it can run on further clusters and be changed there in stages.',
+  stages: 'A copy that does not is rolled back, and the change stops.',
+  continue: 'The copies that lack the change get it, one after the other.',
+  undo: 'The copies that have the change are rolled back. One that was edited by hand since is left as it is.',
+  replacesAll: (cluster: string) => `This change replaces all values, so it applies only to the copy on ${cluster}.`,
+}

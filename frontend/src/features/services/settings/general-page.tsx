@@ -6,6 +6,7 @@ import { Moment } from '../../../components/time'
 import { isNotInstalled } from '../../../lib/services'
 import { useMayChange } from '../../../lib/session'
 import { LabelTags } from '../components/label-tags'
+import { CopiesCard } from '../copies/copies-card'
 import { serviceTexts } from '../rules/texts'
 import { useDialog } from '../use-dialog'
 import { useService } from '../use-service'
@@ -46,6 +47,7 @@ export function GeneralPage(): ReactElement {
           </dd>
         </dl>
       </section>
+      {isPresent && <CopiesCard />}
       <section className="card" aria-labelledby="labels">
         <header>
           <h2 id="labels">Labels</h2>
