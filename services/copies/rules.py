@@ -6,8 +6,9 @@ from datetime import timedelta
 from typing import Literal
 from uuid import UUID
 
+from anywhere.kubernetes.health.verdicts import UNHEALTHY
 from anywhere.kubernetes.release_health.rollup import BUDGET_SECONDS
-from services.rollouts.rules.outcomes import UNHEALTHY, UNHEALTHY_FOR
+from services.rollouts.rules.outcomes import UNHEALTHY_FOR
 
 Part = Literal["change", "watch", "back"]
 TITLES = {"change": "Change on {}", "watch": "Watch its health on {}", "back": "Roll back on {}"}
