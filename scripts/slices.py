@@ -140,7 +140,10 @@ SUITES = (
         Slice("monitoring-python", alerts("jupyter", "model-server"), f"prometheus jupyter {MODELS}"),
     ],
     [Slice("package", ("tests/package/",)), Slice("portal-chart", ("tests/cluster/portal/",))],
-    [Slice("path-autoscaling", path("autoscaling"), MODELS), Slice("path-healing", path("healing", "updates"))],
+    [
+        Slice("path-autoscaling", path("autoscaling"), MODELS),
+        Slice("path-healing", path("healing", "updates", "copies")),
+    ],
 )
 # Each suite is spread evenly over the turn, so that neighbouring days take different ones.
 _PLACES = {one: place / len(suite) for suite in SUITES for place, one in enumerate(suite)}
