@@ -158,6 +158,8 @@ def request_restore(
     backups = selectors.newest_of_each_volume(source, at or timezone.now())
     if not backups:
         raise errors.no_backup(source.name, has_time=at is not None)
+    if cluster.is_practice != source.cluster.is_practice:
+        raise errors.InvalidBackupSettings.of_field("cluster", "Practice clusters and real ones do not share backups.")
     snapshots = {backup.repository.volume: backup.snapshot for backup in backups}
     if hooks.EXPORT in snapshots and not selectors.hooks_of(source):
         raise errors.no_import(source.name)

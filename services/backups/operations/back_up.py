@@ -2,17 +2,19 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable
+from collections.abc import Callable, Collection, Sequence
 from functools import partial
 
 from django.utils import timezone
 
+from anywhere.kubernetes.gateway import Object
+from anywhere.kubernetes.objects import name_of
 from anywhere.operations.registry import handler
 from anywhere.operations.run import Run
 from services.backups import selectors
 from services.backups.models import VolumeBackup, VolumeRepository
 from services.backups.operations import failures, job_runs, sync
-from services.backups.rules import hooks, jobs, reports
+from services.backups.rules import claims, hooks, jobs, reports
 from services.core.models import Service
 from services.core.operations.opened_release import opened_release
 
@@ -22,11 +24,13 @@ STEPS = (("schedule", "Find the volumes"), ("copy", "Copy them to the backup sto
 @handler("back_up", steps=STEPS, deadline_seconds=jobs.JOB_SECONDS, verifies=True)
 def back_up(run: Run) -> None:
     """Back up all mounted volumes at the same time, and record what their repositories hold afterwards."""
-    with opened_release(run) as (service, gateways, _):
+    with opened_release(run) as (service, gateways, manifest):
         with run.step("schedule"):
             repositories = sync.sync(gateways, service)
             if not repositories:
                 raise failures.nothing_mounted(service.name, has_hooks=bool(selectors.hooks_of(service)))
+            if run.operation.parent and run.operation.parent.kind == "uninstall":
+                _check_complete(manifest, repositories)
         with run.step("copy"):
             run.left_behind = "The jobs that had started run to their end."
             started = {}
@@ -42,6 +46,21 @@ def back_up(run: Run) -> None:
                     sync.record(repository, outcome, timezone.now())
             if problems := {one.volume: outcome.problem for one, outcome in outcomes.items() if outcome.problem}:
                 raise failures.backup_failed(problems)
+
+
+def _check_complete(manifest: Sequence[Object], repositories: Collection[VolumeRepository]) -> None:
+    """Fail a backup that would leave out a volume of the release, which is about to be deleted."""
+    volumes = map(name_of, (*claims.plain(manifest), *claims.of_stateful_sets(manifest)))
+    missing = {
+        volume: "No pod has it mounted."
+        for volume in volumes
+        if not any(
+            one.volume == volume or (one.volume == hooks.EXPORT and hooks.replaces(one.mount, volume))
+            for one in repositories
+        )
+    }
+    if missing:
+        raise failures.backup_failed(missing)
 
 
 @handler("drill", steps=(("drill", "Restore, count and delete"),), deadline_seconds=jobs.JOB_SECONDS, verifies=True)

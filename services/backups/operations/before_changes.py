@@ -5,14 +5,13 @@ from __future__ import annotations
 from collections.abc import Callable
 from functools import partial
 
-from django.utils import timezone
-
 from anywhere.clusters.gateways import Gateways
 from anywhere.lib.errors import AppError
 from anywhere.operations.errors import OperationFailed, OperationInProgress, WaitFor
 from anywhere.operations.models import ACTIVE, Operation, State
 from anywhere.operations.run import Run
-from services.backups import actions, selectors
+from services.backups import actions
+from services.backups.models import BackupSchedule
 from services.backups.operations import failures
 from services.backups.rules import jobs
 from services.core.models import Revision, Service
@@ -45,7 +44,7 @@ def _versions(state: Revision | Service) -> tuple[object, str]:
 def _back_up(run: Run, service: Service, failure: Callable[[str], OperationFailed], *, is_skipped: bool) -> None:
     """Return once a backup that began after the request has succeeded; the operation holds no worker meanwhile."""
     has_begun = any(step["name"] == STEP for step in run.steps)
-    if run.is_done(STEP) or not (has_begun or selectors.status(service, timezone.now()).state == "on"):
+    if run.is_done(STEP) or not (has_begun or BackupSchedule.objects.filter(service=service, enabled=True).exists()):
         return
     following = next((step["name"] for step in run.steps if step["state"] == "pending"), "")
     run.insert_steps([(STEP, "Take a backup")], before=following)

@@ -20,9 +20,12 @@ LOGGED_LINES = 10
 
 
 def import_export(run: Run, gateways: Gateways, service: Service, manifest: Sequence[Object]) -> None:
-    """Run the import of a service that is installed from an export. Each operation tries until one has succeeded."""
+    """Run the import of a service that is installed from an export. After a failure, only a retry repeats it."""
     restore = PendingRestore.objects.filter(service=service).select_related("source").first()
     if restore is None or hooks.EXPORT not in restore.snapshots:
+        return
+    if run.operation.kind not in ("install", "retry"):
+        run.log("Its backup is not fully imported. A retry imports it again, over newer data.", level="warning")
         return
     run.insert_steps([(STEP, "Import the backup")], before="binding")
     run.extend_deadline(jobs.JOB_SECONDS, STEP)

@@ -10,6 +10,7 @@ from anywhere.operations import actions as operations
 from anywhere.operations.models import Operation
 from catalog.publishing.actions import publish_archive
 from services.backups import actions
+from services.backups.rules import jobs
 from services.core.actions import service_requests
 from services.core.models import Service
 from services.rollouts import selectors as rollouts
@@ -17,6 +18,7 @@ from services.rollouts.rules import outcomes
 from tests.catalog.archives import chart
 from tests.services.backups.test_backups import cell, post, service
 from tests.services.core.operations.conftest import CHART, PACKAGE, SCHEMA, TEMPLATE, VALUES, World, due, work
+from tests.support import factories
 
 __all__ = ["cell", "service"]
 pytestmark = pytest.mark.django_db(transaction=True)
@@ -111,3 +113,17 @@ def test_a_service_that_cannot_be_backed_up_is_deleted_on_request(world, service
     assert (work(refused), steps(refused)["backup"], world.cell.claims("db")) == ("failed", "failed", ["data-db-0"])
     assert work(requested(world, service, "uninstall", {**DELETE, "skip_backup": True})) == "succeeded"
     assert world.cell.claims("db") == []
+
+
+def test_data_is_not_deleted_after_a_backup_that_leaves_a_volume_out(world, service, monkeypatch):
+    assert work(world.change(service, values={"replicas": 2})) == "succeeded"
+    mount_of = jobs.mount_of
+    monkeypatch.setattr(jobs, "mount_of", lambda claim, pods: mount_of(claim, pods[:1]))
+    refused = requested(world, service, "uninstall", DELETE)
+    assert (with_backup(refused), refused.error["detail"]) == ("failed", "data-db-1: No pod has it mounted.")
+    assert world.cell.claims("db") == ["data-db-0", "data-db-1"]
+
+
+def test_a_real_backup_is_not_restored_on_a_practice_cluster(world, service):
+    body = {"name": "copy", "cluster": str(factories.cluster(world.organization, "toy", is_practice=True).pk)}
+    assert post(world, f"services/{service.pk}/volume-backups/restore/", body).json()["code"] == "backup.invalid"

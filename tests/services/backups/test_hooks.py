@@ -109,6 +109,8 @@ def test_an_import_goes_to_the_new_service_and_is_retried_with_corrected_hooks(w
     copy = Service.objects.get(name="copy")
     Service.objects.filter(pk=copy.pk).update(objects_seen={"claims": [{"name": "data"}]})
     assert set_hooks(world, copy, import_command="load --clean -h ${HOST}").status_code == 200
+    jobs = len(world.cell.jobs)
+    assert (work(world.change(copy, values={"replicas": 1})), len(world.cell.jobs)) == ("succeeded", jobs)
     assert work(service_requests.request_retry(copy, world.owner)) == "succeeded"
     assert "--clean" in hook_of(world.cell.jobs[-1])[0]
     assert world.cell.jobs[-1]["containers"][1]["command"][-2:] == ["import", EXPORTED]

@@ -109,6 +109,7 @@ export function UninstallDialog({
           <span>Take a backup first</span>
         </label>
       )}
+      {offersBackup && protection?.volume_backups.note ? <p className="dim">{protection.volume_backups.note}</p> : null}
       {choice !== 'forget' && <RemovalList noun="services" id={service.id} deleteData={choice === 'now'} />}
     </ConfirmDialog>
   )
