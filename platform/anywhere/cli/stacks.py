@@ -10,7 +10,7 @@ from rich.text import Text
 
 from anywhere.cli import edits, errors, output, removal, undo
 from anywhere.cli.auth import connected
-from anywhere.cli.client import reference_of
+from anywhere.cli.client import Client, reference_of
 from anywhere.cli.completion import Namespace, StackName, clusters
 from anywhere.cli.errors import DONE
 from anywhere.cli.install import Timeout, Wait, WaitForEnd
@@ -145,8 +145,7 @@ def uninstall(
     """Uninstall all services of a stack; their volumes are kept unless you say otherwise."""
     client = connected()
     stack = client.stack(name, cluster, namespace)
-    members = (client.get(f"services/{member['id']}/") for member in stack["members"])
-    if dry_run or not (output.options.json or any(member.get("deletion_protection") for member in members)):
+    if dry_run or not (output.options.json or _is_protected(client, stack)):
         removal.show(client.get(f"stacks/{stack['id']}/uninstall/"), delete_data)
     if dry_run:
         return DONE
@@ -157,3 +156,7 @@ def uninstall(
 
 
 app.command("restore")(undo.restore_stack)
+
+
+def _is_protected(client: Client, stack: Any) -> bool:
+    return any(client.get(f"services/{member['id']}/").get("deletion_protection") for member in stack["members"])

@@ -99,7 +99,7 @@ class ServiceBackupSchedule(ApiView):
 class ServiceBackupHooks(ApiView):
     """The commands that export and import the data of a chart whose files cannot be copied while it runs."""
 
-    keep_answers = "no"
+    keep_answers = "sealed"
 
     @extend_schema(operation_id="backups_hooks", responses=BackupHooksOut)
     def get(self, request: ApiRequest, id: UUID) -> Response:

@@ -6,6 +6,7 @@ import json
 import logging
 
 import pytest
+from django.urls import resolve
 from celery.app.trace import build_tracer
 from celery.signals import before_task_publish
 
@@ -41,6 +42,7 @@ def test_the_id_shown_with_a_fault_is_on_all_its_lines(client, lines, monkeypatc
         logger.info("before")
         raise RuntimeError("password=canary")
 
+    resolve("/api/v1/status/")  # imports all views first, or they would keep the patched function
     monkeypatch.setattr("anywhere.clusters.api.views.access.get_cluster", broken)
     person = factories.client(factories.user())
     answer = person.get("/api/v1/clusters/00000000-0000-0000-0000-000000000000/")
