@@ -6,9 +6,9 @@ import json
 import logging
 
 import pytest
-from django.urls import resolve
 from celery.app.trace import build_tracer
 from celery.signals import before_task_publish
+from django.urls import resolve
 
 from anywhere.lib import log_context
 from anywhere.lib.log_context import ContextPool
