@@ -7,7 +7,6 @@ from typing import Any
 
 from anywhere.lib.errors import AppError
 from anywhere.operations.errors import OperationFailed
-from anywhere.operations.models import Operation
 from services.core.models import Service
 
 CONTINUE_OR_UNDO = {
@@ -23,18 +22,6 @@ def progress(changed: Sequence[str], unchanged: Sequence[str]) -> str:
     """Return on which clusters the change is in place."""
     parts = (("The change is applied on", changed), ("It is not applied on", unchanged))
     return " ".join(f"{words} {', '.join(names)}." for words, names in parts if names)
-
-
-def of_child(child: Operation) -> OperationFailed:
-    """Return the failure of a step whose own operation did not succeed."""
-    error = child.error or {}
-    return OperationFailed(
-        str(error.get("detail") or ""),
-        code=str(error.get("code") or "operation.failed"),
-        title=str(error.get("title") or f"Its operation ended as {child.state}"),
-        whose=str(error.get("whose") or "yours"),
-        cause=error.get("cause"),
-    )
 
 
 def refused(refusal: AppError) -> OperationFailed:

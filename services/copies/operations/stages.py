@@ -25,7 +25,7 @@ from services.copies.operations import failures
 from services.core.actions.service_choices import changed_fields, check_guards, choice_after_change
 from services.core.actions.service_requests import lock_present, save_choice, start_operation
 from services.core.models import Service, ServiceState, Verdict
-from services.core.operations.stack import stop_if_requested
+from services.core.operations.stack import child_failure, stop_if_requested
 from services.core.selectors.service_details import is_stale
 
 DEADLINE_SECONDS = 24 * 3600
@@ -142,7 +142,7 @@ def _wait_for(run: Run, step: str, child: Operation) -> None:
     if child.state in ACTIVE:
         raise WaitFor(child.pk)
     if child.state != State.SUCCEEDED:
-        raise failures.of_child(child)
+        raise child_failure(child)
 
 
 @contextmanager

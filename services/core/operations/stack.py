@@ -243,15 +243,22 @@ def _member_failure(
     run: Run, stack: Stack, service: Service, child: Operation, verb: str, next_actions: Sequence[dict[str, str]]
 ) -> OperationFailed:
     """Return the failure of the stack's operation: the cause is the member's."""
+    return child_failure(child, f"{service.name}: ", _progress(stack, verb), next_actions)
+
+
+def child_failure(
+    child: Operation, prefix: str = "", kept: str = "", next_actions: Sequence[dict[str, str]] = ()
+) -> OperationFailed:
+    """Return the failure of a step whose own operation did not succeed; `prefix` goes before the title."""
     error = child.error or {}
     title = error.get("title") or f"Its operation ended as {child.state}"
     return OperationFailed(
         str(error.get("detail") or ""),
         code=str(error.get("code") or "operation.failed"),
-        title=f"{service.name}: {title}",
+        title=f"{prefix}{title}",
         whose=str(error.get("whose") or "yours"),
         cause=error.get("cause"),
-        kept=_progress(stack, verb),
+        kept=kept,
         next=list(next_actions),
     )
 
