@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import threading
 import time
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from contextlib import contextmanager
@@ -57,6 +58,7 @@ class Run:
         self.secrets: set[str] = set()
         self.result: Any = None
         self.left_behind = ""  # what a cancel at this moment would leave behind, as a sentence
+        self._cancelled = heartbeat.cancelled
         self._verifying = operation.state == State.VERIFYING
         self._unwritten: dict[str, Any] = {}  # fields that are written with the next event
         self._deferred: list[OperationEvent] = []  # events that are written with the next event
@@ -96,11 +98,20 @@ class Run:
 
     def should_stop(self) -> bool:
         """Return whether the work must stop: it was cancelled, the lease is lost or the deadline has passed."""
-        return self._heartbeat.cancelled.is_set() or self._heartbeat.is_lost() or self.seconds_left() <= 0
+        return self._cancelled.is_set() or self._heartbeat.is_lost() or self.seconds_left() <= 0
 
     def is_stop_requested(self) -> bool:
         """Return whether the operation was asked to stop: by a person, a newer request or a revoked permission."""
-        return self._heartbeat.cancelled.is_set()
+        return self._cancelled.is_set()
+
+    def ignore_stops(self) -> None:
+        """Go on with this attempt whoever asks it to stop: for work that must not be left half done."""
+        self._cancelled = threading.Event()
+
+    @property
+    def ignores_stops(self) -> bool:
+        """Return whether `ignore_stops` was called."""
+        return self._cancelled is not self._heartbeat.cancelled
 
     def raise_if_lost(self) -> None:
         """Raise LeaseLost when this worker does not hold the operation any more."""
@@ -110,14 +121,14 @@ class Run:
     def raise_if_cancelled(self) -> None:
         """Raise LeaseLost, Cancelled or the deadline's failure when the work must stop."""
         self.raise_if_lost()
-        if self._heartbeat.cancelled.is_set():
+        if self._cancelled.is_set():
             raise Cancelled
         if self.seconds_left() <= 0:
             raise errors.deadline_passed(self._total_seconds() / 60)
 
     def sleep(self, seconds: float) -> None:
         """Sleep, but return at once when cancellation is requested."""
-        self.clock.wait(self._heartbeat.cancelled, seconds)
+        self.clock.wait(self._cancelled, seconds)
         self.raise_if_cancelled()
 
     def seconds_left(self) -> float:
@@ -177,7 +188,7 @@ class Run:
     def _end_step_after_error(self, step: dict[str, Any], exc: Exception) -> None:
         """Record the state of a step that raised an error; raise LeaseLost if the lease is lost."""
         self.raise_if_lost()
-        if self._heartbeat.cancelled.is_set() and isinstance(exc, GatewayError):  # caused by the stop request
+        if self._cancelled.is_set() and isinstance(exc, GatewayError):  # caused by the stop request
             self._end_step(step, "cancelled")
         elif _is_retryable(exc):
             self.detail(step["name"], _error_text(exc))

@@ -180,7 +180,7 @@ def _suspend(run: Run, wait: WaitFor | CheckAgain) -> str:
     other = wait if isinstance(wait, WaitFor) else None
     over = other is not None and not Operation.objects.filter(pk=other.operation_id, state__in=ACTIVE).exists()
     is_cancel_requested = Operation.objects.filter(pk=operation.pk, cancel_requested_at__isnull=False).exists()
-    if over or (is_cancel_requested and not (other and other.stopping)):
+    if over or (is_cancel_requested and not run.ignores_stops and not (other and other.stopping)):
         resume(operation.pk)
     return "waiting"
 

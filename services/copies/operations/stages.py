@@ -16,7 +16,7 @@ from django.utils import timezone
 
 from anywhere.lib.errors import UserFault
 from anywhere.operations.errors import CheckAgain, OperationFailed, WaitFor
-from anywhere.operations.models import ACTIVE, Operation, State
+from anywhere.operations.models import ACTIVE, Operation
 from anywhere.operations.registry import handler
 from anywhere.operations.run import Run
 from services.copies import errors, rules, selectors
@@ -25,7 +25,7 @@ from services.copies.operations import failures
 from services.core.actions.service_choices import changed_fields, check_guards, choice_after_change
 from services.core.actions.service_requests import lock_present, save_choice, start_operation
 from services.core.models import Service, ServiceState, Verdict
-from services.core.operations.stack import child_failure, stop_if_requested
+from services.core.operations.children import stop_if_requested, wait_for
 from services.core.selectors.service_details import is_stale
 
 DEADLINE_SECONDS = 24 * 3600
@@ -124,7 +124,7 @@ def _run_stage(run: Run, change: StagedChange, copy: Service, earlier: Sequence[
     if not run.is_done(rules.step_name("change", copy.pk)):
         with _step(run, "change", copy) as name:
             if child := _child(run, copy, "change") or _start_change(run, change, copy):
-                _wait_for(run, name, child)
+                wait_for(run, name, child)
             else:
                 run.detail(name, "already changed")
     if not run.is_done(rules.step_name("watch", copy.pk)):
@@ -135,14 +135,6 @@ def _run_stage(run: Run, change: StagedChange, copy: Service, earlier: Sequence[
 
 def _child(run: Run, copy: Service, kind: str) -> Operation | None:
     return Operation.objects.filter(parent=run.operation, subject_id=copy.pk, kind=kind).first()
-
-
-def _wait_for(run: Run, step: str, child: Operation) -> None:
-    run.set_step_operation(step, child.pk)
-    if child.state in ACTIVE:
-        raise WaitFor(child.pk)
-    if child.state != State.SUCCEEDED:
-        raise child_failure(child)
 
 
 @contextmanager
@@ -216,7 +208,7 @@ def _roll_back(run: Run, change: StagedChange, copy: Service) -> None:
         if child is None and copy.state == ServiceState.PRESENT:
             child = _start_rollback(run, change, copy)
         if child:
-            _wait_for(run, name, child)
+            wait_for(run, name, child)
         else:
             run.detail(name, "left as it is")
             run.log(f"{copy.cluster.name}: {failures.LEFT_ALONE}", level="warning", step=name)

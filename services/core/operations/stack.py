@@ -7,7 +7,7 @@ from the database, so it may be killed at any moment; each member's own operatio
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
-from contextlib import contextmanager, suppress
+from contextlib import contextmanager
 from dataclasses import replace
 from typing import Any
 
@@ -17,14 +17,14 @@ from django.db.models import F
 from anywhere.clusters.connection import access_of
 from anywhere.clusters.rules.findings import Finding
 from anywhere.helm.errors import InvalidChart
-from anywhere.operations import actions as operations
-from anywhere.operations.errors import Cancelled, NotCancellable, OperationFailed, WaitFor
+from anywhere.operations.errors import Cancelled, OperationFailed, WaitFor
 from anywhere.operations.models import ACTIVE, Operation, State
 from anywhere.operations.registry import handler
 from anywhere.operations.run import Run
 from services.core.actions import service_requests
 from services.core.models import Service, ServiceState, Stack, StackState
 from services.core.operations import desired_release, failures, permissions, preflight, recovery
+from services.core.operations.children import child_failure, stop_if_requested
 from services.core.rules import preflight_findings, undo
 from services.core.rules import stacks as rules
 from services.core.selectors import free_names, stack_details
@@ -76,19 +76,6 @@ def _locked(stack: Stack) -> Iterator[None]:
     with transaction.atomic():
         Stack.objects.select_for_update(of=("self",)).only("pk").get(pk=stack.pk)
         yield
-
-
-def stop_if_requested(run: Run) -> None:
-    """Cancel the running operations of members and wait for their end, when a stop was requested."""
-    if run.is_stop_requested():
-        children = Operation.objects.filter(parent=run.operation, state__in=ACTIVE)
-        for child in children.filter(cancel_requested_at=None):
-            with suppress(NotCancellable):  # it has ended just now
-                operations.cancel(child)
-        stopping = children.first()
-        if stopping is not None:
-            raise WaitFor(stopping.pk, stopping=True)
-    run.raise_if_cancelled()
 
 
 def _progress(stack: Stack, verb: str) -> str:
@@ -244,23 +231,6 @@ def _member_failure(
 ) -> OperationFailed:
     """Return the failure of the stack's operation: the cause is the member's."""
     return child_failure(child, f"{service.name}: ", _progress(stack, verb), next_actions)
-
-
-def child_failure(
-    child: Operation, prefix: str = "", kept: str = "", next_actions: Sequence[dict[str, str]] = ()
-) -> OperationFailed:
-    """Return the failure of a step whose own operation did not succeed; `prefix` goes before the title."""
-    error = child.error or {}
-    title = error.get("title") or f"Its operation ended as {child.state}"
-    return OperationFailed(
-        str(error.get("detail") or ""),
-        code=str(error.get("code") or "operation.failed"),
-        title=f"{prefix}{title}",
-        whose=str(error.get("whose") or "yours"),
-        cause=error.get("cause"),
-        kept=kept,
-        next=list(next_actions),
-    )
 
 
 # uninstall
