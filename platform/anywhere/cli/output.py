@@ -77,6 +77,15 @@ def result(data: Any, sentence: str) -> None:
         out.print(sentence, soft_wrap=True)
 
 
+def confirm(title: str, danger: str) -> None:
+    """Ask the user to confirm something dangerous; raise CliError unless they do."""
+    if options.json or not sys.stdin.isatty():
+        raise errors.confirmation_needed(title, danger)
+    err.print(Text(danger, "yellow"))
+    if not typer.confirm(terminal.harmless(f"{title}?"), err=True):
+        raise errors.not_confirmed()
+
+
 def table(columns: Sequence[str], rows: Iterable[Sequence[Any]], empty: str) -> None:
     """Print a table, or a sentence when there is nothing to show."""
     rows = list(rows)

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import shlex
-import sys
 from datetime import timedelta
 from typing import Annotated, Any
 
@@ -21,7 +20,6 @@ from anywhere.cli import (
     removal,
     sharing,
     sizing,
-    terminal,
     undo,
     updates,
 )
@@ -337,7 +335,7 @@ def run(
     if chosen is None and procedure not in off:  # for one that is switched off, the portal says how to switch it on
         raise errors.procedure_not_found(name, procedure, [one["name"] for one in offered])
     if chosen and chosen["danger"] and not yes:
-        _ask(chosen)
+        output.confirm(chosen["title"], chosen["danger"])
     operation = client.act(service, f"procedures/{procedure}")
     return output.follow(client, operation, wait, timeout)
 
@@ -357,15 +355,6 @@ def _procedures(name: str, offered: list[dict[str, Any]], off: dict[str, list[st
             hint = f"{procedure} is switched off. To switch it on: anywhere services change {name} {sets}"
             output.out.print(Text(hint), soft_wrap=True)
     return DONE
-
-
-def _ask(chosen: dict[str, Any]) -> None:
-    """Ask the user to confirm a dangerous procedure; raise CliError unless they do."""
-    if output.options.json or not sys.stdin.isatty():
-        raise errors.confirmation_needed(chosen["title"], chosen["danger"])
-    output.err.print(Text(chosen["danger"], "yellow"))
-    if not typer.confirm(terminal.harmless(f"{chosen['title']}?"), err=True):
-        raise errors.not_confirmed()
 
 
 @app.command("nodes")
