@@ -94,6 +94,7 @@ SUITES = (
     [
         Slice("backups", path("backups"), "restic jupyter"),
         Slice("backup-hooks", path("backup_hooks"), "restic cassandra"),
+        Slice("backup-archive", path("archive")),
     ],
     [
         Slice("postgresql-failures", charts("postgresql_survives"), "postgres-earlier"),

@@ -157,6 +157,7 @@ def backup_paths(backups: Mapping[str, Any]) -> list[str]:
     """Return the paths of the values that `backups` of a definition reads or sets."""
     restore = backups.get("restore") or {}
     named = [backups.get(key) for key in ("enabled", "destination", "schedule", "keep", "folder")]
+    named += [backups.get("archive", {}).get(key) for key in ("secret", "folder", "restores")]
     return [path for path in (*named, restore.get("folder"), restore.get("time")) if path]
 
 

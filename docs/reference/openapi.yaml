@@ -10396,8 +10396,8 @@ paths:
   /api/v1/services/{id}/volume-backups/schedule/:
     post:
       operationId: backups_schedule
-      description: Turn scheduled backups on or off. No pod restarts, and existing
-        backups stay.
+      description: Turn scheduled backups on or off. Existing ones stay. Only a service
+        with continuous backups restarts.
       parameters:
       - in: header
         name: Idempotency-Key
@@ -11970,6 +11970,9 @@ components:
         can_restore:
           type: boolean
           description: The backup storage has a backup of it.
+        is_continuous:
+          type: boolean
+          description: Any moment can be restored.
         drill:
           allOf:
           - $ref: '#/components/schemas/Drill'
@@ -18290,7 +18293,7 @@ components:
       type: string
     RecoveryKey:
       type: object
-      description: The key with which restic can open the backups without the portal.
+      description: The key that opens the backups without the portal.
       properties:
         recovery_key:
           type: string
@@ -18927,7 +18930,7 @@ components:
         at:
           type: string
           format: date-time
-          description: The newest backup up to this time is restored.
+          description: The newest backup up to it; of an archive, this moment.
       required:
       - name
       additionalProperties: false
@@ -21580,10 +21583,10 @@ components:
       properties:
         snapshot:
           type: string
-          description: Its ID in restic.
+          description: Its ID in restic, or in the archive.
         volume:
           type: string
-          description: Or Export, for the output of hooks.
+          description: Or Export, the output of hooks, or Archive.
         folder:
           type: string
           description: Its repository in the bucket.
@@ -21628,6 +21631,10 @@ components:
         note:
           type: string
           description: What its backups leave out.
+        is_continuous:
+          type: boolean
+          description: Any moment can be restored. Turning backups on or off restarts
+            the servers.
       required:
       - detail
       - last_at
@@ -21655,6 +21662,9 @@ components:
           allOf:
           - $ref: '#/components/schemas/Operation'
           nullable: true
+        takes_hooks:
+          type: boolean
+          description: Hooks can be set for it.
       required:
       - operation
       - results

@@ -163,9 +163,9 @@ properties:
     properties:
       enabled:
         type: boolean
-        title: Backups
-        description: Scheduled base backups and continuous WAL archiving to the bound object store.
-        form: {group: Storage}
+        title: Backups to a bound object store
+        description: In place of the organization's backup storage. These backups are neither encrypted nor drilled.
+        form: {group: Storage, level: advanced}
       schedule:
         type: string
         title: Base backup schedule
@@ -196,6 +196,26 @@ properties:
         form: {group: Storage, level: advanced, showIf: {path: backup.enabled, equals: true}}
       resources: {use: resources, title: Backup sidecar resources, properties: {cpu: {form: null}, memory: {form: null}, cpuLimit: {form: null}}}
       image: {use: otherImage, title: curl image}
+  archive:
+    type: object
+    title: Archive in the backup storage
+    properties:
+      secret:
+        type: string
+        title: Archive Secret
+        description: Set by the portal. The Secret with the bucket and the keys.
+        pattern: ^$|^[a-z0-9]([-.a-z0-9]*[a-z0-9])?$
+        words: the name of a Secret, such as orders-archive
+      prefix:
+        type: string
+        title: Archive folder
+        description: Set by the portal. The folder that the encrypted WAL goes to.
+        pattern: ^$|^[A-Za-z0-9][A-Za-z0-9._-]*(/[A-Za-z0-9][A-Za-z0-9._-]*)*$
+        words: a folder of the bucket without a slash at either end, such as backups/orders
+      restore:
+        type: boolean
+        title: Restore from the archive
+        description: Set by the portal. restore.prefix is an encrypted folder in this bucket.
   restore:
     type: object
     title: Restore

@@ -116,6 +116,14 @@ backups:
   folder: backup.prefix
   list: {title: List the backups, pods: one, component: server, container: postgresql, command: [bash, /etc/postgresql/conf/backup.sh, list]}
   restore: {folder: restore.prefix, time: restore.time, without: [primary, service, fullnameOverride]}
+  archive:
+    secret: archive.secret
+    folder: archive.prefix
+    restores: archive.restore
+    container: postgresql
+    sidecar: store
+    command: [bash, /etc/postgresql/conf/archive.sh]
+    unit: rows
 failover:
   - when: [{path: replicas, above: 2}, {path: synchronous.replicas, above: 0}]
     mode: automatic

@@ -57,6 +57,11 @@ backup:
     tag: "8.22.0"
     digest: ""
 
+archive:                       # the encrypted archive in the backup storage; the portal sets these
+  secret: ""                   # a Secret with endpoint, bucket, region, access-key-id, secret-access-key, key and restore-key
+  prefix: ""                   # folder that the WAL goes to, encrypted with key; empty: none is written
+  restore: false               # restore.prefix is in this bucket, encrypted with restore-key
+
 restore:                       # for the first start, when there is no data
   prefix: ""                   # folder of the backups to restore from; empty: begin with an empty database
   time: ""                     # such as 2026-11-27 04:30:00+00; empty: the end of the archived WAL

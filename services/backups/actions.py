@@ -6,8 +6,10 @@ import re
 import secrets
 from collections.abc import Mapping
 from datetime import datetime
+from typing import Any
 
 from django.db import transaction
+from django.db.models import QuerySet
 from django.utils import timezone
 
 from anywhere.accounts.actions import write_audit
@@ -16,11 +18,13 @@ from anywhere.clusters.models import Cluster
 from anywhere.operations import actions as operations
 from anywhere.operations.models import ACTIVE, Operation
 from services.backups import errors, selectors
-from services.backups.models import BackupHooks, BackupSchedule, PendingRestore, Storage, VolumeBackup
-from services.backups.rules import hooks
+from services.backups.models import Archive, BackupHooks, BackupSchedule, PendingRestore, Storage, VolumeBackup
+from services.backups.rules import archives, hooks
 from services.core.actions import service_requests
 from services.core.errors import service_suspended
-from services.core.models import Service
+from services.core.models import Revision, Service
+from services.core.rules.edits import patched
+from services.core.selectors.effective_values import server_version
 from services.policies.rules import cron
 
 STORAGE_FIELDS = ("endpoint", "bucket", "access_key_id", "secret_access_key")
@@ -49,7 +53,7 @@ def set_storage(organization: Organization, user: User, given: Mapping[str, str]
         "recovery_key": (storage.keys or {}).get("recovery_key") or secrets.token_hex(32),
     }
     storage.save()
-    schedules = BackupSchedule.objects.filter(service__organization=organization, enabled=True)
+    schedules = BackupSchedule.objects.filter(service__organization=organization)
     schedules.update(next_sync_at=timezone.now())
     stores = Service.objects.filter(pk__in=schedules.values("service"), binding__keys__contains="secret-access-key")
     schedules.filter(service__in=[one for one in stores if selectors.is_storage(one)]).update(enabled=False)
@@ -68,7 +72,10 @@ def reveal_recovery_key(organization: Organization, user: User) -> str:
 
 @transaction.atomic
 def set_schedule(service: Service, user: User | None, *, enabled: bool, schedule: str = "") -> BackupSchedule:
-    """Turn scheduled backups on or off; the cluster follows with the next sync. Existing backups stay."""
+    """Turn scheduled backups on or off; the cluster follows with the next sync. Existing backups stay.
+
+    An archive is turned on or off by a change of the service; raise OperationInProgress while another is under way.
+    """
     service, now = service_requests.lock_present(service), timezone.now()
     if enabled:
         selectors.storage_of(service)
@@ -77,6 +84,9 @@ def set_schedule(service: Service, user: User | None, *, enabled: bool, schedule
     if schedule and (problem := cron.problem(schedule, now)):
         raise errors.InvalidBackupSettings.of_field("schedule", problem)
     row = BackupSchedule.objects.filter(service=service).first() or BackupSchedule(service=service)
+    if selectors.declared_archive(service.version) and enabled != bool(row.enabled):
+        summary = f"Turn backups {'on' if enabled else 'off'}"
+        service_requests.start_operation(service, user, "change", summary, supersede=False)
     row.enabled, row.cron = enabled, schedule or row.cron or selectors.default_cron(service)
     row.saved_at = row.next_sync_at = now
     row.save()
@@ -94,7 +104,7 @@ def set_hooks(service: Service, user: User, commands: hooks.Hooks) -> None:
             raise errors.import_without_host()
         if reason := selectors.why_unsupported(service):
             raise errors.NotBackedUp(reason)
-        if "hooks" in selectors.declared(service):
+        if not selectors.takes_hooks(service):
             raise errors.has_own_hooks(service.name)
         _save_hooks(service, commands)
     BackupSchedule.objects.filter(service=service, enabled=True).update(next_sync_at=timezone.now())
@@ -109,17 +119,32 @@ def _save_hooks(service: Service, commands: hooks.Hooks) -> None:
 
 @transaction.atomic
 def request_backup(service: Service, user: User | None) -> Operation:
-    """Return the operation that backs the volumes up now. The first one also turns scheduled backups on."""
+    """Return the operation that takes a backup now. The first one of volumes also turns scheduled backups on.
+
+    A person's request joins the backup that an upgrade or a deletion waits for.
+    """
     service = service_requests.lock_present(service)
     if service.suspension:
         raise service_suspended(service.name)
+    selectors.storage_of(service)
+    applied = selectors.as_applied(service)
+    if reason := selectors.why_unsupported(applied):
+        raise errors.NotBackedUp(reason)
+    _check_archive_on(applied)
     if not BackupSchedule.objects.filter(service=service).exists():
         set_schedule(service, user, enabled=True)
-    elif reason := selectors.why_unsupported(service):
-        raise errors.NotBackedUp(reason)
-    selectors.storage_of(service)
     write_audit(service.organization, user, "service.back_up", service)
-    return _request(service, user, "back_up", "Back up the volumes")
+    awaited = _automatic(service).filter(kind="back_up", parent__isnull=False).first() if user else None
+    return awaited or _request(service, user, "back_up", "Take a backup")
+
+
+def _check_archive_on(service: Service) -> None:
+    if selectors.declared_archive(service.version) and not selectors.is_archived(service):
+        raise errors.archive_off(service.name)
+
+
+def _automatic(service: Service) -> QuerySet[Operation]:
+    return Operation.objects.filter(subject_id=service.pk, state__in=ACTIVE, requested_by=None, superseded_by=None)
 
 
 @transaction.atomic
@@ -128,6 +153,7 @@ def request_drill(service: Service, user: User | None) -> Operation:
     service = service_requests.lock_present(service)
     if not selectors.backups_of(service).exists():
         raise errors.no_backup(service.name)
+    _check_archive_on(service)
     BackupSchedule.objects.filter(service=service).update(drilled_at=timezone.now())
     write_audit(service.organization, user, "service.drill", service)
     return _request(service, user, "drill", "Verify the newest backup by restoring it")
@@ -136,12 +162,14 @@ def request_drill(service: Service, user: User | None) -> Operation:
 def _request(service: Service, user: User | None, kind: str, summary: str) -> Operation:
     """Start an operation on the service's backups: it may take hours, in which the service can be changed.
 
-    An automatic drill gives way to a person and to a backup, and is due again afterwards.
+    An automatic drill gives way to a person and to a backup, and is due again afterwards. A person's backup takes
+    over from an automatic one, whose jobs it waits for.
     """
-    automatic = Operation.objects.filter(subject_id=service.pk, kind="drill", state__in=ACTIVE, requested_by=None)
-    has_priority = (user is not None or kind != "drill") and automatic.filter(superseded_by=None).exists()
+    has_priority = (user is not None or kind != "drill") and _automatic(service).filter(kind="drill").exists()
     if has_priority and kind != "drill":
         BackupSchedule.objects.filter(service=service).update(drilled_at=None)
+    if user and kind == "back_up":
+        has_priority |= _automatic(service).filter(kind="back_up").exists()
     operation = operations.request(
         kind=kind, organization=service.organization, summary=summary, requested_by=user, supersede=has_priority,
         subject=("backups", service.pk, service.name),
@@ -152,9 +180,19 @@ def _request(service: Service, user: User | None, kind: str, summary: str) -> Op
 
 @transaction.atomic
 def request_restore(
-    source: Service, user: User, *, name: str, namespace: str, cluster: Cluster, at: datetime | None
+    source: Service,
+    user: User,
+    *,
+    name: str,
+    namespace: str,
+    cluster: Cluster,
+    at: datetime | None,
+    values: Mapping[str, Any] | None = None,
 ) -> Operation:
-    """Return the install of a new service from backups, with the version, values and secrets of their time."""
+    """Return the install of a new service from backups, with the version, values and secrets of their time.
+
+    `values` are a merge patch over those values.
+    """
     backups = selectors.newest_of_each_volume(source, at or timezone.now())
     if not backups:
         raise errors.no_backup(source.name, has_time=at is not None)
@@ -163,16 +201,38 @@ def request_restore(
     snapshots = {backup.repository.volume: backup.snapshot for backup in backups}
     if hooks.EXPORT in snapshots and not selectors.hooks_of(source):
         raise errors.no_import(source.name)
-    revisions = source.revisions.exclude(status="failed").order_by("-number")
-    then = revisions.filter(created_at__lte=max(one.taken_at for one in backups)).first() or revisions.last() or source
-    values = dict(then.values)
-    values.pop("fullnameOverride", None)
+    then = _state_at(source, max(one.taken_at for one in backups))
+    inherited = then.values
+    if is_archive := archives.ARCHIVE in snapshots:
+        then = _state_in_archive(source, then, at)
+        inherited = archives.inherited(selectors.declared_archive(then.version), then.values)
+    values = patched(inherited, {"fullnameOverride": None, **(values or {})})
     service, operation = service_requests.request_install(
         source.organization, user, cluster=cluster, version=then.version, name=name, namespace=namespace,
         plan=then.plan or None, values=values, labels=source.labels, secrets=then.secrets,
     )  # fmt: skip
     for own in BackupHooks.objects.filter(service=source):
         _save_hooks(service, own.commands)
-    PendingRestore.objects.create(service=service, source=source, snapshots=snapshots)
+    if is_archive:
+        Archive.objects.create(service=service, source=source, source_folder=backups[0].repository.folder, moment=at)
+    else:
+        PendingRestore.objects.create(service=service, source=source, snapshots=snapshots)
     write_audit(source.organization, user, "service.restore_backup", source, {"name": name})
     return operation
+
+
+def _state_at(service: Service, moment: datetime) -> Revision | Service:
+    revisions = service.revisions.exclude(status="failed").order_by("-number")
+    return revisions.filter(created_at__lte=moment).first() or revisions.last() or service
+
+
+def _state_in_archive(service: Service, backed_up: Revision | Service, at: datetime | None) -> Revision | Service:
+    """Return the state at a moment that the log leads to from a base backup, which it does within a major version."""
+    if at and at > timezone.now():
+        raise errors.time_in_future()
+    then = _state_at(service, at or timezone.now())
+    before, after = (server_version(one.version, one.plan, one.values) for one in (backed_up, then))
+    state = next((one for one in (then, backed_up) if selectors.declared_archive(one.version)), None)
+    if state is None or before.partition(".")[0] != after.partition(".")[0]:
+        raise errors.no_backup_of_version(service.name, after)
+    return state

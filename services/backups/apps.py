@@ -13,10 +13,13 @@ class BackupsConfig(AppConfig):
     def ready(self) -> None:
         """Register the alert source, the operations, and their steps in installs, upgrades and uninstalls."""
         from services.backups import observations  # noqa: F401
-        from services.backups.operations import back_up, before_changes, import_export, restore  # noqa: F401
-        from services.core.operations import restoring
+        from services.backups.operations import archiving, back_up, before_changes, import_export, restore  # noqa: F401
+        from services.core.operations import desired_release, restoring
 
         restoring.BEFORE_APPLY.append(restore.fill_volumes)
         restoring.BEFORE_APPLY.append(before_changes.before_upgrade)
+        restoring.BEFORE_APPLY.append(archiving.prepare)
+        restoring.AFTER_UNINSTALL.append(archiving.delete_secret)
+        desired_release.ADDED_VALUES.append(archiving.added_values)
         restoring.BEFORE_DELETION.append(before_changes.before_deletion)
         restoring.AFTER_SETTLE.append(import_export.import_export)

@@ -35,6 +35,11 @@ def not_an_object_store(service: str) -> InvalidBackupSettings:
     return InvalidBackupSettings.of_field("service", f"{service} is not an S3 object store of this organization.")
 
 
+def time_in_future() -> InvalidBackupSettings:
+    """Return the error for a moment that no archive can have."""
+    return InvalidBackupSettings.of_field("at", "This time is in the future. Leave it out to get the latest state.")
+
+
 def import_without_host() -> InvalidBackupSettings:
     """Return the error for an import that would write to a fixed address, such as the old service's."""
     return InvalidBackupSettings.of_field("import_command", "It must connect to $HOST, which is the new service.")
@@ -58,12 +63,20 @@ class NotBackedUp(ConflictFault):
     """The volumes of this service cannot be backed up; the detail says why."""
 
     code = "backup.unsupported"
-    title = "Its volumes cannot be backed up"
+    title = "It cannot be backed up"
 
 
 def has_own_hooks(service: str) -> NotBackedUp:
     """Return the error for hooks that would replace those of the package."""
-    return NotBackedUp(f"The package of {service} has hooks of its own.")
+    return NotBackedUp(f"The package of {service} has its own way to take backups.")
+
+
+def archive_off(service: str) -> NotBackedUp:
+    """Return the error for a backup or drill that needs the archive, which only a person turns on."""
+    return NotBackedUp(
+        f"The backups of {service} are off. Turn them on, on its Backups tab or with `anywhere backups schedule "
+        f"{service}`. Its servers restart once."
+    )
 
 
 def no_import(service: str) -> NotBackedUp:
@@ -78,6 +91,14 @@ class NoBackup(ConflictFault):
     title = "There is no such backup"
 
 
+def no_backup_of_version(service: str, version: str) -> NoBackup:
+    """Return the error for a moment between a major upgrade and the next base backup."""
+    return NoBackup(
+        f"At that time {service} had no backup since its change to version {version}. Choose a time before that "
+        "change, or after the next backup."
+    )
+
+
 def no_backup(service: str, *, has_time: bool = False) -> NoBackup:
     """Return the error for a restore or a drill without a backup."""
-    return NoBackup(f"{service} has no backup of its volumes{' from that time or earlier' if has_time else ''}.")
+    return NoBackup(f"{service} has no backup{' from that time or earlier' if has_time else ''}.")

@@ -55,7 +55,7 @@ class BackupHooks(Row):
 
 
 class VolumeRepository(Row):
-    """The restic repository of one volume, with what it takes to restore it when the volume is gone."""
+    """The restic repository of one volume, or a service's archive, with what a restore takes when they are gone."""
 
     service = models.ForeignKey(Service, on_delete=models.CASCADE, related_name="backup_repositories")
     volume = models.CharField(max_length=253)
@@ -64,6 +64,7 @@ class VolumeRepository(Row):
     reported_at = models.DateTimeField(null=True, blank=True)  # the end of the last job that was read
     problem = models.CharField(max_length=600, blank=True)  # why that job failed
     drill_problem = models.CharField(max_length=600, blank=True)  # why the last drill failed
+    check_problem = models.CharField(max_length=600, blank=True, default="", db_default="")  # why an archive is behind
 
     class Meta:
         constraints = [models.UniqueConstraint(fields=["service", "volume"], name="backup_repository_once")]
@@ -94,6 +95,19 @@ class VolumeBackup(Row):
 
     def __str__(self) -> str:
         return self.snapshot[:8]
+
+
+class Archive(Row):
+    """Since when a service writes an archive, and which one it was restored from."""
+
+    service = models.OneToOneField(Service, on_delete=models.CASCADE, related_name="+")
+    started_at = models.DateTimeField(null=True, blank=True)  # null: it is off
+    source = models.ForeignKey(Service, null=True, blank=True, on_delete=models.SET_NULL, related_name="+")
+    source_folder = models.CharField(max_length=300, blank=True)
+    moment = models.DateTimeField(null=True, blank=True)  # null: the end of the source's archive
+
+    def __str__(self) -> str:
+        return str(self.service_id)
 
 
 class PendingRestore(Row):

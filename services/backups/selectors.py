@@ -2,17 +2,21 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
+from copy import copy
 from dataclasses import dataclass
 from datetime import datetime, timedelta
 from typing import Any
+from uuid import UUID
 
 from django.db.models import Max, QuerySet
 
 from anywhere.operations.models import Operation, State
+from catalog.models import Version
+from catalog.rules.values import find
 from services.backups import errors
 from services.backups.models import BackupHooks, BackupSchedule, Storage, VolumeBackup, VolumeRepository
-from services.backups.rules import hooks, jobs
+from services.backups.rules import archives, hooks, jobs
 from services.core.models import Service, ServiceState
 from services.core.rules.conditions import in_force
 from services.core.selectors import effective_values
@@ -21,6 +25,8 @@ from services.policies.rules import cron
 LATE_AFTER = timedelta(hours=6)
 SHOWN = 200
 OWN_ARCHIVE = "It takes backups of its own, once they are turned on in its values and an object store is bound."
+BOUND_ARCHIVE = "Its backups go to a bound object store. Turn those off to use the backup storage."
+OLD_VERSION = "This version of its package cannot use the backup storage. Upgrade it to the latest one."
 IS_STORAGE = "It is the backup storage, and is not backed up into itself. Copy its objects to another S3 store."
 NO_VOLUMES = "It has no volumes."
 
@@ -34,6 +40,7 @@ class BackupStatus:
     schedule: str
     last_at: datetime | None
     note: str = ""
+    is_continuous: bool = False
 
 
 @dataclass(frozen=True)
@@ -43,6 +50,7 @@ class VolumeBackups:
     status: BackupStatus
     results: list[VolumeBackup]
     operation: Operation | None
+    takes_hooks: bool
 
 
 def storage_of(service: Service) -> Storage:
@@ -66,12 +74,37 @@ def environment(repository: VolumeRepository) -> dict[str, str]:
     }
 
 
+def as_applied(service: Service) -> Service:
+    """Return the service as it runs, for reading only: during an upgrade, its row has the new version already."""
+    if service.applied_generation >= service.generation:
+        return service
+    applied = copy(service)
+    for last in service.revisions.select_related("version").order_by("-number")[:1]:
+        applied.version, applied.plan, applied.values = last.version, last.plan, last.values
+    return applied
+
+
+def declared_archive(version: Version) -> archives.Declared:
+    """Return `backups` of a version that can write an archive to the backup storage; empty for any other."""
+    backups: archives.Declared = version.definition.get("backups", {})
+    return backups if "archive" in backups else {}
+
+
+def is_archived(service: Service) -> bool:
+    """Return whether the service writes an archive to the backup storage."""
+    is_on = BackupSchedule.objects.filter(service=service, enabled=True)
+    return bool(declared_archive(service.version)) and "unsupported" not in declared(service) and is_on.exists()
+
+
 def declared(service: Service) -> Mapping[str, Any]:
     """Return the entry of `volumeBackups` that applies. A version without the key uses that of the latest version."""
     latest = service.package.latest
     definitions = [service.version.definition, latest.definition if latest else {}]
-    if any("restore" in definition.get("backups", {}) for definition in definitions):
-        return {"unsupported": OWN_ARCHIVE}
+    if archive := declared_archive(service.version):
+        if find(effective_values.merged_values(service), archive["enabled"]):
+            return {"unsupported": BOUND_ARCHIVE}
+    elif any("restore" in definition.get("backups", {}) for definition in definitions):
+        return {"unsupported": OLD_VERSION if latest and declared_archive(latest) else OWN_ARCHIVE}
     entries = next((definition["volumeBackups"] for definition in definitions if "volumeBackups" in definition), None)
     return next(iter(in_force(entries, effective_values.merged_values(service))), {})
 
@@ -80,6 +113,11 @@ def hooks_of(service: Service) -> hooks.Hooks:
     """Return the hooks that a person has set, else those of the package; they are empty when files are copied."""
     own = BackupHooks.objects.filter(service=service).first()
     return own.commands if own else declared(service).get("hooks", {})
+
+
+def takes_hooks(service: Service) -> bool:
+    """Return whether a person may set hooks: the package has no way of its own."""
+    return "hooks" not in declared(service) and not declared_archive(service.version)
 
 
 def is_storage(service: Service) -> bool:
@@ -96,7 +134,8 @@ def why_unsupported(service: Service) -> str:
         return str(reason)
     if is_storage(service):
         return IS_STORAGE
-    return "" if (service.objects_seen or {}).get("claims") or service.backup_repositories.exists() else NO_VOLUMES
+    has_volumes = declared_archive(service.version) or (service.objects_seen or {}).get("claims")
+    return "" if has_volumes or service.backup_repositories.exists() else NO_VOLUMES
 
 
 def backups_of(service: Service) -> QuerySet[VolumeBackup]:
@@ -109,6 +148,8 @@ def newest_of_each_volume(service: Service, at: datetime | None = None) -> list[
     """Return each volume's newest backup up to a time; without one, only of the volumes that were in use last."""
     rows = backups_of(service).filter(taken_at__lte=at) if at else backups_of(service)
     newest = list(rows.order_by("repository", "-taken_at").distinct("repository"))
+    if archive := next((one for one in newest if one.repository.volume == archives.ARCHIVE), None):
+        return [archive]
     if export := next((one for one in newest if one.repository.volume == hooks.EXPORT), None):
         # Hooks were set or removed at some time: the export or the files that it stands for, whichever is newer.
         files = [one for one in newest if hooks.replaces(export.repository.mount, one.repository.volume)]
@@ -140,6 +181,8 @@ def due_at(schedule: BackupSchedule, repository: VolumeRepository) -> datetime |
 def problem(schedule: BackupSchedule, repositories: list[VolumeRepository], now: datetime) -> str:
     """Return what is wrong with an enabled schedule's backups; "" when nothing is."""
     for repository in repositories:
+        if repository.check_problem:
+            return repository.check_problem
         if repository.problem:
             return f"The backup of {repository.volume} failed: {repository.problem}"
         if repository.drill_problem:
@@ -154,22 +197,40 @@ def problem(schedule: BackupSchedule, repositories: list[VolumeRepository], now:
     return schedule.problem
 
 
+def statuses(services: Sequence[Service], now: datetime) -> dict[UUID, BackupStatus]:
+    """Return whether each service is backed up, by its id."""
+    backups = VolumeBackup.objects.filter(repository__service__in=services)
+    last = dict(backups.values_list("repository__service").annotate(Max("taken_at")))
+    enabled = BackupSchedule.objects.filter(service__in=services, enabled=True, service__state=ServiceState.PRESENT)
+    scheduled = {schedule.service_id: (schedule, mounted) for schedule, mounted in with_repositories(enabled)}
+    storages = Storage.objects.filter(organization__in={service.organization_id for service in services})
+    with_storage = set(storages.values_list("organization", flat=True))
+
+    def status_of(service: Service) -> BackupStatus:
+        entry, last_at = declared(service), last.get(service.pk)
+        note, is_continuous = entry.get("note", ""), bool(declared_archive(service.version))
+        if service.pk in scheduled and "unsupported" not in entry:
+            schedule, repositories = scheduled[service.pk]
+            return BackupStatus("on", problem(schedule, repositories, now), schedule.cron, last_at, note, is_continuous)
+        if reason := why_unsupported(service):
+            return BackupStatus("unsupported", reason, "", last_at, "", is_continuous)
+        state = "off" if service.organization_id in with_storage else "no_storage"
+        return BackupStatus(state, "", "", last_at, note, is_continuous)
+
+    return {service.pk: status_of(service) for service in services}
+
+
 def status(service: Service, now: datetime) -> BackupStatus:
-    """Return whether the service's volumes are backed up."""
-    last_at = backups_of(service).values_list("taken_at", flat=True).first()
-    note = declared(service).get("note", "")
-    for schedule, repositories in with_repositories(BackupSchedule.objects.filter(service=service, enabled=True)):
-        if service.state == ServiceState.PRESENT:
-            return BackupStatus("on", problem(schedule, repositories, now), schedule.cron, last_at, note)
-    if reason := why_unsupported(service):
-        return BackupStatus("unsupported", reason, "", last_at)
-    has_storage = Storage.objects.filter(organization=service.organization_id).exists()
-    return BackupStatus("off" if has_storage else "no_storage", "", "", last_at, note)
+    """Return whether the service is backed up."""
+    return statuses([service], now)[service.pk]
 
 
 def volume_backups(service: Service, now: datetime) -> VolumeBackups:
     """Return what the Backups tab shows."""
     schedule = BackupSchedule.objects.filter(service=service).select_related("operation").first()
     return VolumeBackups(
-        status(service, now), list(backups_of(service)[:SHOWN]), schedule.operation if schedule else None
+        status(service, now),
+        list(backups_of(service)[:SHOWN]),
+        schedule.operation if schedule else None,
+        takes_hooks(service),
     )

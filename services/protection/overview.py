@@ -2,8 +2,10 @@
 
 from __future__ import annotations
 
+from collections.abc import Sequence
 from dataclasses import dataclass
 from datetime import datetime
+from uuid import UUID
 
 from django.db.models import Exists, OuterRef, Q, QuerySet
 
@@ -35,6 +37,7 @@ class BackupSummary:
     last_at: datetime | None
     can_restore: bool
     drill: LastDrill | None
+    is_continuous: bool
 
 
 def services_with_data(organization: Organization) -> QuerySet[Service]:
@@ -42,25 +45,32 @@ def services_with_data(organization: Organization) -> QuerySet[Service]:
     has_backups = Exists(VolumeBackup.objects.filter(repository__service=OuterRef("pk")))
     has_volumes = Q(objects_seen__claims__0__isnull=False) | Q(backup_schedule__enabled=True)
     rows = Service.objects.filter(Q(state=ServiceState.PRESENT) & has_volumes | has_backups, organization=organization)
-    return rows.select_related("cluster").prefetch_related("version", "package__latest")
+    return rows.select_related("cluster").prefetch_related("version", "package__latest", "backup_repositories")
 
 
-def summary(service: Service, now: datetime) -> BackupSummary:
-    """Return the state of a service's backups, whether the portal takes them or its package."""
-    status = volume_backups.status(service, now)
+def summaries(services: Sequence[Service], now: datetime) -> list[BackupSummary]:
+    """Return the state of each service's backups, whether the portal takes them or its package."""
+    statuses = volume_backups.statuses(services, now)
+    drilled = VolumeBackup.objects.filter(repository__service__in=services, repository__is_mounted=True)
+    newest = drilled.exclude(drilled_at=None).order_by("repository", "-drilled_at").distinct("repository")
+    drills: dict[UUID, list[VolumeBackup]] = {}
+    for backup in newest.select_related("repository"):
+        drills.setdefault(backup.repository.service_id, []).append(backup)
+    return [_summary(one, statuses[one.pk], _last_drill(drills.get(one.pk, []))) for one in services]
+
+
+def _summary(service: Service, status: volume_backups.BackupStatus, drill: LastDrill | None) -> BackupSummary:
     state, detail, last_at = "off", status.detail, status.last_at
     if service.state != ServiceState.PRESENT:
         state, detail = "uninstalled", ""
     elif status.state == "on":
         state = "failing" if detail else "on" if last_at else "none_yet"
-    elif (own := selectors.own_backups(service)) and own.paths and own.state != "off":
+    elif (own := selectors.own_backups(service)) and own.state != "off":
         state, detail, last_at = "own", "", own.last_at
-    return BackupSummary(service, state, detail, last_at, status.last_at is not None, _last_drill(service))
+    return BackupSummary(service, state, detail, last_at, status.last_at is not None, drill, status.is_continuous)
 
 
-def _last_drill(service: Service) -> LastDrill | None:
-    drilled = VolumeBackup.objects.filter(repository__service=service, repository__is_mounted=True)
-    newest = drilled.exclude(drilled_at=None).order_by("repository", "-drilled_at").distinct("repository")
+def _last_drill(newest: Sequence[VolumeBackup]) -> LastDrill | None:
     times = [one.drilled_at for one in newest if one.drilled_at]
     counted = ", ".join(one.counted for one in newest if one.counted)
     return LastDrill(min(times), counted, next((one.problem for one in newest if one.problem), "")) if times else None

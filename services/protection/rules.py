@@ -47,7 +47,7 @@ def declared_backups(own: Mapping[str, Any], defaults: Values, latest: Mapping[s
     """
     if "backups" in own:
         return dict(own["backups"])
-    borrowed = dict(latest.get("backups") or {})
+    borrowed = {key: entry for key, entry in (latest.get("backups") or {}).items() if key != "archive"}
     return borrowed if all(find(defaults, path) is not None for path in backup_paths(borrowed)) else {}
 
 

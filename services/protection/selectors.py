@@ -68,7 +68,10 @@ def protection(service: Service) -> Protection:
 
 
 def own_backups(service: Service) -> Backups | None:
-    """Return the backups that the service's package takes itself."""
+    """Return the backups that the service's package takes itself; None unless its values turn them on."""
+    declared = declared_backups(service)
+    if not declared or not find(effective_values.merged_values(service), declared["enabled"]):
+        return None
     return _backups(service, effective_values.last_running_values(service))
 
 

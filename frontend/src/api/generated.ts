@@ -3173,7 +3173,7 @@ export interface paths {
         };
         get?: never;
         put?: never;
-        /** @description Turn scheduled backups on or off. No pod restarts, and existing backups stay. */
+        /** @description Turn scheduled backups on or off. Existing ones stay. Only a service with continuous backups restarts. */
         post: operations["backups_schedule"];
         delete?: never;
         options?: never;
@@ -3759,6 +3759,8 @@ export interface components {
             last_at: string | null;
             /** @description The backup storage has a backup of it. */
             can_restore: boolean;
+            /** @description Any moment can be restored. */
+            is_continuous?: boolean;
             drill: components["schemas"]["Drill"] | null;
         };
         /** @description A page of BackupSummaryOut. */
@@ -6196,7 +6198,7 @@ export interface components {
         };
         /** @enum {string} */
         RecordTypeEnum: "A" | "AAAA" | "CNAME";
-        /** @description The key with which restic can open the backups without the portal. */
+        /** @description The key that opens the backups without the portal. */
         RecoveryKey: {
             recovery_key: string;
         };
@@ -6474,7 +6476,7 @@ export interface components {
             cluster?: string;
             /**
              * Format: date-time
-             * @description The newest backup up to this time is restored.
+             * @description The newest backup up to it; of an archive, this moment.
              */
             at?: string;
         };
@@ -7517,9 +7519,9 @@ export interface components {
         };
         /** @description The backup of one volume. After a drill, `counted` or `problem` says how that ended. */
         VolumeBackup: {
-            /** @description Its ID in restic. */
+            /** @description Its ID in restic, or in the archive. */
             snapshot: string;
-            /** @description Or Export, for the output of hooks. */
+            /** @description Or Export, the output of hooks, or Archive. */
             volume: string;
             /** @description Its repository in the bucket. */
             folder: string;
@@ -7542,6 +7544,8 @@ export interface components {
             last_at: string | null;
             /** @description What its backups leave out. */
             note?: string;
+            /** @description Any moment can be restored. Turning backups on or off restarts the servers. */
+            is_continuous?: boolean;
         };
         /** @enum {string} */
         VolumeBackupStatusStateEnum: "on" | "off" | "no_storage" | "unsupported";
@@ -7550,6 +7554,8 @@ export interface components {
             status: components["schemas"]["VolumeBackupStatus"];
             results: components["schemas"]["VolumeBackup"][];
             operation: components["schemas"]["Operation"] | null;
+            /** @description Hooks can be set for it. */
+            takes_hooks?: boolean;
         };
         /** @description A page of VolumeOut. */
         VolumePage: {

@@ -1,110 +1,70 @@
 #!/bin/bash
 # Backups in an object store: periodic base backups and continuous WAL archiving.
-#   backup.sh archive PATH NAME | run | list     PREFIX/log/NAME.gz, PREFIX/base/LABEL/part-N, and last of all PREFIX/base/LABEL/manifest
+#   backup.sh archive PATH NAME | run | list     in BACKUP_PREFIX
 #   backup.sh fetch NAME PATH | restore FOLDER   from RESTORE_PREFIX
 set -euo pipefail
 umask 077
-settings=/etc/postgresql/conf
-. $settings/exchange.sh
+. /etc/postgresql/conf/folder.sh
 
-say() { echo "backup: $*" >&2; }
-stop() { say "$*"; exit 1; }
-# The WAL segment name of an LSN, without the timeline.
-place() { printf '%08X%08X' "$((16#${1%/*}))" "$((16#${1#*/} >> 24))"; }
-entry() { sed -n "s/^$2=//p" <<<"$1"; }
-
-# Prints "LABEL" of every complete backup under PREFIX, oldest first.
-finished() { keys "$1/base/" | sed -n "s|^$1/base/\([^/]*\)/manifest\$|\1|p" | sort; }
-
-manifest_of() {
-  begin_exchange
-  exchange GET "$1/base/$2/manifest" || { end_exchange; return 1; }
-  cat "$carried"
-  end_exchange
-}
-
-# Deletes the backups beyond the retention count, older incomplete backups, and the WAL before the oldest kept backup.
-expire() {
-  local label labels oldest begins key name
-  labels=$(finished "$BACKUP_PREFIX" | tail -n "$BACKUP_KEEP")
-  oldest=$(head -1 <<<"$labels")
-  [ -n "$oldest" ] || return 0
-  begins=$(place "$(entry "$(manifest_of "$BACKUP_PREFIX" "$oldest")" start)")
-  keys "$BACKUP_PREFIX/" | while read -r key; do
-    name=${key#"$BACKUP_PREFIX"/}
-    case $name in
-      base/*) label=${name#base/} label=${label%%/*}; [[ $label < $oldest ]] || continue ;;
-      log/*.history.gz) continue ;;
-      log/*) name=${name#log/}; [[ ${name:8:16} < $begins ]] || continue ;;
-      *) continue ;;
-    esac
-    begin_exchange
-    exchange DELETE "$key" || say "could not delete $key (status $status)"
-    end_exchange
-  done
-}
-
-# A prefix belongs to the first database that writes to it, since another one's WAL has the same file names. Takes the system identifier.
-claim() {
-  local owner
-  [ "$(cat /tmp/claimed 2>/dev/null)" != "$1" ] || return 0
-  begin_exchange
-  if exchange GET "$BACKUP_PREFIX/database"; then owner=$(cat "$carried")
-  elif [ "$status" = 404 ]; then echo "$1" >"$carried"; owner=$1; exchange PUT "$BACKUP_PREFIX/database" || owner=
-  else owner=; fi
-  end_exchange
-  [ -n "$owner" ] || stop "could not read the owner of $BACKUP_PREFIX from the object store (status $status). This will be retried."
-  [ "$owner" = "$1" ] || stop "$BACKUP_PREFIX holds the backups of another database. Set backup.prefix to another folder, or empty that one."
-  echo "$1" >/tmp/claimed
+# Whether WAL that waits for the object store is about to fill the volume, which would stop the database.
+is_filling_up() {
+  [ "$(df --output=pcent "$PGDATA" | tr -dc 0-9)" -ge 90 ] && [ -n "$(find "$PGDATA/pg_wal/archive_status" -name "$1.ready" -mmin +5)" ]
 }
 
 case ${1:-} in
-  # Exits with 0 only when the object store has the file.
+  # Exits with 0 when the object store has the file. The backup storage is on by default, so its outage must not stop the database:
+  # as a last resort a segment is dropped, and `archive.sh check` asks for a new base backup.
   archive)
     patience=60
-    claim "$(LC_ALL=C pg_controldata -D "$PGDATA" | sed -n 's/^Database system identifier: *//p')"
+    log=$(claim "$(identifier "$PGDATA")")
     begin_exchange
-    gzip -1 <"$2" >"$carried"
-    code=0
-    exchange PUT "$BACKUP_PREFIX/log/$3.gz" || code=1
-    end_exchange
-    [ $code = 0 ] || stop "the object store did not accept $3 (status $status). This will be retried."
+    trap end_exchange EXIT
+    gzip -1 <"$2" | encrypt >"$carried"
+    if exchange PUT "$prefix/$log/$3.gz"; then rm -f /tmp/archive-status; exit 0; fi
+    echo "$status" >/tmp/archive-status
+    [[ -n $key && $3 != *.history ]] && is_filling_up "$3" || stop "the object store did not accept $3 (status $status). This will be retried."
+    new_label >"$gap"
+    say "dropped $3, because the object store did not accept it (status $status) and the volume is almost full"
     ;;
 
   # Exits with 1 only when the object store has no such file: any other failure must not look like the end of the WAL.
   fetch)
+    open_folder "$RESTORE_PREFIX" "${RESTORE_KEY:-}"
     begin_exchange
+    code=200 status=000
+    trap 'end_exchange; exit $code' EXIT
+    if [ -e global/pg_control ]; then identity=$(identifier .); else identity=$(identifier "$PGDATA"); fi
     for try in 1 2 3 4 5 6; do
-      if exchange GET "$RESTORE_PREFIX/log/$2.gz"; then
-        gunzip <"$carried" >"$3.part" || { end_exchange; exit 200; }
+      if log=$(log_of "$identity") && exchange GET "$prefix/$log/$2.gz"; then
+        decrypt && gunzip <"$carried" >"$3.part" || stop "$2 is damaged, or has another key"
         mv "$3.part" "$3"
-        end_exchange
-        exit 0
+        code=0
+        exit
       fi
       if [ "$status" = 404 ] && [[ $2 =~ ^[0-9A-F]{24}$ ]]; then
         # A segment that a replica recycled before the primary archived it is a gap, not the end of the WAL.
-        later=$(keys "$RESTORE_PREFIX/log/${2:0:8}") || exit 200
-        later=$(sed 's|.*/||; s/\.gz$//' <<<"$later" | grep -E '^[0-9A-F]{24}$' | awk -v it="$2" '($0 "") > (it "")' | head -1) || true
-        [ -z "$later" ] || { say "the WAL archive has a gap: $2 is missing and $later exists. Set restore.time to before the gap."; end_exchange; exit 200; }
+        later=$(keys "$prefix/$log/${2:0:8}")
+        later=$(sed 's|.*/||; s/\.gz$//' <<<"$later" | grep -E '^[0-9A-F]{24}$' | awk -v it="$2" '($0 "") >= (it "")' | head -1) || true
+        [ "$later" != "$2" ] || continue  # it has just arrived
+        [ -z "$later" ] || stop "the WAL archive has a gap: $2 is missing and $later exists. Restore to a time before the gap."
       fi
-      [ "$status" != 404 ] || { end_exchange; exit 1; }
+      [ "$status" != 404 ] || { code=1; exit; }
       sleep 5
     done
-    end_exchange
-    say "the object store did not return $2 (status $status)"
-    exit 200
+    stop "the object store did not return $2 (status $status)"
     ;;
 
-  # The filter for split: uploads stdin as one part.
+  # The filter for split: uploads stdin as one part, and prints its size.
   part)
     begin_exchange
-    cat >"$carried"
-    exchange PUT "$BACKUP_PREFIX/base/$2/$3" || { end_exchange; stop "the object store did not accept $3 of $2 (status $status)"; }
-    end_exchange
+    trap end_exchange EXIT
+    encrypt >"$carried"
+    exchange PUT "$prefix/base/$2/$3" || stop "the object store did not accept $3 of $2 (status $status)"
+    stat -c %s "$carried"
     ;;
 
   run)
-    label=$(date -u +%Y%m%dT%H%M%SZ)
+    label=$(new_label)
     folder=$(mktemp -d)
     trap 'rm -rf "$folder"' EXIT
     export PGPASSFILE=$folder/login
@@ -114,50 +74,52 @@ case ${1:-} in
     for try in 1 2 3 4 5 6 7 8 9 10; do ! pg_isready -q -d "$login dbname=postgres" || break; sleep 3; done
     primary_facts=$(psql -XAtq "$login dbname=postgres" -c "SELECT split_part(current_setting('server_version'), ' ', 1), pg_current_wal_lsn(), system_identifier FROM pg_control_system()") || stop "the primary does not respond"
     IFS='|' read -r version start identity <<<"$primary_facts"
-    claim "$identity"
+    log=$(claim "$identity")
+    finished >/dev/null  # pg_basebackup would wait for an object store that is away
     say "copying all data to $BACKUP_PREFIX/base/$label"
     pg_basebackup -d "$login" -D - -F tar -X none -c fast -l "$label" 2>"$folder/stderr" | gzip -1 |
-      split -b 64M -d -a 5 --filter="bash $settings/backup.sh part $label \$FILE" - part- || { cat "$folder/stderr" >&2; stop "the backup $label did not complete"; }
-    parts=$(keys "$BACKUP_PREFIX/base/$label/part-" | wc -l)
-    [ "$parts" -gt 0 ] || stop "the object store has no part of the backup $label"
+      split -b 64M -d -a 5 --filter="bash $settings/backup.sh part $label \$FILE" - part- >"$folder/sizes" || { cat "$folder/stderr" >&2; stop "the backup $label did not complete"; }
+    parts=$(wc -l <"$folder/sizes")
+    sleep 1  # the time is rounded down, and no moment before the backup's end can be restored from it
     begin_exchange
-    printf '%s\n' "start=$start" "parts=$parts" "version=$version" "finished=$(date -u +%Y-%m-%dT%H:%M:%SZ)" >"$carried"
+    printf '%s\n' "start=$start" "parts=$parts" "bytes=$(($(paste -sd+ "$folder/sizes")))" "version=$version" "log=$log" \
+      "finished=$(date -u +%Y-%m-%dT%H:%M:%SZ)" >"$carried"
     exchange PUT "$BACKUP_PREFIX/base/$label/manifest" || stop "the object store did not accept the manifest of $label (status $status)"
     end_exchange
+    psql -XAtq "$login dbname=postgres" -c "SELECT pg_current_xact_id()" >/dev/null || true  # a restore to that time stops at this commit
     expire
     say "the backup $label is complete: $parts parts"
     ;;
 
   list)
-    whole=$(finished "$BACKUP_PREFIX")
+    whole=$(finished)
     [ -n "$whole" ] || { echo "there is no complete backup in $BACKUP_PREFIX yet"; exit 0; }
     for label in $whole; do
-      each_manifest=$(manifest_of "$BACKUP_PREFIX" "$label")
+      each_manifest=$(manifest_of "$label")
       echo "$(entry "$each_manifest" finished)  PostgreSQL $(entry "$each_manifest" version)  parts: $(entry "$each_manifest" parts)"
     done
-    last=$(keys "$BACKUP_PREFIX/log/" | sed 's|.*/||' | grep -E '^[0-9A-F]{24}\.gz$' | sort | tail -1)
+    last=$(keys "$BACKUP_PREFIX/$(entry "$each_manifest" log)/" | sed 's|.*/||' | grep -E '^[0-9A-F]{24}\.gz$' | sort | tail -1)
     echo "restore.prefix: $BACKUP_PREFIX, WAL up to ${last%.gz}"
     ;;
 
   # Extracts into FOLDER the latest backup that completed before RESTORE_TIME, or the latest one if that is not set.
   restore)
+    # After the loss of its volume, a restored service would write a second history over its own WAL.
+    if [ -n "$key" ]; then
+      labels=$(finished)
+      [ -z "$labels" ] || stop "this service has lost its data, and has backups of its own in $prefix. Restore those as a new service."
+    fi
+    open_folder "$RESTORE_PREFIX" "${RESTORE_KEY:-}"
+    labels=$(finished)
     chosen= limit=9999
     [ -z "$RESTORE_TIME" ] || limit=$(date -u -d "$RESTORE_TIME" +%Y-%m-%dT%H:%M:%SZ)
-    for label in $(finished "$RESTORE_PREFIX"); do
-      each_manifest=$(manifest_of "$RESTORE_PREFIX" "$label")
-      if [[ ! $(entry "$each_manifest" finished) > $limit ]]; then chosen=$label manifest=$each_manifest; fi
+    for label in $labels; do
+      each_manifest=$(manifest_of "$label")
+      if [[ ! $(entry "$each_manifest" finished) > $limit ]]; then chosen=$label; fi
     done
     [ -n "$chosen" ] || stop "the object store has no backup under $RESTORE_PREFIX that completed before ${RESTORE_TIME:-now}"
-    version=$(entry "$manifest" version)
-    [ "${version%%.*}" = "$PG_MAJOR_WANTED" ] || stop "the backup $chosen is from PostgreSQL $version. Install that major version, then copy with pg_dump."
     say "restoring the backup $chosen from $RESTORE_PREFIX"
-    for number in $(seq 0 $(($(entry "$manifest" parts) - 1))); do
-      begin_exchange
-      exchange GET "$(printf '%s/base/%s/part-%05d' "$RESTORE_PREFIX" "$chosen" "$number")" || { end_exchange; stop "the object store did not return part $number of $chosen (status $status)"; }
-      cat "$carried"
-      end_exchange
-    done | gunzip | tar -x -C "$2"
-    pg_verifybackup --quiet --no-parse-wal "$2" || stop "the backup $chosen failed verification"
+    extract "$chosen" "$2"
     ;;
 
   *) stop "backup.sh archive PATH NAME | fetch NAME PATH | run | list | restore FOLDER" ;;

@@ -1,8 +1,8 @@
-# Sourced by the other scripts to reach the object store through the sidecar (store.sh).
+# Sourced by the other scripts to reach the object store through the sidecar (store.sh). With store=archive it is the backup storage.
 exchange=/exchange patience=600
 
 # exchange PUT|GET|DELETE KEY, exchange LIST PREFIX AFTER: sets status, and leaves the response in $carried. Put the request body there first.
-begin_exchange() { id=$exchange/$BASHPID-$RANDOM$RANDOM carried=$id.data; }
+begin_exchange() { id=$exchange/${store:-bound}-$BASHPID-$RANDOM$RANDOM carried=$id.data; }
 exchange() {
   local waited=0
   status=000

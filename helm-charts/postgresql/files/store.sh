@@ -1,10 +1,9 @@
 #!/bin/sh
 # Transfers files between this pod and the object store, for the scripts that have no curl. A request is a file ID.ask in /exchange with
 # the words PUT|GET|DELETE KEY, or LIST PREFIX AFTER; the response is a file ID.said with the status (000: no response), and ID.data holds
-# the body.
+# the body. An ID that begins with "archive" is for the backup storage, any other for the bound object store.
 set -u
 umask 007
-bound=/bindings/object-store
 trap 'exit 0' TERM INT
 
 value() { cat "$bound/$1"; }
@@ -16,9 +15,9 @@ request() {
   settings=/memory/$1
   shift
   printf 'user = "%s:%s"\naws-sigv4 = "aws:amz:%s:s3"\n' "$(quoted access-key-id)" "$(quoted secret-access-key)" "$(value region)" >"$settings"
-  code=$(curl -K "$settings" --silent --show-error --connect-timeout 10 --speed-limit 1000 --speed-time 60 --write-out '%{http_code}' "$@")
+  code=$(curl -K "$settings" --silent --show-error --connect-timeout 10 --speed-limit 1000 --speed-time 60 --write-out '%{http_code}' "$@") || code=000
   rm -f "$settings"
-  echo "${code:-000}"
+  echo "$code"
 }
 
 base() {
@@ -29,6 +28,7 @@ base() {
 
 carry() {
   id=${1##*/}
+  case $id in archive*) bound=/archive ;; *) bound=/bindings/object-store ;; esac
   read -r verb key after <"$1.doing"
   case $verb in
     PUT) code=$(request "$id" --output /dev/null --upload-file "$1.data" "$(base)/$key") ;;
@@ -43,7 +43,9 @@ carry() {
   mv "$1.new" "$1.said"
 }
 
-rm -f /exchange/*
+# After a restart. The other containers may have asked already.
+find /exchange -type f -mmin +15 -exec rm -f {} +
+for doing in /exchange/*.doing; do [ ! -e "$doing" ] || mv "$doing" "${doing%.doing}.ask"; done
 while true; do
   for ask in /exchange/*.ask; do
     [ -e "$ask" ] || continue

@@ -1,10 +1,10 @@
 {{/* "true" when an object store is used: for backups, or to restore one. */}}
 {{- define "postgresql.stores" -}}
-{{- if or .Values.backup.enabled .Values.restore.prefix }}true{{ end -}}
+{{- if or .Values.backup.enabled .Values.archive.prefix .Values.restore.prefix }}true{{ end -}}
 {{- end }}
 
 {{- define "postgresql.backupPrefix" -}}
-{{- default (printf "%s/%s" .Release.Namespace (include "common.fullname" .)) .Values.backup.prefix -}}
+{{- default (printf "%s/%s" .Release.Namespace (include "common.fullname" .)) (or .Values.archive.prefix .Values.backup.prefix) -}}
 {{- end }}
 
 {{- define "postgresql.storeEnv" -}}
@@ -13,6 +13,33 @@
 - {name: RESTORE_PREFIX, value: {{ .Values.restore.prefix | quote }}}
 {{- /* recovery_target_time takes no Z for UTC */}}
 - {name: RESTORE_TIME, value: {{ .Values.restore.time | replace "Z" "+00" | quote }}}
+{{- if .Values.archive.prefix }}
+- {name: BACKUP_KEY, value: /etc/postgresql/archive/key}
+{{- end }}
+{{- if .Values.archive.restore }}
+- {name: RESTORE_KEY, value: /etc/postgresql/archive/restore-key}
+{{- end }}
+{{- end }}
+
+{{/* What the server mounts to use the sidecar. It gets the encryption keys, but not those of the bucket. */}}
+{{- define "postgresql.storeMounts" -}}
+- {name: exchange, mountPath: /exchange}
+{{- if or .Values.archive.prefix .Values.archive.restore }}
+- {name: archive-keys, mountPath: /etc/postgresql/archive, readOnly: true}
+{{- end }}
+{{- end }}
+
+{{- define "postgresql.refuseStores" -}}
+{{- $archive := .Values.archive -}}
+{{- if and (or .Values.backup.enabled (and .Values.restore.prefix (not $archive.restore))) (not .Values.bindings.objectStore) -}}
+{{- fail (printf "\n\n%s needs an object store: name its binding Secret as bindings.objectStore.\n" (ternary "backup.enabled" "restore.prefix" .Values.backup.enabled)) -}}
+{{- else if and (or $archive.prefix $archive.restore) (not $archive.secret) -}}
+{{- fail "\n\narchive.prefix and archive.restore need archive.secret, the Secret with the bucket and the keys.\n" -}}
+{{- else if and $archive.prefix .Values.backup.enabled -}}
+{{- fail "\n\nThe WAL goes to one place: set either archive.prefix or backup.enabled.\n" -}}
+{{- else if and $archive.restore (not .Values.restore.prefix) -}}
+{{- fail "\n\narchive.restore needs restore.prefix, the folder to restore from.\n" -}}
+{{- end -}}
 {{- end }}
 
 {{/* The sidecar that accesses the object store. It starts before the other containers and stops after them. */}}
@@ -27,6 +54,9 @@
     - {name: configuration, mountPath: /etc/postgresql/conf, readOnly: true}
     - {name: exchange, mountPath: /exchange}
     - {name: memory, mountPath: /memory}
+    {{- if or .Values.archive.prefix .Values.archive.restore }}
+    - {name: archive, mountPath: /archive, readOnly: true}
+    {{- end }}
     {{- include "common.bindingMounts" (dict "context" . "only" (list "objectStore")) | nindent 4 }}
 {{- end }}
 
@@ -35,5 +65,20 @@
   emptyDir: {sizeLimit: 1Gi}
 - name: memory
   emptyDir: {medium: Memory, sizeLimit: 1Mi}
+{{- if or .Values.archive.prefix .Values.archive.restore }}
+- name: archive
+  secret: {secretName: {{ .Values.archive.secret | quote }}, defaultMode: 0440}
+- name: archive-keys
+  secret:
+    secretName: {{ .Values.archive.secret | quote }}
+    defaultMode: 0440
+    items:
+      {{- if .Values.archive.prefix }}
+      - {key: key, path: key}
+      {{- end }}
+      {{- if .Values.archive.restore }}
+      - {key: restore-key, path: restore-key}
+      {{- end }}
+{{- end }}
 {{- include "common.bindingVolumes" (dict "context" . "only" (list "objectStore")) }}
 {{- end }}

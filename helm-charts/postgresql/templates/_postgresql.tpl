@@ -46,7 +46,7 @@
   "wal_receiver_timeout" "20s"
   "wal_retrieve_retry_interval" "1s"
 -}}
-{{- if .Values.backup.enabled -}}
+{{- if or .Values.backup.enabled .Values.archive.prefix -}}
 {{- $own = merge $own (dict
   "archive_mode" "on"
   "archive_command" "bash /etc/postgresql/conf/backup.sh archive \"%p\" \"%f\""
@@ -78,9 +78,7 @@ include_if_exists = '/var/run/postgresql/disk.conf'
 {{- include "common.refuseChange" (dict "context" . "key" "username" "before" (include "common.bound" (dict "context" . "key" "username")) "value" .Values.auth.username "path" "auth.username" "why" "the data belongs to the previous user. Keep the value, and create another user with SQL.") -}}
 {{- include "postgresql.refuseDowngrade" . -}}
 {{- include "common.refuseBindings" (dict "context" . "types" (dict "objectStore" "s3")) -}}
-{{- if and (include "postgresql.stores" .) (not .Values.bindings.objectStore) -}}
-{{- fail (printf "\n\n%s needs an object store: name its binding Secret as bindings.objectStore.\n" (ternary "backup.enabled" "restore.prefix" .Values.backup.enabled)) -}}
-{{- end -}}
+{{- include "postgresql.refuseStores" . -}}
 {{- if and .Values.restore.time (not .Values.restore.prefix) -}}
 {{- fail "\n\nrestore.time sets the recovery target, and restore.prefix selects the backups. Set restore.prefix too.\n" -}}
 {{- end -}}

@@ -108,7 +108,7 @@ spec:
             - {name: tmp, mountPath: /tmp}
             - {name: shared, mountPath: /dev/shm}
             {{- if include "postgresql.stores" . }}
-            - {name: exchange, mountPath: /exchange}
+            {{- include "postgresql.storeMounts" . | nindent 12 }}
             {{- end }}
         {{- include "postgresql.exporter" . | nindent 8 }}
       volumes:

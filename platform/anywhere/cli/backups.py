@@ -1,4 +1,4 @@
-"""Commands for backups: those of volumes, and those that a package such as PostgreSQL takes itself."""
+"""Commands for backups: those in the backup storage, and those that a package puts into a bound object store."""
 
 from __future__ import annotations
 
@@ -17,6 +17,7 @@ app = typer.Typer(help="Back services up, verify the backups and restore them.",
 storage_app = typer.Typer(help="Where the organization's backups go.", no_args_is_help=True)
 HOURS = 4 * 3600
 SIMULATED = "On a practice cluster no data is copied, and sizes and counts are made up."
+CONTINUOUS = "Any moment since the oldest backup can be restored: `anywhere backups restore NAME --as NEW --at TIME`."
 STATES = {
     "off": "Scheduled backups are off.",
     "no_storage": "There is no backup storage: `anywhere backups storage set`.",
@@ -81,7 +82,8 @@ def list_backups(
         output.table(("TAKEN", "DETAILS"), [(times.local(b["at"]), b["detail"]) for b in listed["results"]], "None.")
     else:
         status = listed["status"]
-        note = "\n".join(filter(None, (status["detail"] or STATES.get(status["state"]), status.get("note"))))
+        advice = CONTINUOUS if status.get("is_continuous") and listed["results"] else ""
+        note = "\n".join(filter(None, (status["detail"] or STATES.get(status["state"], advice), status.get("note"))))
         rows = [
             (times.local(b["taken_at"], "%Y-%m-%dT%H:%M:%S"), b["volume"], f"{b['bytes'] / 2**20:.1f} MiB", _drill(b))
             for b in listed["results"]
@@ -116,11 +118,14 @@ def schedule(
     cluster: ClusterOfService = "",
     namespace: Namespace = "",
 ) -> None:
-    """Turn scheduled backups of a service's volumes on or off."""
+    """Turn scheduled backups on or off. PostgreSQL's servers restart once for that."""
     client = connected()
-    address = f"services/{client.service(name, cluster, namespace)['id']}/volume-backups/schedule/"
-    saved = client.post(address, {"enabled": not off} | ({"schedule": cron} if cron else {}))
-    output.result(saved, STATES["off"] if off else f"Backups are scheduled: {saved['status']['schedule']} (UTC).")
+    address = f"services/{client.service(name, cluster, namespace)['id']}/volume-backups/"
+    before = client.get(address)["status"]
+    saved = client.post(f"{address}schedule/", {"enabled": not off} | ({"schedule": cron} if cron else {}))
+    message = STATES["off"] if off else f"Backups are scheduled: {saved['status']['schedule']} (UTC)."
+    restarts = before.get("is_continuous") and before["state"] != saved["status"]["state"]
+    output.result(saved, message + (" Its servers restart once." if restarts else ""))
 
 
 @app.command()
@@ -238,7 +243,7 @@ def set_storage(
 
 @storage_app.command()
 def recovery_key() -> None:
-    """Print the key with which restic opens the backups when the portal is lost."""
+    """Print the key that opens the backups when the portal is lost."""
     client = connected()
     revealed = client.post(f"{client.org}backup-storage/recovery-key/")
     output.result(revealed, revealed["recovery_key"])

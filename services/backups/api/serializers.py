@@ -33,7 +33,7 @@ class BackupStorageOut(Out):
 
 
 class RecoveryKeyOut(Out):
-    """The key with which restic can open the backups without the portal."""
+    """The key that opens the backups without the portal."""
 
     recovery_key = serializers.CharField()
 
@@ -71,7 +71,7 @@ class RestoreBackupIn(In):
     name = serializers.RegexField(NAME, max_length=53)
     namespace = serializers.RegexField(NAME, max_length=63, required=False)
     cluster = serializers.UUIDField(required=False)
-    at = serializers.DateTimeField(required=False, help_text="The newest backup up to this time is restored.")
+    at = serializers.DateTimeField(required=False, help_text="The newest backup up to it; of an archive, this moment.")
 
 
 class VolumeBackupStatusOut(Out):
@@ -82,13 +82,16 @@ class VolumeBackupStatusOut(Out):
     schedule = serializers.CharField(allow_blank=True, help_text="Cron, in UTC.")
     last_at = serializers.DateTimeField(allow_null=True)
     note = serializers.CharField(required=False, allow_blank=True, help_text="What its backups leave out.")
+    is_continuous = serializers.BooleanField(
+        required=False, help_text="Any moment can be restored. Turning backups on or off restarts the servers."
+    )
 
 
 class VolumeBackupOut(Out):
     """The backup of one volume. After a drill, `counted` or `problem` says how that ended."""
 
-    snapshot = serializers.CharField(help_text="Its ID in restic.")
-    volume = serializers.CharField(source="repository.volume", help_text="Or Export, for the output of hooks.")
+    snapshot = serializers.CharField(help_text="Its ID in restic, or in the archive.")
+    volume = serializers.CharField(source="repository.volume", help_text="Or Export, the output of hooks, or Archive.")
     folder = serializers.CharField(source="repository.folder", help_text="Its repository in the bucket.")
     taken_at = serializers.DateTimeField()
     bytes = serializers.IntegerField()
@@ -103,3 +106,4 @@ class VolumeBackupsOut(Out):
     status = VolumeBackupStatusOut()
     results = VolumeBackupOut(many=True)
     operation = OperationOut(allow_null=True)
+    takes_hooks = serializers.BooleanField(required=False, help_text="Hooks can be set for it.")

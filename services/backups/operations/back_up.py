@@ -2,23 +2,25 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Collection, Sequence
+from collections.abc import Collection, Sequence
 from functools import partial
 
 from django.utils import timezone
 
 from anywhere.kubernetes.gateway import Object
 from anywhere.kubernetes.objects import name_of
+from anywhere.operations.errors import WaitFor
+from anywhere.operations.models import ACTIVE
 from anywhere.operations.registry import handler
 from anywhere.operations.run import Run
 from services.backups import selectors
 from services.backups.models import VolumeBackup, VolumeRepository
-from services.backups.operations import failures, job_runs, sync
-from services.backups.rules import claims, hooks, jobs, reports
+from services.backups.operations import archiving, before_changes, failures, job_runs, sync
+from services.backups.rules import archives, claims, hooks, jobs, reports
 from services.core.models import Service
 from services.core.operations.opened_release import opened_release
 
-STEPS = (("schedule", "Find the volumes"), ("copy", "Copy them to the backup storage"))
+STEPS = (("schedule", "Find the data"), ("copy", "Copy it to the backup storage"))
 
 
 @handler("back_up", steps=STEPS, deadline_seconds=jobs.JOB_SECONDS, verifies=True)
@@ -26,10 +28,14 @@ def back_up(run: Run) -> None:
     """Back up all mounted volumes at the same time, and record what their repositories hold afterwards."""
     with opened_release(run) as (service, gateways, manifest):
         with run.step("schedule"):
+            if has_archive := bool(selectors.declared_archive(service.version)):
+                _wait_for_servers(run, service)
             repositories = sync.sync(gateways, service)
+            if has_archive and not repositories:
+                raise failures.not_archiving(service.name)
             if not repositories:
                 raise failures.nothing_mounted(service.name, has_hooks=bool(selectors.hooks_of(service)))
-            if run.operation.parent and run.operation.parent.kind == "uninstall":
+            if run.operation.parent and run.operation.parent.kind == "uninstall" and not has_archive:
                 _check_complete(manifest, repositories)
         with run.step("copy"):
             run.left_behind = "The jobs that had started run to their end."
@@ -39,6 +45,7 @@ def back_up(run: Run) -> None:
                 if run.operation.requested_by_id and jobs.FOLDER_MISSING in repository.problem:
                     repository.backups.all().delete()  # those that are there after all are listed again
                 meta = job_runs.metadata(repository, service.namespace, "backup", run.operation.pk)
+                job_runs.wait_for_backups(run, gateways.kubernetes, repository, but=meta["name"])
                 started[repository] = job_runs.start(gateways.kubernetes, repository, meta, pod)
             outcomes = job_runs.finish(run, gateways.kubernetes, started, "copy")
             with run.fenced():
@@ -48,9 +55,18 @@ def back_up(run: Run) -> None:
                 raise failures.backup_failed(problems)
 
 
+def _wait_for_servers(run: Run, service: Service) -> None:
+    """Wait for an install or a change, which restarts the servers, unless that itself waits for a backup."""
+    change = service.operation
+    if change is None or change.state not in ACTIVE or change.created_at > run.operation.created_at:
+        return
+    if change.kind in ("install", "change") and not before_changes.upgraded_from(service):
+        raise WaitFor(change.pk)
+
+
 def _check_complete(manifest: Sequence[Object], repositories: Collection[VolumeRepository]) -> None:
     """Fail a backup that would leave out a volume of the release, which is about to be deleted."""
-    volumes = map(name_of, (*claims.plain(manifest), *claims.of_stateful_sets(manifest)))
+    volumes = map(name_of, claims.of_release(manifest))
     missing = {
         volume: "No pod has it mounted."
         for volume in volumes
@@ -67,13 +83,13 @@ def _check_complete(manifest: Sequence[Object], repositories: Collection[VolumeR
 def drill(run: Run) -> None:
     """Restore each volume's newest backup onto a temporary volume, one after the other, and record the count."""
     counts, problems = {}, {}
-    with opened_release(run) as (service, gateways, _), run.step("drill"):
+    with opened_release(run) as (service, gateways, manifest), run.step("drill"):
         run.left_behind = "The job that had started runs to its end."
         for backup in selectors.newest_of_each_volume(service):
             repository = backup.repository
             meta = job_runs.metadata(repository, service.namespace, "drill", run.operation.pk)
             job_runs.stop_drills(gateways.kubernetes, repository, but=meta["name"])
-            pod, unit = _drill_of(service, backup)
+            pod, unit = _drill_of(selectors.as_applied(service), backup, manifest)
             ref = job_runs.start(gateways.kubernetes, repository, meta, pod)
             outcome = job_runs.finish(run, gateways.kubernetes, {repository: ref}, "drill")[repository]
             counted = reports.counted(outcome.lines, unit)
@@ -93,9 +109,14 @@ def drill(run: Run) -> None:
     run.result = {"counted": counts}
 
 
-def _drill_of(service: Service, backup: VolumeBackup) -> tuple[Callable[[str], jobs.Object], str]:
+def _drill_of(service: Service, backup: VolumeBackup, manifest: Sequence[Object]) -> tuple[sync.PodOf, str]:
     """Return the pod of a backup's drill, by the name of its Secret, and the unit of its count."""
     mount, snapshot = backup.repository.mount, backup.snapshot
+    if backup.repository.volume == archives.ARCHIVE:
+        writer = archiving.writer_of(service, manifest)
+        if writer is None:
+            raise failures.drill_failed({service.name: archives.NOT_APPLIED})
+        return lambda _: writer.drill_pod(snapshot), writer.declared["unit"]
     if backup.repository.volume == hooks.EXPORT:
         commands = selectors.hooks_of(service)
         commands = commands if "count" in commands else hooks.COUNT_BYTES

@@ -10,7 +10,7 @@ from anywhere.lib.errors import AppError
 from anywhere.operations.errors import OperationFailed, OperationInProgress, WaitFor
 from anywhere.operations.models import ACTIVE, Operation, State
 from anywhere.operations.run import Run
-from services.backups import actions
+from services.backups import actions, selectors
 from services.backups.models import BackupSchedule
 from services.backups.operations import failures
 from services.backups.rules import jobs
@@ -24,10 +24,7 @@ STEP = "backup"
 
 def before_upgrade(run: Run, gateways: Gateways, service: Service) -> None:
     """Back up before another version is applied. A rollback takes none: it has to work on a broken service."""
-    if run.operation.kind in ("install", "rollback"):
-        return
-    last = service.revisions.select_related("version").order_by("-number").first()
-    if last and _versions(last) != _versions(service):
+    if run.operation.kind not in ("install", "rollback") and (last := upgraded_from(service)):
         failure = partial(failures.not_upgraded, service, last.number if last.status == "current" else None)
         _back_up(run, service, failure, is_skipped=SKIP_BACKUP in (run.input.get("ways") or ()))
 
@@ -37,14 +34,25 @@ def before_deletion(run: Run, service: Service) -> None:
     _back_up(run, service, partial(failures.not_deleted, service), is_skipped=bool(run.input.get(SKIP_BACKUP)))
 
 
+def upgraded_from(service: Service) -> Revision | None:
+    """Return the last revision, if another version of the package or the server is desired."""
+    last = service.revisions.select_related("version").order_by("-number").first()
+    return last if last and _versions(last) != _versions(service) else None
+
+
 def _versions(state: Revision | Service) -> tuple[object, str]:
     return state.version_id, server_version(state.version, state.plan, state.values)
+
+
+def _is_backed_up(service: Service) -> bool:
+    is_on = BackupSchedule.objects.filter(service=service, enabled=True).exists()
+    return is_on and "unsupported" not in selectors.declared(selectors.as_applied(service))
 
 
 def _back_up(run: Run, service: Service, failure: Callable[[str], OperationFailed], *, is_skipped: bool) -> None:
     """Return once a backup that began after the request has succeeded; the operation holds no worker meanwhile."""
     has_begun = any(step["name"] == STEP for step in run.steps)
-    if run.is_done(STEP) or not (has_begun or BackupSchedule.objects.filter(service=service, enabled=True).exists()):
+    if run.is_done(STEP) or not (has_begun or _is_backed_up(service)):
         return
     following = next((step["name"] for step in run.steps if step["state"] == "pending"), "")
     run.insert_steps([(STEP, "Take a backup")], before=following)

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Mapping, Sequence
 
 from anywhere.operations.errors import OperationFailed
+from services.backups.rules.archives import NOT_APPLIED
 from services.backups.rules.hooks import NO_CLIENT
 from services.core.models import Service
 from services.core.rules.refused_apply import SKIP_BACKUP
@@ -25,6 +26,11 @@ def backup_failed(problems: Mapping[str, str]) -> OperationFailed:
 def nothing_mounted(service: str, *, has_hooks: bool = False) -> OperationFailed:
     """Return the failure of a service whose pods have no volume, or no container for its hooks."""
     return backup_failed({service: NO_CLIENT if has_hooks else "None of its pods has a volume mounted."})
+
+
+def not_archiving(service: str) -> OperationFailed:
+    """Return the failure of a service whose release was not applied with its archive."""
+    return backup_failed({service: NOT_APPLIED})
 
 
 def drill_failed(problems: Mapping[str, str]) -> OperationFailed:

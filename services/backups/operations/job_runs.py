@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Mapping
+from contextlib import suppress
 from dataclasses import dataclass
 from uuid import UUID, uuid5
 
@@ -55,6 +56,16 @@ def stop_drills(kubernetes: KubernetesGateway, repository: VolumeRepository, but
     for job in kubernetes.list(kinds.collection("Job"), namespace, label_selector=selector):
         if name_of(job).startswith("drill-") and name_of(job) != but:
             kubernetes.delete(Ref.named("Job", name_of(job), namespace))
+
+
+def wait_for_backups(run: Run, kubernetes: KubernetesGateway, repository: VolumeRepository, but: str) -> None:
+    """Wait for the jobs of backups that were stopped or taken over, and delete them: one may create the repository."""
+    namespace, selector = repository.service.namespace, f"{jobs.LABEL}={repository.pk}"
+    for job in kubernetes.list(kinds.collection("Job"), namespace, label_selector=selector):
+        is_scheduled = mappings_at(job, "metadata", "ownerReferences")
+        if name_of(job).startswith("backup-") and name_of(job) != but and not is_scheduled:
+            with suppress(NotFound):
+                finish(run, kubernetes, {repository: Ref.named("Job", name_of(job), namespace)}, "copy")
 
 
 def finish(

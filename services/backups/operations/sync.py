@@ -2,8 +2,9 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable
+from collections.abc import Callable, Sequence
 from contextlib import suppress
+from dataclasses import dataclass, field
 from datetime import datetime, timedelta
 from functools import partial
 from uuid import UUID
@@ -19,11 +20,11 @@ from anywhere.kubernetes.gateway import KubernetesGateway, Object, Ref
 from anywhere.kubernetes.objects import kind_of, mappings_at, name_of, text_at
 from anywhere.lib import redact
 from anywhere.lib.errors import AppError, ConflictFault
-from anywhere.operations.models import ACTIVE, Operation
+from anywhere.operations.models import ACTIVE, Operation, State
 from services.backups import actions, selectors
-from services.backups.models import BackupSchedule, Storage, VolumeBackup, VolumeRepository
-from services.backups.operations import job_runs
-from services.backups.rules import claims, hooks, jobs, reports
+from services.backups.models import Archive, BackupSchedule, Storage, VolumeBackup, VolumeRepository
+from services.backups.operations import archiving, job_runs
+from services.backups.rules import archives, claims, hooks, jobs, reports
 from services.core.models import Service, ServiceState, Verdict
 from services.core.operations import live_objects, ownership
 from services.policies.selectors import operations, pauses
@@ -31,55 +32,90 @@ from services.policies.selectors import operations, pauses
 SYNC_INTERVAL = timedelta(minutes=10)
 DRILL_INTERVAL = timedelta(days=7)
 FIRST_DRILL_AFTER = timedelta(hours=1)
+RETRY_AFTER = timedelta(hours=1)
 BATCH = 100
+PodOf = Callable[[str], Object]  # by the name of its Secret
 
 
-def sync(gateways: Gateways, service: Service) -> dict[VolumeRepository, Callable[[str], Object]]:
+@dataclass
+class _Sources:
+    """What a service has to back up, by the names of its repositories. `mounts` can be read now."""
+
+    wanted: set[str] = field(default_factory=set)
+    mounts: dict[str, jobs.Mount] = field(default_factory=dict)
+    pods: dict[str, PodOf] = field(default_factory=dict)  # of those that are not volumes
+    problem: str = ""
+
+
+def sync(gateways: Gateways, service: Service) -> dict[VolumeRepository, PodOf]:
     """Bring the CronJobs in line with the schedule and the pods; return what can be backed up now, with its pod."""
     kubernetes, schedule = gateways.kubernetes, BackupSchedule.objects.get(service=service)
     has_release = ownership.check_owner(gateways.helm, service)
     manifest = gateways.helm.manifest(service.name, service.namespace) if has_release else []
     live = live_objects.read_live_objects(kubernetes, manifest, service.namespace, events=False)
     owner = next((obj for obj in live.objects if kind_of(obj) in kinds.ROLLED_OUT), None)
-    mounts = {name_of(claim): mount for claim in live.claims if owner and (mount := jobs.mount_of(claim, live.pods))}
-    wanted = {*map(name_of, (*claims.plain(manifest), *claims.of_stateful_sets(live.objects))), *mounts}
-    commands = selectors.hooks_of(service)
-    client = hooks.client_of(commands, manifest, live.pods) if commands and owner else None
-    if client:
-        mounts[hooks.EXPORT] = client.mount
-        wanted = {hooks.EXPORT, *(volume for volume in wanted if not hooks.replaces(client.mount, volume))}
-    mounted = [
-        VolumeRepository.objects.update_or_create(
-            service=service, volume=volume, defaults={"mount": mount, "is_mounted": True}
-        )[0]
-        for volume, mount in mounts.items()
-        if volume in wanted and (client or not commands)
-    ]
-    if mounted:  # without any pod, the volumes that were in use last are those to restore, and to miss a backup of
-        service.backup_repositories.exclude(volume__in=wanted).update(is_mounted=False)  # a pod may be away for a while
-    for repository in service.backup_repositories.all():
+    archiving.sync_secret(gateways, service, manifest)
+    applied = selectors.as_applied(service)
+    declared, sources = selectors.declared(applied), _Sources()
+    if owner and "unsupported" not in declared:
+        has_archive = selectors.declared_archive(applied.version)
+        sources = _archive(applied, manifest) if has_archive else _volumes(applied, manifest, live)
+    for volume, mount in sources.mounts.items():
+        service.backup_repositories.update_or_create(volume=volume, defaults={"mount": mount, "is_mounted": True})
+    # Without any pod, the volumes that were in use last are those to restore, and to miss a backup of.
+    if sources.mounts or "unsupported" in declared:
+        service.backup_repositories.exclude(volume__in=sources.wanted).update(is_mounted=False)
+    ready = {}
+    for repository in service.backup_repositories.order_by("created_at"):
         _read_jobs(kubernetes, repository)
-        meta = job_runs.metadata(repository, service.namespace, "backup", service.pk)
-        if owner and schedule.enabled and repository.is_mounted and not service.suspension:
-            meta = jobs.owned_by(meta, owner)  # so an uninstall takes them along
-            kubernetes.apply(jobs.secret(meta, selectors.environment(repository)), force=True)
-            if client or repository.volume != hooks.EXPORT:  # while its pods are away, an export's CronJob stays
-                pod = _backup_pod(repository, client, meta["name"])
-                kubernetes.apply(jobs.cron_job(meta, pod, schedule.cron), force=True)
-        else:
-            for kind in ("CronJob", "Secret"):
-                kubernetes.delete(Ref.named(kind, meta["name"], service.namespace))
-    is_misplaced = commands and live.pods and not client
-    BackupSchedule.objects.filter(pk=schedule.pk).update(problem=hooks.NO_CLIENT if is_misplaced else "")
-    return {repository: partial(_backup_pod, repository, client) for repository in mounted}
+        volume, pod = repository.volume, sources.pods.get(repository.volume)
+        if volume not in (hooks.EXPORT, archives.ARCHIVE):
+            pod = partial(jobs.backup_pod, mount=repository.mount, volume=volume, paths=declared.get("paths", ()))
+        is_scheduled = schedule.enabled and repository.is_mounted and not service.suspension
+        _sync_cron_job(kubernetes, repository, owner if is_scheduled else None, pod, schedule.cron)
+        if pod and volume in sources.mounts:
+            ready[repository] = pod
+    BackupSchedule.objects.filter(pk=schedule.pk).update(problem=sources.problem if schedule.enabled else "")
+    return ready
 
 
-def _backup_pod(repository: VolumeRepository, client: hooks.HookClient | None, secret: str) -> Object:
-    """Return the pod that backs a repository's volume or export up."""
-    if client and repository.volume == hooks.EXPORT:
-        return hooks.export_pod(secret, selectors.hooks_of(repository.service), client)
-    paths = selectors.declared(repository.service).get("paths", ())
-    return jobs.backup_pod(secret, repository.mount, repository.volume, paths)
+def _sync_cron_job(
+    kubernetes: KubernetesGateway, repository: VolumeRepository, owner: Object | None, pod: PodOf | None, cron: str
+) -> None:
+    """Apply a repository's CronJob, which an uninstall deletes with its `owner`; without an owner, delete it."""
+    service = repository.service
+    meta = job_runs.metadata(repository, service.namespace, "backup", service.pk)
+    if owner is None:
+        for kind in ("CronJob", "Secret"):
+            kubernetes.delete(Ref.named(kind, meta["name"], service.namespace))
+        return
+    meta = jobs.owned_by(meta, owner)
+    if repository.volume != archives.ARCHIVE:
+        kubernetes.apply(jobs.secret(meta, selectors.environment(repository)), force=True)
+    if pod:  # while its pods are away, an export's CronJob stays
+        kubernetes.apply(jobs.cron_job(meta, pod(meta["name"]), cron), force=True)
+
+
+def _archive(service: Service, manifest: Sequence[Object]) -> _Sources:
+    writer, name = archiving.writer_of(service, manifest), archives.ARCHIVE
+    if writer is None:
+        return _Sources(problem=archives.NOT_APPLIED)
+    return _Sources({name}, {name: writer.mount}, {name: lambda _: writer.backup_pod()})
+
+
+def _volumes(service: Service, manifest: Sequence[Object], live: live_objects.LiveObjects) -> _Sources:
+    """Return the service's volumes, with its export in place of those that it stands for."""
+    mounts = {name_of(claim): mount for claim in live.claims if (mount := jobs.mount_of(claim, live.pods))}
+    wanted = {*map(name_of, claims.of_release([*claims.plain(manifest), *live.objects])), *mounts}
+    commands = selectors.hooks_of(service)
+    if not commands:
+        return _Sources(wanted, mounts)
+    client = hooks.client_of(commands, manifest, live.pods)
+    if client is None:
+        return _Sources(problem=hooks.NO_CLIENT if live.pods else "")
+    wanted = {hooks.EXPORT, *(volume for volume in wanted if not hooks.replaces(client.mount, volume))}
+    mounts = {volume: mount for volume, mount in mounts.items() if volume in wanted} | {hooks.EXPORT: client.mount}
+    return _Sources(wanted, mounts, {hooks.EXPORT: partial(hooks.export_pod, hooks=commands, client=client)})
 
 
 def _read_jobs(kubernetes: KubernetesGateway, repository: VolumeRepository) -> None:
@@ -103,6 +139,7 @@ def record(repository: VolumeRepository, outcome: job_runs.JobOutcome, at: datet
     """Save how a backup ended; the snapshots that it listed replace those on record."""
     VolumeRepository.objects.filter(pk=repository.pk).update(reported_at=at, problem=outcome.problem)
     if listed := reports.snapshots(outcome.lines):
+        VolumeRepository.objects.filter(pk=repository.pk).update(check_problem="")
         repository.backups.exclude(snapshot__in=[one.id for one in listed]).delete()
         rows = [
             VolumeBackup(repository=repository, snapshot=one.id, taken_at=one.taken_at, bytes=one.bytes)
@@ -120,7 +157,7 @@ def turn_on_for_new_services() -> None:
             objects_seen__claims__0__isnull=False,
         ).exclude(revisions__kind="adopt")  # fmt: skip
         for service in new.select_related("cluster", "version", "package__latest")[:BATCH]:
-            if selectors.why_unsupported(service):
+            if selectors.why_unsupported(service) or selectors.declared_archive(service.version):  # it would restart
                 undecided = {"enabled": False, "cron": selectors.default_cron(service), "saved_at": timezone.now()}
                 BackupSchedule.objects.get_or_create(service=service, defaults=undecided)
                 continue
@@ -152,21 +189,41 @@ def _was_missed_while_suspended(service: Service) -> bool:
     return any((selectors.due_at(schedule, one) or resumed) < resumed for schedule, mounted in found for one in mounted)
 
 
+def _check_archive(gateways: Gateways, service: Service, repository: VolumeRepository, now: datetime) -> bool:
+    """Record whether the archive is written; return whether to take a base backup now."""
+    checked = archiving.check(gateways, service)
+    if checked:
+        VolumeRepository.objects.filter(pk=repository.pk).update(check_problem=checked.problem)
+    started_at = Archive.objects.filter(service=service).values("started_at")
+    has_backup = repository.backups.filter(created_at__gt=started_at).exists()
+    has_just_failed = BackupSchedule.objects.filter(
+        service=service, operation__kind="back_up", operation__state__in=(State.FAILED, State.CANCELLED),
+        operation__finished_at__gt=now - RETRY_AFTER,
+    )  # fmt: skip
+    is_writing = not checked.problem if checked else service.verdict == Verdict.HEALTHY
+    return is_writing and (not has_backup or bool(checked and checked.needs_backup)) and not has_just_failed.exists()
+
+
 def look_after(service_id: UUID, now: datetime) -> None:
-    """Sync one service, and request its drill when that is due."""
+    """Sync one service, and request a backup or its drill when that is due."""
     service = Service.objects.filter(pk=service_id, state=ServiceState.PRESENT).select_related("cluster").first()
     if service is None:
         return
     schedule = BackupSchedule.objects.filter(service=service)
+    if service.operation and service.operation.state in ACTIVE and selectors.declared_archive(service.version):
+        schedule.update(next_sync_at=now)  # a restart is no failure of its archive, and a backup may be due after it
+        return
     try:
         with open_cluster(access_of(service.cluster)) as gateways:
-            sync(gateways, service)
+            archive = next((one for one in sync(gateways, service) if one.volume == archives.ARCHIVE), None)
+            needs_backup = archive is not None and _check_archive(gateways, service, archive, now)
     except AppError as error:
         if not getattr(error, "retryable", False):  # an outage has its own alert, and makes the backup late
             schedule.update(problem=f"The schedule could not be applied: {redact.text(error.detail, limit=500)}")
         return
     schedule.filter(enabled=False, saved_at__lte=now).update(next_sync_at=None)
-    if _was_missed_while_suspended(service) and not pauses(service.organization_id, service.cluster_id).exists():
+    needs_backup = needs_backup or _was_missed_while_suspended(service)
+    if needs_backup and not pauses(service.organization_id, service.cluster_id).exists():
         with suppress(ConflictFault):
             actions.request_backup(service, None)
     is_due = Q(drilled_at=None, created_at__lt=now - FIRST_DRILL_AFTER) | Q(drilled_at__lt=now - DRILL_INTERVAL)

@@ -38,6 +38,11 @@ def plain(objects: Sequence[Object]) -> list[Object]:
     return [obj for obj in objects if kind_of(obj) == CLAIM and not is_hook(obj)]
 
 
+def of_release(objects: Sequence[Object]) -> list[Object]:
+    """Return all claims that a release with these objects has."""
+    return [*plain(objects), *of_stateful_sets(objects)]
+
+
 def pairs(new: Collection[str], old: Collection[str], new_release: str, old_release: str) -> dict[str, str]:
     """Return the old claim for each new claim that has one: their names differ only by the release's name.
 

@@ -9,13 +9,13 @@ from dataclasses import dataclass
 from datetime import datetime
 
 _SNAPSHOT = re.compile(
-    r"snapshot ([0-9a-f]{64}) (\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d)[.0-9]*(Z|[+-]\d\d:\d\d) ([0-9]{1,18})"
+    r"snapshot ([0-9A-Za-z]{8,64}) (\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d)[.0-9]*(Z|[+-]\d\d:\d\d) ([0-9]{1,18})"
 )
 
 
 @dataclass(frozen=True)
 class ResticSnapshot:
-    """A snapshot that restic has listed."""
+    """A snapshot that restic or an archive's command has listed."""
 
     id: str
     taken_at: datetime

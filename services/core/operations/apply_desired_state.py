@@ -43,7 +43,7 @@ from services.core.operations.broken_pods import restart_broken_pods
 from services.core.operations.desired_release import DesiredRelease
 from services.core.operations.live_objects import read_live_objects
 from services.core.operations.namespaces import new_namespace
-from services.core.operations.settle import settle
+from services.core.operations.settle import TIMEOUT_SECONDS, settle
 from services.core.rules import found_secrets, preflight_findings
 
 STEPS = (
@@ -113,7 +113,7 @@ def _apply(run: Run, service: Service) -> None:
                     run.save_checkpoint(started_again=True)
                     seen = read_live_objects(gateways.kubernetes, manifest, service.namespace, events=False)
                     restart_broken_pods(run, gateways, service, seen)
-                settle(run, gateways, service, manifest)
+                settle(run, gateways, service, manifest, seconds=run.checkpoint.get("settle_seconds", TIMEOUT_SECONDS))
             for one in guided_scaling.rounds_after_settle(run):
                 guided_scaling.run_commands_after(run, gateways, service, one)
             restoring.complete(run, gateways, service, manifest)

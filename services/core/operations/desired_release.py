@@ -5,7 +5,7 @@ from __future__ import annotations
 import secrets as randomness
 import string
 import uuid
-from collections.abc import Iterator, Mapping
+from collections.abc import Callable, Iterator, Mapping
 from contextlib import contextmanager
 from dataclasses import dataclass, field
 from pathlib import Path
@@ -26,6 +26,8 @@ from services.core.selectors import effective_values
 _ALPHABET = string.ascii_letters + string.digits
 PASSWORD_LENGTH = 24
 SEED_LENGTH = 48  # a seed needs more entropy than each secret derived from it
+# Features add values above a person's, given the service's id, the version and the merged values.
+ADDED_VALUES: list[Callable[[str, Version, Mapping[str, Any]], dict[str, Any]]] = []
 
 
 @dataclass(frozen=True)
@@ -66,15 +68,17 @@ def build(
     secrets: Mapping[str, str],
     owner: str = "",
 ) -> DesiredRelease:
-    """Return the release for these choices: values layered chart < plan < user, with the secrets inserted."""
+    """Return the release for these choices: values layered chart < plan < user < features, with the secrets."""
     above = [effective_values.plan_values(version, plan), insert_secrets(values, secrets)]
+    merged = effective_values.merged(version, plan, above[1])
+    added = [layer for add in ADDED_VALUES if owner and (layer := add(owner, version, merged))]
     return DesiredRelease(
         release=name,
         namespace=namespace,
         version=version,
         chart=catalog.chart_path(version),
-        values=overlay(above),
-        merged=effective_values.merged(version, plan, above[1]),
+        values=overlay([*above, *added]),
+        merged=merged,
         secret_values=tuple(found_secrets.texts_of(secrets.values())),
         owner=owner,
     )

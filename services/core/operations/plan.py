@@ -97,7 +97,7 @@ def _compare_part(run: Run, request: dict[str, Any]) -> Comparison:
     run.secrets |= service.secret_texts | found_secrets.texts_of(request["secrets"].values())
     after = desired_release.build(
         name=service.name, namespace=service.namespace, version=version, plan=request["plan"],
-        values=request["values"], secrets=request["secrets"],
+        values=request["values"], secrets=request["secrets"], owner=str(service.pk),
     )  # fmt: skip
     choice = Choice(version, request["plan"], request["values"], request["secrets"])
     if refused := service_choices.guard_problems(service, choice):

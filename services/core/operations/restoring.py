@@ -25,6 +25,8 @@ BEFORE_APPLY: list[Callable[[Run, Gateways, Service], None]] = []
 BEFORE_DELETION: list[Callable[[Run, Service], None]] = []
 # And what needs the running service, given its manifest, such as the import of a backup.
 AFTER_SETTLE: list[Callable[[Run, Gateways, Service, list[Object]], None]] = []
+# And the removal of what they have put into the namespace, once the pods are gone.
+AFTER_UNINSTALL: list[Callable[[Gateways, Service], None]] = []
 
 
 def save_secrets(run: Run, gateways: Gateways, service: Service) -> None:

@@ -73,6 +73,8 @@ def uninstall(run: Run) -> None:
         with run.step("gone"):
             _wait_until_deleted(run, gateways, _saved_workloads(run, service), "gone")
             binding_copies.delete_unused(gateways, service, is_leaving=True)
+            for clean_up in restoring.AFTER_UNINSTALL:
+                clean_up(gateways, service)
         with run.step("data"):
             kept, is_lost = _keep_or_delete_volumes(run, gateways, service, delete_data)
         granted = _name_grants(run, service, gateways.kubernetes)

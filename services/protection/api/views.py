@@ -107,6 +107,7 @@ class BackupSummaryOut(Out):
     detail = serializers.CharField(allow_blank=True, help_text="What is wrong, or why they cannot be turned on.")
     last_at = serializers.DateTimeField(allow_null=True)
     can_restore = serializers.BooleanField(help_text="The backup storage has a backup of it.")
+    is_continuous = serializers.BooleanField(required=False, help_text="Any moment can be restored.")
     drill = DrillOut(allow_null=True)
 
 
@@ -121,7 +122,7 @@ class OrganizationBackups(ApiView):
         """Return a page of the services that have volumes or backups, also uninstalled ones, by name."""
         pages, now = CursorPages(), timezone.now()
         found = pages.paginate_queryset(overview.services_with_data(get_organization(request.user, org)), request, self)
-        summaries = [overview.summary(service, now) for service in found or ()]
+        summaries = overview.summaries(found or [], now)
         return pages.get_paginated_response(BackupSummaryOut(summaries, many=True).data)
 
 

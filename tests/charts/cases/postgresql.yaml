@@ -7,6 +7,7 @@ restarts:
   - {auth: {password: Another-password}}
   - {replicas: 3, synchronous: {replicas: 1}}
   - {bindings: {objectStore: files-binding}, backup: {enabled: true}}
+  - {archive: {secret: shop-archive, prefix: shop/orders}}
 quiet:
   - {networkPolicy: {clients: anywhere}}
   - {persistence: {size: 20Gi}}
@@ -37,3 +38,6 @@ refused:
   - {case: a schedule in words, values: {backup: {schedule: daily}}, words: /backup/schedule}
   - {case: a folder above the bucket, values: {backup: {prefix: ../other}}, words: /backup/prefix}
   - {case: its own Secret as object store, values: {bindings: {objectStore: shop-binding}, backup: {enabled: true}}, words: is this service's own Secret}
+  - {case: an archive without keys, values: {archive: {prefix: shop/orders}}, words: need archive.secret}
+  - {case: two archives, values: {archive: {secret: x, prefix: a}, bindings: {objectStore: x}, backup: {enabled: true}}, words: The WAL goes to one place}
+  - {case: an archive to restore without a folder, values: {archive: {secret: x, restore: true}}, words: archive.restore needs restore.prefix}

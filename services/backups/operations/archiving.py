@@ -1,0 +1,158 @@
+"""Gives a service what it needs to write its archive or restore another's, and checks that it does write."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping, Sequence
+from contextlib import suppress
+from dataclasses import dataclass
+from typing import Any
+
+from django.utils import timezone
+
+from anywhere.clusters.connection import access_of
+from anywhere.clusters.gateways import Gateways, open_cluster
+from anywhere.kubernetes.errors import GatewayError
+from anywhere.kubernetes.gateway import Object, Ref
+from anywhere.kubernetes.objects import is_condition_true, name_of
+from anywhere.lib import redact
+from anywhere.lib.errors import AppError
+from anywhere.operations.run import Run
+from catalog.models import Version
+from catalog.rules.values import find
+from services.backups import selectors
+from services.backups.models import Archive, BackupSchedule, Storage, VolumeRepository
+from services.backups.operations import failures
+from services.backups.rules import archives, claims, jobs, reports
+from services.core.models import Service, ServiceState
+from services.core.operations import commands, desired_release, ownership
+from services.core.operations.rendering import template
+from services.core.selectors.effective_values import merged_values
+
+CHECK_SECONDS = 75
+SOURCE_SILENT = "{} could not archive its latest writes. What the backup storage has is restored."
+
+
+@dataclass(frozen=True)
+class ArchiveCheck:
+    """Without a `problem`, all that was written is archived. `needs_backup`: no base backup leads to it."""
+
+    problem: str = ""
+    needs_backup: bool = False
+
+
+def _folder(service: Service) -> str:
+    return VolumeRepository(service=service, volume=archives.ARCHIVE).folder
+
+
+def _secret(service: Service) -> Ref:
+    return Ref.named("Secret", f"{service.name}-archive-{service.pk.hex[-6:]}", service.namespace)
+
+
+def _writes(service: Service, declared: archives.Declared, values: Mapping[str, Any]) -> bool:
+    """Return whether the archive is on. While nobody has decided, it is for a new service."""
+    if not declared or find(values, declared["enabled"]):
+        return False
+    if schedule := BackupSchedule.objects.filter(service=service).first():
+        return schedule.enabled
+    storage = Storage.objects.filter(organization=service.organization_id, created_at__lt=service.created_at)
+    return not service.is_installed and storage.exists()
+
+
+def added_values(service_id: str, version: Version, values: Mapping[str, Any]) -> dict[str, Any]:
+    """Return the archive's values. They are not the service's own, so no edit, rollback or export has them."""
+    declared = selectors.declared_archive(version)
+    service = Service.objects.filter(pk=service_id).first() if declared else None
+    if service is None:
+        return {}
+    row = Archive.objects.filter(service=service).first() or Archive()
+    folder = _folder(service) if _writes(service, declared, values) else ""
+    return archives.values(declared, _secret(service).name, folder, row.source_folder, row.moment)
+
+
+def writer_of(service: Service, manifest: Sequence[Object]) -> archives.ArchiveWriter | None:
+    """Return what writes the service's archive in this manifest."""
+    return archives.writer_of(selectors.declared_archive(service.version), manifest, _folder(service))
+
+
+def prepare(run: Run, gateways: Gateways, service: Service) -> None:
+    """Before Helm runs: record whether the archive is on, and put its Secret into the namespace."""
+    declared, now = selectors.declared_archive(service.version), timezone.now()
+    writes = bool(declared) and _writes(service, declared, merged_values(service))
+    row = Archive.objects.filter(service=service).first()
+    if row is None and not writes:
+        return
+    row = row or Archive(service=service)
+    if row.source_folder and not service.applied_generation and not service.restorable_until:
+        _before_restore(run, gateways, service, row.source)
+    with desired_release.locked(service), run.fenced():
+        row.started_at = (row.started_at or now) if writes else None
+        row.save()
+        first = {"enabled": writes, "cron": selectors.default_cron(service), "saved_at": now, "next_sync_at": now}
+        BackupSchedule.objects.update_or_create(service=service, defaults={"next_sync_at": now}, create_defaults=first)
+    if writes or row.source_folder:
+        _apply_secret(gateways, service, row)
+
+
+def _before_restore(run: Run, gateways: Gateways, service: Service, source: Service | None) -> None:
+    """Refuse volumes whose data would be taken for the restored one; let a running source archive its last writes."""
+    if not service.is_installed:
+        objects = template(service.cluster, gateways, desired_release.of_service(service).request())
+        for name in map(name_of, claims.of_release(objects)):
+            if gateways.kubernetes.find(Ref.named(claims.CLAIM, name, service.namespace)):
+                raise failures.volume_exists(name)
+    run.extend_deadline(jobs.JOB_SECONDS, "restore")
+    run.save_checkpoint(settle_seconds=jobs.JOB_SECONDS)  # its pods restore before they become ready
+    if source and source.state == ServiceState.PRESENT and not source.suspension:
+        checked = None
+        with suppress(AppError), open_cluster(access_of(source.cluster)) as theirs:
+            checked = check(theirs, source)
+        if checked is None or checked.problem:
+            run.log(SOURCE_SILENT.format(source.name), level="warning", step="namespace")
+
+
+def _apply_secret(gateways: Gateways, service: Service, row: Archive) -> None:
+    storage, ref = selectors.storage_of(service), _secret(service)
+    folders = {"key": _folder(service), "restore-key": row.source_folder}
+    entries = {
+        "endpoint": storage.endpoint,
+        "bucket": storage.bucket,
+        "region": storage.region or archives.default_region(storage.endpoint),
+        "access-key-id": storage.keys["access_key_id"],
+        "secret-access-key": storage.keys["secret_access_key"],
+        **{name: jobs.password(storage.keys["recovery_key"], folder) for name, folder in folders.items() if folder},
+    }
+    gateways.kubernetes.apply(jobs.secret({"name": ref.name, "namespace": ref.namespace}, entries), force=True)
+
+
+def sync_secret(gateways: Gateways, service: Service, manifest: Sequence[Object]) -> None:
+    """Give the Secret the storage's present keys while the release uses it; delete it once the archive is off."""
+    for row in Archive.objects.filter(service=service):
+        if _secret(service).name in str(manifest):
+            _apply_secret(gateways, service, row)
+        elif not row.started_at and not row.source_folder:
+            gateways.kubernetes.delete(_secret(service))
+
+
+def delete_secret(gateways: Gateways, service: Service) -> None:
+    """Delete the Secret of an uninstalled service."""
+    if Archive.objects.filter(service=service).exists():
+        gateways.kubernetes.delete(_secret(service))
+
+
+def check(gateways: Gateways, service: Service) -> ArchiveCheck | None:
+    """Archive all that was written so far; return None when no pod that writes the archive answers."""
+    has_release = ownership.check_owner(gateways.helm, service)
+    writer = writer_of(service, gateways.helm.manifest(service.name, service.namespace)) if has_release else None
+    if writer is None:
+        return None
+    command, container = [*writer.declared["command"], "check"], writer.container["name"]
+    pods = commands.pods_of(gateways.kubernetes, service.namespace, name_of(writer.workload))
+    for pod in (name_of(pod) for pod in pods if is_condition_true(pod, "Ready")):
+        with suppress(GatewayError):
+            ran = gateways.kubernetes.run(service.namespace, pod, command, container=container, seconds=CHECK_SECONDS)
+            if ran.exit_code in (0, archives.NEEDS_BACKUP):
+                return ArchiveCheck(needs_backup=ran.exit_code == archives.NEEDS_BACKUP)
+            if ran.exit_code != archives.NOT_WRITING:
+                lines = redact.text(ran.output + ran.errors, service.secret_texts).splitlines()
+                return ArchiveCheck(reports.cause(lines) or f"Its check ended with exit code {ran.exit_code}.")
+    return None

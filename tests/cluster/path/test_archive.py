@@ -1,0 +1,72 @@
+"""PostgreSQL archives to the backup storage from its install, is drilled, and is restored on a second cluster."""
+
+from __future__ import annotations
+
+import gzip
+import hashlib
+import subprocess
+import time
+from collections.abc import Callable
+from pathlib import Path
+from typing import Any
+
+import pytest
+
+from tests.cluster.charts import s3_client
+from tests.cluster.path.second_cluster import Kubectl, second, shared_store
+from tests.cluster.path.test_backups import SMALL, done, first_backup
+from tests.cluster.path.test_bound_elsewhere import binding
+from tests.support.command_line import CommandLine
+
+__all__ = ["second", "shared_store"]
+pytestmark = [pytest.mark.cluster, pytest.mark.slow, pytest.mark.timeout(900)]
+NEXT_SECOND = """SELECT to_char(now() AT TIME ZONE 'UTC' + '1 s', 'YYYY-MM-DD"T"HH24:MI:SS"Z"') FROM pg_sleep(1)"""
+
+
+def decrypted(content: bytes, key: str, home: Path) -> bytes:
+    """Open an object as the manual says for a lost portal."""
+    (home / "key").write_text(key)
+    gpg = ["gpg", "--batch", "--no-autostart", "--homedir", home, "--passphrase-file", home / "key", "--decrypt"]
+    return subprocess.run(gpg, input=content, capture_output=True, check=True, timeout=30).stdout
+
+
+def test_it_is_drilled_and_restored_on_a_second_cluster_to_the_second_before_a_wrong_delete(
+    aw: CommandLine, kubectl: Kubectl, shared_store: str, second: Kubectl, name: str, forward: Callable[..., Any],
+    tmp_path: Path,
+) -> None:  # fmt: skip
+    def sql(cluster: Kubectl, *statements: str) -> str:
+        psql = 'PGPASSWORD=$(cat) psql -XAtq -v ON_ERROR_STOP=1 -h "$SERVICE" -U app "$@"'
+        command = ["bash", "-c", psql, "psql", *(word for one in statements for word in ("-c", one))]
+        return cluster(
+            "-n", name, "exec", "-i", f"{name}-0", "-c", "postgresql", "--", *command, stdin=password
+        ).strip()
+
+    done(aw, "install", "postgresql", name, *SMALL)
+    password = binding(kubectl, name, f"{name}-binding")["password"]
+    first_backup(aw, name)
+    table = "CREATE TABLE orders AS SELECT generate_series(1, 510000) AS id"
+    moment = sql(kubectl, table, NEXT_SECOND, "DELETE FROM orders WHERE id > 500000")
+    done(aw, "backups", "create", name)
+    assert done(aw, "backups", "drill", name) == {"counted": {"Archive": "500 000 rows"}}
+    assert "ago: 500 000 rows" in aw.run("backups", "list", name)
+
+    newest, _ = aw.json("backups", "list", name)["results"]
+    recovery_key = aw.json("backups", "storage", "recovery-key")["recovery_key"]
+    key = hashlib.sha256(f"{recovery_key}:{newest['folder']}".encode()).hexdigest()
+    login = binding(kubectl, shared_store, f"{shared_store}-binding")
+    with forward(shared_store, shared_store, 8333) as port:
+        s3 = s3_client.store(f"127.0.0.1:{port}", login, attempts=5)
+        part = {"Bucket": login["bucket"], "Key": f"{newest['folder']}/base/{newest['snapshot']}/part-00000"}
+        content = bytearray(s3.get_object(**part)["Body"].read())
+        assert b"PG_VERSION" in gzip.decompress(decrypted(bytes(content), key, tmp_path))
+        content[len(content) // 2] ^= 1
+        s3.put_object(**part, Body=bytes(content))
+    error = aw.json("backups", "drill", name, "--wait", code=None, seconds=200)["error"]
+    assert (error["code"], "is damaged" in error["detail"]) == ("backup.drill_failed", True), error
+
+    kubectl("delete", "namespace", name, "--timeout=80s")
+    began = time.monotonic()
+    done(aw, "backups", "restore", name, "--as", name, "--cluster", "second", "--at", moment)
+    print(f"restored on the second cluster in {time.monotonic() - began:.0f} s")
+    own = aw.wait_for(lambda: aw.json("backups", "list", name, "--cluster", "second")["results"], 120, "its backup")
+    assert (sql(second, "SELECT count(*) FROM orders"), own[0]["folder"] != newest["folder"]) == ("510000", True)

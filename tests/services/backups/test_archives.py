@@ -1,0 +1,196 @@
+"""A package that writes an archive to the backup storage, on a cluster in memory."""
+
+from __future__ import annotations
+
+from datetime import timedelta
+from typing import Any
+
+import pytest
+from django.utils import timezone
+
+from anywhere.helm.gateway import ReleaseRequest
+from anywhere.kubernetes.objects import secret_entries
+from anywhere.operations.models import Operation
+from catalog.publishing.actions import publish_archive
+from services.backups import actions, selectors
+from services.backups.operations import sync
+from services.backups.rules import archives, jobs
+from services.core.actions import service_requests
+from services.core.models import Service
+from tests.catalog.archives import chart
+from tests.services.backups.test_backups import STORAGE, JobCell, healthy, listed, post, problems, run
+from tests.services.backups.test_before_changes import DELETE, requested, with_backup
+from tests.services.core.operations.conftest import CHART, PACKAGE, SCHEMA, TEMPLATE, VALUES, World, due, render, work
+from tests.services.core.operations.test_guided_scaling import STDOUT, SimulatedResult, claim
+
+pytestmark = pytest.mark.django_db(transaction=True)
+LABEL = "20260102T030000Z"
+ARCHIVE_VALUES = """\
+serverVersion: "2.1"
+bound: {enabled: false, store: ""}
+archive: {login: "", to: "", restores: false, from: "", time: ""}
+"""
+DECLARATION = """\
+upgrades: [{path: serverVersion, from: ">=2.0", to: ">=2.0", how: rolling, reason: It restarts.}]
+backups:
+  enabled: bound.enabled
+  destination: bound.store
+  restore: {folder: archive.from, time: archive.time, without: [size]}
+  archive: {secret: archive.login, folder: archive.to, restores: archive.restores, container: main,
+            command: [archive.sh], unit: rows}
+"""
+
+
+def render_with_archive(request: ReleaseRequest) -> list[dict[str, Any]]:
+    secret, workload = render(request)
+    variables = [{"name": key, "value": str(value)} for key, value in request.values.get("archive", {}).items()]
+    workload["spec"]["template"]["spec"]["containers"][0]["env"] = variables
+    return [secret, workload]
+
+
+@pytest.fixture
+def cell() -> JobCell:
+    return JobCell(render=render_with_archive, output=[f"snapshot {LABEL} 2026-01-02T03:00:09Z 20"])
+
+
+@pytest.fixture(autouse=True)
+def _package(world: World) -> None:
+    files = {
+        "values.yaml": VALUES + ARCHIVE_VALUES, "values.schema.json": SCHEMA, "package.yaml": PACKAGE + DECLARATION,
+        "templates/set.yaml": TEMPLATE, "plans/small.yaml": "replicas: 1\n", "templates/deployment.yaml": "",
+    }  # fmt: skip
+    archive = chart(files, "store", CHART.replace("1.0.0", "1.1.0"))
+    world.version = publish_archive(world.version.package.provider, archive)
+
+
+def set_storage(world: World, **changes: str) -> None:
+    actions.set_storage(world.organization, world.owner, STORAGE | changes, is_moved=False)
+
+
+def look_after(service: Service, after: timedelta = timedelta()) -> list[str]:
+    """Sync the service, and run what that requests."""
+    sync.look_after(service.pk, timezone.now() + after)
+    return [f"{one.kind} {work(one)}" for one in Operation.objects.filter(subject_type="backups", state="queued")]
+
+
+def secrets(world: World) -> dict[str, Any]:
+    found = [one for one in world.cell.of("Secret") if "-archive-" in one["metadata"]["name"]]
+    return {one["metadata"]["namespace"]: secret_entries(one) for one in found}
+
+
+def last_operation(service: Service) -> Operation:
+    return Operation.objects.filter(subject_type="service", subject_id=service.pk).latest("created_at")
+
+
+@pytest.fixture
+def service(world: World) -> Service:
+    set_storage(world)
+    service = world.installed(values={"size": "2Gi"})
+    assert look_after(service) == ["back_up succeeded"]
+    return service
+
+
+def test_a_new_service_archives_from_its_install_whatever_its_own_values_become(world, service):
+    (first,), (backup,) = world.cell.applied, listed(world, service)["results"]
+    key = jobs.password(actions.reveal_recovery_key(world.organization, world.owner), backup["folder"])
+    assert (first["archive"]["to"], secrets(world)["db"]["key"]) == (backup["folder"], key)
+    assert key not in str(first) and "archive" not in service.values
+    assert work(world.change(service, values={"replicas": 2})) == "succeeded"
+    assert world.cell.applied[-1]["archive"] == first["archive"]
+    set_storage(world, secret_access_key="rotated")
+    assert (look_after(service), secrets(world)["db"]["secret-access-key"]) == ([], "rotated")
+    assert len(world.cell.of("CronJob")) == 1
+
+
+def test_an_existing_service_restarts_only_when_a_person_turns_its_backups_on(world):
+    service = healthy(world, "db")
+    set_storage(world)
+    Service.objects.filter(pk=service.pk).update(created_at=timezone.now())
+    assert work(world.change(service, values={"replicas": 2})) == "succeeded"
+    sync.turn_on_for_new_services()
+    assert post(world, f"services/{service.pk}/volume-backups/").json()["code"] == "backup.unsupported"
+    assert ("archive" in world.cell.applied[-1], listed(world, service)["status"]["state"]) == (False, "off")
+
+    actions.set_schedule(service, world.owner, enabled=True)
+    backup = actions.request_backup(service, world.owner)
+    assert (work(backup), work(last_operation(service))) == ("waiting", "succeeded")
+    due(backup)
+    assert work(backup) == "succeeded"
+    actions.set_schedule(service, world.owner, enabled=True, schedule="0 4 * * *")
+    assert last_operation(service).state == "succeeded"
+
+
+def test_turning_it_off_removes_the_keys_and_turning_it_on_again_takes_a_base_backup(world, service):
+    actions.set_schedule(service, world.owner, enabled=False)
+    assert (work(last_operation(service)), look_after(service)) == ("succeeded", [])
+    assert ("archive" in world.cell.applied[-1], secrets(world), world.cell.of("CronJob")) == (False, {}, [])
+    actions.set_schedule(service, world.owner, enabled=True)
+    assert (work(last_operation(service)), look_after(service)) == ("succeeded", ["back_up succeeded"])
+
+
+def test_a_bound_object_store_takes_the_place_of_the_storage(world, service):
+    assert work(world.change(service, values={"bound": {"enabled": True}})) == "succeeded"
+    assert (look_after(service), "archive" in world.cell.applied[-1], problems(timedelta(days=3))) == ([], False, [])
+    assert listed(world, service)["status"]["detail"] == selectors.BOUND_ARCHIVE
+
+
+def test_a_log_that_is_not_archived_alerts_and_a_new_history_gets_a_base_backup(world, service):
+    world.cell.answers["archive.sh"] = SimulatedResult(exit_code=1, output=[(STDOUT, "status 403\n")])
+    assert (look_after(service), problems()) == ([], ["status 403"])
+    world.cell.answers["archive.sh"] = SimulatedResult(exit_code=archives.NEEDS_BACKUP)
+    assert (look_after(service), problems()) == (["back_up succeeded"], [])
+    assert "is late" in problems(timedelta(days=2))[0]
+    world.cell.exit_code = 1
+    assert (look_after(service), look_after(service)) == (["back_up failed"], [])
+
+
+def test_the_drill_counts_on_a_volume_of_its_own(world, service):
+    world.cell.output = ["510000"]
+    assert look_after(service, timedelta(hours=2)) == ["drill succeeded"]
+    assert listed(world, service)["results"][0]["counted"] == "510 000 rows"
+    pod = world.cell.jobs[-1]
+    assert pod["containers"][0]["command"] == ["archive.sh", "drill", LABEL]
+    assert [list(volume) for volume in pod["volumes"]] == [["name", "ephemeral"]]
+
+
+def test_a_deleted_service_is_restored_to_a_moment_with_its_password_and_a_folder_of_its_own(world, service):
+    old, key = world.cell.applied[0], secrets(world)["db"]["key"]
+    assert (with_backup(requested(world, service, "uninstall", DELETE)), secrets(world)) == ("succeeded", {})
+    assert run(world, service, "restore/", {"name": "db", "at": "2026-01-02T12:00:00+02:00"}).state == "succeeded"
+    new = world.cell.applied[-1]
+    assert (new["auth"], "size" in new, new["archive"]["time"]) == (old["auth"], False, "2026-01-02T10:00:00+00:00")
+    assert new["archive"]["to"] != new["archive"]["from"] == old["archive"]["to"]
+    assert secrets(world)["db"]["key"] != secrets(world)["db"]["restore-key"] == key
+
+
+def test_a_restore_takes_values_and_lets_the_source_archive_its_last_writes(world, service):
+    world.cell.ran.clear()
+    place = {"name": "copy", "namespace": "copy", "cluster": world.cluster}
+    assert work(actions.request_restore(service, world.owner, **place, at=None, values={"replicas": 3})) == "succeeded"
+    assert (world.cell.applied[-1]["replicas"], world.cell.words()) == (3, ["db-0: archive.sh check"])
+
+
+def test_a_restore_does_not_start_on_a_kept_volume(world, service):
+    world.cell.put(claim("data-copy-0", "db"))
+    assert run(world, service, "restore/", {"name": "copy"}).error["code"] == "backup.restore_failed"
+    assert work(service_requests.request_retry(Service.objects.get(name="copy"), world.owner)) == "failed"
+
+
+def test_moments_that_the_archive_cannot_have_are_refused(world, service):
+    def refusal(**body: str) -> str:
+        return post(world, f"services/{service.pk}/volume-backups/restore/", {"name": "copy", **body}).json()["code"]
+
+    before = timezone.now().isoformat()
+    assert (refusal(at="2026-01-01T00:00:00Z"), refusal(at="2099-01-01T00:00:00Z")) == ("backup.none", "backup.invalid")
+    assert with_backup(world.change(service, values={"serverVersion": "3.0"})) == "succeeded"
+    assert refusal() == "backup.none"
+    assert run(world, service, "restore/", {"name": "copy", "namespace": "copy", "at": before}).state == "succeeded"
+    assert "serverVersion" not in world.cell.applied[-1]
+
+
+@pytest.mark.parametrize(
+    ("host", "region"),
+    [("s3.eu-central-1.amazonaws.com", "eu-central-1"), ("s3.amazonaws.com", "us-east-1"), ("files:8333", "us-east-1")],
+)
+def test_the_region_follows_from_the_endpoint(host, region):
+    assert archives.default_region(f"https://{host}") == region
