@@ -144,6 +144,7 @@ SUITES = (
     [
         Slice("path-autoscaling", path("autoscaling"), MODELS),
         Slice("path-healing", path("healing", "updates", "copies")),
+        Slice("path-standby", path("standby")),
     ],
 )
 # Each suite is spread evenly over the turn, so that neighbouring days take different ones.

@@ -141,6 +141,8 @@ def inconsistencies(
         for path in backup_paths(definition.get("backups") or {})
         if not has_value(path, values, schema)
     ]
+    if (standby := definition.get("standby")) and not has_value(standby["enabled"], values, schema):
+        found.append(f"standby names {standby['enabled']}, which the chart's values do not have.")
     found += _command_problems(definition)
     found += _console_problems(definition)
     found += _range_problems(definition)

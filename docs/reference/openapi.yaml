@@ -3851,11 +3851,13 @@ paths:
           - install
           - install_stack
           - procedure
+          - promote_standby
           - publish
           - refresh
           - refresh_repository
           - register
           - remove
+          - reopen_source
           - replace_credential
           - restart
           - resume
@@ -3955,11 +3957,13 @@ paths:
           - install
           - install_stack
           - procedure
+          - promote_standby
           - publish
           - refresh
           - refresh_repository
           - register
           - remove
+          - reopen_source
           - replace_credential
           - restart
           - resume
@@ -9690,6 +9694,187 @@ paths:
               schema:
                 $ref: '#/components/schemas/Problem'
           description: A refusal, with a stable code.
+  /api/v1/services/{id}/standbys/:
+    get:
+      operationId: standbys_list
+      description: Return its standbys with their lag; for a standby, the service
+        that it follows.
+      parameters:
+      - in: path
+        name: id
+        schema:
+          type: string
+          format: uuid
+        required: true
+      tags:
+      - standbys
+      security:
+      - token: []
+      - cookieAuth: []
+      responses:
+        '200':
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/Standbys'
+          description: ''
+        default:
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+          description: A refusal, with a stable code.
+    post:
+      operationId: standbys_create
+      description: Return the operation that installs a standby. Uninstall a standby
+        to remove it.
+      parameters:
+      - in: header
+        name: Idempotency-Key
+        schema:
+          type: string
+          minLength: 1
+          maxLength: 200
+          pattern: ^[ -~]+$
+        description: The same key with the same body replays the first response, for
+          24 hours.
+      - in: header
+        name: If-Match
+        schema:
+          type: string
+        description: The ETag of this resource or, for an action, of its parent resource.
+          If the ETag has changed, the response is 412.
+      - in: path
+        name: id
+        schema:
+          type: string
+          format: uuid
+        required: true
+      tags:
+      - standbys
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: '#/components/schemas/CreateStandbyRequest'
+        required: true
+      security:
+      - token: []
+      - cookieAuth: []
+      responses:
+        '202':
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/Operation'
+          description: ''
+        default:
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+          description: A refusal, with a stable code.
+  /api/v1/services/{id}/standbys/promote/:
+    post:
+      operationId: standbys_promote
+      description: Return the operation that makes this standby the primary, and suspends
+        its source.
+      parameters:
+      - in: header
+        name: Idempotency-Key
+        schema:
+          type: string
+          minLength: 1
+          maxLength: 200
+          pattern: ^[ -~]+$
+        description: The same key with the same body replays the first response, for
+          24 hours.
+      - in: header
+        name: If-Match
+        schema:
+          type: string
+        description: The ETag of this resource or, for an action, of its parent resource.
+          If the ETag has changed, the response is 412.
+      - in: path
+        name: id
+        schema:
+          type: string
+          format: uuid
+        required: true
+      tags:
+      - standbys
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: '#/components/schemas/PromoteStandbyRequest'
+      security:
+      - token: []
+      - cookieAuth: []
+      responses:
+        '202':
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/Operation'
+          description: ''
+        default:
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+          description: A refusal, with a stable code.
+  /api/v1/services/{id}/standbys/release/:
+    post:
+      operationId: standbys_release
+      description: Return the operation that runs this former primary as a separate
+        service.
+      parameters:
+      - in: header
+        name: Idempotency-Key
+        schema:
+          type: string
+          minLength: 1
+          maxLength: 200
+          pattern: ^[ -~]+$
+        description: The same key with the same body replays the first response, for
+          24 hours.
+      - in: header
+        name: If-Match
+        schema:
+          type: string
+        description: The ETag of this resource or, for an action, of its parent resource.
+          If the ETag has changed, the response is 412.
+      - in: path
+        name: id
+        schema:
+          type: string
+          format: uuid
+        required: true
+      tags:
+      - standbys
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: '#/components/schemas/ReleaseFormerPrimaryRequest'
+        required: true
+      security:
+      - token: []
+      - cookieAuth: []
+      responses:
+        '202':
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/Operation'
+          description: ''
+        default:
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+          description: A refusal, with a stable code.
   /api/v1/services/{id}/support/:
     get:
       operationId: support_list
@@ -13350,6 +13535,27 @@ components:
       - disk
       - gpu
       type: string
+    CreateStandbyRequest:
+      type: object
+      description: Where the standby runs. By default it has the name and namespace
+        of its source.
+      properties:
+        cluster:
+          type: string
+          minLength: 1
+          description: Its id or name.
+          maxLength: 63
+        name:
+          type: string
+          minLength: 1
+          maxLength: 53
+        namespace:
+          type: string
+          minLength: 1
+          maxLength: 63
+      required:
+      - cluster
+      additionalProperties: false
     Credential:
       type: object
       description: The kind, expiry and last renewal of the portal's credential; never
@@ -17718,6 +17924,16 @@ components:
       - port
       - service
       additionalProperties: false
+    PromoteStandbyRequest:
+      type: object
+      description: How a standby is promoted.
+      properties:
+        source_is_off:
+          type: boolean
+          default: false
+          description: Confirms that the source takes no writes. What it has not archived
+            is lost.
+      additionalProperties: false
     Protection:
       type: object
       description: How a service is protected. Null stands for what its package does
@@ -18395,6 +18611,18 @@ components:
       - next
       - previous
       - results
+    ReleaseFormerPrimaryRequest:
+      type: object
+      description: The confirmation that both services may take writes.
+      properties:
+        confirm:
+          type: string
+          minLength: 1
+          description: The name of the service.
+          maxLength: 53
+      required:
+      - confirm
+      additionalProperties: false
     ReleaseNotes:
       type: object
       description: What changed in a version.
@@ -20493,6 +20721,100 @@ components:
       - can_continue
       - can_undo
       - operation
+    Standby:
+      type: object
+      description: A standby, the service that it follows or has replaced, and its
+        last measurement.
+      properties:
+        standby:
+          $ref: '#/components/schemas/StandbySide'
+        primary:
+          allOf:
+          - $ref: '#/components/schemas/StandbySide'
+          description: Its source; after the promotion, the former primary.
+        state:
+          allOf:
+          - $ref: '#/components/schemas/StandbyStateEnum'
+          readOnly: true
+        lag_seconds:
+          type: integer
+          nullable: true
+        complete_until:
+          type: string
+          format: date-time
+          nullable: true
+          description: It has every commit up to this time.
+        measured_at:
+          type: string
+          format: date-time
+          nullable: true
+        problem:
+          type: string
+          description: Why the lag is not known.
+        can_hand_over:
+          type: boolean
+          description: Return whether it can be promoted without the confirmation
+            that its source is off.
+          readOnly: true
+        operation:
+          allOf:
+          - $ref: '#/components/schemas/OperationLine'
+          nullable: true
+      required:
+      - can_hand_over
+      - complete_until
+      - lag_seconds
+      - measured_at
+      - operation
+      - primary
+      - problem
+      - standby
+      - state
+    StandbySide:
+      type: object
+      description: A standby or its source.
+      properties:
+        id:
+          type: string
+          format: uuid
+        name:
+          type: string
+        namespace:
+          type: string
+        cluster:
+          type: string
+      required:
+      - cluster
+      - id
+      - name
+      - namespace
+    StandbyStateEnum:
+      enum:
+      - starting
+      - following
+      - behind
+      - unknown
+      - promoting
+      - promoted
+      type: string
+    Standbys:
+      type: object
+      description: The pairs in which a service is the source or the standby.
+      properties:
+        is_offered:
+          type: boolean
+          description: Whether its package has standbys.
+        refusal:
+          type: string
+          description: Why it cannot get a standby now; empty when it can.
+        results:
+          type: array
+          items:
+            $ref: '#/components/schemas/Standby'
+      required:
+      - is_offered
+      - refusal
+      - results
     StartRolloutRequest:
       type: object
       description: A version to roll out, with its stages, watch time and failure
@@ -20640,6 +20962,7 @@ components:
       - repository
       - backups
       - copies
+      - standby
       - none
       type: string
     Suggestion:

@@ -234,6 +234,10 @@ properties:
         pattern: ^$|^20[0-9]{2}-[01][0-9]-[0-3][0-9][ T][0-2][0-9]:[0-5][0-9](:[0-5][0-9](\.[0-9]{1,6})?)?(Z|[+-][01][0-9](:?[0-5][0-9])?)$
         words: "a timestamp with its time zone, such as 2026-03-01T12:30:00Z"
         form: {group: Storage, level: advanced, installOnly: true, showIf: {path: restore.prefix, not: ""}, keepIfSet: true}
+      follow:
+        type: boolean
+        title: Standby
+        description: Stays read-only and keeps replaying that archive. Turning it off promotes the standby.
   metrics:
     use: metrics
     properties:

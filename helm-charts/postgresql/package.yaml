@@ -40,6 +40,10 @@ guards:
     rule: no-downgrade
     reason: PostgreSQL advises against going back to an earlier minor version.
     way: Stay with this version, or restore a backup under another name.
+  - path: restore.follow
+    rule: no-change
+    reason: A standby becomes a primary only once its source has stopped, and never a standby again.
+    way: Promote the standby, or create a new one, on the Backups tab.
   - path: auth.database
     rule: no-change
     reason: The data is in the database with this name.
@@ -115,7 +119,7 @@ backups:
   keep: backup.keep
   folder: backup.prefix
   list: {title: List the backups, pods: one, component: server, container: postgresql, command: [bash, /etc/postgresql/conf/backup.sh, list]}
-  restore: {folder: restore.prefix, time: restore.time, without: [primary, service, fullnameOverride]}
+  restore: {folder: restore.prefix, time: restore.time, without: [primary, service, fullnameOverride, restore.follow]}
   archive:
     secret: archive.secret
     folder: archive.prefix
@@ -124,6 +128,9 @@ backups:
     sidecar: store
     command: [bash, /etc/postgresql/conf/archive.sh]
     unit: rows
+standby: {enabled: restore.follow, component: server, command: [bash, /etc/postgresql/conf/standby.sh]}
+volumeBackups:
+  - {when: {path: restore.follow, equals: true}, unsupported: A standby is backed up once it is promoted.}
 failover:
   - when: [{path: replicas, above: 2}, {path: synchronous.replicas, above: 0}]
     mode: automatic

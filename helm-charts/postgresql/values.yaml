@@ -65,6 +65,7 @@ archive:                       # the encrypted archive in the backup storage; th
 restore:                       # for the first start, when there is no data
   prefix: ""                   # folder of the backups to restore from; empty: begin with an empty database
   time: ""                     # such as 2026-11-27 04:30:00+00; empty: the end of the archived WAL
+  follow: false                # true: a read-only standby that keeps replaying that archive; turning it off promotes it
 
 metrics:
   enabled: false               # an exporter sidecar in each server pod

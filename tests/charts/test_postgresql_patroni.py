@@ -71,3 +71,15 @@ def test_only_a_primary_that_never_ran_under_patroni_waits_for_nobody(join: Modu
     assert is_first(join, (None, PRIMARY, None))
     assert not is_first(join, (None, AHEAD, None))
     assert not is_first(join, (None, PRIMARY, PROMOTED))
+
+
+@pytest.mark.parametrize("replicas", [1, 3])
+def test_a_promotion_restarts_nothing(packed: Callable[[str], Chart], write_values: Callable, replicas: int) -> None:
+    values = {**SEVERAL, "replicas": replicas, "bindings": {"objectStore": "files"}, "backup": {"enabled": True}}
+    standby, promoted = (
+        packed("postgresql").render(write_values({**values, "restore": {"prefix": "a/b", "follow": follow}}))
+        for follow in (True, False)
+    )
+    assert only(standby, "StatefulSet")["spec"] == only(promoted, "StatefulSet")["spec"]
+    assert [only(one, "CronJob")["spec"].get("suspend") for one in (standby, promoted)] == [True, None]
+    assert ["standby_cluster" in json.dumps(one) for one in (standby, promoted)] == [replicas > 1, False]

@@ -2980,6 +2980,58 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/services/{id}/standbys/": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** @description Return its standbys with their lag; for a standby, the service that it follows. */
+        get: operations["standbys_list"];
+        put?: never;
+        /** @description Return the operation that installs a standby. Uninstall a standby to remove it. */
+        post: operations["standbys_create"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/services/{id}/standbys/promote/": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** @description Return the operation that makes this standby the primary, and suspends its source. */
+        post: operations["standbys_promote"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/services/{id}/standbys/release/": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** @description Return the operation that runs this former primary as a separate service. */
+        post: operations["standbys_release"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/services/{id}/support/": {
         parameters: {
             query?: never;
@@ -4264,6 +4316,13 @@ export interface components {
         };
         /** @enum {string} */
         CostUnitEnum: "cpu" | "memory" | "disk" | "gpu";
+        /** @description Where the standby runs. By default it has the name and namespace of its source. */
+        CreateStandbyRequest: {
+            /** @description Its id or name. */
+            cluster: string;
+            name?: string;
+            namespace?: string;
+        };
         /** @description The kind, expiry and last renewal of the portal's credential; never the secret itself. */
         Credential: {
             kind: string;
@@ -5964,6 +6023,14 @@ export interface components {
             service: string;
             port: number;
         };
+        /** @description How a standby is promoted. */
+        PromoteStandbyRequest: {
+            /**
+             * @description Confirms that the source takes no writes. What it has not archived is lost.
+             * @default false
+             */
+            source_is_off?: boolean;
+        };
         /** @description How a service is protected. Null stands for what its package does not offer or declare. */
         Protection: {
             backups: components["schemas"]["Backups"] | null;
@@ -6244,6 +6311,11 @@ export interface components {
             previous: string | null;
             /** @description The maximum number of rows per page. */
             limit: number;
+        };
+        /** @description The confirmation that both services may take writes. */
+        ReleaseFormerPrimaryRequest: {
+            /** @description The name of the service. */
+            confirm: string;
         };
         /** @description What changed in a version. */
         ReleaseNotes: {
@@ -7064,6 +7136,44 @@ export interface components {
             can_continue: boolean;
             can_undo: boolean;
         };
+        /** @description A standby, the service that it follows or has replaced, and its last measurement. */
+        Standby: {
+            standby: components["schemas"]["StandbySide"];
+            /** @description Its source; after the promotion, the former primary. */
+            primary: components["schemas"]["StandbySide"];
+            readonly state: components["schemas"]["StandbyStateEnum"];
+            lag_seconds: number | null;
+            /**
+             * Format: date-time
+             * @description It has every commit up to this time.
+             */
+            complete_until: string | null;
+            /** Format: date-time */
+            measured_at: string | null;
+            /** @description Why the lag is not known. */
+            problem: string;
+            /** @description Return whether it can be promoted without the confirmation that its source is off. */
+            readonly can_hand_over: boolean;
+            operation: components["schemas"]["OperationLine"] | null;
+        };
+        /** @description A standby or its source. */
+        StandbySide: {
+            /** Format: uuid */
+            id: string;
+            name: string;
+            namespace: string;
+            cluster: string;
+        };
+        /** @enum {string} */
+        StandbyStateEnum: "starting" | "following" | "behind" | "unknown" | "promoting" | "promoted";
+        /** @description The pairs in which a service is the source or the standby. */
+        Standbys: {
+            /** @description Whether its package has standbys. */
+            is_offered: boolean;
+            /** @description Why it cannot get a standby now; empty when it can. */
+            refusal: string;
+            results: components["schemas"]["Standby"][];
+        };
         /** @description A version to roll out, with its stages, watch time and failure limit. */
         StartRolloutRequest: {
             /** @description Its name, or `provider/name`. */
@@ -7125,7 +7235,7 @@ export interface components {
             name: string;
         };
         /** @enum {string} */
-        SubjectTypeEnum: "service" | "cluster" | "stack" | "volume" | "repository" | "backups" | "copies" | "none";
+        SubjectTypeEnum: "service" | "cluster" | "stack" | "volume" | "repository" | "backups" | "copies" | "standby" | "none";
         /** @description A well-known repository. */
         Suggestion: {
             name: string;
@@ -11013,7 +11123,7 @@ export interface operations {
                 cluster?: string;
                 /** @description `next` or `previous` of a page, or the cursor in it. */
                 cursor?: string;
-                kind?: "adopt" | "autoscale" | "back_up" | "change" | "change_copies" | "change_stack" | "delete_volume" | "drill" | "finish" | "heal" | "install" | "install_stack" | "procedure" | "publish" | "refresh" | "refresh_repository" | "register" | "remove" | "replace_credential" | "restart" | "resume" | "retry" | "rollback" | "scale" | "suspend" | "undo_copies" | "uninstall" | "uninstall_stack";
+                kind?: "adopt" | "autoscale" | "back_up" | "change" | "change_copies" | "change_stack" | "delete_volume" | "drill" | "finish" | "heal" | "install" | "install_stack" | "procedure" | "promote_standby" | "publish" | "refresh" | "refresh_repository" | "register" | "remove" | "reopen_source" | "replace_credential" | "restart" | "resume" | "retry" | "rollback" | "scale" | "suspend" | "undo_copies" | "uninstall" | "uninstall_stack";
                 /** @description Rows per page, 50 by default. More than 200 means 200; `limit` of the page is the value used. */
                 limit?: number;
                 /** @description An id or a name. */
@@ -11057,7 +11167,7 @@ export interface operations {
                 cluster?: string;
                 /** @description `next` or `previous` of a page, or the cursor in it. */
                 cursor?: string;
-                kind?: "adopt" | "autoscale" | "back_up" | "change" | "change_copies" | "change_stack" | "delete_volume" | "drill" | "finish" | "heal" | "install" | "install_stack" | "procedure" | "publish" | "refresh" | "refresh_repository" | "register" | "remove" | "replace_credential" | "restart" | "resume" | "retry" | "rollback" | "scale" | "suspend" | "undo_copies" | "uninstall" | "uninstall_stack";
+                kind?: "adopt" | "autoscale" | "back_up" | "change" | "change_copies" | "change_stack" | "delete_volume" | "drill" | "finish" | "heal" | "install" | "install_stack" | "procedure" | "promote_standby" | "publish" | "refresh" | "refresh_repository" | "register" | "remove" | "reopen_source" | "replace_credential" | "restart" | "resume" | "retry" | "rollback" | "scale" | "suspend" | "undo_copies" | "uninstall" | "uninstall_stack";
                 /** @description Rows per page, 50 by default. More than 200 means 200; `limit` of the page is the value used. */
                 limit?: number;
                 /** @description An id or a name. */
@@ -15763,6 +15873,153 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["Sizes"];
+                };
+            };
+            /** @description A refusal, with a stable code. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    standbys_list: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Standbys"];
+                };
+            };
+            /** @description A refusal, with a stable code. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    standbys_create: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description The same key with the same body replays the first response, for 24 hours. */
+                "Idempotency-Key"?: string;
+                /** @description The ETag of this resource or, for an action, of its parent resource. If the ETag has changed, the response is 412. */
+                "If-Match"?: string;
+            };
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["CreateStandbyRequest"];
+            };
+        };
+        responses: {
+            202: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Operation"];
+                };
+            };
+            /** @description A refusal, with a stable code. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    standbys_promote: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description The same key with the same body replays the first response, for 24 hours. */
+                "Idempotency-Key"?: string;
+                /** @description The ETag of this resource or, for an action, of its parent resource. If the ETag has changed, the response is 412. */
+                "If-Match"?: string;
+            };
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: {
+            content: {
+                "application/json": components["schemas"]["PromoteStandbyRequest"];
+            };
+        };
+        responses: {
+            202: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Operation"];
+                };
+            };
+            /** @description A refusal, with a stable code. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    standbys_release: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description The same key with the same body replays the first response, for 24 hours. */
+                "Idempotency-Key"?: string;
+                /** @description The ETag of this resource or, for an action, of its parent resource. If the ETag has changed, the response is 412. */
+                "If-Match"?: string;
+            };
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["ReleaseFormerPrimaryRequest"];
+            };
+        };
+        responses: {
+            202: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Operation"];
                 };
             };
             /** @description A refusal, with a stable code. */

@@ -50,6 +50,8 @@ export const operationVerbs = {
   rollback: { doing: 'Rolling back', done: 'is rolled back', undone: 'was not rolled back', noun: 'Roll back' },
   scale: { doing: 'Scaling', done: 'is scaled', undone: 'was not scaled', noun: 'Scale' },
   install_stack: { doing: 'Installing', done: 'is installed', undone: 'was not installed', noun: 'Install' },
+  promote_standby: { doing: 'Promoting', done: 'is promoted', undone: 'was not promoted', noun: 'Promotion' },
+  reopen_source: { doing: 'Reopening', done: 'admits clients again', undone: 'was not reopened', noun: 'Reopening' },
   change_stack: { doing: 'Changing', done: 'is changed', undone: 'was not changed', noun: 'Change' },
   change_copies: { doing: 'Changing', done: 'is changed', undone: 'was not changed everywhere', noun: 'Staged change' },
   undo_copies: {

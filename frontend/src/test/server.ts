@@ -59,6 +59,7 @@ const always = [
     HttpResponse.json({ endpoint: 'https://s3.example.com', bucket: 'copies', region: '' }),
   ),
   http.get('*/api/v1/services/:id/copies/', () => HttpResponse.json({ refusal: '', results: [], change: null })),
+  http.get('*/api/v1/services/:id/standbys/', () => HttpResponse.json({ is_offered: false, refusal: '', results: [] })),
   http.get('*/api/v1/services/:id/right-sizing/', () =>
     HttpResponse.json({ state: 'not_available', detail: 'There is no advice.', results: [], values: {} }),
   ),

@@ -1,7 +1,7 @@
 #!/bin/bash
 # Backups in an object store: periodic base backups and continuous WAL archiving.
 #   backup.sh archive PATH NAME | run | list     in BACKUP_PREFIX
-#   backup.sh fetch NAME PATH | restore FOLDER   from RESTORE_PREFIX
+#   backup.sh fetch|follow NAME PATH | restore FOLDER   from RESTORE_PREFIX
 set -euo pipefail
 umask 077
 . /etc/postgresql/conf/folder.sh
@@ -52,6 +52,22 @@ case ${1:-} in
       sleep 5
     done
     stop "the object store did not return $2 (status $status)"
+    ;;
+
+  # The fetch of a standby, which asks again by itself and must outlast the object store. A silent one is left alone for a while: a
+  # start or a promotion asks for many files, and would wait for each.
+  follow)
+    [ "$(cat /tmp/silent-until 2>/dev/null || echo 0)" -le $EPOCHSECONDS ] || exit 1
+    open_folder "$RESTORE_PREFIX" "${RESTORE_KEY:-}"
+    begin_exchange
+    trap end_exchange EXIT
+    status=000
+    if ! { log=$(log_of "$(identifier "$PGDATA")") && exchange GET "$prefix/$log/$2.gz"; }; then
+      [ "$status" != 000 ] || echo $((EPOCHSECONDS + 10)) >/tmp/silent-until
+      exit 1
+    fi
+    decrypt && gunzip <"$carried" >"$3.part" || stop "$2 is damaged, or has another key"
+    mv "$3.part" "$3"
     ;;
 
   # The filter for split: uploads stdin as one part, and prints its size.

@@ -27,12 +27,19 @@ make_database() {
   put_in_place
 }
 
-# Restores a base backup and recovers to RESTORE_TIME, or to the end of the WAL, before anybody can connect.
+# Restores a base backup and recovers to RESTORE_TIME, or to the end of the WAL, before anybody can connect. A standby recovers as it runs.
 restore_database() {
   local target=()
   echo "start: restoring from $RESTORE_PREFIX${RESTORE_TIME:+ as of $RESTORE_TIME}"
   rm -rf "$parent/partial"; mkdir -p "$parent/partial"
   slow bash $settings/backup.sh restore "$parent/partial" || stop "the backup could not be restored"
+  if is_standby; then
+    rm -f "$parent/partial/patroni.dynamic.json"
+    touch "$parent/partial/standby.signal"
+    sync -f "$parent/partial"
+    put_in_place
+    return
+  fi
   touch "$parent/partial/recovery.signal"
   [ -z "$RESTORE_TIME" ] || target=(-c "recovery_target_time=$RESTORE_TIME" -c recovery_target_action=promote)
   options=()
@@ -78,6 +85,7 @@ room() {
 # Runs a replica without Patroni.
 replica() {
   options=(-c "primary_conninfo=${1:+$(at "$1") passfile=$PGPASSFILE application_name=$HOSTNAME}")
+  ! is_standby || options+=(-c "restore_command=bash $settings/backup.sh follow %f %p")
   room "$PGDATA"
   touch "$PGDATA/standby.signal"
   exec postgres -D "$PGDATA" -c config_file=$settings/postgresql.conf -c hba_file=$settings/pg_hba.conf "${options[@]}"

@@ -39,7 +39,7 @@ class Joining:
         lock, has_data = cluster.state("leader"), (DATA / "PG_VERSION").exists()
         if "acquireTime" in lock:
             self.tell("joining the other servers")
-            return has_data or server.is_primary(lock.get("leader", ""))
+            return has_data or server.can_be_copied(lock.get("leader", ""))
         pods, config = cluster.pods(), cluster.state("config")
         plain = {name: server.position(name) for name, pod in pods.items() if cluster.SCOPE_LABEL not in pod["labels"]}
         primary = next((name for name, position in plain.items() if position and position.is_primary), "")

@@ -14,10 +14,13 @@ case ${1:-} in
     own "SELECT greatest(0, pg_wal_lsn_diff('${place:-0/0}', CASE WHEN pg_is_in_recovery() THEN pg_last_wal_replay_lsn() ELSE '${place:-0/0}' END))::bigint"
     ;;
 
-  # A primary has started once it has its passwords, a replica once it streams: a rollout waits for that.
-  started) [ -e /tmp/prepared ] || [ -n "$(own "SELECT latest_end_lsn FROM pg_stat_wal_receiver")" ] ;;
+  # A primary has started once it has its passwords, a replica once it streams, a standby once it answers: a rollout waits for that.
+  started) [ -e /tmp/prepared ] || [ -n "$(own "SELECT latest_end_lsn FROM pg_stat_wal_receiver")" ] || { is_standby && own SELECT; } ;;
 
-  test-failover | promote) exec "$VOLUME/patroni/bin/python" $settings/procedures.py "$1" ;;
+  test-failover | promote)
+    ! is_standby || { echo "Nothing was changed: a standby has no primary. Promote the standby as a whole." >&2; exit 1; }
+    exec "$VOLUME/patroni/bin/python" $settings/procedures.py "$1"
+    ;;
 
   *) echo "node.sh role | lag | started | test-failover | promote" >&2; exit 1 ;;
 esac

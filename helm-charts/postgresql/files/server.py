@@ -67,6 +67,11 @@ def is_primary(pod: str) -> bool:
     return bool(pod) and query("SELECT pg_is_in_recovery()", address(pod)) == (False,)
 
 
+def can_be_copied(leader: str) -> bool:
+    """Return whether the leader answers in its role: the leader of a standby stays in recovery."""
+    return bool(leader and position(leader)) if (SETTINGS / "standby").exists() else is_primary(leader)
+
+
 def data_command(*arguments: str) -> list[str]:
     """Return the command line of a function of data.sh."""
     return ["bash", str(SETTINGS / "data.sh"), *arguments]

@@ -9,6 +9,9 @@ stop() { say "$*"; exit 1; }
 own() { timeout 30 psql -XAtq -h $socket -U postgres -d postgres -c "$1" 2>/dev/null; }
 at() { echo "host=$1 port=5432 user=replicator dbname=postgres connect_timeout=3 tcp_user_timeout=5000"; }
 
+# Whether the servers are a standby. A file, not a variable: a promotion must not restart them.
+is_standby() { [ -e $settings/standby ]; }
+
 # Runs a command so that a signal to this script stops it, with $signal.
 child= signal=TERM ending=
 stopping() { ending=yes; [ -n "$child" ] || exit 0; kill -"$signal" "$child" 2>/dev/null || true; }

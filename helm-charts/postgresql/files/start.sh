@@ -29,6 +29,9 @@ for file in "$VOLUME"/pgdata/PG_VERSION "$VOLUME"/*/docker/PG_VERSION; do
     "Go back to $(cat "$file"), or install $PG_MAJOR_WANTED under another name and copy the data with pg_dump."
 done
 
+ln -sf "$VOLUME/fence.conf" $socket/fence.conf
+[ ! -e "$VOLUME/fence.conf" ] || say "clients are refused, because a standby has taken over. To admit them again: bash $settings/standby.sh unfence"
+
 # A stale lock file from a killed server: its PID belongs to a container that no longer exists.
 rm -f "$PGDATA/postmaster.pid"
 
@@ -51,6 +54,7 @@ fi
 
 # Of several servers only this one may be left, and as a replica.
 prepare() {
+  while is_standby && [ -e "$PGDATA/standby.signal" ]; do sleep 1; done
   until [ "$(own "SELECT pg_is_in_recovery()")" = f ]; do
     [ ! -e "$PGDATA/standby.signal" ] || [ "$(cat $settings/replicas)" != 1 ] || own "SELECT pg_promote()" >/dev/null || true
     sleep 0.2

@@ -18,6 +18,7 @@
 {{- $parameters := pick .Values.settings.extra "wal_level" "wal_keep_size" "max_wal_senders" "max_replication_slots" "max_prepared_transactions" "max_locks_per_transaction" "max_worker_processes" "track_commit_timestamp" -}}
 {{- $parameters = merge $parameters (dict "max_connections" (max 25 (int .Values.settings.maxConnections)) "max_wal_senders" 20 "max_replication_slots" 20) -}}
 {{- $synchronous := int .Values.synchronous.replicas -}}
+{{- $standby := dict "standby_cluster" (dict "restore_command" "bash /etc/postgresql/conf/backup.sh follow %f %p") -}}
 {{- dict
   "ttl" 20 "loop_wait" 2 "retry_timeout" 7 "primary_start_timeout" 30
   "failsafe_mode" true "check_timeline" true "maximum_lag_on_failover" 16777216
@@ -26,7 +27,7 @@
   "synchronous_node_count" (max 1 $synchronous)
   "member_slots_ttl" "10min" "ignore_slots" (list (dict "type" "logical"))
   "postgresql" (dict "use_pg_rewind" true "remove_data_directory_on_rewind_failure" true "parameters" $parameters)
-| toJson -}}
+| merge (ternary $standby dict (not (empty .Values.restore.follow))) | toJson -}}
 {{- end }}
 
 {{/* The init container that puts Patroni on the volume "data". */}}

@@ -84,6 +84,7 @@ include_if_exists = '/var/run/postgresql/disk.conf'
 {{- end -}}
 {{- include "postgresql.refusePrimary" . -}}
 {{- include "postgresql.refuseFewer" . -}}
+{{- include "postgresql.refuseStandby" . -}}
 {{- end }}
 
 {{/* Refuses fewer servers while no primary can hand over: one that is left out may be the only one with the latest data. */}}

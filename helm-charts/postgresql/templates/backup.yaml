@@ -7,6 +7,9 @@ metadata:
 spec:
   schedule: {{ .Values.backup.schedule | quote }}
   concurrencyPolicy: Forbid
+  {{- if .Values.restore.follow }}
+  suspend: true
+  {{- end }}
   startingDeadlineSeconds: 3600
   successfulJobsHistoryLimit: 1
   failedJobsHistoryLimit: 2

@@ -9,6 +9,9 @@ data:
     {{- .Files.Get "files/pg_hba.conf" | nindent 4 }}
   replicas: {{ .Values.replicas | quote }}
   primary: {{ .Values.primary | quote }}
+  {{- if .Values.restore.follow }}
+  standby: "true"
+  {{- end }}
   {{- (.Files.Glob "files/*.sh").AsConfig | nindent 2 }}
   {{- if include "postgresql.hasPatroni" . }}
   {{- (.Files.Glob "files/*.{py,txt}").AsConfig | nindent 2 }}

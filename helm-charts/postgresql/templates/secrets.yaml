@@ -6,7 +6,7 @@
 apiVersion: v1
 kind: Secret
 metadata:
-  {{- include "common.keptMetadata" (dict "context" . "remember" (dict "primary" .Values.primary "servers" .Values.replicas "database" $database "username" $user)) | nindent 2 }}
+  {{- include "common.keptMetadata" (dict "context" . "remember" (dict "primary" .Values.primary "servers" .Values.replicas "database" $database "username" $user "follows" (and .Values.restore.follow .Values.restore.prefix | default ""))) | nindent 2 }}
 type: Opaque
 data:
   password: {{ $password | b64enc | quote }}

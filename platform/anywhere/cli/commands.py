@@ -37,6 +37,7 @@ COMMANDS = {
     "prices": "usage.prices_app",
     "services": "services.app",
     "services connect": "connect.connect",
+    "standbys": "standbys.app",
     "copies": "copies.app",
     "policies": "policies.app",
     "healing": "healing.app",

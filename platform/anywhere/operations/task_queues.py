@@ -45,6 +45,7 @@ OF_TASK = {
     "services.evaluate_alert_rules_of": OUTBOUND,
     "policies.sweep_cluster": OUTBOUND,
     "backups.sync": OUTBOUND,
+    "standbys.measure": OUTBOUND,
     "services.refresh_bindings": OUTBOUND,
     "services.examine_releases": OUTBOUND,
     "catalog.refresh_due_repositories": REPOSITORIES,

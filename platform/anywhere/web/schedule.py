@@ -34,6 +34,7 @@ BEAT_SCHEDULE = {
     "sweep-policies": {"task": "policies.sweep", "schedule": Every(15.0)},
     "add-and-wake-healing": {"task": "healing.add_and_wake", "schedule": Every(30.0)},
     "sweep-backups": {"task": "backups.sweep", "schedule": Every(15.0)},
+    "sweep-standbys": {"task": "standbys.sweep", "schedule": Every(30.0)},
     "forget-old-actions": {"task": "policies.forget_old_actions", "schedule": Every(3600.0)},
     "forget-old-records": {"task": "accounts.forget_old_records", "schedule": Every(3600.0)},
 }

@@ -48,6 +48,7 @@ APPS = [  # ours: the routes, tasks and operations of each are found from this l
     "services.rollouts",
     "services.sizing",
     "services.backups",
+    "services.standbys",
     "services.support",
     "services.timeline",
 ]

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from typing import Any
 
 from django.db import IntegrityError, transaction
@@ -29,6 +29,9 @@ from services.core.models import Service, ServiceState, Suspension
 from services.core.rules import names, procedures, suspension, undo
 from services.core.rules.refused_apply import RETRY_OPTIONS
 from services.core.selectors import bindings, effective_values, free_names, service_details
+
+# Features add checks that raise to refuse an operation, given its service, kind and parent.
+CHECKS: list[Callable[[Service, str, Operation | None], None]] = []
 
 
 def request_install(
@@ -106,6 +109,8 @@ def start_operation(
         raise errors.service_protected(service.name)
     if service.suspension and kind not in ("suspend", "resume", "uninstall"):
         raise errors.service_suspended(service.name)
+    for check in CHECKS:
+        check(service, kind, parent)
     operation = operations.request(
         kind=kind,
         organization=service.organization,

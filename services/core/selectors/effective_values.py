@@ -8,7 +8,7 @@ from typing import Any
 
 from anywhere.operations.models import FINAL, Operation
 from catalog.models import Version
-from catalog.rules.values import MASK, MASKED, insert_secrets, merge
+from catalog.rules.values import MASK, MASKED, find, insert_secrets, merge
 from services.core.models import Revision, Service, Verdict
 from services.core.rules import found_secrets, server
 
@@ -28,6 +28,12 @@ def merged(version: Version, plan: str, values: Mapping[str, Any]) -> dict[str, 
 def merged_values(service: Service) -> dict[str, Any]:
     """Return chart, plan and the person's values of a service as one, without any secret."""
     return merged(service.version, service.plan, service.values)
+
+
+def is_standby(service: Service) -> bool:
+    """Return whether the service's values make it a read-only standby of another."""
+    declared = service.version.definition.get("standby")
+    return bool(declared and find(merged_values(service), declared["enabled"], False))
 
 
 def applied_values(service: Service) -> dict[str, Any]:

@@ -12,6 +12,7 @@ quiet:
   - {networkPolicy: {clients: anywhere}}
   - {persistence: {size: 20Gi}}
 refused:
+  - {case: a standby of nothing, values: {restore: {follow: true}}, words: restore.follow replays the archive}
   - {case: a major version that is not packaged, values: {serverVersion: '16.4'}, words: /serverVersion}
   - {case: the superuser as user, values: {auth: {username: postgres}}, words: /auth/username}
   - {case: a reserved name as user, values: {auth: {username: pg_monitor}}, words: /auth/username}

@@ -79,7 +79,7 @@ function SubjectLink({ operation, org }: { operation: Operation; org: string }):
         {name}
       </Link>
     )
-  if (type === 'backups' || type === 'copies')
+  if (type === 'backups' || type === 'standby' || type === 'copies')
     return (
       <Link to={`/o/$org/services/$id/${type === 'copies' ? 'settings' : 'backups'}`} params={{ org, id }}>
         {name}
@@ -142,7 +142,7 @@ function Done({ operation, org }: { operation: Operation; org: string }): ReactE
         Open the copies
       </ButtonLink>
     )
-  if (type === 'service')
+  if (type === 'service' || type === 'standby')
     return (
       <ButtonLink variant="main" to="/o/$org/services/$id" params={{ org, id }}>
         Open the service

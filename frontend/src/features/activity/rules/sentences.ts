@@ -48,6 +48,10 @@ const sentences: Record<string, (detail: Detail) => string> = {
   'service.change_copies': (d) => `Started changing the copies of ${it}${part(': ', asked(d))}`,
   'service.undo_copies': () => `Started undoing the change of the copies of ${it}`,
   'service.restart': () => `Started a restart of ${it}`,
+  'service.add_standby': (d) => `Started creating a standby of ${it}${part(' on ', d.cluster)}`,
+  'service.promote_standby': (d) =>
+    `Started promoting the standby ${it}${d.source_is_off ? ', and confirmed that its source is off' : ''}`,
+  'service.release_former_primary': () => `Released the former primary ${it} to run as a separate service`,
   'service.suspend': () => `Started suspending ${it}`,
   'service.resume': () => `Started resuming ${it}`,
   'service.retry': (d) => `Started applying ${it} again${asked(d).replace(/^in /, ' in ')}`,

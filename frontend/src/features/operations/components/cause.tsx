@@ -68,6 +68,12 @@ function NextStep({
           Open the copies
         </ButtonLink>
       )
+    if (operation.subject.type === 'standby')
+      return (
+        <ButtonLink variant={variant} to="/o/$org/services/$id/backups" params={{ org, id }}>
+          Open the standby
+        </ButtonLink>
+      )
     if (operation.subject.type !== 'service' && operation.subject.type !== 'stack') return null
     if (way.action === 'retry') {
       return (

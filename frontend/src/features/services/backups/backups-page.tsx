@@ -13,6 +13,7 @@ import { proceduresQuery } from '../api/procedures'
 import { backupsQuery, protectionQuery } from '../api/protection'
 import { offersVolumeBackups } from '../rules/protection'
 import { protectionTexts, serviceTexts } from '../rules/texts'
+import { StandbysCard } from '../standbys/standbys-card'
 import { useDialog } from '../use-dialog'
 import { useService } from '../use-service'
 import { BackupSettingsDialog } from './backup-settings-dialog'
@@ -216,6 +217,7 @@ export function BackupsPage(): ReactElement {
                 </Empty>
               </section>
             )}
+            <StandbysCard />
           </>
         )
       }}

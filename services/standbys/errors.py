@@ -1,0 +1,107 @@
+"""Errors of standbys."""
+
+from __future__ import annotations
+
+from anywhere.lib.errors import ConflictFault
+from services.core.errors import ConfirmationMissing
+from services.core.models import Service
+
+NOT_DECLARED = "Its package has no standbys."
+VERSION_TOO_OLD = "Its version of the package has no standbys. Upgrade it first."
+IS_STANDBY = "It is a standby itself."
+NOT_RUNNING = "It is not running."
+NOT_ARCHIVED = "A standby is fed from the backup storage. Turn on its backups there first."
+NO_BACKUP = "A standby starts from a backup. Wait for the first one, or back it up now."
+
+
+def named(service: Service) -> str:
+    """Return "orders on east": a standby often has the name of its source."""
+    return f"{service.name} on {service.cluster.name}"
+
+
+class NoStandby(ConflictFault):
+    """The service cannot have a standby now."""
+
+    code = "standby.not_possible"
+    title = "This service cannot have a standby"
+
+
+class NotPromotable(ConflictFault):
+    """The service is no standby, does not run as it should, or another standby has taken over."""
+
+    code = "standby.not_promotable"
+    title = "It cannot be promoted"
+
+
+def not_a_standby(service: Service) -> NotPromotable:
+    """Return the error for a service that follows no other."""
+    return NotPromotable(f"{named(service)} is not a standby.")
+
+
+def not_settled(standby: Service) -> NotPromotable:
+    """Return the error for a standby whose promotion would also apply an unfinished change."""
+    return NotPromotable(f"The install or last change of {named(standby)} is not finished. Retry it, or roll it back.")
+
+
+def replaced(successor: Service) -> NotPromotable:
+    """Return the error for a standby whose source has handed over to another."""
+    return NotPromotable(f"{named(successor)} has taken over. Uninstall this standby, and create one of that service.")
+
+
+class SourceUnavailable(ConflictFault):
+    """The source cannot hand over, and nobody has confirmed that it is off."""
+
+    code = "standby.source_unavailable"
+    title = "The source cannot hand over"
+
+
+def source_unavailable(source: Service) -> SourceUnavailable:
+    """Return the error of a planned promotion without a running source."""
+    return SourceUnavailable(
+        f"{named(source)} is stopped or cannot be reached. Bring it back to lose nothing, or confirm that it is off "
+        "(--source-is-off): what it has not archived is then lost."
+    )
+
+
+class SourceRunning(ConflictFault):
+    """The source was said to be off, and is seen running."""
+
+    code = "standby.source_running"
+    title = "The source is not off"
+
+
+def source_running(source: Service) -> SourceRunning:
+    """Return the error of a promotion that would lose writes without need."""
+    return SourceRunning(f"{named(source)} is healthy. Let it hand over, which loses nothing, or suspend it first.")
+
+
+class FormerPrimary(ConflictFault):
+    """The service was replaced by its standby."""
+
+    code = "standby.former_primary"
+    title = "Its standby has taken over"
+
+
+def former_primary(source: Service, successor: Service) -> FormerPrimary:
+    """Return the error of starting a former primary."""
+    return FormerPrimary(
+        f"{named(source)} stays stopped, so that only {named(successor)} takes writes. To run it as a separate "
+        f"service, release it on its Backups tab or with `anywhere standbys release {source.name}`."
+    )
+
+
+class NotFormerPrimary(ConflictFault):
+    """No standby has replaced the service."""
+
+    code = "standby.not_former_primary"
+    title = "There is nothing to release"
+
+
+def not_former_primary(service: Service) -> NotFormerPrimary:
+    """Return the error of releasing a service that is not held."""
+    return NotFormerPrimary(f"No standby has taken over from {named(service)}.")
+
+
+def release_not_confirmed(name: str) -> ConfirmationMissing:
+    """Return the error of a release without the service's name."""
+    return ConfirmationMissing.of_field("confirm", f"Type {name} to let it take writes beside its successor.")

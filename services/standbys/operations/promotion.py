@@ -1,0 +1,222 @@
+"""Promotes a standby, and reopens a source.
+
+The source is fenced before its last position is read, so no acknowledged write lies beyond that position. Until Helm
+is asked to change the standby, a failure lifts the fence again; from then on the standby may take writes.
+"""
+
+from __future__ import annotations
+
+from contextlib import suppress
+from dataclasses import replace
+from datetime import timedelta
+from typing import Any, NoReturn
+
+from django.db import transaction
+from django.db.models import Q
+from django.utils import timezone
+
+from anywhere.kubernetes.errors import Stopped
+from anywhere.lib.times import format_time
+from anywhere.operations.errors import Cancelled, OperationFailed, WaitFor
+from anywhere.operations.models import ACTIVE, Operation, State
+from anywhere.operations.registry import handler
+from anywhere.operations.run import Run
+from catalog.rules.values import put
+from services.core.actions.service_choices import choice_after_change
+from services.core.actions.service_requests import save_choice, start_operation
+from services.core.models import Service, ServiceState, Suspension
+from services.core.operations.children import wait_for
+from services.standbys import actions, selectors
+from services.standbys.models import Stage, Standby
+from services.standbys.operations import failures
+from services.standbys.operations.servers import Servers, servers_of
+
+STEPS = (
+    ("catch-up", "Let the standby catch up"),
+    ("fence", "Stop writes on the source"),
+    ("verify", "Verify that the standby has the last commit"),
+    ("promote", "Promote the standby"),
+    ("suspend", "Wait for the source to stop"),
+)
+REOPEN_STEPS = (("resume", "Start the source"), ("unfence", "Admit its clients"))
+ROUNDS, CLOSE_SECONDS = 5, 15  # catching up is repeated until it takes no longer than this
+STALLED_SECONDS = 180
+VERIFY_SECONDS = 45
+PROMOTE_SECONDS = 70
+STOP_PATIENCE = timedelta(seconds=30)
+
+
+@handler("promote_standby", steps=STEPS, deadline_seconds=24 * 3600, verifies=True, stops_itself=True)
+def promote_standby(run: Run) -> None:
+    """Hand the writes over from the source to the standby."""
+    standby = _load(run)
+    run.confirm()
+    if "error" in run.checkpoint:
+        _undo(run)
+    if standby.stage == Stage.FOLLOWING:
+        try:
+            (_check_standby if run.input["is_source_off"] else _hand_over)(run, standby)
+            run.raise_if_cancelled()
+        except (OperationFailed, Cancelled, Stopped) as stop:
+            run.save_checkpoint(error=stop.as_error() if isinstance(stop, OperationFailed) else None)
+            _undo(run)
+        _suspend_source(run)
+    run.ignore_stops()
+    for step in ("catch-up", "fence", "verify"):
+        run.skip(step)
+    if not run.is_done("promote"):
+        _promote(run, standby)
+    with run.step("suspend"):
+        if not _has_stopped(run, standby.source):
+            run.log(failures.STOPS_LATER, level="warning", step="suspend")
+
+
+@handler("reopen_source", steps=REOPEN_STEPS, deadline_seconds=45 * 60)
+def reopen_source(run: Run) -> None:
+    """Wait for a source that is being started, and lift its fence."""
+    standby = _load(run)
+    if start := _child(run, "resume") or _child(run, "install"):
+        with run.step("resume"):
+            wait_for(run, "resume", start)
+    run.skip("resume", "it runs")
+    with run.step("unfence"), servers_of(standby.source, run.connect) as source:
+        source.run("unfence")  # a server that is down must not keep clients from the others
+        replace(source, needs_all=True).run("unfence")
+        _save(run, is_source_fenced=False)
+
+
+def _load(run: Run) -> Standby:
+    standby = selectors.rows().get(operation=run.operation)
+    run.secrets |= standby.service.secret_texts | standby.source.secret_texts
+    return standby
+
+
+def _locked(run: Run) -> Standby:
+    actions.lock(Q(operation=run.operation))
+    return _load(run)
+
+
+def _save(run: Run, **fields: Any) -> None:
+    with run.fenced():
+        Standby.objects.filter(operation=run.operation).update(**fields)
+
+
+def _child(run: Run, kind: str) -> Operation | None:
+    return Operation.objects.filter(parent=run.operation, kind=kind).first()
+
+
+def _check_standby(run: Run, standby: Standby) -> None:
+    """Make sure that the standby answers before its source is given up. Promoted, it first replays what is left."""
+    with run.step("catch-up"), servers_of(standby.service, run.connect) as target:
+        if last := target.replay("unknown").last_commit_at:
+            run.log(f"Its last commit so far is from {format_time(last)}.", step="catch-up")
+
+
+def _hand_over(run: Run, standby: Standby) -> None:
+    with (
+        servers_of(standby.source, run.connect, needs_all=True) as source,
+        servers_of(standby.service, run.connect, needs_all=True) as target,
+    ):
+        if not run.is_done("catch-up"):
+            with run.step("catch-up"):
+                _catch_up(run, source, target)
+        with run.step("fence"):
+            _save(run, is_source_fenced=True)
+            source.run("fence")
+        with run.step("verify"):
+            position, end = source.position("flush"), run.clock.now() + VERIFY_SECONDS
+            while not target.replay(position).has_reached:
+                if run.clock.now() > end:
+                    raise failures.behind(VERIFY_SECONDS)
+                run.sleep(0.5)
+
+
+def _catch_up(run: Run, source: Servers, target: Servers) -> None:
+    for _ in range(ROUNDS):
+        position, seen = source.position("flush"), None
+        began = advanced = run.clock.now()
+        while not (replay := target.replay(position)).has_reached:
+            if replay.last_commit_at and replay.last_commit_at != seen:
+                seen, advanced = replay.last_commit_at, run.clock.now()
+                run.detail("catch-up", f"It has the commits up to {format_time(seen)}")
+            if run.clock.now() - advanced > STALLED_SECONDS:
+                raise failures.behind(STALLED_SECONDS)
+            run.sleep(2)
+        if run.clock.now() - began <= CLOSE_SECONDS:
+            break
+    run.detail("catch-up", "")
+
+
+@transaction.atomic
+def _suspend_source(run: Run) -> None:
+    source = _locked(run).source
+    _save(run, stage=Stage.PROMOTING, problem="", behind_since=None)
+    if source.state == ServiceState.PRESENT:
+        actions.set_suspension(source, Suspension.SUSPENDED, run.operation)
+
+
+def _has_stopped(run: Run, source: Service) -> bool:
+    """Wait a little for the suspension: a pod on a lost node must not hold up the promotion."""
+    suspend = _child(run, "suspend")
+    if suspend is None:
+        return True
+    is_recent = timezone.now() - suspend.created_at < STOP_PATIENCE
+    if suspend.state in ACTIVE and is_recent and source.cluster.reachable is not False:
+        raise WaitFor(suspend.pk)
+    return suspend.state == State.SUCCEEDED
+
+
+def _promote(run: Run, standby: Standby) -> None:
+    try:
+        with run.step("promote"):
+            if run.input["is_source_off"]:  # without a fence, and it may still archive as it stops
+                _has_stopped(run, standby.source)
+            wait_for(run, "promote", _child(run, "change") or _request_change(run))
+            with servers_of(standby.service, run.connect) as target:
+                target.run("promote", seconds=PROMOTE_SECONDS)
+            if standby.source.secrets != standby.service.secrets:
+                run.log(failures.OTHER_SECRETS, level="warning", step="promote")
+            _save(run, stage=Stage.PROMOTED)
+    except OperationFailed as failure:
+        change = _child(run, "change")
+        is_untouched = change and change.state != State.SUCCEEDED and not change.memory.get("checked")
+        if is_untouched and _child(run, "suspend") and not run.input["is_source_off"]:
+            _take_back(run, failure)
+            _undo(run)
+        raise failures.stopped(failure.as_error(), failures.HALF_PROMOTED) from failure
+
+
+def _set_following(service: Service, *, follows: bool) -> list[dict[str, Any]]:
+    """Save the value that the package's guard keeps people from changing, and return the changes."""
+    values = put({}, service.version.definition["standby"]["enabled"], follows)
+    return save_choice(service, choice_after_change(service, {"values": values, "merge": True}))
+
+
+@transaction.atomic
+def _request_change(run: Run) -> Operation:
+    service, parent = _locked(run).service, run.operation
+    with run.fenced():
+        changes = _set_following(service, follows=False)
+        return start_operation(service, parent.requested_by, "change", "Promote", parent=parent, changes=changes)
+
+
+@transaction.atomic
+def _take_back(run: Run, failure: OperationFailed) -> None:
+    standby = _locked(run)
+    _save(run, stage=Stage.FOLLOWING)
+    _set_following(standby.service, follows=True)
+    actions.set_suspension(standby.source, Suspension.RESUMING, run.operation)
+    run.save_checkpoint(error=failure.as_error())
+
+
+def _undo(run: Run) -> NoReturn:
+    """Reopen the source and end with the saved error, or as cancelled. A fence that stays is left to the sweep."""
+    run.ignore_stops()
+    if _load(run).is_source_fenced:
+        run.insert_steps(REOPEN_STEPS)
+        with suppress(OperationFailed):
+            reopen_source(run)
+    run.left_behind = failures.STILL_FENCED if _load(run).is_source_fenced else failures.NOT_PROMOTED
+    if error := run.checkpoint["error"]:
+        raise failures.stopped(error, run.left_behind)
+    raise Cancelled

@@ -1,0 +1,227 @@
+"""A standby takes over with every commit and never beside its source, whatever fails, is killed or is cancelled."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from contextlib import suppress
+from datetime import timedelta
+from typing import Any
+
+import pytest
+from django.utils import timezone
+
+from anywhere.clusters.models import Cluster
+from anywhere.kubernetes.gateway import Ref
+from anywhere.operations import actions as operations
+from anywhere.operations.models import ACTIVE, Operation
+from catalog.publishing.actions import publish_archive
+from practice.simulated import STDERR, STDOUT, SimulatedResult
+from services.core.actions import service_requests, undo_requests
+from services.core.models import Service
+from services.core.selectors.effective_values import is_standby
+from services.standbys import actions, errors, observations, selectors
+from services.standbys.models import Standby
+from services.standbys.operations import failures, lag
+from tests.catalog.archives import chart
+from tests.services.core.operations import conftest as core
+from tests.services.core.operations.conftest import Killed, World, cell, due, work, world  # noqa: F401
+from tests.support import factories, fakes
+
+pytestmark = pytest.mark.django_db(transaction=True)
+FILES = {
+    "values.yaml": f"{core.VALUES}follow: false\n",
+    "values.schema.json": core.SCHEMA,
+    "package.yaml": f"{core.PACKAGE}standby: {{enabled: follow, component: node, command: [standby]}}\n",
+    "templates/set.yaml": core.TEMPLATE,
+    "plans/small.yaml": "replicas: 1\n",
+}
+
+
+class Pair:
+    """The service `db`, which commits until it is fenced, and its standby `copy`."""
+
+    def __init__(self, world: World) -> None:  # noqa: F811
+        archive = chart(FILES, "store", core.CHART.replace("1.0.0", "1.1.0"))
+        world.version = publish_archive(world.version.package.provider, archive)
+        self.world, self.client, self.source = world, factories.client(world.owner), world.installed("db")
+        self.standby = self.follower("copy")
+        self.set_pod("db")
+        self.set_pod("copy")
+        self.committed = self.archived = 0
+        self.last_commit_at = timezone.now()
+        self.is_fenced, self.is_promoted, self.archives = False, False, True
+        self.failing: set[str] = set()
+        self.before: dict[str, Callable[[], Any]] = {}
+        world.cell.commands = self.command
+
+    def follower(self, name: str) -> Service:
+        service = self.world.installed(name, values={"follow": True})
+        return Standby.objects.create(service=service, source=self.source).service
+
+    def set_pod(self, name: str, phase: str = "Running") -> None:
+        """Give the StatefulSet a pod that is ready, or has ended."""
+        kubernetes = fakes.FakeKubernetes(self.world.cell)
+        if owner := kubernetes.find(Ref.named("StatefulSet", name, name)):
+            meta = {"name": f"{name}-0", "namespace": name, "ownerReferences": [{"uid": owner["metadata"]["uid"]}]}
+            status = {"phase": phase, "conditions": [{"type": "Ready", "status": str(phase == "Running")}]}
+            self.world.cell.put({"apiVersion": "v1", "kind": "Pod", "metadata": meta, "status": status})
+
+    def command(self, namespace: str, pod: str, command: list[str]) -> SimulatedResult:
+        verb = command[1]
+        self.before.pop(verb, lambda: None)()
+        self.committed += not self.is_fenced
+        if verb in self.failing:
+            return SimulatedResult(1, 0, [(STDERR, "no server\n")])
+        self.is_fenced = {"fence": True, "unfence": False}.get(verb, self.is_fenced)
+        self.is_promoted |= verb == "promote"
+        if verb == "flush" and self.archives:
+            self.archived = self.committed
+        if verb == "replayed" and (command[2] == "unknown" or int(command[2]) > self.archived):
+            return SimulatedResult(3, 0, [(STDOUT, f"{self.last_commit_at.timestamp()}\n")])
+        return SimulatedResult(0, 0, [(STDERR, "a warning\n"), (STDOUT, f"{self.committed}\n")])
+
+    def post(self, service: Service, path: str, **body: Any) -> Any:
+        """Return the operation, or the code of the refusal."""
+        answer = self.client.post(f"/api/v1/services/{service.pk}/{path}/", body, format="json").json()
+        return answer.get("code") or Operation.objects.get(pk=answer["id"])
+
+    def promote(self, **body: Any) -> Any:
+        return self.post(self.standby, "standbys/promote", **body)
+
+    def end(self, operation: Operation) -> Operation:
+        for _ in range(20):
+            for active in Operation.objects.filter(state__in=ACTIVE).order_by("-created_at"):
+                self.set_pod("db", "Succeeded" if active.kind == "suspend" else "Running")
+                due(active)
+                with suppress(Killed):
+                    work(active)
+        self.source.refresh_from_db()
+        self.standby.refresh_from_db()
+        return Operation.objects.get(pk=operation.pk)
+
+    def writers(self) -> list[str]:
+        runs = not (self.is_fenced or self.source.suspension)
+        return ["db"] * runs + ["copy"] * (not is_standby(self.standby))
+
+    def listed(self) -> Any:
+        return self.client.get(f"/api/v1/services/{self.source.pk}/standbys/").json()["results"][0]
+
+
+@pytest.fixture
+def pair(world: World) -> Pair:  # noqa: F811
+    return Pair(world)
+
+
+def kill() -> None:
+    raise Killed
+
+
+def alerts(minutes: int = 0) -> list[str]:
+    return [one.code for one in observations.failing_standbys({}, timezone.now() + timedelta(minutes=minutes))]
+
+
+@pytest.mark.parametrize("verb", ["replayed", "promote"])
+def test_a_killed_promotion_ends_with_every_commit_and_one_writer(pair: Pair, verb: str) -> None:
+    pair.before["fence"] = lambda: pair.before.update({verb: kill})
+    ended = pair.end(pair.promote())
+    assert ended.state == "succeeded", ended.error
+    assert (pair.archived, pair.writers(), pair.is_promoted) == (pair.committed, ["copy"], True)
+    children = Operation.objects.filter(parent=ended).values_list("kind", "state")
+    assert sorted(children) == [("change", "succeeded"), ("suspend", "succeeded")]
+    assert (pair.listed()["state"], alerts()) == ("promoted", [])
+
+
+def test_the_source_goes_on_when_its_last_commit_does_not_arrive(pair: Pair) -> None:
+    pair.before["fence"] = lambda: setattr(pair, "archives", False)
+    error = pair.end(pair.promote()).error
+    assert (error["code"], error["kept"], pair.writers()) == ("standby.behind", failures.NOT_PROMOTED, ["db"])
+    pair.archives = True
+    assert pair.end(pair.promote()).state == "succeeded"
+
+
+@pytest.mark.parametrize(("verb", "state", "writer"), [("flush", "cancelled", "db"), ("promote", "succeeded", "copy")])
+def test_a_cancel_counts_only_before_the_promotion(pair: Pair, verb: str, state: str, writer: str) -> None:
+    pair.before["fence"] = lambda: pair.before.update({verb: kill})
+    operation = pair.promote()
+    with suppress(Killed):
+        work(operation)
+    assert pair.is_fenced
+    operations.cancel(operation)
+    assert (pair.end(operation).state, pair.writers()) == (state, [writer])
+
+
+def test_the_source_is_resumed_when_the_change_never_reaches_helm(pair: Pair) -> None:
+    work(operation := pair.promote())
+    work(Operation.objects.get(kind="suspend"))
+    operations.cancel(Operation.objects.get(kind="change"))
+    assert (pair.end(operation).error["kept"], pair.writers()) == (failures.NOT_PROMOTED, ["db"])
+    assert pair.end(pair.promote()).state == "succeeded"
+
+
+def test_a_failure_after_helm_keeps_the_source_stopped_and_is_continued(pair: Pair) -> None:
+    pair.failing = {"promote"}
+    assert pair.end(pair.promote()).error["kept"] == failures.HALF_PROMOTED
+    assert pair.post(pair.source, "resume") == "standby.former_primary"
+    pair.failing = set()
+    assert (pair.end(pair.promote()).state, pair.writers()) == ("succeeded", ["copy"])
+
+
+def test_a_fence_that_could_not_be_lifted_alerts_and_is_lifted_later(pair: Pair) -> None:
+    pair.before["fence"] = lambda: pair.failing.update({"flush", "unfence"})
+    operation = pair.end(pair.promote())
+    assert (operation.error["kept"], alerts()) == (failures.STILL_FENCED, ["standby.source_fenced"])
+    pair.failing = set()
+    actions.reconcile_source(Standby.objects.get())
+    pair.end(operation)
+    assert (pair.writers(), alerts()) == (["db"], [])
+
+
+def test_an_unreachable_source_needs_a_confirmation_and_is_stopped_when_it_returns(pair: Pair) -> None:
+    Service.objects.update(verdict="healthy", observed_at=timezone.now())
+    assert pair.promote(source_is_off=True) == "standby.source_running"
+    Cluster.objects.update(reachable=False)
+    assert pair.promote() == "standby.source_unavailable"
+    work(operation := pair.promote(source_is_off=True))
+    operations.cancel(Operation.objects.get(kind="suspend"))
+    assert (pair.end(operation).state, alerts()) == ("succeeded", ["standby.source_not_stopped"])
+    Cluster.objects.update(reachable=True)
+    actions.reconcile_source(Standby.objects.get())
+    pair.end(operation)
+    assert (pair.source.operation.kind, pair.source.operation.state, alerts()) == ("suspend", "succeeded", [])
+
+
+def test_only_a_release_starts_a_second_writer(pair: Pair) -> None:
+    other, operation, owner = pair.follower("other"), pair.promote(), pair.world.owner
+    assert pair.post(other, "standbys/promote") == pair.post(pair.source, "restart") == "operation.in_progress"
+    pair.end(operation)
+    assert pair.post(other, "standbys/promote", source_is_off=True) == pair.promote() == "standby.not_promotable"
+    with pytest.raises(errors.FormerPrimary):
+        service_requests.request_resume(pair.source, None)
+    pair.end(service_requests.request_uninstall(pair.source, owner, delete_data=False, confirm=""))
+    with pytest.raises(errors.FormerPrimary):
+        undo_requests.request_restore(pair.source, owner)
+    assert pair.post(pair.source, "standbys/release", confirm="no") == errors.release_not_confirmed("db").code
+    assert pair.end(pair.post(pair.source, "standbys/release", confirm="db")).state == "succeeded"
+    assert pair.writers() == ["db", "copy"]
+
+
+def test_the_lag_counts_from_the_last_moment_at_which_it_had_everything(pair: Pair) -> None:
+    def measured(minutes: int) -> tuple[str, int | None]:
+        lag.measure(selectors.rows().get(), pair.last_commit_at + timedelta(minutes=minutes))
+        return pair.listed()["state"], pair.listed()["lag_seconds"]
+
+    assert measured(1) == ("following", 60)
+    assert (measured(6), alerts(6), alerts(9)) == (("behind", 360), [], ["standby.behind"])
+    pair.archived = pair.committed + 1
+    assert (measured(60), alerts(69)) == (("following", 0), [])
+    assert measured(61) == ("following", 60)
+    pair.failing = {"position"}
+    assert (measured(62), alerts(65)) == (("unknown", None), ["standby.behind"])
+    pair.end(service_requests.request_suspend(pair.source, None))
+    assert (measured(70), alerts(75)) == (("unknown", None), [])
+
+
+def test_a_standby_needs_an_archive_and_has_no_standby_itself(pair: Pair) -> None:
+    reasons = [selectors.why_no_standby(service) for service in (pair.source, pair.standby)]
+    assert reasons == [errors.NOT_ARCHIVED, errors.IS_STANDBY]
+    assert pair.post(pair.source, "standbys", cluster=pair.world.cluster.name, name="new") == "standby.not_possible"
