@@ -42,6 +42,11 @@ def why_no_standby(service: Service) -> str:
     return "" if backups.backups_of(service).exists() else errors.NO_BACKUP
 
 
+def standbys_of(source: Service) -> QuerySet[Standby]:
+    """Return the standbys that follow a service."""
+    return rows().filter(FOLLOWS, source=source)
+
+
 def involving(service: Service) -> QuerySet[Standby]:
     """Return the pairs in which the service is the standby or the source, without those that no longer matter."""
     as_source = Q(source=service) & (FOLLOWS | Q(stage__in=TAKEN_OVER))

@@ -33,7 +33,7 @@ def test_a_standby_is_created_and_promoted(api: Api, portal: Portal, sit: Callab
     page = seat.open(tab)
     card, dialog = page.get_by_role("region", name="Standby"), page.get_by_role("dialog")
     card.get_by_role("button", name="Create a standby").click(timeout=WAIT)
-    expect(dialog.get_by_label("Cluster")).to_have_value(clusters["south"])
+    expect(dialog.get_by_label("Cluster", exact=True)).to_have_value(clusters["south"])
     dialog.get_by_role("button", name="Create").click()
     expect(page.get_by_role("heading", name="orders is installed")).to_be_visible(timeout=WAIT)
     seat.open(tab)
