@@ -74,3 +74,28 @@ def test_a_service_is_backed_up_verified_deleted_and_restored(sit: Callable[...,
     key = api.call("POST", f"organizations/{org}/backup-storage/recovery-key/")["recovery_key"]
     expect(page.get_by_text(key)).to_be_visible()
     assert seat.faults() == []
+
+
+def test_an_existing_database_gets_the_offer_and_is_restored_to_a_moment(sit: Callable[..., Seat], api: Any) -> None:
+    org = api.organization("archives")
+    cluster = api.practice(org, "stage")
+    started = [api.install(org, "postgresql", "orders", cluster), api.install(org, "object-store", "files", cluster)]
+    service, store = (api.finished(operation)["subject"]["id"] for operation in started)
+    api.call("POST", f"organizations/{org}/backup-storage/", {"service": store})
+    seat = sit()
+    page = seat.open(f"/o/{org}/services/{service}/backups")
+    page.get_by_role("button", name="Turn on backups").click()
+    page.get_by_role("dialog").get_by_role("button", name="Turn on").click()
+    wait_for(lambda: api.call("GET", f"services/{service}/volume-backups/")["results"], "the first backup", 120)
+    page.get_by_role("button", name="Verify now").click()
+    expect(page.get_by_role("cell", name=re.compile(r"Verified .*: [0-9\s]+ rows"))).to_be_visible()
+
+    page.get_by_role("row").get_by_role("button", name="Restore").click()
+    page.get_by_label("A point in time").check()
+    assert seat.violations("light") == []
+    page.get_by_role("dialog").get_by_role("button", name="Restore").click()
+    restored = followed(page, api)
+    assert restored["state"] == "succeeded", restored["error"]
+    backups = f"services/{restored['subject']['id']}/volume-backups/"
+    wait_for(lambda: api.call("GET", backups)["results"], "the first backup of the new service", 120)
+    assert seat.faults() == []

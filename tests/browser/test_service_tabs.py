@@ -45,7 +45,9 @@ def test_a_database_is_backed_up_and_restored_without_typing_a_value(
     page.get_by_role("main").get_by_role("link", name="orders", exact=True).first.click()
     backups = page.get_by_role("region", name="Protection").get_by_role("group", name="Backups")
     expect(backups).to_contain_text(area_text("services", "protectionTexts.noBackups"))
-    backups.get_by_role("link", name="Turn on backups").click()
+    backups.get_by_role("link", name="Open backups").click()
+    expect(page.get_by_role("button", name="Set backup storage")).to_be_visible()
+    seat.open(f"/o/{org}/services/{service}/backups?do=backups")  # to a bound object store
     expect(page.get_by_label("Object store", exact=True)).to_have_value("files-binding.files")
     page.get_by_label("Time (UTC)").fill("02:30")
     assert seat.violations("light") == []

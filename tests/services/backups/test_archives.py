@@ -8,6 +8,7 @@ from typing import Any
 import pytest
 from django.utils import timezone
 
+from anywhere.clusters import actions as clusters
 from anywhere.helm.gateway import ReleaseRequest
 from anywhere.kubernetes.objects import secret_entries
 from anywhere.operations.models import Operation
@@ -22,6 +23,7 @@ from tests.services.backups.test_backups import STORAGE, JobCell, healthy, liste
 from tests.services.backups.test_before_changes import DELETE, requested, with_backup
 from tests.services.core.operations.conftest import CHART, PACKAGE, SCHEMA, TEMPLATE, VALUES, World, due, render, work
 from tests.services.core.operations.test_guided_scaling import STDOUT, SimulatedResult, claim
+from tests.support import factories
 
 pytestmark = pytest.mark.django_db(transaction=True)
 LABEL = "20260102T030000Z"
@@ -194,3 +196,11 @@ def test_moments_that_the_archive_cannot_have_are_refused(world, service):
 )
 def test_the_region_follows_from_the_endpoint(host, region):
     assert archives.default_region(f"https://{host}") == region
+
+
+def test_it_is_restored_after_its_cluster_was_removed_from_the_portal(world, service):
+    lost = factories.cluster(world.organization, "lost")
+    Service.objects.filter(pk=service.pk).update(cluster=lost)
+    assert work(clusters.request_remove(lost, world.owner, forget=True)) == "succeeded"
+    body = {"name": "copy", "namespace": "copy", "cluster": str(world.cluster.pk)}
+    assert run(world, service, "restore/", body).state == "succeeded"

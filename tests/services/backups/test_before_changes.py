@@ -8,6 +8,7 @@ import pytest
 
 from anywhere.operations import actions as operations
 from anywhere.operations.models import Operation
+from catalog.models import Version
 from catalog.publishing.actions import publish_archive
 from services.backups import actions
 from services.backups.rules import jobs
@@ -127,3 +128,21 @@ def test_data_is_not_deleted_after_a_backup_that_leaves_a_volume_out(world, serv
 def test_a_real_backup_is_not_restored_on_a_practice_cluster(world, service):
     body = {"name": "copy", "cluster": str(factories.cluster(world.organization, "toy", is_practice=True).pk)}
     assert post(world, f"services/{service.pk}/volume-backups/restore/", body).json()["code"] == "backup.invalid"
+
+
+def test_the_backup_before_an_upgrade_follows_the_version_that_runs(world, service):
+    Version.objects.filter(pk=world.version.pk).update(definition={**world.version.definition, "volumeBackups": []})
+    operation = upgrade(world, service)
+    hooks = [{"hooks": {"export": "dump", "import": "load"}}]
+    Version.objects.filter(version="1.1.0").update(definition={**world.version.definition, "volumeBackups": hooks})
+    assert with_backup(operation) == "succeeded"
+    assert [one.volume for one in service.backup_repositories.all()] == ["data-db-0"]
+
+
+def test_a_person_takes_over_from_an_automatic_backup_and_joins_that_of_an_upgrade(world, service):
+    automatic, own = actions.request_backup(service, None), actions.request_backup(service, world.owner)
+    automatic.refresh_from_db()
+    assert (automatic.superseded_by, work(own)) == (own.pk, "succeeded")
+    operation = upgrade(world, service)
+    assert work(operation) == "waiting"
+    assert actions.request_backup(service, world.owner) == operation.children.get()

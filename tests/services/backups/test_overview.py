@@ -5,6 +5,8 @@ from __future__ import annotations
 from typing import Any
 
 import pytest
+from django.db import connection
+from django.test.utils import CaptureQueriesContext
 
 from services.backups import actions
 from services.core.actions import service_requests
@@ -40,3 +42,15 @@ def test_it_has_the_services_with_volumes_and_the_uninstalled_ones_with_backups(
     assert [(name, row["state"], row["can_restore"]) for name, row in rows(world).items()] == [
         ("db", "uninstalled", True)
     ]
+
+
+def test_more_rows_take_no_more_queries(world, service):
+    def queries() -> int:
+        with CaptureQueriesContext(connection) as captured:
+            rows(world)
+        return len(captured)
+
+    for_one = queries()
+    healthy(world, "plain")
+    run(world, healthy(world, "other"))
+    assert queries() <= for_one

@@ -10,8 +10,9 @@ export interface Gaps {
   alerts: Named[]
 }
 
-function lacksBackups({ backups, volume_backups: { state, last_at } }: Protection): boolean {
+function lacksBackups({ backups, volume_backups: { state, last_at, is_continuous } }: Protection): boolean {
   if (state === 'on') return last_at === null
+  if (state === 'unsupported' && is_continuous) return false
   if (state !== 'unsupported' && !backups?.paths) return true
   return backups?.state === 'off' || (backups?.state === 'on_demand' && !backups.last_at)
 }

@@ -1,7 +1,7 @@
 /** The backups of a service's volumes, and their state for all services. */
 import { infiniteQueryOptions, queryOptions, useMutation, useQueryClient } from '@tanstack/react-query'
 import { api, nextCursor } from '../../../api/client'
-import type { RestoreBackupRequest } from '../../../api/types'
+import type { BackupHooksRequest, RestoreBackupRequest } from '../../../api/types'
 import { isActive } from '../../../lib/operations'
 
 export const volumeBackupsQuery = (id: string) =>
@@ -29,6 +29,23 @@ export function useSetSchedule(id: string) {
     mutationFn: (schedule: string) =>
       api.post('/services/{id}/volume-backups/schedule/', { path: { id }, body: { enabled: true, schedule } }),
     onSuccess: () => queryClient.invalidateQueries({ queryKey: ['service', id] }),
+  })
+}
+
+export const backupHooksQuery = (id: string) =>
+  queryOptions({
+    queryKey: ['service', id, 'backup-hooks'],
+    queryFn: ({ signal }) => api.get('/services/{id}/volume-backups/hooks/', { path: { id }, signal }),
+    gcTime: 0, // the form starts from it
+  })
+
+/** Null removes the hooks. */
+export function useSetHooks(id: string) {
+  return useMutation({
+    mutationFn: async (body: BackupHooksRequest | null) => {
+      if (body) await api.post('/services/{id}/volume-backups/hooks/', { path: { id }, body })
+      else await api.delete('/services/{id}/volume-backups/hooks/', { path: { id } })
+    },
   })
 }
 

@@ -204,12 +204,15 @@ export function BackupsPage(): ReactElement {
   return (
     <QueryView query={query} what="the backups" skeleton={<SkeletonCard lines={5} />}>
       {(protection) => {
-        const { backups, volume_backups } = protection
+        const { volume_backups } = protection
+        const isRefused = volume_backups.is_continuous && volume_backups.state === 'unsupported'
+        const backups = isRefused && protection.backups?.state === 'off' ? null : protection.backups
         const hasVolumeBackups = offersVolumeBackups(protection)
         const own = backups && <Offered backups={backups} isSecondary={hasVolumeBackups} />
         return (
           <>
             {hasVolumeBackups ? <VolumeBackupsSection>{own}</VolumeBackupsSection> : own}
+            {backups && !hasVolumeBackups && <p className="dim">{volume_backups.detail}</p>}
             {!backups && !hasVolumeBackups && (
               <section className="card">
                 <Empty title={backupTexts.off(service.name)}>

@@ -131,7 +131,14 @@ export function BackupsOverviewPage(): ReactElement {
           <ShowMore query={query} />
         </section>
       )}
-      {chosen && <RestoreVolumesDialog service={chosen.service} org={org} onClose={() => setChosen(null)} />}
+      {chosen && (
+        <RestoreVolumesDialog
+          service={chosen.service}
+          isContinuous={chosen.is_continuous}
+          org={org}
+          onClose={() => setChosen(null)}
+        />
+      )}
     </>
   )
 }

@@ -7,13 +7,9 @@ import { Field } from '../../../components/field'
 import { ProblemPanel } from '../../../components/problem-panel'
 import { useFollow } from '../../../lib/follow'
 import { setPath } from '../../../lib/form/values'
-import { twoDigits } from '../../../lib/format'
-import { toLocalField } from '../../../lib/mutes'
 import { useRestoreAsNew } from '../api/protection'
-import { timeText } from '../timeline/rules/view'
+import { MomentFields, useMoment } from './moment-fields'
 import { backupTexts } from './rules/texts'
-
-const withSeconds = (ms: number) => `${toLocalField(ms)}:${twoDigits(new Date(ms).getSeconds())}`
 
 export function RestoreDialog({
   service,
@@ -30,16 +26,15 @@ export function RestoreDialog({
   onClose: () => void
 }): ReactElement {
   const [name, setName] = useState(`${service.name}-restored`)
-  const [isLatest, setLatest] = useState(at === '')
-  const [time, setTime] = useState(() => withSeconds(at ? Date.parse(at) : Date.now()))
+  const moment = useMoment(at)
   const install = useRestoreAsNew(service, org)
   const follow = useFollow(org)
   const problem = install.error ? asProblem(install.error) : null
   const submit = (event: FormEvent) => {
     event.preventDefault()
     // With an offset, since the PostgreSQL charts before 1.2.6 pass the time on to a server that refuses Z.
-    const moment = () => timeText(Date.parse(time)).replace('Z', '+00:00')
-    const values = isLatest ? restore.values : setPath(restore.values, restore.time, moment())
+    const time = moment.chosen()?.replace('Z', '+00:00')
+    const values = time ? setPath(restore.values, restore.time, time) : restore.values
     follow(install.mutateAsync({ name: name.trim(), values }))
   }
   return (
@@ -54,31 +49,7 @@ export function RestoreDialog({
           errors={problem?.fields.name}
           onChange={(event) => setName(event.target.value)}
         />
-        {restore.time && (
-          <fieldset className="stack" style={{ '--gap': 'var(--aw-2)' }}>
-            <legend className="vh">What to restore</legend>
-            <label className="row">
-              <input type="radio" name="state" checked={isLatest} onChange={() => setLatest(true)} />
-              <span>The latest state</span>
-            </label>
-            <label className="row">
-              <input type="radio" name="state" checked={!isLatest} onChange={() => setLatest(false)} />
-              <span>A point in time</span>
-            </label>
-          </fieldset>
-        )}
-        {!isLatest && (
-          <Field
-            label="Time"
-            type="datetime-local"
-            step={1}
-            required
-            max={withSeconds(Date.now())}
-            value={time}
-            help={backupTexts.needsLaterWrite}
-            onChange={(event) => setTime(event.target.value)}
-          />
-        )}
+        {restore.time && <MomentFields moment={moment} help={backupTexts.needsLaterWrite} />}
         {problem && !problem.fields.name ? <ProblemPanel problem={problem} alert /> : null}
         <FormFooter busy={install.isPending} onCancel={onClose}>
           Restore

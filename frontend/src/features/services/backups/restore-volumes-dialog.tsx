@@ -1,4 +1,4 @@
-/** Installs a new service whose volumes are filled from the backups up to a time. */
+/** Installs a new service from the backups up to a time. */
 import { useQuery } from '@tanstack/react-query'
 import { type FormEvent, type ReactElement, useId, useState } from 'react'
 import { asProblem } from '../../../api/client'
@@ -10,18 +10,22 @@ import { useFollow } from '../../../lib/follow'
 import { fullTime } from '../../../lib/format'
 import { clustersQuery } from '../../../lib/subjects'
 import { useRestoreBackup } from '../api/volume-backups'
+import { MomentFields, useMoment } from './moment-fields'
 import { backupTexts } from './rules/texts'
 
 export function RestoreVolumesDialog({
   service,
   org,
   at,
+  isContinuous,
   onClose,
 }: {
   service: Pick<Service, 'id' | 'name' | 'namespace' | 'cluster'>
   org: string
   /** By default the newest backup is restored. */
   at?: string
+  /** Any moment can be chosen. */
+  isContinuous?: boolean
   onClose: () => void
 }): ReactElement {
   const id = useId()
@@ -31,6 +35,9 @@ export function RestoreVolumesDialog({
     namespace: service.namespace,
     cluster: service.cluster.id,
   })
+  // The service's own cluster may have been removed.
+  const cluster = (clusters.find((one) => one.id === chosen.cluster) ?? clusters[0])?.id ?? chosen.cluster
+  const moment = useMoment(at ?? '')
   const restore = useRestoreBackup(service.id)
   const follow = useFollow(org)
   const problem = restore.error ? asProblem(restore.error) : null
@@ -40,20 +47,25 @@ export function RestoreVolumesDialog({
   })
   const submit = (event: FormEvent) => {
     event.preventDefault()
-    follow(restore.mutateAsync({ ...chosen, at }))
+    follow(restore.mutateAsync({ ...chosen, cluster, at: isContinuous ? moment.chosen() : at }))
   }
   return (
     <Dialog title={`Restore ${service.name}`} opened onClose={onClose} size="36rem">
       <form className="stack" onSubmit={submit}>
-        <p className="dim">{backupTexts.volumesRestored(service.name, at ? fullTime(at) : '')}</p>
+        <p className="dim">
+          {isContinuous
+            ? backupTexts.momentRestored(service.name)
+            : backupTexts.volumesRestored(service.name, at ? fullTime(at) : '')}
+        </p>
+        {isContinuous && <MomentFields moment={moment} help="In your time zone." />}
         <Field label="Name of the new service" required errors={problem?.fields.name} {...input('name')} />
         <Field label="Namespace" required errors={problem?.fields.namespace} {...input('namespace')} />
         <div className="field">
           <label htmlFor={id}>Cluster</label>
-          <select id={id} className="in" {...input('cluster')}>
-            {clusters.map((cluster) => (
-              <option key={cluster.id} value={cluster.id}>
-                {cluster.name}
+          <select id={id} className="in" {...input('cluster')} value={cluster}>
+            {clusters.map((one) => (
+              <option key={one.id} value={one.id}>
+                {one.name}
               </option>
             ))}
           </select>

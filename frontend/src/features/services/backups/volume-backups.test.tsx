@@ -4,6 +4,7 @@ import { violations } from '../../../test/axe'
 import { renderAt } from '../../../test/render'
 import { answer, protection } from '../../../test/server'
 import { answerService, service } from '../../../test/service'
+import { backupTexts } from './rules/texts'
 import { restoreTime } from './volume-backups'
 
 const address = '/o/tern/services/s1/backups'
@@ -19,11 +20,11 @@ const row = (volume: string, taken_at: string) => ({
   problem: '',
 })
 
-function given(state: VolumeBackups['status']['state'], results: VolumeBackups['results'] = []) {
-  const status = { state, detail: '', schedule: '0 3 * * *', last_at: null }
+function given(state: VolumeBackups['status']['state'], results: VolumeBackups['results'] = [], is_continuous = false) {
+  const status = { state, detail: '', schedule: '0 3 * * *', last_at: null, is_continuous }
   answerService(service)
   answer('get', 'services/s1/protection/', { ...protection, volume_backups: status })
-  answer('get', 'services/s1/volume-backups/', { status, results, operation: null })
+  answer('get', 'services/s1/volume-backups/', { status, results, operation: null, takes_hooks: !is_continuous })
   answer('get', 'organizations/tern/backup-storage/', state === 'no_storage' ? { ...storage, bucket: '' } : storage)
 }
 
@@ -75,4 +76,41 @@ test('a row is restored with the other volumes of its run', () => {
   const times = ['21T03:00:09', '21T03:00:02', '20T03:00:08', '20T03:00:01'].map((time) => `2026-11-${time}Z`)
   const rows = times.map((time, index) => row(`data-${index % 2}`, time))
   expect(rows.map((_, index) => restoreTime(rows, index))).toEqual([times[0], times[0], times[2], times[2]])
+})
+
+test('continuous backups are turned on only after a word about the restart', async () => {
+  given('off', [], true)
+  const saved = answer('post', 'services/s1/volume-backups/schedule/', {})
+  answer('post', 'services/s1/volume-backups/', { id: 'o1' })
+  const { user } = renderAt(address)
+  await user.click(await screen.findByRole('button', { name: 'Turn on backups' }))
+  const dialog = within(screen.getByRole('dialog'))
+  expect(dialog.getByText(backupTexts.restarts)).toBeInTheDocument()
+  expect(saved).toEqual([])
+  await user.click(dialog.getByRole('button', { name: 'Turn on' }))
+  await waitFor(() => expect(saved[0]?.body).toEqual({ enabled: true }))
+})
+
+test('an archive is restored to a second', async () => {
+  given('on', [row('Archive', '2026-01-21T03:00:40Z')], true)
+  const restored = answer('post', 'services/s1/volume-backups/restore/', { id: 'o9' })
+  const { user } = renderAt(address)
+  await user.click(await screen.findByRole('button', { name: 'Restore' }))
+  expect(screen.getByLabelText('The latest state')).toBeChecked()
+  await user.click(screen.getByLabelText('A point in time'))
+  fireEvent.change(screen.getByLabelText('Time'), { target: { value: '2026-01-22T08:00:01' } })
+  await user.click(within(screen.getByRole('dialog')).getByRole('button', { name: 'Restore' }))
+  const at = new Date('2026-01-22T08:00:01').toISOString().replace('.000', '')
+  await waitFor(() => expect(restored[0]?.body).toMatchObject({ at }))
+})
+
+test('hooks are edited', async () => {
+  given('on')
+  answer('get', 'services/s1/volume-backups/hooks/', { export_command: 'dump', import_command: '', container: '' })
+  const saved = answer('post', 'services/s1/volume-backups/hooks/', {})
+  const { user } = renderAt(address)
+  await user.click(await screen.findByRole('button', { name: 'Hooks' }))
+  await user.type(await screen.findByLabelText('Import command'), 'load $HOST')
+  await user.click(screen.getByRole('button', { name: 'Save' }))
+  await waitFor(() => expect(saved[0]?.body).toEqual({ export_command: 'dump', import_command: 'load $HOST' }))
 })

@@ -1,4 +1,4 @@
-/** The backups of a service's volumes in the organization's storage, with their drills. */
+/** The backups of a service in the organization's storage, with their drills. */
 import { useQuery } from '@tanstack/react-query'
 import { Link } from '@tanstack/react-router'
 import { type ReactElement, type ReactNode, useState } from 'react'
@@ -6,6 +6,7 @@ import { asProblem } from '../../../api/client'
 import type { VolumeBackups } from '../../../api/types'
 import { StorageDialog } from '../../../components/backup-storage-dialog'
 import { Button } from '../../../components/button'
+import { ConfirmDialog } from '../../../components/dialog'
 import { ProblemPanel } from '../../../components/problem-panel'
 import { Empty, QueryView, SkeletonCard } from '../../../components/states'
 import { TableHead } from '../../../components/table-head'
@@ -17,12 +18,14 @@ import { useMayChange, useRole } from '../../../lib/session'
 import { type BackupAction, useBackupAction, volumeBackupsQuery } from '../api/volume-backups'
 import { useService } from '../use-service'
 import { DrillResult } from './drill-result'
+import { HooksDialog } from './hooks-dialog'
 import { RestoreVolumesDialog } from './restore-volumes-dialog'
 import { scheduleText } from './rules/schedule'
 import { backupTexts } from './rules/texts'
 import { ScheduleDialog } from './schedule-dialog'
 
 const TOGETHER_MS = 15 * 60_000
+const verbs = { 'turn-on': 'Turn on', 'turn-off': 'Turn off' }
 
 /** The volumes of one run begin a little apart: a row is restored with the others of its run, not of the next. */
 export function restoreTime(rows: VolumeBackups['results'], index: number): string {
@@ -37,30 +40,32 @@ export function restoreTime(rows: VolumeBackups['results'], index: number): stri
   return run.at(-1)?.taken_at ?? ''
 }
 
-function Rows({ rows }: { rows: VolumeBackups['results'] }): ReactElement {
+function Rows({ rows, isContinuous }: { rows: VolumeBackups['results']; isContinuous: boolean }): ReactElement {
   const mayChange = useMayChange()
   const { service, org } = useService()
-  const [at, setAt] = useState('')
+  const [at, setAt] = useState<string | null>(null)
   return (
     <>
       <table className="flat">
-        <TableHead columns={['Taken', 'Volume', 'Size', 'Drill']} />
+        <TableHead columns={['Taken', ...(isContinuous ? [] : ['Volume']), 'Size', 'Drill']} />
         <tbody>
           {rows.map((row, index) => (
             <tr key={row.snapshot}>
               <td>
                 <Instant at={row.taken_at} />
               </td>
-              <td data-l="Volume" className="break">
-                {row.volume}
-              </td>
+              {!isContinuous && (
+                <td data-l="Volume" className="break">
+                  {row.volume}
+                </td>
+              )}
               <td data-l="Size">{bytes(row.bytes)}</td>
               <td data-l="Drill" className="break">
                 <DrillResult at={row.drilled_at} counted={row.counted} problem={row.problem} />
               </td>
               <td className="right">
                 {mayChange && (
-                  <Button small onClick={() => setAt(restoreTime(rows, index))}>
+                  <Button small onClick={() => setAt(isContinuous && index === 0 ? '' : restoreTime(rows, index))}>
                     Restore
                   </Button>
                 )}
@@ -69,26 +74,36 @@ function Rows({ rows }: { rows: VolumeBackups['results'] }): ReactElement {
           ))}
         </tbody>
       </table>
-      {at && <RestoreVolumesDialog service={service} org={org} at={at} onClose={() => setAt('')} />}
+      {at !== null && (
+        <RestoreVolumesDialog
+          service={service}
+          org={org}
+          at={at}
+          isContinuous={isContinuous}
+          onClose={() => setAt(null)}
+        />
+      )}
     </>
   )
 }
 
-function Cards({ status, results, operation }: VolumeBackups): ReactElement {
+function Cards({ status, results, operation, takes_hooks }: VolumeBackups): ReactElement {
   const { service, org } = useService()
   const storage = useQuery(backupStorageQuery(org)).data
   const isOwner = useRole() === 'owner'
   const mayAct = useMayChange() && service.state === 'present'
-  const [dialog, setDialog] = useState<'storage' | 'schedule' | null>(null)
+  const [dialog, setDialog] = useState<'storage' | 'schedule' | 'hooks' | BackupAction | null>(null)
   const act = useBackupAction(service.id)
-  const givesWay = operation?.kind === 'drill' && !operation.requested_by
+  const isContinuous = Boolean(status.is_continuous)
+  const givesWay = (action: BackupAction) =>
+    !operation?.requested_by && (operation?.kind === 'drill' || action === 'back-up')
   const button = (action: BackupAction, label: string, variant: 'main' | 'plain' = 'plain') =>
     mayAct && (
       <Button
         small
         variant={variant}
-        disabled={act.isPending || (isActive(operation) && !givesWay)}
-        onClick={() => act.mutate(action)}
+        disabled={act.isPending || (isActive(operation) && !givesWay(action))}
+        onClick={() => (isContinuous && action.startsWith('turn') ? setDialog(action) : act.mutate(action))}
       >
         {label}
       </Button>
@@ -102,15 +117,18 @@ function Cards({ status, results, operation }: VolumeBackups): ReactElement {
     <>
       <section className="card" aria-labelledby="volume-backups">
         <header>
-          <h2 id="volume-backups">Backups of its volumes</h2>
+          <h2 id="volume-backups">{isContinuous ? 'Continuous backups' : 'Backups of its volumes'}</h2>
           <span className="end row">
-            {results.length > 0 && button('drill', 'Verify now')}
+            {results.length > 0 && (status.state === 'on' || !isContinuous) && button('drill', 'Verify now')}
             {status.state === 'on' && button('back-up', 'Back up now', 'main')}
             {status.state === 'off' && button('turn-on', 'Turn on backups', 'main')}
           </span>
         </header>
         {act.error && <ProblemPanel problem={asProblem(act.error)} alert />}
         {status.detail && <p className="pad break">{status.detail}</p>}
+        {isContinuous && status.state === 'on' && !status.detail && results.length > 0 && (
+          <p className="pad">{backupTexts.continuous}</p>
+        )}
         {status.note && <p className="pad">{status.note}</p>}
         {service.cluster.is_practice && results.length > 0 && <p className="pad dim">{backupTexts.simulated}</p>}
         {operation && isActive(operation) && (
@@ -122,10 +140,12 @@ function Cards({ status, results, operation }: VolumeBackups): ReactElement {
           </p>
         )}
         {results.length > 0 ? (
-          <Rows rows={results} />
+          <Rows rows={results} isContinuous={isContinuous} />
         ) : (
           <Empty title={backupTexts.off(service.name)} action={status.state === 'no_storage' && setStorage}>
-            {status.state === 'no_storage' ? storageTexts.ownerSets : backupTexts.offer}
+            {status.state === 'no_storage'
+              ? storageTexts.ownerSets
+              : backupTexts[isContinuous ? 'continuousOffer' : 'offer']}
           </Empty>
         )}
       </section>
@@ -135,6 +155,11 @@ function Cards({ status, results, operation }: VolumeBackups): ReactElement {
             <h2 id="backup-storage">Schedule and storage</h2>
             <span className="end row">
               {status.state === 'on' && button('turn-off', 'Turn off')}
+              {takes_hooks && mayAct && (
+                <Button small onClick={() => setDialog('hooks')}>
+                  Hooks
+                </Button>
+              )}
               {status.state === 'on' && mayAct && (
                 <Button small onClick={() => setDialog('schedule')}>
                   Change the schedule
@@ -146,7 +171,7 @@ function Cards({ status, results, operation }: VolumeBackups): ReactElement {
             <dt>Schedule</dt>
             <dd>{status.state === 'on' ? `${scheduleText(status.schedule)}, verified weekly` : 'Off'}</dd>
             <dt>Kept</dt>
-            <dd>{backupTexts.retention}</dd>
+            <dd>{isContinuous ? backupTexts.continuousRetention : backupTexts.retention}</dd>
             <dt>Storage</dt>
             <dd className="break">
               <Link to="/o/$org/settings/backup-storage" params={{ org }}>
@@ -157,6 +182,19 @@ function Cards({ status, results, operation }: VolumeBackups): ReactElement {
         </section>
       )}
       {dialog === 'storage' && <StorageDialog org={org} onClose={() => setDialog(null)} />}
+      {dialog === 'hooks' && <HooksDialog id={service.id} onClose={() => setDialog(null)} />}
+      {(dialog === 'turn-on' || dialog === 'turn-off') && (
+        <ConfirmDialog
+          title={`${verbs[dialog]} the backups of ${service.name}?`}
+          opened
+          verb={verbs[dialog]}
+          busy={act.isPending}
+          onClose={() => setDialog(null)}
+          onConfirm={() => act.mutate(dialog, { onSettled: () => setDialog(null) })}
+        >
+          <p>{backupTexts.restarts}</p>
+        </ConfirmDialog>
+      )}
       {dialog === 'schedule' && (
         <ScheduleDialog id={service.id} schedule={status.schedule} onClose={() => setDialog(null)} />
       )}
@@ -170,7 +208,7 @@ export function VolumeBackupsSection({ children }: { children: ReactNode }): Rea
   const storage = useQuery(backupStorageQuery(org))
   const query = useQuery(volumeBackupsQuery(service.id))
   return (
-    <QueryView query={query} what="the backups of its volumes" skeleton={<SkeletonCard lines={5} />}>
+    <QueryView query={query} what="the backups" skeleton={<SkeletonCard lines={5} />}>
       {(backups) =>
         !storage.isLoading && (
           <>

@@ -52,7 +52,12 @@ function ActionsMenu({ service, org }: { service: Service; org: string }): React
       volumes?.state !== 'on' && {
         label: 'Turn on backups',
         icon: 'shield',
-        onSelect: () => void navigate({ to: '/o/$org/services/$id/backups', params, search: { do: 'backups' } }),
+        onSelect: () =>
+          void navigate({
+            to: '/o/$org/services/$id/backups',
+            params,
+            search: volumes?.state === 'unsupported' && !volumes.is_continuous ? { do: 'backups' } : {},
+          }),
       },
     ...procedures.map(({ name, title }): MenuItem | false =>
       name === 'restore' && backups?.restore

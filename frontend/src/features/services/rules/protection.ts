@@ -42,7 +42,7 @@ export function backupsSafeguard(protection: Protection, ago: (at: string) => st
   const hasOwn = backups?.paths && backups.state !== 'off'
   if (volume_backups.state === 'on' || (volume_backups.state !== 'unsupported' && !hasOwn))
     return volumesSafeguard(volume_backups)
-  if (!backups)
+  if (!backups || (volume_backups.is_continuous && !hasOwn))
     return has_volumes
       ? { verdict: 'degraded', word: texts.noBackups, text: volume_backups.detail || texts.backupsNotOffered }
       : { verdict: 'suspended', word: texts.noBackups, text: texts.noVolumes }

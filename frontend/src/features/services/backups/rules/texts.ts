@@ -4,6 +4,16 @@ export const backupTexts = {
   noStore: (cluster: string) => `Backups go to an object store, and ${cluster} has none yet.`,
   offer: 'Backups are taken each night, encrypted, and verified weekly. No pod restarts.',
   retention: 'All of two days, then 7 daily, 4 weekly and 6 monthly',
+  continuousOffer:
+    'With backups, all writes are archived and encrypted, so any moment can be restored. They are verified weekly.',
+  continuous: 'All writes are archived, so any moment since the oldest backup can be restored.',
+  continuousRetention: 'The newest backups and one for each of the last days, with all writes since',
+  restarts: 'Its servers restart once, which closes their connections. Existing backups stay.',
+  momentRestored: (service: string) =>
+    `A new service gets the data, values and passwords that ${service} had at that moment. ${service} is not changed.`,
+  hooks:
+    'A database may not open a copy of its files. With hooks, its export is backed up instead. They run with the ' +
+    'image, variables and Secrets of its container: take passwords from those.',
   volumesRestored: (service: string, at: string) =>
     `A new service gets the data and values that ${service} had ${at ? `on ${at}` : 'at its last backup'}. ` +
     `${service} is not changed.`,
