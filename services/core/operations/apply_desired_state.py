@@ -177,7 +177,7 @@ def _preflight(
 ) -> list[Object]:
     """Return the rendered objects once they pass preflight."""
     with run.step("preflight", defer_end=True):
-        restoring.check_volumes(run, gateways, service)
+        restoring.check(run, gateways, service)
         request, upgrade = helm_request(run, service, wanted), newest is not None
         if upgrade:
             _check_adopted_chart(run, service, wanted, gateways)

@@ -254,6 +254,18 @@ def kept_volumes_lost(names: Sequence[str], namespace: str) -> OperationFailed:
     )
 
 
+def restored_version_withdrawn(version: str, reason: str) -> OperationFailed:
+    """Return the failure of a restore whose version the publisher has withdrawn."""
+    return OperationFailed(
+        f"The publisher withdrew {version}: {reason}",
+        code="restore.version_withdrawn",
+        title="Its version was withdrawn",
+        whose="package",
+        kept=NOTHING_APPLIED,
+        next=[_retry("Install it with its data all the same, and upgrade it afterwards."), ACTIONS["uninstall"]],
+    )
+
+
 def kept_volume_in_use(volume: str, user: str) -> OperationFailed:
     """Return the failure of a restore whose volume something else uses by now."""
     return OperationFailed(

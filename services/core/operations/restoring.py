@@ -13,6 +13,7 @@ from anywhere.helm.storage import is_kept
 from anywhere.kubernetes.gateway import Object, Ref
 from anywhere.kubernetes.objects import kind_of
 from anywhere.operations.run import Run
+from catalog.models import VersionState
 from services.core.models import Service
 from services.core.operations import desired_release, failures, ownership, volumes
 from services.core.operations.uninstall_scope import applied_objects
@@ -43,8 +44,8 @@ def _copy(live: Object) -> Object:
     return {"name": live["metadata"]["name"], **{key: live[key] for key in ("type", "data") if key in live}}
 
 
-def check_volumes(run: Run, gateways: Gateways, service: Service) -> None:
-    """Fail a restore that would start without its data or beside another user of it; a retry goes on all the same."""
+def check(run: Run, gateways: Gateways, service: Service) -> None:
+    """Fail a restore without its data, beside another user of it, or of a withdrawn version; a retry goes on."""
     if run.operation.kind == "install" and service.restorable_until:
         kept = service.volumes.filter(name__in=[claim["name"] for claim in service.data_kept])
         if lost := [volume.name for volume in kept if not volumes.is_intact(gateways, volume)]:
@@ -52,6 +53,8 @@ def check_volumes(run: Run, gateways: Gateways, service: Service) -> None:
         for volume in kept:
             if user := volumes.find_any_user(gateways, volume):
                 raise failures.kept_volume_in_use(volume.name, user)
+        if service.version.state == VersionState.WITHDRAWN:
+            raise failures.restored_version_withdrawn(service.version.version, service.version.state_reason)
 
 
 def put_secrets_back(gateways: Gateways, service: Service) -> None:

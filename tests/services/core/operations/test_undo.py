@@ -214,3 +214,13 @@ def test_a_protected_service_is_not_removed_in_any_way(world):
         clusters.request_remove(world.cluster, world.owner, forget=True)
     undo_requests.set_deletion_protection(service, world.owner, enabled=False)
     assert uninstall(world, service).state == "uninstalled"
+
+
+def test_a_withdrawn_version_comes_back_only_with_a_retry(world):
+    service = uninstalled(world)
+    world.version.package.versions.update(state="withdrawn", state_reason="It leaks passwords.")
+    error = restore(world, service).error
+    assert (error["code"], len(world.cell.applied)) == ("restore.version_withdrawn", 1)
+    assert "It leaks passwords." in error["detail"]
+    assert finish(service_requests.request_retry(service, world.owner)).error is None
+    assert world.cell.applied[1] == world.cell.applied[0] and CLAIM in world.cell.objects
