@@ -31,6 +31,7 @@ class Situation:
     now: datetime
     connect: Callable[[], Gateways]
     cache: dict[str, Any] = field(default_factory=dict)
+    is_paused: bool = False
 
     @property
     def service(self) -> Service:
@@ -57,11 +58,16 @@ class Decision:
 
 
 class PolicyKind(ABC):
-    """A kind of policy. `spec` is the shape of what a person sets."""
+    """A kind of policy. `spec` is the shape of what a person sets.
+
+    One that `acts_in_cluster` has objects there that work without the portal. It implements `withdraw`, and also
+    decides while automation is paused, when it may only take them out of a person's way.
+    """
 
     name: ClassVar[str]
     title: ClassVar[str]
     spec: ClassVar[type[In]]
+    acts_in_cluster: ClassVar[bool] = False
 
     @abstractmethod
     def describe(self, service: Service, spec: Spec) -> str:

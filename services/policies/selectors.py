@@ -29,12 +29,12 @@ def pauses(organization: UUID | OuterRef, cluster: UUID | OuterRef | None) -> Qu
 
 
 def due(now: datetime) -> QuerySet[Policy]:
-    """Return the policies to evaluate. A removal goes on during a pause, since a person asked for it."""
+    """Return the policies to evaluate; during a pause, only those that act in the cluster."""
     is_paused = Exists(pauses(OuterRef("service__organization"), OuterRef("service__cluster")))
     is_woken = Q(service__operation__isnull=False) & ~Q(seen_operation=F("service__operation"))
     return known().filter(
         Q(next_at__lte=now) | is_woken,
-        ~is_paused | Q(is_leaving=True),
+        ~is_paused | Q(kind__in=[name for name, kind in registry.kinds().items() if kind.acts_in_cluster]),
         ~Q(service__cluster__reachable=False),
         stopped_at=None,
         service__state=ServiceState.PRESENT,

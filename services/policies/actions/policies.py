@@ -52,7 +52,7 @@ def remove(policy: Policy, user: User) -> None:
     row = _lock(policy)
     row.is_leaving = True
     _save(row, user, "service.remove_policy")
-    if type(registry.kinds()[row.kind]).withdraw is registry.PolicyKind.withdraw:
+    if not registry.kinds()[row.kind].acts_in_cluster:
         row.delete()
 
 

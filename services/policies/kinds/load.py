@@ -53,6 +53,7 @@ class Load(PolicyKind):
     """Keeps the load of each replica near a target."""
 
     name, title, spec = "load", "Scaling by load", LoadIn
+    acts_in_cluster = True
 
     def describe(self, service: Service, spec: Spec) -> str:
         """Return, for example, "Scale workers between 1 and 4, for 70 % CPU each"."""
@@ -107,6 +108,8 @@ class Load(PolicyKind):
             resting = Decision(now + CHECK_EVERY, OWN_AUTOSCALER if component else components.NOT_SCALABLE)
         elif chosen and now < chosen + components.HOLD:
             resting = Decision(chosen + components.HOLD, YIELDING)
+        elif situation.is_paused:
+            return Decision(now + MEASURE_EVERY, policy.note if policy.note == IN_CLUSTER else "")
         elif not components.is_interchangeable(service, component):
             return _measure_and_scale(situation, component)
         elif policy.spec["metric"] in signals.RESOURCES:

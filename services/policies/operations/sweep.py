@@ -59,6 +59,7 @@ def sweep(cluster_id: UUID, now: datetime) -> bool:
         return False
     cluster, ends = policies[0].service.cluster, time.monotonic() + BATCH_SECONDS
     shared: dict[str, Any] = {}
+    is_paused = selectors.pauses(cluster.organization_id, cluster_id).exists()
     with ExitStack() as stack:
         connect = cache(
             lambda: stack.enter_context(open_cluster(access_of(cluster), cancelled=lambda: time.monotonic() > ends))
@@ -67,7 +68,7 @@ def sweep(cluster_id: UUID, now: datetime) -> bool:
             if time.monotonic() > ends:
                 break
             try:
-                _evaluate(Situation(policy, now, connect, shared))
+                _evaluate(Situation(policy, now, connect, shared, is_paused))
             except Exception:
                 logger.exception("policy.stuck", extra={"policy": str(policy.pk)})
     return len(policies) == BATCH
@@ -114,7 +115,7 @@ def _evaluate(situation: Situation) -> None:
     if decision is None:
         _claimed(policy).delete()
     elif decision.request or decision.reason:
-        _act(policy, decision, now)
+        _act(policy, decision, now, despite_pause=kind.acts_in_cluster and (policy.is_leaving or situation.is_paused))
     else:
         _claimed(policy).update(**_state_after(policy, decision))
 
@@ -153,14 +154,14 @@ def _fail(policy: Policy, cause: str, now: datetime) -> None:
 
 
 @transaction.atomic
-def _act(policy: Policy, decision: Decision, now: datetime) -> None:
+def _act(policy: Policy, decision: Decision, now: datetime, *, despite_pause: bool = False) -> None:
     try:
         service = lock_present(policy.service)
     except ServiceUninstalled:
         return
     if not _claimed(policy).select_for_update().exists():
         return
-    if not _may_act(policy, service):
+    if not _may_act(policy, service, despite_pause):
         _claimed(policy).update(next_at=now + WHILE_BUSY)
         return
     action = Action(service=service, policy=policy, kind=policy.kind, at=now, reason=decision.reason)
@@ -188,11 +189,11 @@ def _act(policy: Policy, decision: Decision, now: datetime) -> None:
     action.save(force_insert=True)
 
 
-def _may_act(policy: Policy, service: Service) -> bool:
+def _may_act(policy: Policy, service: Service, despite_pause: bool) -> bool:
     """Return whether the locked service is still the one that was judged, is idle, and automation is not paused."""
     judged = policy.service
     return (
         (service.generation, service.operation_id) == (judged.generation, judged.operation_id)
         and not selectors.operations(service).filter(state__in=ACTIVE).exists()
-        and (policy.is_leaving or not selectors.pauses(service.organization_id, service.cluster_id).exists())
+        and (despite_pause or not selectors.pauses(service.organization_id, service.cluster_id).exists())
     )

@@ -12,6 +12,7 @@ from anywhere.operations import actions as operations
 from anywhere.operations.models import Operation
 from services.core.actions.service_requests import request_scale
 from services.core.models import Service
+from services.policies.actions import policies
 from services.policies.errors import InvalidPolicy, PolicyConflict
 from services.policies.kinds import disk
 from services.policies.models import Policy
@@ -91,6 +92,25 @@ def test_scaling_by_hand_takes_the_autoscaler_away_for_an_hour(world, cluster):
     cluster.autoscalers = []
     assert (world.run(minutes=59), value(web)) == ([], 1)
     assert world.run(minutes=1) == ["Scale servers by an autoscaler"]
+
+
+def test_during_a_pause_the_autoscaler_gives_way_to_a_person_and_nothing_else_happens(world, shop, cluster):
+    web = world.service("web", objects_seen=seen("web", "Deployment"))
+    policy = world.add(web, "load", minimum=2, maximum=4)
+    world.run(seconds=0)
+    cluster.cpu, cluster.autoscalers = 400, [{"spec": autoscalers.spec_of(policy.spec)}]
+    policies.set_paused(world.organization, None, world.owner, True)
+    world.add(shop, "load", minimum=2, maximum=3)
+    assert world.run(minutes=2) == []
+    world.by_person(request_scale, web, None, 1)
+    world.sweep()
+    world.end_operations()
+    assert world.run(seconds=10) == ["Scale servers without an autoscaler"]
+    cluster.autoscalers = []
+    world.now += timedelta(hours=2)
+    assert world.run(minutes=2) == []
+    policies.set_paused(world.organization, None, world.owner, False)
+    assert "Scale servers by an autoscaler" in world.run(minutes=1)
 
 
 @pytest.mark.parametrize("spec", [{"maximum": 1}, {"maximum": 10}, {"metric": "luck"}, {"target": 0.5}])
