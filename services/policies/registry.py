@@ -9,7 +9,7 @@ from __future__ import annotations
 from abc import ABC, abstractmethod
 from collections.abc import Callable, Mapping
 from dataclasses import dataclass, field
-from datetime import datetime
+from datetime import UTC, datetime
 from typing import Any, ClassVar, Literal, TypeVar
 
 from anywhere.clusters.gateways import Gateways
@@ -37,6 +37,11 @@ class Situation:
     def service(self) -> Service:
         """Return the policy's service."""
         return self.policy.service
+
+    def next_tick(self, seconds: int) -> datetime:
+        """Return the next tick of the cluster's own rhythm: policies that are due together share their reads."""
+        now, offset = int(self.now.timestamp()), self.service.cluster_id.int
+        return datetime.fromtimestamp(now + seconds - (now + offset) % seconds, UTC)
 
 
 @dataclass(frozen=True)

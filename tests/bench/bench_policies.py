@@ -63,7 +63,7 @@ def _populate(world: Any) -> None:
 
     for number in range(CLUSTERS):
         cluster = factories.cluster(world.organization, server=f"https://192.0.2.{number + 1}:6443")
-        answers, tick = readings.attach(cluster), chance.randrange(1, 900)
+        answers, tick = readings.attach(cluster), 900 - (int(world.now.timestamp()) + cluster.pk.int) % 900
         answers.autoscalers = [{"spec": autoscalers.spec_of(load), "status": working}]
         facts = {"organization": world.organization, "package": world.package, "version": world.package.latest}
         facts |= {"cluster": cluster, "namespace": "default", "applied_generation": 1}
@@ -74,7 +74,7 @@ def _populate(world: Any) -> None:
             add(service, "disk", {"path": "size", "limit": "20Gi", "percent": 85}, tick)
             actions = [("scale", "server", 2), ("scale", "server", 1)]
             if place % 10 == 0:
-                add(service, "load", load, chance.randrange(1, 900), memory={"workloads": [service.name]})
+                add(service, "load", load, tick, memory={"workloads": [service.name]})
                 actions = [("suspend", "", None), ("resume", "", None)]
             for action, component, replicas in actions:
                 minute = chance.randrange(1, 1440)

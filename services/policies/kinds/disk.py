@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import math
 from collections.abc import Mapping
-from datetime import UTC, datetime, timedelta
+from datetime import datetime, timedelta
 from typing import Any
 
 from rest_framework import serializers
@@ -78,12 +78,12 @@ class DiskGrowth(PolicyKind):
         fills = signals.fills(situation, [claim["name"] for claim in claims]) if claims else {}
         sizes = {name: size for name, (_, size) in fills.items()}
         if shared_disks.shared(claims, sizes, service.cluster.inventory):
-            return Decision(_next_measurement(situation, SELDOM), SHARED)
+            return Decision(situation.next_tick(SELDOM), SHARED)
         percents = [100 * used / size for used, size in fills.values() if size]
         if not percents:
-            return Decision(_next_measurement(situation, SELDOM), signals.NO_DATA)
+            return Decision(situation.next_tick(SELDOM), signals.NO_DATA)
         full = f"{math.floor(max(percents))} % full."
-        later = _next_measurement(situation, OFTEN if max(percents) >= spec["percent"] - NEAR else SELDOM)
+        later = situation.next_tick(OFTEN if max(percents) >= spec["percent"] - NEAR else SELDOM)
         return _grow(situation, claims, full, later) if max(percents) >= spec["percent"] else Decision(later, full)
 
 
@@ -102,12 +102,6 @@ def _is_expandable(service: Service, claims: list[Claim]) -> bool:
     classes = (service.cluster.inventory or {}).get("storage_classes") or []
     fixed = {one["name"] for one in classes if one.get("expandable") is False}
     return not any(claim.get("storage_class") in fixed for claim in claims)
-
-
-def _next_measurement(situation: Situation, interval: int) -> datetime:
-    """Return the next tick of the cluster's own rhythm, so that one request measures all its volumes."""
-    now, offset = int(situation.now.timestamp()), situation.service.cluster_id.int
-    return datetime.fromtimestamp(now + interval - (now + offset) % interval, UTC)
 
 
 def _grow(situation: Situation, claims: list[Claim], full: str, later: datetime) -> Decision:

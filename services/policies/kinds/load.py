@@ -31,7 +31,7 @@ from services.policies.registry import YIELDING, Decision, PolicyKind, Situation
 from services.policies.rules import autoscalers, load
 
 MEASURE_EVERY = timedelta(minutes=1)
-CHECK_EVERY = timedelta(minutes=15)  # an autoscaler that works
+CHECK_SECONDS = 900  # an autoscaler that works
 UP_AFTER, UP_AFTER_WITH_DATA = 60.0, 300.0
 IN_CLUSTER = "An autoscaler in the cluster scales it."
 OWN_AUTOSCALER = "The service's values switch on an autoscaler of its chart. Use that one, or switch it off."
@@ -105,7 +105,8 @@ class Load(PolicyKind):
         component = components.components(service).get(policy.spec["component"])
         chosen = component and components.chosen_at(policy, component)
         if component is None or _has_own_autoscaler(service):
-            resting = Decision(now + CHECK_EVERY, OWN_AUTOSCALER if component else components.NOT_SCALABLE)
+            note = OWN_AUTOSCALER if component else components.NOT_SCALABLE
+            resting = Decision(situation.next_tick(CHECK_SECONDS), note)
         elif chosen and now < chosen + components.HOLD:
             resting = Decision(chosen + components.HOLD, YIELDING)
         elif situation.is_paused:
@@ -171,7 +172,7 @@ def _keep_autoscalers(situation: Situation, component: Component) -> Decision:
     elif trouble := next(filter(None, (health.autoscaler(one, now).reason for one in own)), ""):
         return Decision(now + MEASURE_EVERY, trouble)
     else:
-        return Decision(now + CHECK_EVERY, IN_CLUSTER)
+        return Decision(situation.next_tick(CHECK_SECONDS), IN_CLUSTER)
     return Decision(now, "", reason, lambda service: _request(situation, service, component), memory=memory)
 
 

@@ -7,15 +7,17 @@ one transaction, and only if neither the policy nor its service has changed mean
 
 from __future__ import annotations
 
+import json
 import logging
 import time
+from collections.abc import Mapping
 from contextlib import ExitStack
 from datetime import datetime, timedelta
 from functools import cache
 from typing import Any
 from uuid import UUID
 
-from django.db import transaction
+from django.db import connection, transaction
 from django.db.models import F, OuterRef, Prefetch, QuerySet, Subquery
 
 from anywhere.clusters.connection import access_of
@@ -45,6 +47,11 @@ WHILE_BUSY = timedelta(seconds=10)
 BACKOFF = timedelta(minutes=5)  # times the failures in a row
 BUSY = "Waiting for the operation that is running."
 UNUSED_OF_SERVICE = ("secrets_blob", "rendered_secrets_blob", "binding", "data_kept", "labels")
+SAVE_STATES = f"""
+    UPDATE {Policy._meta.db_table} AS policy SET next_at = state.next_at, note = state.note, memory = state.memory
+    FROM jsonb_to_recordset(%s) AS state (id uuid, epoch bigint, next_at timestamptz, note text, memory jsonb)
+    WHERE policy.id = state.id AND policy.epoch = state.epoch
+"""
 
 
 def due_clusters(now: datetime) -> list[tuple[UUID, UUID]]:
@@ -60,6 +67,7 @@ def sweep(cluster_id: UUID, now: datetime) -> bool:
     cluster, ends = policies[0].service.cluster, time.monotonic() + BATCH_SECONDS
     shared: dict[str, Any] = {}
     is_paused = selectors.pauses(cluster.organization_id, cluster_id).exists()
+    idle: dict[Policy, Decision] = {}
     with ExitStack() as stack:
         connect = cache(
             lambda: stack.enter_context(open_cluster(access_of(cluster), cancelled=lambda: time.monotonic() > ends))
@@ -68,9 +76,11 @@ def sweep(cluster_id: UUID, now: datetime) -> bool:
             if time.monotonic() > ends:
                 break
             try:
-                _evaluate(Situation(policy, now, connect, shared, is_paused))
+                if decision := _evaluate(Situation(policy, now, connect, shared, is_paused)):
+                    idle[policy] = decision
             except Exception:
                 logger.exception("policy.stuck", extra={"policy": str(policy.pk)})
+    _save_states(idle)
     return len(policies) == BATCH
 
 
@@ -96,17 +106,16 @@ def _claim(cluster_id: UUID, now: datetime) -> list[Policy]:
     )
 
 
-def _evaluate(situation: Situation) -> None:
+def _evaluate(situation: Situation) -> Decision | None:
+    """Carry out what the policy decides; return a decision that only changes the policy's state, for `_save_states`."""
     policy, now = situation.policy, situation.now
     if (pending := policy.pending) is not None:
         if pending.state in ACTIVE:
-            _claimed(policy).update(next_at=now + WHILE_BUSY)
-            return
+            return Decision(now + WHILE_BUSY, policy.note)
         if not _finish_pending(policy, pending, now):
-            return
+            return None
     if {policy.service_state, policy.stack_state, policy.parent_state} & set(ACTIVE):  # type: ignore[attr-defined]
-        _claimed(policy).update(next_at=now + WHILE_BUSY, note=BUSY)
-        return
+        return Decision(now + WHILE_BUSY, BUSY)
     kind = registry.kinds()[policy.kind]
     try:
         decision = kind.withdraw(situation) if policy.is_leaving else kind.decide(situation)
@@ -117,7 +126,15 @@ def _evaluate(situation: Situation) -> None:
     elif decision.request or decision.reason:
         _act(policy, decision, now, despite_pause=kind.acts_in_cluster and (policy.is_leaving or situation.is_paused))
     else:
-        _claimed(policy).update(**_state_after(policy, decision))
+        return decision
+    return None
+
+
+def _save_states(decisions: Mapping[Policy, Decision]) -> None:
+    """Write the new state of the policies that are still claimed, in one statement; `bulk_update` is far slower."""
+    rows = [{"id": one.pk, "epoch": one.epoch, **_state_after(one, decision)} for one, decision in decisions.items()]
+    with connection.cursor() as cursor:
+        cursor.execute(SAVE_STATES, [json.dumps(rows, default=str)])
 
 
 def _claimed(policy: Policy) -> QuerySet[Policy]:

@@ -122,7 +122,8 @@ def test_the_claim_of_a_lost_worker_expires_and_that_worker_writes_nothing(world
     assert world.run(minutes=2) == [SCALED]
     claimed.service.refresh_from_db()
     sweep._act(claimed, sweep.Decision(world.now, reason="Late."), world.now)
-    assert Action.objects.count() == 1
+    sweep._save_states({claimed: sweep.Decision(world.now, "Late.")})
+    assert Action.objects.count() == 1 and Policy.objects.get().note != "Late."
 
 
 def test_three_failures_stop_it_with_an_alert_until_a_person_continues(world, morning):
