@@ -182,9 +182,11 @@ def _preflight(
         if upgrade:
             _check_adopted_chart(run, service, wanted, gateways)
             gateways.helm.warm_up(request)
+        # Helm renders as it begins, and the Secrets that a restored chart looks up are not back yet.
+        install = None if upgrade or service.restorable_until else request
         try:
             checked = preflight.check(
-                service.cluster, gateways, wanted, upgrade=upgrade, owner=service, install=None if upgrade else request
+                service.cluster, gateways, wanted, upgrade=upgrade, owner=service, install=install
             )
         except InvalidChart as exc:
             refused = Finding("error", exc.code, exc.title, exc.detail)

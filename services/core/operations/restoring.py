@@ -53,7 +53,7 @@ def check(run: Run, gateways: Gateways, service: Service) -> None:
         for volume in kept:
             if user := volumes.find_any_user(gateways, volume):
                 raise failures.kept_volume_in_use(volume.name, user)
-        if service.version.state == VersionState.WITHDRAWN:
+        if service.version.state == VersionState.WITHDRAWN and service.revisions.exists():  # not one that moves here
             raise failures.restored_version_withdrawn(service.version.version, service.version.state_reason)
 
 

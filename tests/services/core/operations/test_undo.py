@@ -15,7 +15,7 @@ from services.core import errors
 from services.core.actions import service_requests, undo_requests, volume_requests
 from services.core.models import Service, Volume
 from services.core.rules.undo import PERIOD
-from tests.services.core.operations.conftest import Killed, World, finish, render, work_until_killed
+from tests.services.core.operations.conftest import Killed, MortalHelm, World, finish, render, work_until_killed
 
 pytestmark = pytest.mark.django_db(transaction=True)
 
@@ -214,6 +214,14 @@ def test_a_protected_service_is_not_removed_in_any_way(world):
         clusters.request_remove(world.cluster, world.owner, forget=True)
     undo_requests.set_deletion_protection(service, world.owner, enabled=False)
     assert uninstall(world, service).state == "uninstalled"
+
+
+def test_helm_does_not_begin_a_restore_before_the_secrets_are_back(world, monkeypatch):
+    had_secret, secret = [], ("v1", "Secret", "db", "db-binding")
+    service = uninstalled(world)
+    monkeypatch.setattr(MortalHelm, "begin_install", lambda *_: had_secret.append(secret in world.cell.objects))
+    assert restore(world, service).error is None
+    assert False not in had_secret
 
 
 def test_a_withdrawn_version_comes_back_only_with_a_retry(world):
