@@ -94,6 +94,11 @@ class Run:
         self.operation.memory = {**self.operation.memory, **facts}
         self._unwritten["memory"] = self.operation.memory
 
+    def add_to_input(self, **facts: Any) -> None:
+        """Save facts for a later attempt that are large or secret: the input is sealed, and deleted in the end."""
+        self.operation.input = {**self.input, **facts}
+        self._write(input_blob=self.operation.input_blob)
+
     # stopping
 
     def should_stop(self) -> bool:

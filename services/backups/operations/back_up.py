@@ -46,7 +46,7 @@ def back_up(run: Run) -> None:
                     repository.backups.all().delete()  # those that are there after all are listed again
                 meta = job_runs.metadata(repository, service.namespace, "backup", run.operation.pk)
                 job_runs.wait_for_backups(run, gateways.kubernetes, repository, but=meta["name"])
-                started[repository] = job_runs.start(gateways.kubernetes, repository, meta, pod)
+                started[repository] = job_runs.start(run, gateways.kubernetes, repository, meta, pod)
             outcomes = job_runs.finish(run, gateways.kubernetes, started, "copy")
             with run.fenced():
                 for repository, outcome in outcomes.items():
@@ -90,7 +90,7 @@ def drill(run: Run) -> None:
             meta = job_runs.metadata(repository, service.namespace, "drill", run.operation.pk)
             job_runs.stop_drills(gateways.kubernetes, repository, but=meta["name"])
             pod, unit = _drill_of(selectors.as_applied(service), backup, manifest)
-            ref = job_runs.start(gateways.kubernetes, repository, meta, pod)
+            ref = job_runs.start(run, gateways.kubernetes, repository, meta, pod)
             outcome = job_runs.finish(run, gateways.kubernetes, {repository: ref}, "drill")[repository]
             counted = reports.counted(outcome.lines, unit)
             problem = outcome.problem or ("" if counted else "The count did not end with a number.")

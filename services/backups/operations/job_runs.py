@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Mapping
 from contextlib import suppress
-from dataclasses import dataclass
+from dataclasses import asdict, dataclass
 from uuid import UUID, uuid5
 
 from anywhere.kubernetes import kinds
@@ -36,10 +36,12 @@ def metadata(repository: VolumeRepository, namespace: str, purpose: str, key: UU
 
 
 def start(
-    kubernetes: KubernetesGateway, repository: VolumeRepository, meta: Object, pod: Callable[[str], Object]
+    run: Run, kubernetes: KubernetesGateway, repository: VolumeRepository, meta: Object, pod: Callable[[str], Object]
 ) -> Ref:
     """Create a job unless an earlier attempt did; `pod` gets the name of its Secret, which is deleted with it."""
     job, environment = jobs.job(meta, pod(meta["name"])), selectors.environment(repository)
+    if meta["name"] in run.input.get("ended_jobs", {}):
+        return Ref.of(job)
     kubernetes.apply(jobs.secret(meta, environment))
     try:
         live = kubernetes.find(Ref.of(job)) or kubernetes.create(job)
@@ -71,20 +73,23 @@ def wait_for_backups(run: Run, kubernetes: KubernetesGateway, repository: Volume
 def finish(
     run: Run, kubernetes: KubernetesGateway, started: Mapping[VolumeRepository, Ref], step: str
 ) -> dict[VolumeRepository, JobOutcome]:
-    """Wait for jobs to end, delete them, and return how each ended."""
-    outcomes, began = {}, run.clock.now()
+    """Wait for jobs to end, delete them, and return how each ended. That is saved first, so that none runs twice."""
+    outcomes, began = run.input.get("ended_jobs", {}), run.clock.now()
     for repository, ref in started.items():
+        if ref.name in outcomes:
+            continue
         run.detail(step, repository.volume)
         while (ended := outcome(kubernetes, repository, job := kubernetes.get(ref))) is None:
             if run.clock.now() - began > START_SECONDS and (why := _why_waiting(_last_pod(kubernetes, job))):
                 ended = JobOutcome([], f"Its job did not start: {why}"[:500])
                 break
             run.sleep(1 if run.clock.now() - began < 60 else 10)
-        outcomes[repository] = ended
+        outcomes[ref.name] = asdict(ended)
+        run.add_to_input(ended_jobs=outcomes)
     for ref in started.values():
         kubernetes.delete(ref)
     run.detail(step, "")
-    return outcomes
+    return {repository: JobOutcome(**outcomes[ref.name]) for repository, ref in started.items()}
 
 
 def outcome(kubernetes: KubernetesGateway, repository: VolumeRepository, job: Object) -> JobOutcome | None:

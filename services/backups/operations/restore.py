@@ -52,7 +52,7 @@ def fill_volumes(run: Run, gateways: Gateways, service: Service) -> None:
             repository = source.backup_repositories.get(volume=volume)
             meta = job_runs.metadata(repository, service.namespace, "restore", service.pk)
             pod = partial(jobs.restore_pod, mount=repository.mount, volume=name, snapshot=restore.snapshots[volume])
-            started[repository] = job_runs.start(kubernetes, repository, meta, pod)
+            started[repository] = job_runs.start(run, kubernetes, repository, meta, pod)
         outcomes = job_runs.finish(run, kubernetes, started, STEP)
         if problems := {one.volume: outcome.problem for one, outcome in outcomes.items() if outcome.problem}:
             for ref in created:

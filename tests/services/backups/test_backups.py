@@ -14,11 +14,11 @@ from anywhere.kubernetes.objects import secret_entries
 from anywhere.operations.models import Operation
 from services.backups import actions, observations, selectors
 from services.backups.models import BackupSchedule, PendingRestore
-from services.backups.operations import sync
+from services.backups.operations import job_runs, sync
 from services.backups.rules import claims, jobs
 from services.core.actions import service_requests
 from services.core.models import Service
-from tests.services.core.operations.conftest import World, work
+from tests.services.core.operations.conftest import Killed, World, work, work_until_killed
 from tests.services.core.operations.test_guided_scaling import RingCell
 from tests.support import factories
 
@@ -108,6 +108,19 @@ def service(world) -> Service:
     operation = run(world, service)
     assert operation.state == "succeeded", operation.error
     return service
+
+
+@pytest.mark.parametrize("request_it", [actions.request_backup, actions.request_drill])
+def test_a_job_does_not_run_again_when_the_worker_is_killed_after_deleting_it(world, service, monkeypatch, request_it):
+    def finish_and_die(*arguments, finish=job_runs.finish):
+        finish(*arguments)
+        raise Killed
+
+    world.cell.jobs, world.cell.output = [], [*LISTING, "7"]
+    with monkeypatch.context() as patched:
+        patched.setattr(job_runs, "finish", finish_and_die)
+        work_until_killed(operation := request_it(service, world.owner))
+    assert (work(operation), len(world.cell.jobs), world.cell.of("Job")) == ("succeeded", 1, [])
 
 
 def test_the_list_follows_the_storage_and_the_recovery_key_opens_the_repository(world, service):
