@@ -153,6 +153,7 @@ consoles:
       - -c
       - |
         PGPASSWORD=$(cat /etc/postgresql/auth/password) PGHOST=/var/run/postgresql,$SERVICE PGTARGETSESSIONATTRS=read-write
+        [ ! -e /etc/postgresql/conf/standby ] || PGTARGETSESSIONATTRS=any
         export PGPASSWORD PGHOST PGTARGETSESSIONATTRS PGUSER=$APP_USER PGDATABASE=$APP_DATABASE
         exec psql
 clients:

@@ -66,7 +66,7 @@ export function CreateStandbyDialog({ onClose }: { onClose: () => void }): React
                 ))}
               </select>
             </div>
-            <div className="field">
+            <div className="field gap-top">
               <label htmlFor="standby-name">Name</label>
               <input id="standby-name" className="in" value={name} onChange={({ target }) => setName(target.value)} />
             </div>

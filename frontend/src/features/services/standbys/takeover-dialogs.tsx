@@ -33,7 +33,7 @@ export function PromoteDialog({ pair, onClose }: Props): ReactElement {
     >
       <div className="stack">
         <p>
-          {named(pair.primary)} will stay suspended, and its clients must connect to the standby.{' '}
+          {named(pair.primary)} will be suspended, and its clients must connect to the standby.{' '}
           {isForced ? standbyTexts.forced : standbyTexts.planned}
         </p>
         {isForced && pair.complete_until && (
@@ -44,7 +44,7 @@ export function PromoteDialog({ pair, onClose }: Props): ReactElement {
         {isInDoubt && (
           <label className="row">
             <input type="checkbox" checked={isOff} onChange={({ target }) => setOff(target.checked)} />
-            <span>I have made sure that {named(pair.primary)} is off</span>
+            <span className="grow">Promote without the source: I have made sure that it is off</span>
           </label>
         )}
       </div>
