@@ -20,7 +20,7 @@ case ${1:-} in
 
   # Commits a transaction after all others, and has it archived now. Its time tells it from the same LSN on an abandoned timeline.
   flush)
-    [ ! -e "$VOLUME/fence.conf" ] || disconnect_clients
+    [ ! -s "$VOLUME/fence.conf" ] || disconnect_clients
     sql "SELECT pg_current_xact_id(), pg_current_wal_insert_lsn(), extract(epoch FROM now()) WHERE NOT pg_is_in_recovery()"
     sql "SELECT pg_switch_wal() WHERE NOT pg_is_in_recovery()" >/dev/null
     ;;
@@ -38,8 +38,8 @@ case ${1:-} in
     ;;
 
   unfence)
-    rm -f "$VOLUME/fence.conf"
-    sync "$VOLUME"
+    : >"$VOLUME/fence.conf"
+    sync "$VOLUME/fence.conf"
     pg_ctl reload --silent -D "$PGDATA" || [ ! -e "$PGDATA/postmaster.pid" ]
     ;;
 

@@ -29,8 +29,9 @@ for file in "$VOLUME"/pgdata/PG_VERSION "$VOLUME"/*/docker/PG_VERSION; do
     "Go back to $(cat "$file"), or install $PG_MAJOR_WANTED under another name and copy the data with pg_dump."
 done
 
+touch "$VOLUME/fence.conf" || true  # PostgreSQL would log a missing file at each reload
 ln -sf "$VOLUME/fence.conf" $socket/fence.conf
-[ ! -e "$VOLUME/fence.conf" ] || say "clients are refused, because a standby has taken over. To admit them again: bash $settings/standby.sh unfence"
+[ ! -s "$VOLUME/fence.conf" ] || say "clients are refused, because a standby has taken over. To admit them again: bash $settings/standby.sh unfence"
 
 # A stale lock file from a killed server: its PID belongs to a container that no longer exists.
 rm -f "$PGDATA/postmaster.pid"
