@@ -145,7 +145,7 @@ def inconsistencies(
         found.append(f"standby names {standby['enabled']}, which the chart's values do not have.")
     found += _command_problems(definition)
     found += _console_problems(definition)
-    found += _range_problems(definition)
+    found += _upgrade_problems(definition)
     found += pages.problems(definition)
     found += clients.problems(definition)
     for plan in plans:
@@ -188,6 +188,8 @@ def _paths_of(part: str, entry: Mapping[str, Any]) -> list[str | None]:
         return NAMED_VALUE.findall(entry.get("path", ""))
     if part == "endpoints":
         return [(entry.get("forward") or {}).get("nodes")]
+    if guide := entry.get("guided"):
+        return [entry["path"], guide["previous"], *guide.get("set", ()), *guide.get("during", ())]
     return [entry.get("path")]
 
 
@@ -197,9 +199,9 @@ def _command_problems(definition: Mapping[str, Any]) -> Iterator[str]:
     components = {entry["component"] for entry in named}
     for part, sized in (("scaling", True), ("upgrades", False), ("procedures", False)):
         for entry in definition.get(part) or []:
-            for command in (
-                c for key in ("beforeIn", "afterIn", "afterOut", "after", "steps") for c in entry.get(key) or []
-            ):
+            listed = [c for key in ("beforeIn", "afterIn", "afterOut", "after", "steps") for c in entry.get(key) or []]
+            checks = [c for key, c in entry.get("guided", {}).items() if key in ("check", "checkBack")]
+            for command in (*listed, *checks):
                 what, pods, component = f"“{command['title']}” in {part}", command["pods"], command.get("component")
                 if component and component not in components:
                     yield f"{what} names the component {component}, which is not defined in nodes or scaling."
@@ -225,8 +227,10 @@ def _console_problems(definition: Mapping[str, Any]) -> Iterator[str]:
             )
 
 
-def _range_problems(definition: Mapping[str, Any]) -> Iterator[str]:
+def _upgrade_problems(definition: Mapping[str, Any]) -> Iterator[str]:
     for entry in definition.get("upgrades") or []:
+        if (entry["how"] == "guided") != ("guided" in entry):
+            yield "In upgrades, `how: guided` and the key `guided` need each other."
         for wanted in (entry["from"], entry["to"]):
             try:
                 is_in_range("1.0.0", wanted)

@@ -8828,6 +8828,257 @@ paths:
               schema:
                 $ref: '#/components/schemas/Problem'
           description: A refusal, with a stable code.
+  /api/v1/services/{id}/major-upgrade/:
+    get:
+      operationId: services_major_upgrade
+      description: Return the upgrade that is offered, or the way back from the last
+        one.
+      parameters:
+      - in: path
+        name: id
+        schema:
+          type: string
+          format: uuid
+        required: true
+      tags:
+      - services
+      security:
+      - token: []
+      - cookieAuth: []
+      responses:
+        '200':
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/MajorUpgrade'
+          description: ''
+        default:
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+          description: A refusal, with a stable code.
+    post:
+      operationId: services_major_upgrade_start
+      description: Return the operation that checks, backs up and converts; if that
+        fails, the present version serves again.
+      parameters:
+      - in: header
+        name: Idempotency-Key
+        schema:
+          type: string
+          minLength: 1
+          maxLength: 200
+          pattern: ^[ -~]+$
+        description: The same key with the same body replays the first response, for
+          24 hours.
+      - in: header
+        name: If-Match
+        schema:
+          type: string
+        description: The ETag of the service or of its values as you saw them, or
+          the generation in quotes. When the service was changed since, the response
+          is 412 and lists the changes. Without the header the request is unconditional.
+      - in: path
+        name: id
+        schema:
+          type: string
+          format: uuid
+        required: true
+      tags:
+      - services
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: '#/components/schemas/EmptyRequest'
+      security:
+      - token: []
+      - cookieAuth: []
+      responses:
+        '202':
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/Operation'
+          description: ''
+        '412':
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/ChangedMeanwhile'
+          description: ''
+        default:
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+          description: A refusal, with a stable code.
+  /api/v1/services/{id}/major-upgrade/check/:
+    post:
+      operationId: services_major_upgrade_check
+      description: Return an operation that changes nothing; `blockers` in its result
+        has a sentence for each obstacle.
+      parameters:
+      - in: header
+        name: Idempotency-Key
+        schema:
+          type: string
+          minLength: 1
+          maxLength: 200
+          pattern: ^[ -~]+$
+        description: The same key with the same body replays the first response, for
+          24 hours.
+      - in: header
+        name: If-Match
+        schema:
+          type: string
+        description: The ETag of this resource or, for an action, of its parent resource.
+          If the ETag has changed, the response is 412.
+      - in: path
+        name: id
+        schema:
+          type: string
+          format: uuid
+        required: true
+      tags:
+      - services
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: '#/components/schemas/EmptyRequest'
+      security:
+      - token: []
+      - cookieAuth: []
+      responses:
+        '202':
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/Operation'
+          description: ''
+        default:
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+          description: A refusal, with a stable code.
+  /api/v1/services/{id}/major-upgrade/finish/:
+    post:
+      operationId: services_major_upgrade_finish
+      description: Return the operation that deletes the data of the former version.
+      parameters:
+      - in: header
+        name: Idempotency-Key
+        schema:
+          type: string
+          minLength: 1
+          maxLength: 200
+          pattern: ^[ -~]+$
+        description: The same key with the same body replays the first response, for
+          24 hours.
+      - in: header
+        name: If-Match
+        schema:
+          type: string
+        description: The ETag of the service or of its values as you saw them, or
+          the generation in quotes. When the service was changed since, the response
+          is 412 and lists the changes. Without the header the request is unconditional.
+      - in: path
+        name: id
+        schema:
+          type: string
+          format: uuid
+        required: true
+      tags:
+      - services
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: '#/components/schemas/DeleteDataRequest'
+        required: true
+      security:
+      - token: []
+      - cookieAuth: []
+      responses:
+        '202':
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/Operation'
+          description: ''
+        '412':
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/ChangedMeanwhile'
+          description: ''
+        default:
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+          description: A refusal, with a stable code.
+  /api/v1/services/{id}/major-upgrade/rollback/:
+    post:
+      operationId: services_major_upgrade_rollback
+      description: Return the operation that goes back to the former version and its
+        data. Later writes are lost.
+      parameters:
+      - in: header
+        name: Idempotency-Key
+        schema:
+          type: string
+          minLength: 1
+          maxLength: 200
+          pattern: ^[ -~]+$
+        description: The same key with the same body replays the first response, for
+          24 hours.
+      - in: header
+        name: If-Match
+        schema:
+          type: string
+        description: The ETag of the service or of its values as you saw them, or
+          the generation in quotes. When the service was changed since, the response
+          is 412 and lists the changes. Without the header the request is unconditional.
+      - in: path
+        name: id
+        schema:
+          type: string
+          format: uuid
+        required: true
+      tags:
+      - services
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: '#/components/schemas/DeleteDataRequest'
+        required: true
+      security:
+      - token: []
+      - cookieAuth: []
+      responses:
+        '202':
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/Operation'
+          description: ''
+        '412':
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/ChangedMeanwhile'
+          description: ''
+        default:
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+          description: A refusal, with a stable code.
   /api/v1/services/{id}/metrics/:
     get:
       operationId: services_metrics
@@ -13241,6 +13492,25 @@ components:
       - namespace
       - server
       - user
+    Conversion:
+      type: object
+      description: A change of the server's major version.
+      properties:
+        current:
+          type: string
+        target:
+          type: string
+        summary:
+          type: string
+          description: What the upgrade does.
+        loses:
+          type: string
+          description: What a rollback loses.
+      required:
+      - current
+      - loses
+      - summary
+      - target
     Copies:
       type: object
       description: A service on all its clusters, oldest first.
@@ -15371,6 +15641,30 @@ components:
       - containers
       - id
       - lines
+    MajorUpgrade:
+      type: object
+      description: The upgrade that is offered, or the way back from the last one.
+      properties:
+        upgrade:
+          allOf:
+          - $ref: '#/components/schemas/Conversion'
+          nullable: true
+        rollback:
+          allOf:
+          - $ref: '#/components/schemas/Conversion'
+          nullable: true
+        needs_package:
+          type: string
+          description: The package version to change to before the upgrade, if any.
+        warnings:
+          type: array
+          items:
+            type: string
+      required:
+      - needs_package
+      - rollback
+      - upgrade
+      - warnings
     Management:
       type: object
       description: What a package takes care of.

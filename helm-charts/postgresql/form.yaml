@@ -3,7 +3,7 @@ properties:
   serverVersion:
     type: string
     title: Version
-    description: A minor upgrade (18.6 to 18.7) is a restart. The major version cannot be changed once data exists.
+    description: A minor upgrade (18.6 to 18.7) is a restart. 17 to 18 is a guided upgrade.
     pattern: ^1[78]\.[0-9]{1,2}$
     words: a version that this chart supports, such as 18.4
     examples:
@@ -12,6 +12,17 @@ properties:
     form:
       group: Basics
       widget: list
+  upgrade:
+    type: object
+    title: Major upgrade
+    properties:
+      from:
+        type: string
+        title: Previous version
+        description: Set by the guided upgrade. While it names 17, the data of 17 is kept as the way back.
+        pattern: ^(1[78]\.[0-9]{1,2})?$
+        words: a version that this chart supports, such as 17.12
+        form: {group: Basics, level: advanced, hidden: true}
   replicas:
     type: integer
     title: Servers

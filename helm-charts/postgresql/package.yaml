@@ -81,10 +81,19 @@ upgrades:
     reason: Servers restart one at a time. The primary hands over to a replica before it restarts.
   - path: serverVersion
     from: "<18.0"
-    to: ">=18.0"
-    how: refused
-    reason: PostgreSQL 18 cannot read the data of 17.
-    way: Install 18 under another name, copy the data with pg_dump and pg_restore, then remove the old one.
+    to: ">=18.0 <19.0"
+    how: guided
+    reason: Another major version needs its data converted.
+    guided:
+      summary: >-
+        pg_upgrade converts a copy of the data, and the database is unavailable meanwhile. Address and passwords stay. Of several
+        servers, server 0 then runs alone, without failover, until the others have copied its data, and restarts once more.
+      loses: Everything that was written since the upgrade is lost. The data returns to the moment at which 17 stopped.
+      previous: upgrade.from
+      set: {primary: 0}
+      during: {replicas: 1, synchronous.replicas: 0}
+      check: {title: Check the data, pods: each, component: server, container: postgresql, command: [bash, /etc/postgresql/conf/major-check.sh, upgrade], timeoutSeconds: 120}
+      checkBack: {title: Look for the data of 17, pods: each, component: server, container: postgresql, command: [bash, /etc/postgresql/conf/major-check.sh, back], timeoutSeconds: 60}
 procedures:
   - name: backup
     title: Back up now
@@ -119,7 +128,7 @@ backups:
   keep: backup.keep
   folder: backup.prefix
   list: {title: List the backups, pods: one, component: server, container: postgresql, command: [bash, /etc/postgresql/conf/backup.sh, list]}
-  restore: {folder: restore.prefix, time: restore.time, without: [primary, service, fullnameOverride, restore.follow]}
+  restore: {folder: restore.prefix, time: restore.time, without: [upgrade, primary, service, fullnameOverride, restore.follow]}
   archive:
     secret: archive.secret
     folder: archive.prefix

@@ -1,6 +1,8 @@
 # PostgreSQL: every value, with its default. The defaults are those of the small plan.
 
-serverVersion: "18.6"          # 18.x or 17.x. The major version cannot change once data exists.
+serverVersion: "18.6"          # 18.x or 17.x. Another major version needs upgrade.from.
+upgrade:
+  from: ""                     # the version before a change of the major version: see Versions in the README
 replicas: 1                    # servers: one primary, and the others are replicas
 primary: 0                     # the ordinal of the first primary; changing it causes a switchover
 synchronous:

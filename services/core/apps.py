@@ -23,6 +23,7 @@ class ServicesConfig(AppConfig):
             stack,
             suspend,
             uninstall,
+            upgrade_check,
             volumes,
         )
         from services.core.selectors.package_installs import ServicesAndStacks

@@ -444,6 +444,33 @@ def restart_refused(name: str) -> RestartRefused:
     return RestartRefused(f"The last change to {name} has not become ready. Retry: that restarts broken pods, too.")
 
 
+class MajorUpgradeUnavailable(ConflictFault):
+    """The service is not in a state for this step of a major upgrade."""
+
+    code = "upgrade.unavailable"
+    title = "Not possible for this service now"
+
+
+def no_major_upgrade(name: str) -> MajorUpgradeUnavailable:
+    """Return the error for a service that is offered no guided upgrade."""
+    return MajorUpgradeUnavailable(f"The package of {name} has no guided upgrade from the version that it runs.")
+
+
+def major_upgrade_needs_package(name: str, version: str) -> MajorUpgradeUnavailable:
+    """Return the error for an upgrade that only a newer version of the package has."""
+    return MajorUpgradeUnavailable(f"Change {name} to the package version {version} first, which brings this upgrade.")
+
+
+def major_upgrade_after_unfinished_change(name: str) -> MajorUpgradeUnavailable:
+    """Return the error for a service whose desired state is not what runs."""
+    return MajorUpgradeUnavailable(f"The last change to {name} is not finished. Retry it or roll it back first.")
+
+
+def no_way_back(name: str) -> MajorUpgradeUnavailable:
+    """Return the error for a service that keeps no data of a former major version."""
+    return MajorUpgradeUnavailable(f"{name} keeps no data of a former major version. Its backups may have some.")
+
+
 class ServiceSuspended(ConflictFault):
     """A suspended service can only be resumed or uninstalled."""
 

@@ -11,8 +11,7 @@ from catalog.access import check_verified
 from catalog.models import ListedVersion, Version, VersionState
 from catalog.rules import versions
 from catalog.rules.definition import version_paths
-from catalog.rules.schema import properties
-from catalog.rules.values import find, keys_of, put
+from catalog.rules.values import find, put
 from services.core.actions.service_choices import Choice, choice_after_change, guard_problems
 from services.core.models import Service
 from services.core.rules import conditions, upgrades
@@ -64,9 +63,7 @@ def _offers(service: Service) -> Iterator[tuple[str, str, list[str]]]:
     """Yield (path, the present version, those that are offered) for the package and for each version of a server."""
     yield "", service.version.version, _package_versions(service)
     for path in dict.fromkeys(entry["path"] for entry in service.version.definition.get("upgrades") or []):
-        parts = [part for keys, part in properties(service.version.schema) if list(keys) == keys_of(path)]
-        named = [one for part in parts for key in ("enum", "examples") for one in part.get(key) or []]
-        offered = [one for one in (*named, find(service.version.values, path)) if isinstance(one, str)]
+        offered = upgrades.offered_versions(path, service.version.schema, service.version.values)
         yield path, str(find(effective_values.merged_values(service), path)), offered
 
 

@@ -2656,6 +2656,75 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/services/{id}/major-upgrade/": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** @description Return the upgrade that is offered, or the way back from the last one. */
+        get: operations["services_major_upgrade"];
+        put?: never;
+        /** @description Return the operation that checks, backs up and converts; if that fails, the present version serves again. */
+        post: operations["services_major_upgrade_start"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/services/{id}/major-upgrade/check/": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** @description Return an operation that changes nothing; `blockers` in its result has a sentence for each obstacle. */
+        post: operations["services_major_upgrade_check"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/services/{id}/major-upgrade/finish/": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** @description Return the operation that deletes the data of the former version. */
+        post: operations["services_major_upgrade_finish"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/services/{id}/major-upgrade/rollback/": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** @description Return the operation that goes back to the former version and its data. Later writes are lost. */
+        post: operations["services_major_upgrade_rollback"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/services/{id}/metrics/": {
         parameters: {
             query?: never;
@@ -4211,6 +4280,15 @@ export interface components {
             namespace: string;
             server: string;
         };
+        /** @description A change of the server's major version. */
+        Conversion: {
+            current: string;
+            target: string;
+            /** @description What the upgrade does. */
+            summary: string;
+            /** @description What a rollback loses. */
+            loses: string;
+        };
         /** @description A service on all its clusters, oldest first. */
         Copies: {
             /** @description Why it cannot have copies; empty when it can. */
@@ -5035,6 +5113,14 @@ export interface components {
             lines: components["schemas"]["LogLine"][];
             containers: components["schemas"]["LogContainer"][];
             id: string;
+        };
+        /** @description The upgrade that is offered, or the way back from the last one. */
+        MajorUpgrade: {
+            upgrade: components["schemas"]["Conversion"] | null;
+            rollback: components["schemas"]["Conversion"] | null;
+            /** @description The package version to change to before the upgrade, if any. */
+            needs_package: string;
+            warnings: string[];
         };
         /** @description What a package takes care of. */
         Management: {
@@ -15124,6 +15210,216 @@ export interface operations {
                     "application/json": components["schemas"]["Logs"];
                     "text/event-stream": components["schemas"]["LogMessage"];
                     "text/plain": string;
+                };
+            };
+            /** @description A refusal, with a stable code. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    services_major_upgrade: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["MajorUpgrade"];
+                };
+            };
+            /** @description A refusal, with a stable code. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    services_major_upgrade_start: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description The same key with the same body replays the first response, for 24 hours. */
+                "Idempotency-Key"?: string;
+                /** @description The ETag of the service or of its values as you saw them, or the generation in quotes. When the service was changed since, the response is 412 and lists the changes. Without the header the request is unconditional. */
+                "If-Match"?: string;
+            };
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: {
+            content: {
+                "application/json": components["schemas"]["EmptyRequest"];
+            };
+        };
+        responses: {
+            202: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Operation"];
+                };
+            };
+            412: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["ChangedMeanwhile"];
+                };
+            };
+            /** @description A refusal, with a stable code. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    services_major_upgrade_check: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description The same key with the same body replays the first response, for 24 hours. */
+                "Idempotency-Key"?: string;
+                /** @description The ETag of this resource or, for an action, of its parent resource. If the ETag has changed, the response is 412. */
+                "If-Match"?: string;
+            };
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: {
+            content: {
+                "application/json": components["schemas"]["EmptyRequest"];
+            };
+        };
+        responses: {
+            202: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Operation"];
+                };
+            };
+            /** @description A refusal, with a stable code. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    services_major_upgrade_finish: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description The same key with the same body replays the first response, for 24 hours. */
+                "Idempotency-Key"?: string;
+                /** @description The ETag of the service or of its values as you saw them, or the generation in quotes. When the service was changed since, the response is 412 and lists the changes. Without the header the request is unconditional. */
+                "If-Match"?: string;
+            };
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["DeleteDataRequest"];
+            };
+        };
+        responses: {
+            202: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Operation"];
+                };
+            };
+            412: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["ChangedMeanwhile"];
+                };
+            };
+            /** @description A refusal, with a stable code. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    services_major_upgrade_rollback: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description The same key with the same body replays the first response, for 24 hours. */
+                "Idempotency-Key"?: string;
+                /** @description The ETag of the service or of its values as you saw them, or the generation in quotes. When the service was changed since, the response is 412 and lists the changes. Without the header the request is unconditional. */
+                "If-Match"?: string;
+            };
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["DeleteDataRequest"];
+            };
+        };
+        responses: {
+            202: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Operation"];
+                };
+            };
+            412: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["ChangedMeanwhile"];
                 };
             };
             /** @description A refusal, with a stable code. */

@@ -60,6 +60,9 @@ const always = [
   ),
   http.get('*/api/v1/services/:id/copies/', () => HttpResponse.json({ refusal: '', results: [], change: null })),
   http.get('*/api/v1/services/:id/standbys/', () => HttpResponse.json({ is_offered: false, refusal: '', results: [] })),
+  http.get('*/api/v1/services/:id/major-upgrade/', () =>
+    HttpResponse.json({ upgrade: null, rollback: null, needs_package: '', warnings: [] }),
+  ),
   http.get('*/api/v1/services/:id/right-sizing/', () =>
     HttpResponse.json({ state: 'not_available', detail: 'There is no advice.', results: [], values: {} }),
   ),

@@ -5,6 +5,14 @@ settings=/etc/postgresql/conf socket=/var/run/postgresql
 say() { echo "start: $*" >&2; }
 stop() { say "$*"; exit 1; }
 
+# initdb needs a passwd entry for its UID, and the platform may have assigned a UID without one.
+name_user() {
+  ! getent passwd "$(id -u)" >/dev/null || return 0
+  echo "postgres:x:$(id -u):$(id -g)::/tmp:/bin/false" >$socket/passwd
+  echo "postgres:x:$(id -g):" >$socket/group
+  export NSS_WRAPPER_PASSWD=$socket/passwd NSS_WRAPPER_GROUP=$socket/group LD_PRELOAD=libnss_wrapper.so
+}
+
 # Queries this server through its socket; `at HOST` is the login of the replication user elsewhere.
 own() { timeout 30 psql -XAtq -h $socket -U postgres -d postgres -c "$1" 2>/dev/null; }
 at() { echo "host=$1 port=5432 user=replicator dbname=postgres connect_timeout=3 tcp_user_timeout=5000"; }

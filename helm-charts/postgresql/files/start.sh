@@ -7,12 +7,7 @@ trap stopping TERM INT
 touch /tmp/busy
 rm -f /tmp/prepared
 
-# initdb needs a passwd entry for its UID, and the platform may have assigned a UID without one.
-if ! getent passwd "$(id -u)" >/dev/null; then
-  echo "postgres:x:$(id -u):$(id -g)::/tmp:/bin/false" >$socket/passwd
-  echo "postgres:x:$(id -g):" >$socket/group
-  export NSS_WRAPPER_PASSWD=$socket/passwd NSS_WRAPPER_GROUP=$socket/group LD_PRELOAD=libnss_wrapper.so
-fi
+name_user
 
 # A password file: nothing secret is an argument or a variable.
 escaped() { sed 's/[\\:]/\\&/g' "$1"; }
@@ -22,12 +17,7 @@ echo "*:*:*:replicator:$(escaped /etc/postgresql/auth/replication-password)" >"$
 size=$(df -Pm "$VOLUME" | tail -1 | tr -s ' ' | cut -d' ' -f2)
 printf "max_slot_wal_keep_size = '%dMB'\nwal_keep_size = '%dMB'\n" $((size / 4)) $((size / 40 < 1024 ? size / 40 : 1024)) >$socket/disk.conf
 
-# A directory of another major version on the volume: PostgreSQL cannot read it, and a new one beside it would look like lost data.
-for file in "$VOLUME"/pgdata/PG_VERSION "$VOLUME"/*/docker/PG_VERSION; do
-  [ -s "$file" ] || continue
-  [ "$(cat "$file")" = "$PG_MAJOR_WANTED" ] || stop "the volume holds data of PostgreSQL $(cat "$file"), which version $PG_MAJOR_WANTED cannot read." \
-    "Go back to $(cat "$file"), or install $PG_MAJOR_WANTED under another name and copy the data with pg_dump."
-done
+slow bash $settings/major.sh select_data
 
 touch "$VOLUME/fence.conf" || true  # PostgreSQL would log a missing file at each reload
 ln -sf "$VOLUME/fence.conf" $socket/fence.conf

@@ -62,12 +62,7 @@ include_if_exists = '/var/run/postgresql/disk.conf'
 
 {{- define "postgresql.refuse" -}}
 {{- include "common.refuseMove" . -}}
-{{- $old := include "common.dataVersion" . -}}
-{{- $oldMajor := regexFind "^[0-9]+" $old -}}
-{{- $major := include "postgresql.major" . -}}
-{{- if and $oldMajor (ne $oldMajor $major) -}}
-{{- fail (printf "\n\nPostgreSQL %s cannot read the data of PostgreSQL %s: a major version cannot be changed in place. Install %s under another name, copy the data with pg_dump and pg_restore, then remove this one.\n" $major $oldMajor $major) -}}
-{{- end -}}
+{{- include "postgresql.refuseMajor" . -}}
 {{- range $name, $_ := .Values.settings.extra -}}
 {{- if or (has $name (list "listen_addresses" "port" "unix_socket_directories" "max_connections" "shared_buffers" "data_directory" "hba_file" "config_file" "password_encryption" "synchronous_standby_names" "cluster_name" "hot_standby" "wal_log_hints" "archive_mode" "archive_command" "archive_library" "restore_command")) (hasPrefix "primary_" $name) (hasPrefix "recovery_" $name) -}}
 {{- fail (printf "\n\nsettings.extra must not contain %s: the chart manages it or does not support it.\n" $name) -}}
@@ -98,7 +93,7 @@ include_if_exists = '/var/run/postgresql/disk.conf'
 {{- $lock := lookup "v1" "ConfigMap" $namespace (printf "%s-leader" (include "postgresql.scope" .)) | default dict -}}
 {{- if and (not (include "common.live" . | fromJson)) (lookup "v1" "PersistentVolumeClaim" $namespace $last) -}}
 {{- fail (printf "\n\nThe kept volumes are those of %d servers, and any of them may have the latest data. Install %d servers, then scale down.\n" $servers $servers) -}}
-{{- else if and (dig "metadata" "annotations" "initialize" "" $config) (not (dig "metadata" "annotations" "leader" "" $lock)) -}}
+{{- else if and (not (include "postgresql.goesBack" .)) (dig "metadata" "annotations" "initialize" "" $config) (not (dig "metadata" "annotations" "leader" "" $lock)) -}}
 {{- fail (printf "\n\nNo server is the primary now, and any of the %d may have the latest data. Scale down once there is a primary.\n" $servers) -}}
 {{- end -}}
 {{- end -}}
@@ -106,7 +101,7 @@ include_if_exists = '/var/run/postgresql/disk.conf'
 
 {{- define "postgresql.refuseDowngrade" -}}
 {{- $old := include "common.dataVersion" . -}}
-{{- if and $old (semverCompare (printf "< %s" $old) .Values.serverVersion) -}}
+{{- if and $old (not (include "postgresql.goesBack" .)) (semverCompare (printf "< %s" $old) .Values.serverVersion) -}}
 {{- fail (printf "\n\nThe data was used by PostgreSQL %s, and %s is older: PostgreSQL advises against downgrading. Stay with %s, or restore a backup under another name.\n" $old .Values.serverVersion $old) -}}
 {{- end -}}
 {{- end }}

@@ -37,8 +37,11 @@ spec:
       {{- end }}
       {{- include "common.spread" (dict "context" .) | nindent 6 }}
       terminationGracePeriodSeconds: {{ .Values.terminationGracePeriodSeconds }}
-      {{- if or $patroni (include "postgresql.stores" .) }}
+      {{- if or $patroni (include "postgresql.stores" .) (include "postgresql.converts" .) }}
       initContainers:
+        {{- if include "postgresql.converts" . }}
+        {{- include "postgresql.conversion" . | nindent 8 }}
+        {{- end }}
         {{- if $patroni }}
         {{- include "postgresql.installPatroni" . | nindent 8 }}
         {{- end }}
@@ -57,6 +60,9 @@ spec:
             - {name: DOMAIN, value: {{ include "common.podDomain" (dict "context" .) }}}
             - {name: SERVICE, value: {{ include "common.host" . }}}
             - {name: PG_MAJOR_WANTED, value: {{ include "postgresql.major" . | quote }}}
+            {{- with include "postgresql.previousMajor" . }}
+            - {name: UPGRADE_FROM, value: {{ quote . }}}
+            {{- end }}
             - {name: APP_USER, value: {{ .Values.auth.username | quote }}}
             - {name: APP_DATABASE, value: {{ .Values.auth.database | quote }}}
             {{- include "postgresql.storeEnv" . | nindent 12 }}
@@ -121,6 +127,10 @@ spec:
             defaultMode: 0440
         - name: socket
           emptyDir: {sizeLimit: 1Mi}
+        {{- if include "postgresql.converts" . }}
+        - name: previous
+          emptyDir: {sizeLimit: 512Mi}
+        {{- end }}
         - name: tmp
           emptyDir: {sizeLimit: 256Mi}
         - name: shared

@@ -15,6 +15,7 @@ from anywhere.cli import (
     errors,
     exports,
     labels,
+    major_upgrade,
     output,
     releases,
     removal,
@@ -37,6 +38,7 @@ app.command("bindable")(binds.bindable)
 app.command("follow")(releases.follow)
 app.command("label")(labels.label)
 app.command("updates")(updates.updates)
+app.command("upgrade")(major_upgrade.upgrade)
 app.command("export")(exports.export)
 app.command("deleted")(undo.deleted)
 app.command("restore")(undo.restore)

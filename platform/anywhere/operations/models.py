@@ -36,7 +36,7 @@ class State(models.TextChoices):
 LEASED = (State.RUNNING, State.VERIFYING, State.CANCELLING)  # a worker holds it
 ACTIVE = (State.QUEUED, *LEASED)
 FINAL = (State.SUCCEEDED, State.FAILED, State.CANCELLED, State.SUPERSEDED)
-READ_ONLY_KINDS = ("preflight", "plan", "fetch")
+READ_ONLY_KINDS = ("preflight", "plan", "fetch", "upgrade_check")
 
 
 class Operation(Row):

@@ -30,6 +30,7 @@ QUEUES = {queue.name: queue for queue in (CONTROL, INTERACTIVE, OPERATIONS, OUTB
 OF_KIND = {
     "preflight": INTERACTIVE,
     "plan": INTERACTIVE,
+    "upgrade_check": INTERACTIVE,
     "fetch": INTERACTIVE,
     "publish": INTERACTIVE,
     "refresh_repository": REPOSITORIES,

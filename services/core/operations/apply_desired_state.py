@@ -31,6 +31,7 @@ from services.core.operations import (
     desired_release,
     failures,
     guided_scaling,
+    guided_upgrade,
     permissions,
     preflight,
     recovery,
@@ -86,11 +87,12 @@ def _apply(run: Run, service: Service) -> None:
         newest = recovery.recover_release(run, gateways, service)
         run.confirm()
         run.left_behind = state_before_apply(newest)
+        first = guided_upgrade.begin(run, gateways, service, wanted) if newest else wanted
         is_checked = _is_checked(run, newest)
         if not is_checked:
             permissions.keep_waiting(run, gateways.kubernetes)
         with binding_copies.ensured_for_preflight(run, gateways, service):
-            rendered = None if is_checked else _preflight(run, service, wanted, gateways, newest)
+            rendered = None if is_checked else _preflight(run, service, first, gateways, newest)
         with run.step("namespace", defer_end=True):
             ensure_namespace(run, gateways, service.cluster, service.namespace)
             binding_copies.ensure(run, gateways, service, "namespace")
@@ -98,6 +100,8 @@ def _apply(run: Run, service: Service) -> None:
         for prepare in restoring.BEFORE_APPLY:
             prepare(run, gateways, service)
         try:
+            if first is not wanted:
+                newest, rendered = guided_upgrade.convert(run, gateways, service, first), None
             newest = _run_rounds_before_apply(run, service, wanted, gateways, newest, rendered)
             release = apply_release(run, service, wanted, gateways, newest, rendered)
             restoring.finish(run, service)
@@ -122,15 +126,21 @@ def _apply(run: Run, service: Service) -> None:
                 if _save_applied_state(run, service, release, found).number > 1:
                     binding_copies.delete_unused(gateways, service)
         except (OperationFailed, Cancelled, Stopped) as stop:
-            run.raise_if_lost()
-            if any(run.is_done(step["name"]) for step in run.steps if step["name"].endswith("apply")):
-                _save_failed_revision(run, service)
-                inventory.read_soon(service.cluster_id)
-                if isinstance(stop, OperationFailed):
-                    rollback_offer.offer_rollback(stop, service)
+            _record_stop(run, service, stop)
             raise
     inventory.read_soon(service.cluster_id)
     run.result = {"revision": release.revision, "version": service.version.version, "plan": service.plan}
+
+
+def _record_stop(run: Run, service: Service, stop: Exception) -> None:
+    """Save what a failed or cancelled operation has left applied, and offer the rollback."""
+    run.raise_if_lost()
+    has_applied = any(run.is_done(step["name"]) for step in run.steps if step["name"].endswith("apply"))
+    if has_applied and not guided_upgrade.is_given_up(run):
+        _save_failed_revision(run, service)
+        inventory.read_soon(service.cluster_id)
+        if isinstance(stop, OperationFailed):
+            rollback_offer.offer_rollback(stop, service)
 
 
 def _run_rounds_before_apply(

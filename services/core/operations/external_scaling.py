@@ -32,7 +32,7 @@ def externally_scaled_workloads(
     run: Run, gateways: Gateways, service: Service, rendered: Sequence[Object], former: Sequence[Object]
 ) -> frozenset[Workload]:
     """Return the workloads whose replicas Helm must omit, so that the apply does not change them."""
-    is_requested = run.operation.kind in ("scale", "rollback") or bool(run.checkpoint.get("rounds"))
+    is_requested = run.operation.kind in ("scale", "rollback") or any(map(run.checkpoint.get, ("rounds", "conversion")))
     found = find_externally_scaled(gateways, service, rendered, former, is_requested=is_requested)
     for live in found.values():
         if live is not None:

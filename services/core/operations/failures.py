@@ -18,6 +18,7 @@ KEEP_VOLUMES = "What was applied stays in the cluster, volumes too."
 KEEP_APPLIED = "What was applied before stays as it is."
 KEEP_COMMANDS = "The commands that succeeded are not undone."
 RESTART_BEGUN = "The cluster finishes a rolling update that has begun. The other pods are not restarted."
+CONVERSION_BEGUN = "The cluster goes on with the change of version that has begun. Retry to finish it."
 SUSPEND_BEGUN = "The workloads that were stopped stay so. Retry to stop the others, or resume."
 RESUME_BEGUN = "The workloads that were started keep running. Retry to start the others."
 
@@ -364,6 +365,40 @@ def command_failed(
         kept=kept,
         next=list(actions),
     )
+
+
+def upgrade_blocked(blockers: Sequence[str]) -> OperationFailed:
+    """Return the failure of the check before a change of the major version."""
+    return OperationFailed(
+        " ".join(blockers), code="upgrade.blocked", title="The check found obstacles", kept=UNCHANGED
+    )
+
+
+def conversion_undone(error: Mapping[str, Any], version: str) -> OperationFailed:
+    """Return the failure of a conversion, given its error document, after the former version was brought back."""
+    return OperationFailed(
+        error["detail"],
+        code="upgrade.undone",
+        title="The major version could not be changed",
+        whose=error["whose"],
+        cause=error["cause"],
+        kept=f"Version {version} serves again, with all its data. Fix the cause, then start again.",
+    )
+
+
+def not_ready_for_upgrade(workload: str) -> str:
+    """Return the blocker for pods that cannot be checked."""
+    return f"Not all pods of {workload} are ready. Wait for them, or repair them first."
+
+
+def autoscaled_during_upgrade(workload: str) -> str:
+    """Return the blocker for a size that the upgrade cannot set."""
+    return f"An autoscaler sets the size of {workload}. Turn it off for the upgrade."
+
+
+def check_without_answer(pod: str, why: str) -> str:
+    """Return the blocker for a check that failed without naming one."""
+    return f"The check failed in {pod}. {why}"
 
 
 def pod_unavailable(pod: str, why: str) -> RetryLater:

@@ -18,7 +18,7 @@ from anywhere.kubernetes.errors import NotFound
 from anywhere.kubernetes.gateway import Object, Ref
 from anywhere.kubernetes.kinds import ROLLED_OUT
 from anywhere.operations.run import Run
-from catalog.rules.values import find, put
+from catalog.rules.values import find
 from services.core.models import Service
 from services.core.operations import commands, failures, ownership, recovery
 from services.core.operations.desired_release import DesiredRelease
@@ -169,10 +169,7 @@ def _upgrade_rounds(service: Service, wanted: DesiredRelease, gateways: Gateways
 
 def release_for_round(wanted: DesiredRelease, one: Round) -> DesiredRelease:
     """Return the release that a round applies: with its replica counts and the one-time confirmation."""
-    values: dict[str, Any] = wanted.values
-    for path, value in one.numbers.items():
-        values = put(values, path, value)
-    return replace(wanted, values=values)
+    return replace(wanted, values=upgrades.with_values(wanted.values, one.numbers))
 
 
 def run_commands_before(run: Run, gateways: Gateways, namespace: str, one: Round) -> None:

@@ -64,7 +64,7 @@ def _broken(rule: str, before: Any, after: Any) -> bool:
         return True
     if rule == "no-decrease":
         return _amount(after) < _amount(before)
-    old, new = _version(before), _version(after)
+    old, new = version_numbers(before), version_numbers(after)
     if not old or not new:
         return True
     if rule == "same-major":
@@ -83,5 +83,6 @@ def _amount(value: Any) -> float:
         return 0.0
 
 
-def _version(value: Any) -> tuple[int, ...]:
+def version_numbers(value: Any) -> tuple[int, ...]:
+    """Return the numbers by which versions are ordered."""
     return tuple(int(part) for part in re.findall(r"\d+", str(value or ""))[:4])

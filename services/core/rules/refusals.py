@@ -22,8 +22,10 @@ def all_refusals(
     none. The current values decide which rules are active; versions are compared with `ran`, the values that last ran,
     if given. At most one refusal is returned per value.
     """
-    found = guards.refusals(definition.get("guards") or before.get("guards") or [], old, new, ran)
-    found += upgrades.refusals(conditions.in_force(definition.get("upgrades"), old), old if ran is None else ran, new)
+    entries = definition.get("upgrades") or []
+    found = upgrades.guided_refusals([*(before.get("upgrades") or []), *entries], old, new, old if ran is None else ran)
+    found += guards.refusals(definition.get("guards") or before.get("guards") or [], old, new, ran)
+    found += upgrades.refusals(conditions.in_force(entries, old), old if ran is None else ran, new)
     paths: dict[str, GuardRefusal] = {}
     for refusal in found:
         paths.setdefault(refusal.path, refusal)

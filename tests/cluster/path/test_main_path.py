@@ -109,7 +109,7 @@ def _grows(aw: CommandLine, kubectl: Kubectl, name: str) -> None:
     assert template[0]["spec"]["resources"]["requests"]["storage"] == "6Gi"
 
 
-def test_an_upgrade_from_postgresql_17_to_18_is_refused(aw: CommandLine, kubectl: Kubectl, name: str) -> None:
+def test_an_ordinary_change_from_postgresql_17_to_18_is_refused(aw: CommandLine, kubectl: Kubectl, name: str) -> None:
     older = ("--plan", "small", "--set", "serverVersion=17.12")
     aw.json("install", "postgresql", name, "--cluster", "real", *older, "--wait")
     running = ("-n", name, "exec", f"{name}-0", "--", "psql", "-U", "postgres", "-tAc", "show server_version")

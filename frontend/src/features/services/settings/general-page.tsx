@@ -10,6 +10,7 @@ import { CopiesCard } from '../copies/copies-card'
 import { serviceTexts } from '../rules/texts'
 import { useDialog } from '../use-dialog'
 import { useService } from '../use-service'
+import { MajorUpgradeCard } from './major-upgrade-card'
 
 /** "Installed", or "Requested" while its install has not succeeded. */
 function since(service: Service): string {
@@ -47,6 +48,7 @@ export function GeneralPage(): ReactElement {
           </dd>
         </dl>
       </section>
+      {isPresent && !isNotInstalled(service) && <MajorUpgradeCard />}
       {isPresent && <CopiesCard />}
       <section className="card" aria-labelledby="labels">
         <header>
