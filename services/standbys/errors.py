@@ -105,3 +105,8 @@ def not_former_primary(service: Service) -> NotFormerPrimary:
 def release_not_confirmed(name: str) -> ConfirmationMissing:
     """Return the error of a release without the service's name."""
     return ConfirmationMissing.of_field("confirm", f"Type {name} to let it take writes beside its successor.")
+
+
+def left_behind_by_upgrade(standby: Service) -> str:
+    """Return the warning before the major version of a standby's source changes."""
+    return f"The standby {named(standby)} does not follow to another major version. Create it again afterwards."

@@ -47,6 +47,11 @@ def standbys_of(source: Service) -> QuerySet[Standby]:
     return rows().filter(FOLLOWS, source=source)
 
 
+def upgrade_warnings(source: Service) -> list[str]:
+    """Return a warning for each standby that a change of the source's major version leaves behind."""
+    return [errors.left_behind_by_upgrade(standby.service) for standby in standbys_of(source)]
+
+
 def involving(service: Service) -> QuerySet[Standby]:
     """Return the pairs in which the service is the standby or the source, without those that no longer matter."""
     as_source = Q(source=service) & (FOLLOWS | Q(stage__in=TAKEN_OVER))

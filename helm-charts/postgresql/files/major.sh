@@ -8,7 +8,7 @@ umask 077
 . /etc/postgresql/conf/servers.sh
 trap stopping TERM INT
 old=$VOLUME/pgdata new=$VOLUME/18 partial=$VOLUME/converting programs=/previous
-bin=$programs/usr/lib/postgresql/17/bin
+old_bin=$programs/usr/lib/postgresql/17/bin new_bin=/usr/lib/postgresql/18/bin
 # A server that nobody reaches, and that takes nothing from a publisher.
 private="-c config_file=$settings/postgresql.conf -c hba_file=$settings/pg_hba.conf -c listen_addresses= -c synchronous_standby_names="
 private+=" -c max_logical_replication_workers=0"
@@ -18,7 +18,7 @@ new_options="$private -c archive_mode=off"
 
 is_first() { [ "${HOSTNAME##*-}" = 0 ]; }
 is_due() { is_first && [ -s "$old/PG_VERSION" ] && [ ! -e "$new/converted" ]; }
-control() { LC_ALL=C "$bin/pg_controldata" -D "$old" | sed -n "s/^$1: *//p"; }
+control() { LC_ALL=C "$old_bin/pg_controldata" -D "$old" | sed -n "s/^$1: *//p"; }
 # In one step: half a data directory must never look like data.
 discard() { rm -rf "$VOLUME/discarded"; mv "$1" "$VOLUME/discarded"; sync "$VOLUME"; rm -rf "$VOLUME/discarded"; }
 
@@ -27,7 +27,7 @@ copy_programs() {
   is_due || return 0
   rm -rf "${programs:?}"/*; mkdir $programs/libraries
   tar -c --exclude=bitcode --exclude='llvmjit*' --exclude=man --ignore-failed-read -C / usr/lib/postgresql/17 usr/share/postgresql | tar -x -C $programs
-  { ldd "$bin"/* "$bin"/../lib/*.so 2>/dev/null || true; } | awk '$3 ~ /^\// {print $3}' | sort -u | xargs cp -fL -t $programs/libraries
+  { ldd "$old_bin"/* "$old_bin"/../lib/*.so 2>/dev/null || true; } | awk '$3 ~ /^\// {print $3}' | sort -u | xargs cp -fL -t $programs/libraries
 }
 
 # In the image of 18. A pod does not try again after a failure: 18 must not begin to serve while 17 is being brought back.
@@ -37,7 +37,7 @@ convert() {
     ! slow bash $settings/major.sh convert_copy || return 0
     {
       find "$partial" -path '*/pg_upgrade_output.d/*' -name '*.txt' -exec head -n 5 {} + || true
-      grep -rhE --include='*.log' 'ERROR:|FATAL:|error:|from TOC entry|^Your installation' "$partial" | tail -n 8 || true
+      grep -rhE --include='*.log' 'ERROR:|FATAL:|error:|from TOC entry|STATEMENT:' "$partial" | tail -n 8 || true
     } >$programs/failure
     rm -rf "$partial"
   fi
@@ -49,10 +49,32 @@ convert() {
 recover() {
   [ "$(control "Database cluster state")" != "shut down" ] || [ -e "$old/standby.signal" ] || return 0
   say "PostgreSQL 17 did not shut down as the primary: recovering its data first"
-  "$bin/pg_ctl" start -D "$old" -t 86400 -l recovery.log -o "$old_options -c autovacuum=off"
-  [ ! -e "$old/standby.signal" ] || "$bin/pg_ctl" promote -D "$old" -t 86400
-  until pg_isready -q -h $socket -U postgres; do "$bin/pg_ctl" status -D "$old" >/dev/null; sleep 1; done
-  "$bin/pg_ctl" stop -D "$old" -m fast -t 86400
+  "$old_bin/pg_ctl" start -D "$old" -t 86400 -l recovery.log -o "$old_options -c autovacuum=off"
+  [ ! -e "$old/standby.signal" ] || "$old_bin/pg_ctl" promote -D "$old" -t 86400
+  until pg_isready -q -h $socket -U postgres; do "$old_bin/pg_ctl" status -D "$old" >/dev/null; sleep 1; done
+  "$old_bin/pg_ctl" stop -D "$old" -m fast -t 86400
+}
+
+# 17.12 gives each new column the option pg_attver. 18.6 is older: it dumps the option, and then refuses it. This stands in for
+# pg_restore and leaves the option out, so that the columns are like those made before 17.12.
+restore_schema() {
+  local login=() options=() statement='^ALTER (FOREIGN )?TABLE ONLY ".*" ALTER COLUMN ".*" SET \('
+  [ $# -gt 1 ] || exec "$new_bin/pg_restore" "$@"
+  while [ $# -gt 0 ]; do
+    case $1 in --host | --port | --username | --dbname) login+=("$1" "$2"); shift ;; *) options+=("$1") ;; esac
+    shift
+  done
+  "$new_bin/pg_restore" --file - "${options[@]}" |
+    LC_ALL=C sed -E "/${statement}pg_attver=[0-9]+\);\$/d; /$statement/s/pg_attver=[0-9]+, |, pg_attver=[0-9]+//" |
+    "$new_bin/psql" -Xq -v ON_ERROR_STOP=1 --echo-errors "${login[@]}" >/dev/null
+}
+
+link_new_programs() {
+  rm -rf $programs/new; cp -rs $new_bin $programs/new
+  ! grep -q pg_attver $new_bin/pg_dump || return 0
+  rm $programs/new/pg_restore
+  printf '#!/bin/sh\nexec bash %s/major.sh restore_schema "$@"\n' $settings >$programs/new/pg_restore
+  chmod +x $programs/new/pg_restore
 }
 
 convert_copy() {
@@ -64,13 +86,14 @@ convert_copy() {
   export LD_LIBRARY_PATH=$programs/libraries
   rm -rf "$partial" "$old/postmaster.pid" $socket/.s.PGSQL.*; mkdir "$partial"; cd "$partial"
   recover
+  link_new_programs
   [ "$(control "Data page checksum version")" != 0 ] || checksums=--no-data-checksums
   ! cp --reflink=always "$old/PG_VERSION" clone 2>/dev/null || method=--clone
   initdb --pgdata "$data" --username postgres --encoding UTF8 --locale en_US.utf8 $checksums --auth trust --no-instructions --no-sync >/dev/null
   cp "$old/postgresql.auto.conf" "$data"
   # The timeouts and defaults of a database or role are meant for its applications.
   export PGOPTIONS="-c statement_timeout=0 -c transaction_timeout=0 -c default_transaction_read_only=off"
-  pg_upgrade $method --username postgres --socketdir $socket --old-bindir "$bin" \
+  pg_upgrade $method --username postgres --socketdir $socket --old-bindir "$old_bin" --new-bindir $programs/new \
     --old-datadir "$old" --new-datadir "$data" --old-options "$old_options" --new-options "$new_options"
   pg_ctl start -D "$data" -t 3600 -l trial.log -o "$new_options"
   vacuumdb -h $socket -U postgres --all --analyze-only --missing-stats-only || say "some tables have no statistics yet: run ANALYZE"

@@ -63,6 +63,7 @@ def database(
     eventually(lambda: answers(release), "the primary answers")
     rows(release, "CREATE TABLE words AS SELECT id, md5(id::text) AS word FROM generate_series(1, 200000) AS id")
     rows(release, "CREATE UNIQUE INDEX ON words (word); CREATE EXTENSION pgcrypto")
+    rows(release, "ALTER TABLE words ALTER word SET (n_distinct = -1)")
     return Database(aw, release, values["replicas"])
 
 
@@ -84,6 +85,8 @@ def test_a_blocked_check_the_upgrade_and_the_way_back(database: Database) -> Non
     seconds = time.monotonic() - began
     assert database.state() == ({"18"}, kept)
     assert ledger.report(f"postgresql, {database.servers} servers: 17 to 18", numbers(release), seconds).lost == 0
+    options = "SELECT attoptions FROM pg_attribute WHERE attrelid = 'words'::regclass AND attname = 'word'"
+    assert "n_distinct=-1" in rows(release, options)[0][0]
 
     rows(release, "DELETE FROM words")
     database.upgrade("--rollback")

@@ -18,6 +18,7 @@ from catalog.publishing.actions import publish_archive
 from practice.simulated import STDERR, STDOUT, SimulatedResult
 from services.core.actions import service_requests, undo_requests
 from services.core.models import Service
+from services.core.selectors import major_upgrades
 from services.core.selectors.effective_values import is_standby
 from services.standbys import actions, errors, observations, selectors
 from services.standbys.models import Standby
@@ -129,6 +130,14 @@ def test_a_killed_promotion_ends_with_every_commit_and_one_writer(pair: Pair, ve
     children = Operation.objects.filter(parent=ended).values_list("kind", "state")
     assert sorted(children) == [("change", "succeeded"), ("suspend", "succeeded")]
     assert (pair.listed()["state"], alerts()) == ("promoted", [])
+
+
+def test_a_major_upgrade_warns_of_a_standby_until_it_is_promoted(pair: Pair) -> None:
+    source = Service.objects.get(name="db")
+    (warning,) = major_upgrades.warnings(source)
+    assert "copy on" in warning
+    pair.end(pair.promote())
+    assert major_upgrades.warnings(source) == []
 
 
 def test_the_source_goes_on_when_its_last_commit_does_not_arrive(pair: Pair) -> None:
