@@ -15,8 +15,10 @@ from kubernetes import client, config
 from tests.cluster.charts.ledger import Ledger
 from tests.cluster.charts.postgresql_client import Writer, answers, numbers, reachable, rows, wait_for_copies
 from tests.cluster.charts.release import Release, eventually
+from tests.cluster.path.test_backups import done, first_backup, store
 from tests.support.command_line import CommandLine
 
+__all__ = ["store"]
 pytestmark = [pytest.mark.cluster, pytest.mark.slow, pytest.mark.timeout(900)]
 ONE, THREE = {"replicas": 1}, {"replicas": 3, "primary": 1, "synchronous": {"replicas": 1}}
 CONTENT = "SELECT count(*), md5(string_agg(word, '' ORDER BY id)) FROM words"
@@ -36,10 +38,14 @@ class Database:
             "services", "upgrade", self.release.name, "--yes", "--wait", *options, code=code, seconds=600
         )
 
+    def _have_joined(self) -> bool:
+        """Return whether Patroni runs all of several servers: a replica restarts for that, after it is ready."""
+        return self.servers == 1 or all("anywhere/role" in pod.metadata.labels for pod in self.release.pods())
+
     def state(self) -> tuple[set[str], Any]:
         """Return the major versions of the servers, and what must stay: each one's rows, the address and passwords."""
         release = self.release
-        eventually(lambda: answers(release), "the primary answers")
+        eventually(lambda: answers(release) and self._have_joined(), "all servers answer")
         wait_for_copies(release, self.servers - 1)
         pods = [f"{release.name}-{number}" for number in range(self.servers)]
         address = release.api.read_namespaced_service(release.name, release.namespace).spec.cluster_ip
@@ -119,3 +125,20 @@ def test_a_killed_conversion_continues_and_finishing_frees_the_volume(
     assert "pgdata" in kubectl(*folders)
     database.upgrade("--finish")
     assert database.state() == ({"18"}, kept) and "pgdata" not in kubectl(*folders)
+
+
+@pytest.mark.usefixtures("store")
+@pytest.mark.parametrize("values", [ONE], ids=["one"])
+def test_backups_go_on_after_the_upgrade_and_after_the_way_back(database: Database) -> None:
+    aw, name = database.aw, database.release.name
+
+    def drilled_after(*options: str) -> str:
+        expected = len(aw.json("backups", "list", name)["results"]) + 2
+        database.upgrade(*options)
+        aw.wait_for(lambda: len(aw.json("backups", "list", name)["results"]) == expected, 120, "one before, one after")
+        return str(done(aw, "backups", "drill", name)["counted"]["Archive"])
+
+    first_backup(aw, name)
+    assert drilled_after() == "200 000 rows"
+    rows(database.release, "DELETE FROM words")
+    assert drilled_after("--rollback") == "200 000 rows"
