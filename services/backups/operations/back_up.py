@@ -45,7 +45,7 @@ def back_up(run: Run) -> None:
                 if run.operation.requested_by_id and jobs.FOLDER_MISSING in repository.problem:
                     repository.backups.all().delete()  # those that are there after all are listed again
                 meta = job_runs.metadata(repository, service.namespace, "backup", run.operation.pk)
-                job_runs.wait_for_backups(run, gateways.kubernetes, repository, but=meta["name"])
+                job_runs.wait_for_superseded(run, gateways.kubernetes, repository, "copy")
                 started[repository] = job_runs.start(run, gateways.kubernetes, repository, meta, pod)
             outcomes = job_runs.finish(run, gateways.kubernetes, started, "copy")
             with run.fenced():

@@ -12,6 +12,7 @@ from anywhere.kubernetes.errors import Invalid, NotFound
 from anywhere.kubernetes.gateway import KubernetesGateway, Object, Ref
 from anywhere.kubernetes.objects import condition, is_condition_true, mappings_at, name_of, number_at, text_at
 from anywhere.lib import redact
+from anywhere.operations.models import Operation
 from anywhere.operations.run import Run
 from services.backups import selectors
 from services.backups.models import VolumeRepository
@@ -60,14 +61,13 @@ def stop_drills(kubernetes: KubernetesGateway, repository: VolumeRepository, but
             kubernetes.delete(Ref.named("Job", name_of(job), namespace))
 
 
-def wait_for_backups(run: Run, kubernetes: KubernetesGateway, repository: VolumeRepository, but: str) -> None:
-    """Wait for the jobs of backups that were stopped or taken over, and delete them: one may create the repository."""
-    namespace, selector = repository.service.namespace, f"{jobs.LABEL}={repository.pk}"
-    for job in kubernetes.list(kinds.collection("Job"), namespace, label_selector=selector):
-        is_scheduled = mappings_at(job, "metadata", "ownerReferences")
-        if name_of(job).startswith("backup-") and name_of(job) != but and not is_scheduled:
-            with suppress(NotFound):
-                finish(run, kubernetes, {repository: Ref.named("Job", name_of(job), namespace)}, "copy")
+def wait_for_superseded(run: Run, kubernetes: KubernetesGateway, repository: VolumeRepository, step: str) -> None:
+    """Wait for the job of the backup that this one took over from, and delete it: it may create the repository."""
+    service = repository.service
+    for earlier in Operation.objects.filter(subject_id=service.pk, superseded_by=run.operation.pk):
+        ref = Ref.named("Job", metadata(repository, service.namespace, "backup", earlier.pk)["name"], service.namespace)
+        with suppress(NotFound):
+            finish(run, kubernetes, {repository: ref}, step)
 
 
 def finish(

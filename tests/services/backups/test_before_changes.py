@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from typing import Any
+from uuid import uuid4
 
 import pytest
 
@@ -11,6 +12,7 @@ from anywhere.operations.models import Operation
 from catalog.models import Version
 from catalog.publishing.actions import publish_archive
 from services.backups import actions
+from services.backups.operations import job_runs
 from services.backups.rules import jobs
 from services.core.actions import service_requests
 from services.core.models import Service
@@ -142,7 +144,12 @@ def test_the_backup_before_an_upgrade_follows_the_version_that_runs(world, servi
 def test_a_person_takes_over_from_an_automatic_backup_and_joins_that_of_an_upgrade(world, service):
     automatic, own = actions.request_backup(service, None), actions.request_backup(service, world.owner)
     automatic.refresh_from_db()
+    repository = service.backup_repositories.get()
+    awaited, cancelled = (job_runs.metadata(repository, "db", "backup", key) for key in (automatic.pk, uuid4()))
+    for meta in (awaited, cancelled):
+        world.cell.put(jobs.job(meta, world.cell.jobs[0]))
     assert (automatic.superseded_by, work(own)) == (own.pk, "succeeded")
+    assert [job["metadata"]["name"] for job in world.cell.of("Job")] == [cancelled["name"]]
     operation = upgrade(world, service)
     assert work(operation) == "waiting"
     assert actions.request_backup(service, world.owner) == operation.children.get()
