@@ -9,7 +9,7 @@ from __future__ import annotations
 from abc import ABC, abstractmethod
 from collections.abc import Callable, Mapping
 from dataclasses import dataclass, field
-from datetime import UTC, datetime
+from datetime import UTC, datetime, timedelta
 from typing import Any, ClassVar, Literal, TypeVar
 
 from anywhere.clusters.gateways import Gateways
@@ -37,6 +37,11 @@ class Situation:
     def service(self) -> Service:
         """Return the policy's service."""
         return self.policy.service
+
+    def is_idle_for(self, period: timedelta) -> bool:
+        """Return whether the service had no operation in the last period, which spares reading its history."""
+        ended = self.policy.service_idle_since  # type: ignore[attr-defined]
+        return self.service.operation_id is None or (ended is not None and ended + period <= self.now)
 
     def next_tick(self, seconds: int) -> datetime:
         """Return the next tick of the cluster's own rhythm: policies that are due together share their reads."""

@@ -100,10 +100,11 @@ class Load(PolicyKind):
         policy, service, now = situation.policy, situation.service, situation.now
         if waiting := components.why_wait(service):
             return Decision(now + WAIT, waiting)
-        if (cancelled := selectors.cancelled_at(policy)) and now < cancelled + components.HOLD:
+        is_touched = not situation.is_idle_for(components.HOLD)
+        if is_touched and (cancelled := selectors.cancelled_at(policy)) and now < cancelled + components.HOLD:
             return Decision(cancelled + components.HOLD, YIELDING)
         component = components.components(service).get(policy.spec["component"])
-        chosen = component and components.chosen_at(policy, component)
+        chosen = is_touched and component and components.chosen_at(policy, component)
         if component is None or _has_own_autoscaler(service):
             note = OWN_AUTOSCALER if component else components.NOT_SCALABLE
             resting = Decision(situation.next_tick(CHECK_SECONDS), note)

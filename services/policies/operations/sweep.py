@@ -98,6 +98,7 @@ def _claim(cluster_id: UUID, now: datetime) -> list[Policy]:
         .defer(*(f"service__{name}" for name in UNUSED_OF_SERVICE))
         .annotate(service_state=F("service__operation__state"), stack_state=F("service__stack__operation__state"))
         .annotate(parent_state=F("service__operation__parent__state"))
+        .annotate(service_idle_since=F("service__operation__finished_at"))
         .prefetch_related(
             Prefetch("service__version", Version.objects.defer(*UNUSED_OF_VERSION, "schema")),
             Prefetch("service__cluster", Cluster.objects.all()),
