@@ -106,9 +106,9 @@ def live_through(world: World, away: list[tuple[datetime, datetime]], end: datet
 @pytest.mark.parametrize(
     ("seed", "zone", "begin"),
     [
-        pytest.param(1, BERLIN, datetime(2026, 3, 19, tzinfo=UTC), marks=pytest.mark.long),
-        (2, BERLIN, datetime(2026, 10, 15, tzinfo=UTC)),
-        pytest.param(3, "Australia/Lord_Howe", datetime(2026, 9, 23, 14, tzinfo=UTC), marks=pytest.mark.long),
+        pytest.param(27, BERLIN, datetime(2026, 3, 19, tzinfo=UTC), marks=pytest.mark.long),
+        (54, BERLIN, datetime(2026, 10, 15, tzinfo=UTC)),
+        pytest.param(58, "Australia/Lord_Howe", datetime(2026, 9, 23, 14, tzinfo=UTC), marks=pytest.mark.long),
     ],
 )
 def test_weeks_of_schedules_with_outages_and_a_clock_change(world, seed, zone, begin):
@@ -128,4 +128,7 @@ def test_weeks_of_schedules_with_outages_and_a_clock_change(world, seed, zone, b
     done = Action.objects.exclude(operation=None).order_by("at").values_list("at", "operation__summary")
     assert list(done) == expected
     assert value(shop) == size
+    delays = [[back - run for run, _ in runs if start < run <= back] for start, back in away]
+    in_time = {sum(delay <= timedelta(hours=6) for delay in missed) for missed in delays if missed}
+    assert {0, 2} <= in_time, "the seed needs an outage after which every run is too late, and one with two in time"
     assert 40 < len(expected) < len(runs) and Action.objects.filter(outcome="skipped").exists()
