@@ -119,6 +119,7 @@ commands:
   services retry: [services_retry]
   services right-size: [services_right_sizing]
   services rollback: [services_rollback]
+  services upgrade: [services_major_upgrade, services_major_upgrade_check, services_major_upgrade_start, services_major_upgrade_rollback, services_major_upgrade_finish]
   services run: [services_procedures, services_run]
   services scale: [services_scale]
   services share: [services_gateways, services_issuers]
