@@ -95,6 +95,7 @@ SUITES = (
         Slice("backups", path("backups"), "restic jupyter"),
         Slice("backup-hooks", path("backup_hooks"), "restic cassandra"),
         Slice("backup-archive", path("archive")),
+        Slice("moves", path("move"), "restic cassandra"),
     ],
     [
         Slice("postgresql-failures", charts("postgresql_survives"), "postgres-earlier"),

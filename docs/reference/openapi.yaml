@@ -3850,6 +3850,7 @@ paths:
           - heal
           - install
           - install_stack
+          - move
           - procedure
           - promote_standby
           - publish
@@ -3956,6 +3957,7 @@ paths:
           - heal
           - install
           - install_stack
+          - move
           - procedure
           - promote_standby
           - publish
@@ -9129,6 +9131,100 @@ paths:
             application/json:
               schema:
                 $ref: '#/components/schemas/Metrics'
+          description: ''
+        default:
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+          description: A refusal, with a stable code.
+  /api/v1/services/{id}/move/:
+    post:
+      operationId: services_move
+      description: Return the operation that moves the service; `services` in its
+        result has the new id for each former one.
+      parameters:
+      - in: header
+        name: Idempotency-Key
+        schema:
+          type: string
+          minLength: 1
+          maxLength: 200
+          pattern: ^[ -~]+$
+        description: The same key with the same body replays the first response, for
+          24 hours.
+      - in: header
+        name: If-Match
+        schema:
+          type: string
+        description: The ETag of the service or of its values as you saw them, or
+          the generation in quotes. When the service was changed since, the response
+          is 412 and lists the changes. Without the header the request is unconditional.
+      - in: path
+        name: id
+        schema:
+          type: string
+          format: uuid
+        required: true
+      tags:
+      - moves
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: '#/components/schemas/MoveRequest'
+        required: true
+      security:
+      - token: []
+      - cookieAuth: []
+      responses:
+        '202':
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/Operation'
+          description: ''
+        '412':
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/ChangedMeanwhile'
+          description: ''
+        default:
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+          description: A refusal, with a stable code.
+  /api/v1/services/{id}/move/plan/:
+    post:
+      operationId: services_plan_move
+      description: Return which services would move, how, and the expected interruption.
+        Nothing is changed.
+      parameters:
+      - in: path
+        name: id
+        schema:
+          type: string
+          format: uuid
+        required: true
+      tags:
+      - moves
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: '#/components/schemas/PlanMoveRequest'
+        required: true
+      security:
+      - token: []
+      - cookieAuth: []
+      responses:
+        '200':
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/MovePlan'
           description: ''
         default:
           content:
@@ -16065,6 +16161,88 @@ components:
       - name
       - version
       additionalProperties: false
+    MovePlan:
+      type: object
+      description: What a move would do.
+      properties:
+        services:
+          type: array
+          items:
+            $ref: '#/components/schemas/MovedService'
+        rebound:
+          type: array
+          items:
+            type: string
+          description: 'Services that stay: the cluster has one of their name to bind
+            to.'
+        interruption_seconds:
+          type: integer
+          description: An estimate.
+        refusals:
+          type: array
+          items:
+            type: string
+          description: Empty when it can be requested.
+      required:
+      - interruption_seconds
+      - rebound
+      - refusals
+      - services
+    MoveRequest:
+      type: object
+      description: The cluster to move to, and the other services that may move too.
+      properties:
+        cluster:
+          type: string
+          minLength: 1
+          description: Its id or name.
+          maxLength: 63
+        services:
+          type: array
+          items:
+            type: string
+            format: uuid
+          description: Ids from the plan.
+          maxItems: 20
+      required:
+      - cluster
+      additionalProperties: false
+    MovedByEnum:
+      enum:
+      - standby
+      - volumes
+      - install
+      type: string
+    MovedService:
+      type: object
+      description: A service that moves.
+      properties:
+        id:
+          type: string
+          format: uuid
+        name:
+          type: string
+        namespace:
+          type: string
+        moved_by:
+          $ref: '#/components/schemas/MovedByEnum'
+        bytes:
+          type: integer
+          description: The size of its last backup, or else the capacity of its volumes.
+        is_measured:
+          type: boolean
+          description: False when `bytes` is the capacity.
+        changes_storage_class:
+          type: boolean
+          description: The cluster lacks its class; it gets the default.
+      required:
+      - bytes
+      - changes_storage_class
+      - id
+      - is_measured
+      - moved_by
+      - name
+      - namespace
     Mute:
       type: object
       description: A mute.
@@ -17678,6 +17856,18 @@ components:
       - summary
       - title
       - values
+    PlanMoveRequest:
+      type: object
+      description: The cluster to move to.
+      properties:
+        cluster:
+          type: string
+          minLength: 1
+          description: Its id or name.
+          maxLength: 63
+      required:
+      - cluster
+      additionalProperties: false
     PlanRequest:
       type: object
       description: A change to preview without applying it.
@@ -21257,6 +21447,7 @@ components:
       - backups
       - copies
       - standby
+      - move
       - none
       type: string
     Suggestion:

@@ -106,12 +106,13 @@ def set_hooks(service: Service, user: User, commands: hooks.Hooks) -> None:
             raise errors.NotBackedUp(reason)
         if not selectors.takes_hooks(service):
             raise errors.has_own_hooks(service.name)
-        _save_hooks(service, commands)
+        save_hooks(service, commands)
     BackupSchedule.objects.filter(service=service, enabled=True).update(next_sync_at=timezone.now())
     write_audit(service.organization, user, "service.set_backup_hooks", service, {"enabled": bool(commands)})
 
 
-def _save_hooks(service: Service, commands: hooks.Hooks) -> None:
+def save_hooks(service: Service, commands: hooks.Hooks) -> None:
+    """Save the hooks of a service that has none."""
     row = BackupHooks(service=service)
     row.commands = commands
     row.save()
@@ -212,7 +213,7 @@ def request_restore(
         plan=then.plan or None, values=values, labels=source.labels, secrets=then.secrets,
     )  # fmt: skip
     for own in BackupHooks.objects.filter(service=source):
-        _save_hooks(service, own.commands)
+        save_hooks(service, own.commands)
     if is_archive:
         Archive.objects.create(service=service, source=source, source_folder=backups[0].repository.folder, moment=at)
     else:

@@ -115,7 +115,7 @@ class PendingRestore(Row):
 
     service = models.OneToOneField(Service, on_delete=models.CASCADE, related_name="+")
     source = models.ForeignKey(Service, null=True, on_delete=models.SET_NULL, related_name="+")
-    snapshots = models.JSONField()  # by the name of the source's volume
+    snapshots = models.JSONField()  # by the `volume` of the source's repository
     has_volumes = models.BooleanField(default=False)  # only the export is left
 
     def __str__(self) -> str:

@@ -270,6 +270,8 @@ CASES: dict[tuple[str, str], str] = {
     ("services/<uuid:service>/copies/change/", "post"): CHANGE,
     ("services/<uuid:service>/copies/continue/", "post"): CHANGE,
     ("services/<uuid:service>/copies/undo/", "post"): CHANGE,
+    ("services/<uuid:service>/move/", "post"): CHANGE,
+    ("services/<uuid:service>/move/plan/", "post"): CHANGE,
     ("services/<uuid:service>/timeline/", "get"): VIEW,
     ("services/<uuid:service>/events/", "get"): VIEW,
     ("services/<uuid:service>/history/", "get"): VIEW,

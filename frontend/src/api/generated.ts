@@ -2742,6 +2742,40 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/services/{id}/move/": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** @description Return the operation that moves the service; `services` in its result has the new id for each former one. */
+        post: operations["services_move"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/services/{id}/move/plan/": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** @description Return which services would move, how, and the expected interruption. Nothing is changed. */
+        post: operations["services_plan_move"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/services/{id}/nodes/": {
         parameters: {
             query?: never;
@@ -5273,6 +5307,39 @@ export interface components {
             name: string;
             version: string;
         };
+        /** @description What a move would do. */
+        MovePlan: {
+            services: components["schemas"]["MovedService"][];
+            /** @description Services that stay: the cluster has one of their name to bind to. */
+            rebound: string[];
+            /** @description An estimate. */
+            interruption_seconds: number;
+            /** @description Empty when it can be requested. */
+            refusals: string[];
+        };
+        /** @description The cluster to move to, and the other services that may move too. */
+        MoveRequest: {
+            /** @description Its id or name. */
+            cluster: string;
+            /** @description Ids from the plan. */
+            services?: string[];
+        };
+        /** @enum {string} */
+        MovedByEnum: "standby" | "volumes" | "install";
+        /** @description A service that moves. */
+        MovedService: {
+            /** Format: uuid */
+            id: string;
+            name: string;
+            namespace: string;
+            moved_by: components["schemas"]["MovedByEnum"];
+            /** @description The size of its last backup, or else the capacity of its volumes. */
+            bytes: number;
+            /** @description False when `bytes` is the capacity. */
+            is_measured: boolean;
+            /** @description The cluster lacks its class; it gets the default. */
+            changes_storage_class: boolean;
+        };
         /** @description A mute. */
         Mute: {
             /** Format: uuid */
@@ -5880,6 +5947,11 @@ export interface components {
             values: {
                 [key: string]: unknown;
             };
+        };
+        /** @description The cluster to move to. */
+        PlanMoveRequest: {
+            /** @description Its id or name. */
+            cluster: string;
         };
         /** @description A change to preview without applying it. */
         PlanRequest: {
@@ -7321,7 +7393,7 @@ export interface components {
             name: string;
         };
         /** @enum {string} */
-        SubjectTypeEnum: "service" | "cluster" | "stack" | "volume" | "repository" | "backups" | "copies" | "standby" | "none";
+        SubjectTypeEnum: "service" | "cluster" | "stack" | "volume" | "repository" | "backups" | "copies" | "standby" | "move" | "none";
         /** @description A well-known repository. */
         Suggestion: {
             name: string;
@@ -11209,7 +11281,7 @@ export interface operations {
                 cluster?: string;
                 /** @description `next` or `previous` of a page, or the cursor in it. */
                 cursor?: string;
-                kind?: "adopt" | "autoscale" | "back_up" | "change" | "change_copies" | "change_stack" | "delete_volume" | "drill" | "finish" | "heal" | "install" | "install_stack" | "procedure" | "promote_standby" | "publish" | "refresh" | "refresh_repository" | "register" | "remove" | "reopen_source" | "replace_credential" | "restart" | "resume" | "retry" | "rollback" | "scale" | "suspend" | "undo_copies" | "uninstall" | "uninstall_stack";
+                kind?: "adopt" | "autoscale" | "back_up" | "change" | "change_copies" | "change_stack" | "delete_volume" | "drill" | "finish" | "heal" | "install" | "install_stack" | "move" | "procedure" | "promote_standby" | "publish" | "refresh" | "refresh_repository" | "register" | "remove" | "reopen_source" | "replace_credential" | "restart" | "resume" | "retry" | "rollback" | "scale" | "suspend" | "undo_copies" | "uninstall" | "uninstall_stack";
                 /** @description Rows per page, 50 by default. More than 200 means 200; `limit` of the page is the value used. */
                 limit?: number;
                 /** @description An id or a name. */
@@ -11253,7 +11325,7 @@ export interface operations {
                 cluster?: string;
                 /** @description `next` or `previous` of a page, or the cursor in it. */
                 cursor?: string;
-                kind?: "adopt" | "autoscale" | "back_up" | "change" | "change_copies" | "change_stack" | "delete_volume" | "drill" | "finish" | "heal" | "install" | "install_stack" | "procedure" | "promote_standby" | "publish" | "refresh" | "refresh_repository" | "register" | "remove" | "reopen_source" | "replace_credential" | "restart" | "resume" | "retry" | "rollback" | "scale" | "suspend" | "undo_copies" | "uninstall" | "uninstall_stack";
+                kind?: "adopt" | "autoscale" | "back_up" | "change" | "change_copies" | "change_stack" | "delete_volume" | "drill" | "finish" | "heal" | "install" | "install_stack" | "move" | "procedure" | "promote_standby" | "publish" | "refresh" | "refresh_repository" | "register" | "remove" | "reopen_source" | "replace_credential" | "restart" | "resume" | "retry" | "rollback" | "scale" | "suspend" | "undo_copies" | "uninstall" | "uninstall_stack";
                 /** @description Rows per page, 50 by default. More than 200 means 200; `limit` of the page is the value used. */
                 limit?: number;
                 /** @description An id or a name. */
@@ -15459,6 +15531,87 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["Metrics"];
+                };
+            };
+            /** @description A refusal, with a stable code. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    services_move: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description The same key with the same body replays the first response, for 24 hours. */
+                "Idempotency-Key"?: string;
+                /** @description The ETag of the service or of its values as you saw them, or the generation in quotes. When the service was changed since, the response is 412 and lists the changes. Without the header the request is unconditional. */
+                "If-Match"?: string;
+            };
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["MoveRequest"];
+            };
+        };
+        responses: {
+            202: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Operation"];
+                };
+            };
+            412: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["ChangedMeanwhile"];
+                };
+            };
+            /** @description A refusal, with a stable code. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    services_plan_move: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["PlanMoveRequest"];
+            };
+        };
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["MovePlan"];
                 };
             };
             /** @description A refusal, with a stable code. */

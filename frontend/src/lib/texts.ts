@@ -53,6 +53,7 @@ export const operationVerbs = {
   promote_standby: { doing: 'Promoting', done: 'is promoted', undone: 'was not promoted', noun: 'Promotion' },
   reopen_source: { doing: 'Reopening', done: 'admits clients again', undone: 'was not reopened', noun: 'Reopening' },
   change_stack: { doing: 'Changing', done: 'is changed', undone: 'was not changed', noun: 'Change' },
+  move: { doing: 'Moving', done: 'has moved', undone: 'did not finish its move', noun: 'Move' },
   change_copies: { doing: 'Changing', done: 'is changed', undone: 'was not changed everywhere', noun: 'Staged change' },
   undo_copies: {
     doing: 'Rolling back',

@@ -38,6 +38,7 @@ COMMANDS = {
     "services": "services.app",
     "services connect": "connect.connect",
     "standbys": "standbys.app",
+    "services move": "move.move",
     "copies": "copies.app",
     "policies": "policies.app",
     "healing": "healing.app",

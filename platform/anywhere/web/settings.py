@@ -42,6 +42,7 @@ APPS = [  # ours: the routes, tasks and operations of each are found from this l
     "services.logs",
     "services.metering",
     "services.metrics",
+    "services.moves",
     "services.pages",
     "services.policies",
     "services.protection",

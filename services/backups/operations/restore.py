@@ -26,6 +26,7 @@ def fill_volumes(run: Run, gateways: Gateways, service: Service) -> None:
     if restore is None or restore.has_volumes:
         return
     export = restore.snapshots.pop(hooks.EXPORT, None)
+    stored = {key.rpartition("/")[2]: key for key in restore.snapshots}  # a move keeps its copies in a subfolder
     run.insert_steps([(STEP, "Restore the volumes" if restore.snapshots else "Check the volumes")], before="apply")
     run.extend_deadline(jobs.JOB_SECONDS, STEP)
     with run.step(STEP):
@@ -36,10 +37,10 @@ def fill_volumes(run: Run, gateways: Gateways, service: Service) -> None:
         own = [ownership.with_release_marks(claim, service) for claim in claims.plain(objects)]
         wanted = {name_of(claim): claim for claim in (*own, *claims.of_stateful_sets(objects))}
         mounted = live_objects.template_claim_names(objects)
-        if shared := (mounted - wanted.keys()) & (mounted if export else restore.snapshots.keys()):
+        if shared := (mounted - wanted.keys()) & (mounted if export else stored.keys()):
             raise failures.volumes_not_its_own(shared)
-        pairs = claims.pairs(wanted, restore.snapshots, service.name, source.name)
-        empty, unused = wanted.keys() - pairs.keys(), restore.snapshots.keys() - set(pairs.values())
+        pairs = claims.pairs(wanted, stored, service.name, source.name)
+        empty, unused = wanted.keys() - pairs.keys(), stored.keys() - set(pairs.values())
         if unused and (empty or not pairs):
             raise failures.volumes_unmatched(unused)
         _check_empty(run, kubernetes, service, sorted(empty), is_imported=bool(export))
@@ -49,9 +50,10 @@ def fill_volumes(run: Run, gateways: Gateways, service: Service) -> None:
         run.left_behind = f"The volumes {', '.join(pairs)} are partly restored. A retry continues." if pairs else ""
         started = {}
         for name, volume in pairs.items():
-            repository = source.backup_repositories.get(volume=volume)
+            repository = source.backup_repositories.get(volume=stored[volume])
             meta = job_runs.metadata(repository, service.namespace, "restore", service.pk)
-            pod = partial(jobs.restore_pod, mount=repository.mount, volume=name, snapshot=restore.snapshots[volume])
+            snapshot = restore.snapshots[repository.volume]
+            pod = partial(jobs.restore_pod, mount=repository.mount, volume=name, snapshot=snapshot)
             started[repository] = job_runs.start(run, kubernetes, repository, meta, pod)
         outcomes = job_runs.finish(run, kubernetes, started, STEP)
         if problems := {one.volume: outcome.problem for one, outcome in outcomes.items() if outcome.problem}:

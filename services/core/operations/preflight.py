@@ -173,10 +173,16 @@ def _record_size_findings(wanted: DesiredRelease, objects: Sequence[Object]) -> 
 
 
 def findings_for_stack(
-    cluster: Cluster, gateways: Gateways, parts: Sequence[tuple[str, DesiredRelease, Sequence[Object]]]
+    cluster: Cluster,
+    gateways: Gateways,
+    parts: Sequence[tuple[str, DesiredRelease, Sequence[Object]]],
+    coming: Iterable[str] = (),
 ) -> list[Finding]:
-    """Return the findings for installing several services, each (title, release, objects), in one namespace."""
-    promised = _published_secrets(wanted for _, wanted, _ in parts)
+    """Return the findings for installing several services, each (title, release, objects), in one namespace.
+
+    `coming` are further binding Secrets that will exist by then.
+    """
+    promised = _published_secrets(wanted for _, wanted, _ in parts).union(coming)
     unbound = {
         name for _, wanted, objects in parts for name in _missing_binding_secrets(cluster, gateways, objects, wanted)
     }
@@ -358,11 +364,11 @@ def _check_cluster(run: Run, cluster: Cluster, parts: Parts) -> tuple[list[Findi
 
 
 def render_parts(
-    cluster: Cluster, gateways: Gateways, parts: Parts
+    cluster: Cluster, gateways: Gateways, parts: Parts, coming: Iterable[str] = ()
 ) -> list[tuple[str, DesiredRelease, Sequence[Object]]]:
     """Return each part with its objects as rendered for the cluster; a rendering error names the part."""
     found: list[tuple[str, DesiredRelease, Sequence[Object]]] = []
-    promised = _published_secrets(wanted for _, wanted in parts)
+    promised = _published_secrets(wanted for _, wanted in parts).union(coming)
     is_new = namespaces.find(cluster, gateways.kubernetes, parts[0][1].namespace) is None
     for title, wanted in parts:
         try:

@@ -32,12 +32,17 @@ AFTER_UNINSTALL: list[Callable[[Gateways, Service], None]] = []
 
 def save_secrets(run: Run, gateways: Gateways, service: Service) -> None:
     """Save the Secrets that the uninstall of the service's release is about to delete."""
-    manifest = applied_objects(gateways, service.name, service.namespace)
-    refs = [Ref.of(obj, service.namespace) for obj in manifest if kind_of(obj) == "Secret" and not is_kept(obj)]
-    found = [gateways.kubernetes.find(ref) for ref in refs if ref.namespace == service.namespace]
-    service.kept_secrets = [_copy(live) for live in found if live and live.get("type") != ISSUED_BY_CLUSTER]
+    service.kept_secrets = read_secrets(gateways, service)
     with desired_release.locked(service), run.fenced():
         service.save(update_fields=["kept_secrets_blob"])
+
+
+def read_secrets(gateways: Gateways, service: Service, *, with_kept: bool = False) -> list[Object]:
+    """Return the release's Secrets as they are saved; `with_kept`, also those that an uninstall leaves."""
+    secrets = [obj for obj in applied_objects(gateways, service.name, service.namespace) if kind_of(obj) == "Secret"]
+    refs = [Ref.of(obj, service.namespace) for obj in secrets if with_kept or not is_kept(obj)]
+    found = [gateways.kubernetes.find(ref) for ref in refs if ref.namespace == service.namespace]
+    return [_copy(live) for live in found if live and live.get("type") != ISSUED_BY_CLUSTER]
 
 
 def _copy(live: Object) -> Object:

@@ -60,6 +60,7 @@ commands:
   organizations people: [members_list, organizations_invitations]
   organizations remove: [members_remove]
   organizations role: [members_show, members_change_role]
+  services move: [services_plan_move, services_move]
   copies add: [copies_add]
   copies change: [copies_change]
   copies continue: [copies_continue]

@@ -25,6 +25,7 @@ import { ByName } from './components/by-name'
 import { ExportDialog } from './components/export-dialog'
 import { LabelTags } from './components/label-tags'
 import { LabelsDialog } from './components/labels-dialog'
+import { MoveDialog } from './components/move-dialog'
 import { ProcedureDialog } from './components/procedure-dialog'
 import { RestartDialog } from './components/restart-dialog'
 import { RetryDialog } from './components/retry-dialog'
@@ -80,6 +81,7 @@ function Dialogs({ service, org }: { service: Service; org: string }): ReactElem
       {(opened.do === 'suspend' || opened.do === 'resume') && mayRun && (
         <SuspendDialog service={service} org={org} verb={opened.do} onClose={close} />
       )}
+      {opened.do === 'move' && mayRun && <MoveDialog service={service} org={org} onClose={close} />}
       {opened.do === 'mute' && (
         <MuteDialog org={org} name={service.name} target={{ service: service.id }} onClose={close} />
       )}

@@ -8,6 +8,7 @@ const dialogs = [
   'restart',
   'suspend',
   'resume',
+  'move',
   'mute',
   'label',
   'export',

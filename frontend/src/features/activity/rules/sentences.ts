@@ -47,6 +47,7 @@ const sentences: Record<string, (detail: Detail) => string> = {
     `${d.state === 'open' ? 'Stopped accepting' : 'Accepted'} drift of ${it}${part(': ', d.summary)}`,
   'service.change_copies': (d) => `Started changing the copies of ${it}${part(': ', asked(d))}`,
   'service.undo_copies': () => `Started undoing the change of the copies of ${it}`,
+  'service.move': (d) => `Started moving ${it}${part(' to ', d.cluster)}`,
   'service.restart': () => `Started a restart of ${it}`,
   'service.add_standby': (d) => `Started creating a standby of ${it}${part(' on ', d.cluster)}`,
   'service.promote_standby': (d) =>

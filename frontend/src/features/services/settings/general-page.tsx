@@ -28,6 +28,11 @@ export function GeneralPage(): ReactElement {
       <section className="card" aria-labelledby="general">
         <header>
           <h2 id="general">General</h2>
+          {mayChange && !isNotInstalled(service) && (
+            <Button small className="end" onClick={() => open({ do: 'move' })}>
+              Move to another cluster
+            </Button>
+          )}
         </header>
         <dl className="pad kv">
           <dt>Package</dt>

@@ -1,0 +1,41 @@
+"""Why a move fails, and what it leaves."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping, Sequence
+from typing import Any
+
+from anywhere.lib.errors import AppError
+from anywhere.operations.errors import OperationFailed
+
+
+def of_step(error: AppError) -> OperationFailed:
+    """Return an error as the failure of a step."""
+    if isinstance(error, OperationFailed):
+        return error
+    return OperationFailed(error.detail, code=error.code, title=error.title)
+
+
+def not_copied(volume: str, problem: str) -> OperationFailed:
+    """Return the failure of the job that copies a volume."""
+    return OperationFailed(problem, code="move.not_copied", title=f"{volume} could not be copied")
+
+
+def undone(source: str, unfinished: Sequence[str]) -> str:
+    """Return what a move has left after it was undone, with the titles of the steps that failed on the way back."""
+    if unfinished:
+        return f"The data is on {source}. These steps are left to do: {'; '.join(unfinished)}."
+    return f"Everything runs on {source}, as before."
+
+
+def partly_moved(names: Sequence[str], source: str, target: str) -> str:
+    """Return what a move has left that failed after its point of no return."""
+    return (
+        f"The move was not undone, since {target} may have newer data. Not finished: {', '.join(names)}. "
+        f"Open it on {target} and retry or promote it; once it runs there, uninstall it on {source}."
+    )
+
+
+def stopped(error: Mapping[str, Any], kept: str) -> OperationFailed:
+    """Return the failure of the whole move, from the error document of a step."""
+    return OperationFailed(**{**error, "kept": kept})

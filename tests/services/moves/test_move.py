@@ -1,0 +1,216 @@
+"""Services move between two clusters in memory, whatever fails, is cancelled or is killed meanwhile."""
+
+from __future__ import annotations
+
+from contextlib import suppress
+from dataclasses import dataclass, field
+
+import pytest
+from django.utils import timezone
+
+from anywhere.clusters.models import Credential
+from anywhere.operations import actions as operations
+from anywhere.operations.models import ACTIVE, Operation
+from anywhere.operations.run import Run
+from services.backups.models import Storage, VolumeBackup
+from services.backups.rules import jobs
+from services.core.actions import service_requests
+from services.core.models import Service
+from services.moves import errors, rules
+from services.moves.operations import failures, volumes
+from services.policies.actions import policies
+from tests.services.backups.test_backups import STORAGE, JobCell, post
+from tests.services.core.operations.conftest import Killed, due, inventory, work, world
+from tests.support import factories, fakes
+
+__all__ = ["world"]
+pytestmark = pytest.mark.django_db(transaction=True)
+
+
+@dataclass
+class CopyingCell(JobCell):
+    """Each job lists one more snapshot; `running` has the replicas that the workloads had when it was created."""
+
+    running: list[int] = field(default_factory=list)
+
+    def put(self, obj):
+        if obj["kind"] == "Job":
+            self.running.append(sum(one["spec"]["replicas"] for one in self.of("StatefulSet")))
+            self.output = [f"snapshot {number:064x} 2026-01-01T03:00:00Z 1" for number in range(len(self.running))]
+        return super().put(obj)
+
+
+@pytest.fixture
+def cell():
+    return CopyingCell()
+
+
+@pytest.fixture
+def west(world):
+    facts = {"inventory": inventory(), "inventory_at": timezone.now()}
+    row = factories.cluster(world.organization, "west", server="https://west.example:6443", **facts)
+    credential = Credential(cluster=row, purpose="portal", kind="token")
+    credential.secret = {"token": "t"}
+    credential.save(force_insert=True)
+    post(world, f"organizations/{world.organization.slug}/backup-storage/", STORAGE)
+    return fakes.FAKES.clusters.setdefault(row.server, CopyingCell())
+
+
+def observe():
+    Service.objects.update(objects_seen={"claims": [{"name": "data"}], "requested": {"storage": 2**30}})
+
+
+@pytest.fixture
+def db(world, west):
+    service = world.installed("db", labels={"team": "shop"})
+    observe()
+    return service
+
+
+@pytest.fixture
+def app(world, db):
+    service = world.installed("app", values={"bindings": {"store": "db-binding.db"}})
+    observe()
+    return service
+
+
+def plan(world, service, cluster="west"):
+    return post(world, f"services/{service.pk}/move/plan/", {"cluster": cluster}).json()
+
+
+def move(world, service, *others):
+    answer = post(world, f"services/{service.pk}/move/", {"cluster": "west", "services": [one.pk for one in others]})
+    assert answer.status_code == 202, answer.json()
+    return Operation.objects.get(pk=answer.json()["id"])
+
+
+def end(operation, until=lambda active: False):
+    """Run all operations until none is left, or until the next one meets the condition."""
+    for _ in range(200):
+        active = Operation.objects.filter(state__in=ACTIVE).order_by("-created_at").first()
+        if active is None or until(active):
+            return Operation.objects.get(pk=operation.pk)
+        due(active)
+        with suppress(Killed):
+            work(active)
+    raise AssertionError(Operation.objects.get(pk=operation.pk).steps)
+
+
+def present():
+    rows = Service.objects.filter(state="present")
+    return sorted((one.name, "west" if one.cluster.name == "west" else "home", one.suspension) for one in rows)
+
+
+def children(operation):
+    return [f"{one.kind} {one.subject_name}" for one in operation.children.order_by("created_at")]
+
+
+def test_the_target_gets_the_copy_of_the_stopped_service_and_its_settings(world, west, db):
+    Service.objects.update(deletion_protection=True)
+    policy = policies.add(db, world.owner, "healing", {"deleted": "off"})
+    assert plan(world, db)["interruption_seconds"] >= rules.interruption("volumes", 2**30, 0) == 71
+    moved = end(move(world, db))
+    assert moved.state == "succeeded", moved.error
+    assert world.cell.running == [1, 0]
+    assert west.jobs[0]["containers"][0]["command"][-2:] == ["restore", f"{1:064x}"]
+    assert west.applied == world.cell.applied and present() == [("db", "west", "")]
+    new = Service.objects.get(pk=moved.result["services"][str(db.pk)])
+    assert (new.labels, new.deletion_protection, new.policies.get().spec) == (db.labels, True, policy.spec)
+    assert world.cell.claims("db") == ["data-db-0"] and not VolumeBackup.objects.exists()
+    observe()
+    assert plan(world, new, world.cluster.name)["refusals"] == [f"db: {errors.data_there('db', world.cluster.name)}"]
+
+
+def test_bound_services_follow_in_order_though_each_step_is_killed(world, west, db, app, monkeypatch):
+    assert post(world, f"services/{db.pk}/move/", {"cluster": "west"}).json()["code"] == "move.not_possible"
+    seen, append = set(), Run._append
+
+    def append_and_die(run, event, **fields):
+        what = (fields.get("step"), str(fields.get("data", {}).get("state")))
+        if run.operation.kind == "move" and what not in seen:
+            seen.add(what)
+            raise Killed
+        append(run, event, **fields)
+
+    monkeypatch.setattr(Run, "_append", append_and_die)
+    requested = move(world, db, app)
+    assert plan(world, app)["refusals"] == [f"db: {errors.BEING_MOVED}", f"app: {errors.BEING_MOVED}"]
+    moved = end(requested)
+    assert moved.state == "succeeded" and len(seen) > 20, moved.error
+    assert children(moved) == [
+        "suspend app",
+        "suspend db",
+        "install db",
+        "install app",
+        "uninstall app",
+        "uninstall db",
+    ]
+    assert "db-binding.db" in [one["metadata"]["name"] for one in west.of("Secret")]
+
+
+def test_a_storage_that_fails_interrupts_nothing(world, db):
+    world.cell.exit_code = 1
+    moved = end(move(world, db))
+    assert (moved.error["code"], children(moved)) == ("move.not_copied", [])
+
+
+def test_a_failure_on_the_target_is_undone_and_the_move_can_be_repeated(world, west, db):
+    west.exit_code = 1
+    moved = end(move(world, db))
+    assert (moved.state, moved.error["kept"]) == ("failed", failures.undone(world.cluster.name, []))
+    assert (present(), west.claims("db")) == ([("db", "home", "")], [])
+    west.exit_code = 0
+    assert end(move(world, db)).state == "succeeded"
+
+
+@pytest.mark.parametrize(
+    ("before", "state", "place"), [("suspend", "cancelled", "home"), ("install", "succeeded", "west")]
+)
+def test_cancelling_undoes_the_move_until_something_starts_on_the_target(world, db, before, state, place):
+    moving = end(move(world, db), until=lambda active: active.kind == before)
+    operations.cancel(moving, world.owner)
+    assert (end(moving).state, present()) == (state, [("db", place, "")])
+
+
+def test_nothing_is_undone_once_data_is_served_on_the_target(world, west, db, app):
+    moving = end(move(world, db, app), until=lambda active: (active.kind, active.subject_name) == ("install", "app"))
+    west.exit_code = 1
+    assert end(moving).error["kept"] == failures.partly_moved(["app"], world.cluster.name, "west")
+    assert present() == [("app", "home", "suspended"), ("app", "west", ""), ("db", "west", "")]
+    west.exit_code, jobs_before = 0, len(west.jobs)
+    retry = service_requests.request_retry(Service.objects.get(name="app", cluster__name="west"), world.owner)
+    assert (end(retry).state, len(west.jobs)) == ("succeeded", jobs_before + 1)
+
+
+def test_a_source_that_somebody_resumed_is_not_replaced_by_its_older_copy(world, west, db):
+    moving = end(move(world, db), until=lambda active: active.kind == "suspend")
+    work(moving.children.get())
+    service_requests.request_resume(db, world.owner)
+    assert end(moving).error["detail"] == errors.refused("db", errors.CHANGED).detail
+    assert (present(), west.applied) == ([("db", "home", "")], [])
+
+
+def test_volumes_on_the_target_and_volumes_not_yet_seen_stop_it_at_the_check(world, west, db):
+    west.put(world.cell.of("PersistentVolumeClaim")[0])
+    assert end(move(world, db)).error["detail"] == errors.refused("db", errors.data_there("db", "west")).detail
+    Service.objects.update(objects_seen={"claims": []})
+    assert end(move(world, db)).error["detail"] == errors.refused("db", errors.not_copied(["data-db-0"])).detail
+    assert west.claims("db") == ["data-db-0"]
+
+
+def test_the_plan_says_what_is_in_the_way(world, db):
+    assert plan(world, db, world.cluster.name)["refusals"] == [errors.SAME_CLUSTER]
+    Storage.objects.update(endpoint="http://files.files.svc.cluster.local:8333")
+    assert plan(world, db)["refusals"] == [f"db: {errors.LOCAL_STORAGE}"]
+    Storage.objects.all().delete()
+    assert plan(world, db)["refusals"] == [f"db: {errors.NO_STORAGE}"]
+
+
+def test_rules():
+    values = {"a": {"storageClass": "gp3", "size": "1Gi"}, "storageClassName": "standard"}
+    assert rules.with_storage_classes(values, ["standard"]) == {"a": {"size": "1Gi"}, "storageClassName": "standard"}
+    assert rules.with_storage_classes(values, []) == values
+    kinds = {"Cluster": "postgresql.cnpg.io/v1", "HTTPRoute": "gateway.networking.k8s.io/v1", "Job": "batch/v1"}
+    manifest = [{"apiVersion": version, "kind": kind, "metadata": {"name": "x"}} for kind, version in kinds.items()]
+    assert rules.unmovable(manifest) == ["Cluster x"]
+    assert not rules.is_local("https://s3.eu.svc.example.com") and volumes.FILES_CHANGED in jobs.SCRIPT
