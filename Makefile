@@ -39,7 +39,7 @@ unit: tools ## Run the Python tests of `make test` alone
 cluster-test: tools ## Run tests/cluster against the cluster that KUBECONFIG names
 	@$(PY) -m scripts.checks cluster
 
-faults-test: tools ## Kill processes 30 times, cut nodes and the API server off by $ANYWHERE_CLUSTER_TOOL; half an hour
+faults-test: tools ## Kill operations on a practice cluster and a real one, cut nodes and the API server off by $ANYWHERE_CLUSTER_TOOL
 	@$(PY) -m scripts.checks faults
 
 charts-test: tools ## Go through every chart and stack with its real client, or those in CHARTS: upgrades under load, lost pods and nodes, scaling; hours

@@ -129,6 +129,7 @@ CHECKS = {
         Check("Outages of a cluster", [*PYTEST, OUTAGES, "-m", QUICK], OUTAGES),
     ],
     "faults": [
+        Check("Kills on a practice cluster", [*PYTEST, "tests/faults"], "tests/faults"),
         Check("Faults, at length", [*PYTEST, *FAULTS, f"--ignore={STACKS}", f"--ignore={LIFE}", "-m", "slow"], STACKS),
     ],
     "charts": [suite(chart, minutes) for chart, minutes in LIMITS.items()],

@@ -147,6 +147,8 @@ SUITES = (
         Slice("path-autoscaling", path("autoscaling"), MODELS),
         Slice("path-healing", path("healing", "updates", "copies")),
         Slice("path-standby", path("standby")),
+        Slice("path-killed-operations", path("killed_operations"), "restic"),
+        Slice("practice-kills", ("tests/faults/",)),
     ],
 )
 # Each suite is spread evenly over the turn, so that neighbouring days take different ones.

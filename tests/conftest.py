@@ -18,6 +18,7 @@ from anywhere.operations import pubsub
 from anywhere.operations.task_queues import QUEUES
 from scripts.slices import slice_of
 
+pytest.register_assert_rewrite("tests.faults")
 # the machine may be busy with other tests, so the duration of an example is meaningless
 settings.register_profile("tests", deadline=None, suppress_health_check=[HealthCheck.too_slow])
 settings.load_profile("tests")

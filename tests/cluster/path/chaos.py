@@ -134,12 +134,17 @@ def assert_one_release(kubeconfig: str, name: str, most: int = 4) -> None:
     assert len(states) <= most, history
 
 
-def assert_nothing_left(portal: Portal, api: Api, kubeconfig: str, names: list[str]) -> None:
-    """Assert that nothing is held, no helm, credential or other release is left, and every process is back."""
+def assert_recovered(portal: Portal, api: Api) -> None:
+    """Assert that nothing is held, no helm or credential is left, and every process is back."""
     active = api.call("GET", "organizations/home/operations/?state=active")["results"]
     assert active == [], active
     wait_for(lambda: not _left(portal), lambda: _left(portal))
-    assert api.client.get("/readyz").status_code == 200
+    wait_for(portal.is_ready, "the portal is ready")
+
+
+def assert_nothing_left(portal: Portal, api: Api, kubeconfig: str, names: list[str]) -> None:
+    """Assert that the portal has recovered, and that these namespaces have one release each."""
+    assert_recovered(portal, api)
     done = subprocess.run(
         [find_helm(), "list", "-A", "-o", "json"], capture_output=True, text=True, check=True, timeout=60,
         env={**os.environ, "KUBECONFIG": kubeconfig},
