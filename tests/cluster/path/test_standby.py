@@ -100,7 +100,9 @@ def test_several_servers_hand_over_without_a_lost_row(aw: CommandLine, database:
     report = ledger.report(f"promotion of two servers that were {lag} s behind", database.column("second"))
     assert report.lost == 0 and report.longest_pause <= 60 and lag > 0
     assert database.column("second", STARTED) == started
-    assert aw.json("services", "resume", name, "--cluster", "real", code=None)["code"] == "standby.former_primary"
+    assert (
+        aw.json("services", "resume", name, "--cluster", "real", code=None)["error"]["code"] == "standby.former_primary"
+    )
     database.restart_second(is_standby=False)
     assert database.column("second", "INSERT INTO ledger VALUES (-1) RETURNING id") == [-1]
 
@@ -130,7 +132,7 @@ def test_a_standby_takes_over_when_its_source_and_the_storage_are_off(
     done(aw, "services", "suspend", shared_store, "--force")
     try:
         database.restart_second(is_standby=True)
-        assert aw.json("standbys", "promote", name, "--yes", code=None)["code"] == "standby.source_unavailable"
+        assert aw.json("standbys", "promote", name, "--yes", code=None)["error"]["code"] == "standby.source_unavailable"
         done(aw, "standbys", "promote", name, "--yes", "--source-is-off")
         database.column("second", "INSERT INTO ledger VALUES (2) RETURNING id")
     finally:
