@@ -56,6 +56,13 @@ images:
     architectures: [amd64, arm64]
     user: 1000
     license: Apache-2.0
+  - image: quay.io/coreos/etcd
+    tags: ["v3.6.14"]
+    used_by: [object-store]
+    published: https://github.com/etcd-io/etcd/blob/main/scripts/release.sh
+    dockerfile: https://github.com/etcd-io/etcd/blob/main/Dockerfile
+    architectures: [amd64, arm64]
+    license: Apache-2.0
   - image: quay.io/jupyter/minimal-notebook
     tags: ["2026-10-05"]
     used_by: [jupyter]

@@ -93,7 +93,7 @@ SUITES = (
     ],
     [
         Slice("backups", path("backups"), "restic jupyter"),
-        Slice("backup-hooks", path("backup_hooks"), "restic cassandra"),
+        Slice("backup-hooks", path("backup_hooks"), "restic cassandra etcd"),
         Slice("backup-archive", path("archive")),
         Slice("moves", path("move"), "restic cassandra"),
     ],
@@ -109,8 +109,10 @@ SUITES = (
         Slice("kafka-others", (*charts("kafka"), *plans("kafka")), "maven"),
     ],
     [
-        Slice("object-store-failures", charts("object_store_survives")),
-        Slice("object-store-others", (*charts("object_store", "any_uid"), *plans("object-store"))),
+        Slice("object-store-failures", charts("object_store_survives"), "etcd"),
+        Slice("object-store-others", (*charts("object_store", "any_uid"), *plans("object-store")), "etcd"),
+        Slice("object-store-failover", charts("object_store_failover"), "etcd"),
+        Slice("path-rebuild", path("rebuild"), "etcd"),
     ],
     [
         Slice("cassandra-failures", charts("cassandra_survives"), "cassandra"),

@@ -33,10 +33,11 @@ CATEGORIES = {
 NAME = re.compile(r"^[a-z0-9]([a-z0-9-]{0,51}[a-z0-9])?$")
 VERSION_RULES = frozenset({"same-major", "no-downgrade", "no-skip-major"})
 MAX_SCRIPT = 60_000  # bytes; it is passed in a variable
+COMMAND_LISTS = ("beforeIn", "afterIn", "afterOut", "check", "after", "steps")
 _MISSING = object()
 NAMING_VALUES = (
     "scaling", "guards", "volumes", "upgrades", "costs", "procedures", "consoles", "clients", "endpoints", "pages",
-    "snippets", "failover", "volumeBackups",
+    "snippets", "failover", "volumeBackups", "rebuild",
 )  # fmt: skip
 
 
@@ -197,9 +198,12 @@ def _command_problems(definition: Mapping[str, Any]) -> Iterator[str]:
     """Yield the problems with the commands: pod groups that exist only during scaling, and unknown components."""
     named = [*(definition.get("nodes") or []), *(definition.get("scaling") or [])]
     components = {entry["component"] for entry in named}
-    for part, sized in (("scaling", True), ("upgrades", False), ("procedures", False)):
+    for entry in definition.get("rebuild") or []:
+        if entry["component"] not in components:
+            yield f"rebuild names the component {entry['component']}, which is not defined in nodes or scaling."
+    for part, sized in (("scaling", True), ("rebuild", True), ("upgrades", False), ("procedures", False)):
         for entry in definition.get(part) or []:
-            listed = [c for key in ("beforeIn", "afterIn", "afterOut", "after", "steps") for c in entry.get(key) or []]
+            listed = [c for key in COMMAND_LISTS for c in entry.get(key) or []]
             checks = [c for key, c in entry.get("guided", {}).items() if key in ("check", "checkBack")]
             for command in (*listed, *checks):
                 what, pods, component = f"“{command['title']}” in {part}", command["pods"], command.get("component")

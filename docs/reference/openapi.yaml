@@ -14418,6 +14418,7 @@ components:
       - crash_loop
       - slow
       - command
+      - lost_disk
       - unreachable
       type: string
     FailingChannel:
@@ -17928,6 +17929,7 @@ components:
       - crash_loop
       - failed_pods
       - lost_node
+      - lost_member
       - finalizers
       type: string
     Policy:
@@ -19208,14 +19210,19 @@ components:
       additionalProperties: false
     RepairRequest:
       type: object
-      description: The playbook to run. For `lost_node`, `confirm` is the name of
-        the node, which must be off.
+      description: The playbook to run. For a sign with a node, `confirm` is the name
+        of that node, which must be off.
       properties:
         playbook:
           $ref: '#/components/schemas/PlaybookEnum'
         confirm:
           type: string
           default: ''
+          maxLength: 253
+        pod:
+          type: string
+          default: ''
+          description: Repair only this pod.
           maxLength: 253
       required:
       - playbook
@@ -20805,12 +20812,16 @@ components:
         repair:
           type: string
           description: The verb of its repair; empty when there is none.
+        pod:
+          type: string
+          description: The pod that the repair replaces.
         node:
           type: string
           description: The node that must be off before the repair.
       required:
       - node
       - playbook
+      - pod
       - repair
       - text
     SignInRequest:

@@ -133,6 +133,13 @@ volumeBackups:
       import: python3 -c "$SCRIPT" import
       count: python3 -c "$SCRIPT" count
       unit: rows
+rebuild:
+  - component: server
+    when: {path: replicas, above: 2}
+    check:
+      - {title: Check that every keyspace has other replicas, pods: one, command: [bash, /settings/ring.sh, covered]}
+    after:
+      - {title: "Repair the primary ranges of {pod}", pods: each, command: [bash, /settings/ring.sh, repair], timeoutSeconds: 86400}
 failover:
   - {when: {path: replicas, above: 2}, mode: automatic, summary: "The other servers continue, for keyspaces with three replicas."}
   - {mode: none, summary: "With fewer than three servers, the loss of one interrupts the service.", fix: scale}

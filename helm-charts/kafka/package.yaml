@@ -136,6 +136,11 @@ volumeBackups:
       import: bash -c "$SCRIPT" hooks import
       count: awk '$1 == "topic" {topics++} END {print topics + 0}'
       unit: topics
+rebuild:
+  - component: server
+    when: [{path: replicas, above: 2}, {path: controller.replicas, equals: 0}]
+    check:
+      - {title: Check that the others lead every partition, pods: one, command: [bash, /etc/kafka/settings/move.sh, check, "{replicas}"]}
 failover:
   - {when: {path: replicas, above: 2}, mode: automatic, summary: "Other brokers take over, for topics with more than one replica."}
   - {mode: none, summary: "One broker. With three, new topics survive the loss of one.", fix: scale}

@@ -123,8 +123,8 @@ properties:
       replicas:
         type: integer
         title: Filers
-        description: "They store the object metadata: 1 with volume servers, 0 without."
-        enum: [0, 1]
+        description: "They store the object metadata: 0 without volume servers. With 3, one may be lost. 1 can become 3, but not the other way round."
+        enum: [0, 1, 3]
         form: {group: Advanced, showIf: {path: volume.replicas, above: 0}, keepIfSet: true}
       resources:
         use: resources
@@ -133,6 +133,19 @@ properties:
           cpu: {title: Filer CPU, form: {level: advanced, showIf: {path: volume.replicas, above: 0}}}
           memory: {title: Filer memory, description: "Request and limit. At least 192Mi.", form: {level: advanced, showIf: {path: volume.replicas, above: 0}}}
           cpuLimit: {title: Filer CPU limit, form: {showIf: {path: volume.replicas, above: 0}}}
+  etcd:
+    type: object
+    title: etcd
+    description: It runs beside each of three filers and replicates their metadata.
+    properties:
+      resources:
+        use: resources
+        title: etcd resources
+        properties:
+          cpu: {title: CPU of etcd, form: {level: advanced, showIf: {path: filer.replicas, above: 1}}}
+          memory: {title: Memory of etcd, description: "Request and limit of each. It holds the names of all objects. At least 128Mi.", form: {level: advanced, showIf: {path: filer.replicas, above: 1}}}
+          cpuLimit: {title: CPU limit of etcd, form: {showIf: {path: filer.replicas, above: 1}}}
+      image: {use: otherImage}
   master:
     type: object
     title: Masters
@@ -164,7 +177,7 @@ properties:
   persistence:
     use: persistence
     properties:
-      size: {description: "Without volume servers: for all data. With them: for the filer metadata, about 1 GiB per million objects. It can be expanded if the storage class allows it."}
+      size: {description: "Without volume servers: for all data. With them: for the filer metadata, about 2 GiB per million objects. It can be expanded if the storage class allows it."}
   scaleIn:
     use: scaleIn
   auth:

@@ -11,11 +11,11 @@ links:
 maintainer: Anywhere
 plans:
   - {name: small, title: Small, summary: "One server: a tenth of a core, 384 MiB of memory, 10 GiB of disk. For development.", values: plans/small.yaml, recommended: true}
-  - {name: standard, title: Standard, summary: "Ten small pods, 100 GiB of disk on each of three volume servers, two copies of every object. One may be lost.", values: plans/standard.yaml}
-  - {name: large, title: Large, summary: "Four S3 servers, six volume servers with 1 TiB of disk each, two copies of every object. One may be lost.", values: plans/large.yaml}
+  - {name: standard, title: Standard, summary: "Eleven small pods, 100 GiB of disk on each of three volume servers, two copies of every object. One machine may be lost.", values: plans/standard.yaml}
+  - {name: large, title: Large, summary: "Four S3 servers, six volume servers with 1 TiB of disk each, two copies of every object. One machine may be lost.", values: plans/large.yaml}
 requires: {kubernetes: ">=1.29.0-0", storage: true}
 creates:
-  - 1 StatefulSet with one pod; with volume servers 3 StatefulSets (masters, volume servers, the filer) and 1 Deployment (S3)
+  - 1 StatefulSet with one pod; with volume servers 3 StatefulSets (masters, volume servers, filers) and 1 Deployment (S3)
   - 1 volume for each pod of a StatefulSet, which is kept when the service is uninstalled
   - 1 Service for clients, and a headless one for each StatefulSet
   - 1 Secret with all keys, and one for each user for applications to bind to
@@ -55,6 +55,10 @@ guards:
     rule: no-skip-major
     reason: SeaweedFS upgrades from one major version to the next.
     way: Upgrade to each major version in turn.
+  - path: filer.replicas
+    rule: no-decrease
+    reason: A single filer cannot read the metadata of three.
+    way: Install under another name and copy the objects.
   - path: copies
     rule: no-change
     reason: Existing objects are stored with that number of copies.
@@ -109,27 +113,27 @@ upgrades:
 procedures:
   - name: repair
     title: Repair
-    summary: Recreates the copies that are missing after the loss of a volume server. Each run adds one copy of each under-replicated object.
-    showIf: {path: filer.replicas, equals: 1}
+    summary: Recreates the copies that are missing after a volume server has lost its disk or its power.
+    showIf: {path: filer.replicas, above: 0}
     steps:
       - {title: "Recreate the missing copies", pods: one, component: volume, command: [sh, /etc/anywhere/repair.sh], timeoutSeconds: 86400}
   - name: rebalance
     title: Rebalance the volume servers
     summary: Moves objects from full volume servers to emptier ones, such as new ones.
-    showIf: {path: filer.replicas, equals: 1}
+    showIf: {path: filer.replicas, above: 0}
     steps:
       - {title: "Move objects", pods: one, component: volume, command: [sh, /etc/anywhere/balance.sh], timeoutSeconds: 86400}
   - name: backup
     title: Back up filer metadata
-    summary: Saves the current metadata of all objects on the disk of each volume server, replacing the previous backup. It protects against the loss of the filer's disk; the objects themselves are not copied.
-    showIf: {path: filer.replicas, equals: 1}
+    summary: Saves the current metadata of all objects on the disk of each volume server, replacing the previous backup. It protects against the loss of the filers' disks; the objects themselves are not copied.
+    showIf: {path: filer.replicas, above: 0}
     steps:
       - {title: "Save filer metadata on {pod}", pods: each, component: volume, command: [sh, /etc/anywhere/keep-names.sh, save], timeoutSeconds: 7200}
   - name: restore
     title: Restore filer metadata
-    summary: After the filer's disk was lost and replaced by an empty one, makes the objects accessible again from the latest metadata backup.
+    summary: After the disks of all filers were replaced by empty ones, makes the objects accessible again from the latest metadata backup.
     danger: Metadata returns to the state of the backup. Objects written later are not found, and objects deleted since may be listed without their data.
-    showIf: {path: filer.replicas, equals: 1}
+    showIf: {path: filer.replicas, above: 0}
     steps:
       - {title: "Restore filer metadata from {pod}", pods: one, component: volume, command: [sh, /etc/anywhere/keep-names.sh, load], timeoutSeconds: 7200}
 volumeBackups:
@@ -141,8 +145,30 @@ volumeBackups:
       import: python3 -c "$SCRIPT" import
       count: python3 -c "$SCRIPT" count
       unit: objects
+rebuild:
+  - component: master
+    when: {path: master.replicas, equals: 3}
+    check:
+      - {title: Check that the other masters have a leader, pods: staying, command: [curl, -fsS, "http://127.0.0.1:9333/cluster/healthz"]}
+  - component: filer
+    when: {path: filer.replicas, equals: 3}
+    check:
+      - {title: Check that the other filers read the metadata, pods: staying, command: [curl, -fsS, "http://127.0.0.1:8888/healthz"]}
+  - component: volume
+    when: {path: copies, above: 1}
+    check:
+      - {title: Check that the others have every object, pods: one, command: [sh, /etc/anywhere/verify.sh], timeoutSeconds: 86400}
+    after:
+      - {title: Recreate the missing copies, pods: one, command: [sh, /etc/anywhere/repair.sh], timeoutSeconds: 86400}
 failover:
-  - {when: {path: filer.replicas, equals: 1}, mode: none, summary: "There is one filer: while it is down, nothing can be read or written."}
+  - when: [{path: filer.replicas, equals: 3}, {path: master.replicas, equals: 3}, {path: replicas, above: 1}, {path: copies, equals: 2}, {path: volume.replicas, above: 2}]
+    mode: automatic
+    summary: The other servers continue after about a minute, with every acknowledged object.
+  - when: [{path: filer.replicas, equals: 3}, {path: master.replicas, equals: 3}, {path: replicas, above: 1}, {path: copies, equals: 3}, {path: volume.replicas, above: 3}]
+    mode: automatic
+    summary: The other servers continue after about a minute, with every acknowledged object.
+  - {when: {path: filer.replicas, equals: 3}, mode: none, summary: "Failover needs three masters, two S3 servers, at least two copies, and more volume servers than copies."}
+  - {when: {path: filer.replicas, equals: 1}, mode: none, summary: "There is one filer: while it is down, nothing can be read or written. With filer.replicas 3, the others continue."}
   - {mode: none, summary: "One server: while it is down, nothing can be read or written."}
 volumes:
   - {path: persistence.size, template: data}
@@ -152,12 +178,15 @@ volumes:
 costs:
   - {unit: cpu, path: resources.cpu, times: replicas}
   - {unit: memory, path: resources.memory, times: replicas}
-  - {unit: disk, path: persistence.size}
+  - {unit: disk, path: persistence.size, when: {path: filer.replicas, equals: 0}}
+  - {unit: disk, path: persistence.size, times: filer.replicas}
   - {unit: cpu, path: volume.resources.cpu, times: volume.replicas}
   - {unit: memory, path: volume.resources.memory, times: volume.replicas}
   - {unit: disk, path: volume.persistence.size, times: volume.replicas}
   - {unit: cpu, path: filer.resources.cpu, times: filer.replicas}
   - {unit: memory, path: filer.resources.memory, times: filer.replicas}
+  - {unit: cpu, path: etcd.resources.cpu, times: filer.replicas, when: {path: filer.replicas, above: 1}}
+  - {unit: memory, path: etcd.resources.memory, times: filer.replicas, when: {path: filer.replicas, above: 1}}
   - {unit: cpu, path: master.resources.cpu, times: master.replicas}
   - {unit: memory, path: master.resources.memory, times: master.replicas}
   - {unit: disk, path: master.persistence.size, times: master.replicas}
@@ -205,5 +234,5 @@ snippets:
       volumes:
         - {name: objects, secret: {secretName: "{service}-binding"}}
 notes: >-
-  Clients must use path-style addressing (http://host/bucket/key). One filer stores the metadata of all objects on one volume: while
-  its pod restarts, nothing can be read or written, and without that volume the objects cannot be found.
+  Clients must use path-style addressing (http://host/bucket/key). The plans Standard and Large need three machines to survive the
+  loss of one. Requests fail or wait for about a minute then, so let clients retry.

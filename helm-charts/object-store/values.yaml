@@ -25,9 +25,13 @@ volume:                        # servers that hold the objects. 0: a single all-
   resources: {cpu: 250m, cpuLimit: "", memory: 1Gi}
   persistence: {size: 50Gi, storageClass: ""}
 
-filer:                         # stores the object metadata: 1 with volume servers
+filer:                         # stores the object metadata: 3 with volume servers, or 1 without failover
   replicas: 0
   resources: {cpu: 250m, cpuLimit: "", memory: 1Gi}
+
+etcd:                          # beside each of three filers; it replicates their metadata
+  resources: {cpu: 50m, cpuLimit: "", memory: 1Gi}
+  image: {registry: quay.io, repository: coreos/etcd, tag: v3.6.14, digest: ""}
 
 master:                        # tracks where objects are stored: 3 with volume servers
   replicas: 0

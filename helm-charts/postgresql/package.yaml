@@ -140,6 +140,18 @@ backups:
 standby: {enabled: restore.follow, component: server, command: [bash, /etc/postgresql/conf/standby.sh]}
 volumeBackups:
   - {when: {path: restore.follow, equals: true}, unsupported: A standby is backed up once it is promoted.}
+rebuild:
+  - component: server
+    when: {path: replicas, above: 1}
+    check:
+      - title: Check that another server is the primary
+        pods: one
+        command:
+          - bash
+          - -c
+          - >-
+            . /etc/postgresql/conf/servers.sh; [ "$(psql -XAtq "$(at "$SERVICE")" -c 'SELECT pg_is_in_recovery()')" = f ] ||
+            { echo "No other server is the primary, so they may lack commits. Promote one first." >&2; exit 1; }
 failover:
   - when: [{path: replicas, above: 2}, {path: synchronous.replicas, above: 0}]
     mode: automatic

@@ -166,6 +166,15 @@ volumeBackups:
           valkey-server --port 0 --unixsocket /tmp/drill --dir /data --appendonly yes --save "" --databases 1024 &
           until [ "$(valkey-cli -s /tmp/drill PING 2>/dev/null)" = PONG ]; do kill -0 $!; sleep 1; done
           valkey-cli -s /tmp/drill INFO keyspace | awk -F '[=,]' '/^db/ {keys += $2} END {printf "%d\n", keys}'
+rebuild:
+  - component: server
+    when: [{path: cluster.enabled, equals: true}, {path: cluster.copies, above: 0}]
+    check:
+      - {title: Check that the others have all keys, pods: staying, command: [sh, /settings/node.sh, covered]}
+  - component: server
+    when: [{path: cluster.enabled, equals: false}, {path: replicas, above: 2}]
+    check:
+      - {title: Check that the others have all keys, pods: staying, command: [sh, /settings/node.sh, covered]}
 failover:
   - when: [{path: cluster.enabled, equals: true}, {path: cluster.copies, above: 0}]
     mode: automatic

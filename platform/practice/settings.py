@@ -7,7 +7,7 @@ from typing import Any
 
 from practice.status import bad_request
 
-FAILS = (None, "image_pull", "quota", "crash_loop", "slow", "command", "unreachable")
+FAILS = (None, "image_pull", "quota", "crash_loop", "slow", "command", "lost_disk", "unreachable")
 
 
 @dataclass(frozen=True)

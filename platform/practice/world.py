@@ -13,6 +13,7 @@ from practice.cluster import SimulatedCluster
 from practice.controllers.manager import Manager
 from practice.disk import Disk
 from practice.kinds import Obj
+from practice.lost_disks import lose_disks
 from practice.settings import Settings
 from practice.store import Store
 
@@ -49,7 +50,9 @@ class World:
 
     def configure(self, cluster: SimulatedCluster, values: Obj) -> Settings:
         """Change the behaviour of a cluster and reconcile its objects; raise 400 for an unknown setting."""
-        settings = cluster.configure(values)
+        before, settings = cluster.settings, cluster.configure(values)
+        if settings.fail == "lost_disk" != before.fail:
+            lose_disks(cluster)
         self._managers[cluster.id].resync()
         return settings
 

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
+from dataclasses import asdict
 
 from django.db import transaction
 from django.utils import timezone
@@ -35,13 +36,17 @@ def request_revert(service: Service, user: User | None, differences: Sequence[De
 @transaction.atomic
 def request_repair(service: Service, user: User | None, signs: Sequence[Sign], confirm: str = "") -> Operation:
     """Return the operation for signs of one playbook that are not drift; raise NodeNotConfirmed or NothingToRepair."""
-    if not signs:
-        raise errors.no_sign()
+    if not any(one.repair for one in signs):
+        raise errors.NothingToRepair(signs[0].text) if signs else errors.no_sign()
+    signs = [one for one in signs if one.repair]
     if signs[0].revision:
         return request_rollback(service, user, signs[0].revision)
     confirmed = [one for one in signs if one.node in ("", confirm)]
     if not confirmed:
         raise errors.node_not_confirmed(signs[0].node)
+    if members := [asdict(one.member) for one in confirmed if one.member]:
+        summary = f"Rebuild {plural(len(members), 'member') if members[1:] else members[0]['pod']}"
+        return start_operation(lock_present(service), user, "heal", summary, {"members": members}, supersede=False)
     pods = [{"name": one.pod, "uid": one.key, "force": bool(one.node)} for one in confirmed]
     summary = f"{signs[0].repair} {plural(len(pods), 'pod')}" + (f" of the node {confirm}" if signs[0].node else "")
     return start_operation(lock_present(service), user, "heal", summary, {"pods": pods}, supersede=False)

@@ -31,5 +31,5 @@ def no_sign() -> NothingToRepair:
 
 def node_not_confirmed(node: str) -> NodeNotConfirmed:
     """Return the error with the node to confirm."""
-    detail = f"If {node} still runs, two pods would write to one volume. Switch it off, then confirm with its name."
+    detail = f"If {node} still runs, two pods would write under one name. Switch it off, then confirm with its name."
     return NodeNotConfirmed.of_field("confirm", detail)

@@ -93,7 +93,7 @@ def _decide(situation: Situation, found: Examination, later: datetime) -> Decisi
     signs = [one for one in _signs(found) if policy.spec.get(one.playbook, OFF) != OFF]
     repaired = {key: at for key, at in policy.memory.get("repaired", {}).items() if at > (now - DAY).isoformat()}
     memory = {"checked_at": now.isoformat(), "told": [one.key for one in signs], "repaired": repaired}
-    wanted = [one for one in signs if policy.spec[one.playbook] == ACT and one.repair]
+    wanted = [one for one in signs if policy.spec[one.playbook] == ACT and one.repair and not one.needs_person]
     due = [one for one in wanted if one.key not in repaired]
     due = [one for one in due if one.playbook == due[0].playbook]
     obstacle = _obstacle(service, due, now) if wanted else ""

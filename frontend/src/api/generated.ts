@@ -4637,7 +4637,7 @@ export interface components {
             badges: components["schemas"]["Badge"][];
         };
         /** @enum {string} */
-        FailEnum: "image_pull" | "quota" | "crash_loop" | "slow" | "command" | "unreachable";
+        FailEnum: "image_pull" | "quota" | "crash_loop" | "slow" | "command" | "lost_disk" | "unreachable";
         /** @description A channel whose messages do not arrive. */
         FailingChannel: {
             name: string;
@@ -5979,7 +5979,7 @@ export interface components {
             component?: string;
         };
         /** @enum {string} */
-        PlaybookEnum: "deleted_objects" | "changed_fields" | "crash_loop" | "failed_pods" | "lost_node" | "finalizers";
+        PlaybookEnum: "deleted_objects" | "changed_fields" | "crash_loop" | "failed_pods" | "lost_node" | "lost_member" | "finalizers";
         /** @description A policy of a service. */
         Policy: {
             /** @description The fields of its kind, as docs/how-to/automate-a-service.md lists them. */
@@ -6515,11 +6515,16 @@ export interface components {
             name?: string;
             log_link?: string;
         };
-        /** @description The playbook to run. For `lost_node`, `confirm` is the name of the node, which must be off. */
+        /** @description The playbook to run. For a sign with a node, `confirm` is the name of that node, which must be off. */
         RepairRequest: {
             playbook: components["schemas"]["PlaybookEnum"];
             /** @default  */
             confirm?: string;
+            /**
+             * @description Repair only this pod.
+             * @default
+             */
+            pod?: string;
         };
         /** @description The desired replicas by component, and the generation of the desired state. */
         Replicas: {
@@ -7137,6 +7142,8 @@ export interface components {
             text: string;
             /** @description The verb of its repair; empty when there is none. */
             repair: string;
+            /** @description The pod that the repair replaces. */
+            pod: string;
             /** @description The node that must be off before the repair. */
             node: string;
         };

@@ -1,5 +1,5 @@
 #!/bin/bash
-# Operations on a running node: ring.sh role | grow NODES | leave NODES | room POD | repair | snapshot | restore
+# Operations on a running node: ring.sh role | grow NODES | leave NODES | room POD | covered | repair | snapshot | restore
 set -euo pipefail
 data=/var/lib/cassandra
 say() { echo "$*" >&2; }
@@ -61,6 +61,13 @@ case $1 in
     touch $data/left
     ;;
 
+  # Fails when a keyspace has one replica, so that a lost node had the only copy of some rows.
+  covered)
+    alone=$(ask "SELECT keyspace_name, replication FROM system_schema.keyspaces" |
+      sed -nE "s/^ *([A-Za-z0-9_]+) \| .*'($DATACENTER|replication_factor)': '1'.*/\1/p" | xargs)
+    if [ -n "$alone" ]; then say "These keyspaces have one replica: $alone. Bring the node back, or drop them."; exit 1; fi
+    ;;
+
   repair) nodetool repair -full -pr ;;
 
   # Takes a snapshot, then removes the earlier snapshots taken by this command.
@@ -86,5 +93,5 @@ case $1 in
     say "$HOSTNAME has imported the snapshot $tag"
     ;;
 
-  *) say "ring.sh role | grow NODES | leave NODES | room POD | repair | snapshot | restore"; exit 2 ;;
+  *) say "ring.sh role | grow NODES | leave NODES | room POD | covered | repair | snapshot | restore"; exit 2 ;;
 esac

@@ -3,6 +3,7 @@
 #   move.sh off N       off all nodes but the first N
 #   move.sh spread N    evenly over the first N nodes
 #   move.sh forget A,B  unregisters these deleted pods
+#   move.sh check N     moves nothing; fails when a partition has no running leader
 set -euo pipefail
 . /etc/kafka/settings/admin.sh
 verb=$1 number=$2
@@ -41,6 +42,7 @@ if [ -n "$lost" ]; then
     "Restart the node that has them (if it was removed, scale up by one node), or delete the topic"
   exit 1
 fi
+[ "$verb" != check ] || exit 0
 wait_for_moves
 racks=$(racks)
 for _ in 1 2 3; do

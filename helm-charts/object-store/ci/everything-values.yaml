@@ -10,7 +10,8 @@ replicas: 2
 resources: {cpu: 200m, cpuLimit: "1", memory: 512Mi}
 persistence: {size: 20Gi, storageClass: fast}
 volume: {replicas: 3, resources: {cpu: 300m, cpuLimit: "2", memory: 1Gi}, persistence: {size: 60Gi, storageClass: big}}
-filer: {replicas: 1, resources: {cpu: 300m, cpuLimit: "2", memory: 1Gi}}
+etcd: {resources: {cpu: 200m, cpuLimit: "1", memory: 512Mi}}
+filer: {replicas: 3, resources: {cpu: 300m, cpuLimit: "2", memory: 1Gi}}
 master: {replicas: 3, resources: {cpu: 60m, cpuLimit: 500m, memory: 256Mi}, persistence: {size: 2Gi, storageClass: fast}}
 auth: {adminSecretKey: "Admin-secret-key-0001", internalKey: "Between-the-servers-01"}
 service: {type: NodePort, nodePort: 31833, annotations: {example.org/team: shop}}

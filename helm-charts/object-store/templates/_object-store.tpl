@@ -3,12 +3,12 @@
 {{- if eq (int .Values.volume.replicas) 0 }}true{{ end -}}
 {{- end }}
 
-{{/* Addresses of the masters and of the filer. */}}
+{{/* Addresses of the masters and of the filers. */}}
 {{- define "objectStore.masters" -}}
 {{- include "common.podAddresses" (dict "context" . "component" "master" "replicas" .Values.master.replicas "port" 9333) -}}
 {{- end }}
 {{- define "objectStore.filer" -}}
-{{- include "common.podAddresses" (dict "context" . "component" "filer" "replicas" 1 "port" 8888) -}}
+{{- include "common.podAddresses" (dict "context" . "component" "filer" "replicas" .Values.filer.replicas "port" 8888) -}}
 {{- end }}
 
 {{- define "objectStore.endpoint" -}}
@@ -93,7 +93,8 @@ disk could hold if all were full; a nearly full disk stops accepting writes anyw
 
 {{/*
 The pod of a component. Takes a component with "command" (arguments of weed), "ports" (name: number, the first probed), "probe", the port's name,
-"health", a path that returns 200 when the server can work, "identities" (true: it reads the S3 identities), "volume", the name of its claim.
+"health", a path that returns 200 when the server can work, "identities" (true: it reads the S3 identities), "volume", the name of its claim,
+"etcd" (true: a filer with an etcd member).
 */}}
 {{- define "objectStore.pod" -}}
 {{- $root := .context -}}
@@ -110,11 +111,19 @@ spec:
   {{- include "common.pod" (dict "context" $root "uid" 1000) | nindent 2 }}
   {{- include "common.spread" . | nindent 2 }}
   terminationGracePeriodSeconds: {{ $root.Values.terminationGracePeriodSeconds }}
+  {{- if .etcd }}
+  initContainers:
+    {{- include "objectStore.etcd" $root | nindent 4 }}
+  {{- end }}
   containers:
     - name: seaweedfs
       {{- include "common.containerImage" (dict "context" $root) | nindent 6 }}
       {{- include "common.containerSecurity" $root | nindent 6 }}
       command:
+        {{- if .etcd }}
+        - sh
+        - /etc/anywhere/filer.sh
+        {{- end }}
         - weed
         - -logtostderr=true
         {{- .command | nindent 8 }}
@@ -138,24 +147,7 @@ spec:
       # The pod is removed from the endpoints before it stops responding.
       lifecycle: {preStop: {exec: {command: [sleep, "5"]}}}
       {{- end }}
-      startupProbe:
-        tcpSocket: {port: {{ .probe }}}
-        periodSeconds: 2
-        timeoutSeconds: 5
-        failureThreshold: 900
-      readinessProbe:
-        {{- if .health }}
-        httpGet: {path: {{ .health }}, port: {{ .probe }}}
-        {{- else }}
-        tcpSocket: {port: {{ .probe }}}
-        {{- end }}
-        periodSeconds: 5
-        timeoutSeconds: 5
-      livenessProbe:
-        tcpSocket: {port: {{ .probe }}}
-        periodSeconds: 15
-        timeoutSeconds: 10
-        failureThreshold: 8
+      {{- include "objectStore.probes" . | nindent 6 }}
       {{- include "common.resources" . | nindent 6 }}
       volumeMounts:
         - {name: tmp, mountPath: /tmp}

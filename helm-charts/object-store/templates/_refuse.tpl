@@ -8,7 +8,7 @@
 {{- fail "\n\nvolume.replicas is 0, so one server runs all components, and filer.replicas and master.replicas must be 0 too. For several servers, use plans/standard.yaml.\n" -}}
 {{- end -}}
 {{- if and (not $single) (or (lt (int .Values.filer.replicas) 1) (lt (int .Values.master.replicas) 1)) -}}
-{{- fail "\n\nVolume servers need masters and a filer: set master.replicas to 3 and filer.replicas to 1, as plans/standard.yaml does.\n" -}}
+{{- fail "\n\nVolume servers need masters and a filer: set master.replicas and filer.replicas to 3, as plans/standard.yaml does.\n" -}}
 {{- end -}}
 {{- if and $single (gt (int .Values.replicas) 1) -}}
 {{- fail "\n\nreplicas must be 1 when there are no volume servers: one server runs all components. For several servers, use plans/standard.yaml.\n" -}}
@@ -46,6 +46,9 @@
 {{- end -}}
 {{- $minimum := dict "resources" .Values.resources -}}
 {{- if not $single }}{{ $minimum = dict "resources" .Values.resources "volume.resources" .Values.volume.resources "filer.resources" .Values.filer.resources }}{{ end -}}
+{{- if and (gt (int .Values.filer.replicas) 1) (lt (include "common.mebibytes" .Values.etcd.resources.memory | int64) 128) -}}
+{{- fail (printf "\n\netcd.resources.memory is %s, too little for etcd. Give it 128Mi or more.\n" .Values.etcd.resources.memory) -}}
+{{- end -}}
 {{- range $path, $resources := $minimum -}}
 {{- if lt (include "common.mebibytes" $resources.memory | int64) 192 }}{{ fail (printf "\n\n%s.memory is %s, too little for SeaweedFS to start. Give it 192Mi or more.\n" $path $resources.memory) }}{{ end -}}
 {{- end -}}
@@ -69,6 +72,7 @@
 {{- include "common.refuseResize" (dict "context" . "component" "volume" "values" .Values.volume "path" "volume" "volume" "objects") -}}
 {{- include "common.refuseResize" (dict "context" . "component" "master" "values" .Values.master "path" "master" "volume" "master") -}}
 {{- include "common.refuseShrink" (dict "context" . "component" "volume" "volume" "objects" "replicas" $volumes "most" 50 "title" "The object store" "why" "the data on the removed volume servers would be lost." "way" (printf "The portal moves it off first. By hand: run `sh /etc/anywhere/leave.sh` in each pod to be removed, the last one first, then set scaleIn.confirmed for the change that lowers volume.replicas to %d." $volumes)) -}}
+{{- include "common.refuseShrink" (dict "context" . "component" "filer" "volume" "names" "replicas" .Values.filer.replicas "most" 3 "title" "The filers' etcd" "why" "a single filer cannot read it." "way" "Keep filer.replicas at 3, or install under another name and copy the objects.") -}}
 {{- $masters := include "common.nodesWithData" (dict "context" . "component" "master" "volume" "master" "most" 3) | int -}}
 {{- if and $masters (ne $masters (int .Values.master.replicas)) -}}
 {{- fail (printf "\n\nmaster.replicas was %d when the masters elected their first leader and cannot be changed to %d. Keep the value, or install under another name and copy the objects.\n" $masters (int .Values.master.replicas)) -}}

@@ -7,6 +7,7 @@
 - -peers={{ include "objectStore.masters" . }}
 - -defaultReplication={{ include "objectStore.placement" . }}
 - -volumeSizeLimitMB={{ include "objectStore.fileSize" . }}
+- -electionTimeout=4s
 - -telemetry=false
 {{- end }}
 {{- define "objectStore.volumeCommand" -}}
@@ -51,6 +52,7 @@
 {{- include "objectStore.s3" (dict "prefix" "") }}
 {{- end }}
 {{- if not (include "objectStore.single" .) }}
+{{- $etcd := gt (int .Values.filer.replicas) 1 }}
 {{ include "objectStore.statefulSet" (dict
   "context" . "component" "master" "values" .Values.master "replicas" .Values.master.replicas "settle" 10
   "command" (include "objectStore.masterCommand" .) "volume" "master"
@@ -64,9 +66,10 @@
 ) }}
 ---
 {{ include "objectStore.statefulSet" (dict
-  "context" . "component" "filer" "values" (dict "resources" .Values.filer.resources "persistence" .Values.persistence) "replicas" .Values.filer.replicas "settle" 0
+  "context" . "component" "filer" "values" (dict "resources" .Values.filer.resources "persistence" .Values.persistence) "replicas" .Values.filer.replicas
+  "etcd" $etcd "settle" (ternary 10 0 $etcd)
   "command" (include "objectStore.filerCommand" .) "volume" "names" "env" (include "objectStore.shell" .) "scripts" true
-  "ports" (dict "filer" 8888 "filer-grpc" 18888) "probe" "filer" "health" "/healthz" "inner" (list "filer" "filer-grpc")
+  "ports" (dict "filer" 8888 "filer-grpc" 18888) "probe" "filer" "health" "/healthz" "inner" (concat (list "filer" "filer-grpc") (ternary (list 2379 2380) list $etcd))
 ) }}
 ---
 {{- $gateway := dict "context" . "component" "server" "command" (include "objectStore.gatewayCommand" .) "identities" true "drain" true

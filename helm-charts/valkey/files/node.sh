@@ -1,5 +1,5 @@
 #!/bin/sh
-# Operations on a running server: node.sh role | lag | switch | leave | stays PODS | settle NODES | backup
+# Operations on a running server: node.sh role | lag | covered | switch | leave | stays PODS | settle NODES | backup
 set -eu
 . /settings/lib.sh
 PATIENCE=15
@@ -16,6 +16,14 @@ case $1 in
       *) if [ "$(printf '%s\n' "$now" | fact master_link_status)" = up ]; then printf '%s\n' "$now" | fact master_last_io_seconds_ago
          else printf '%s\n' "$now" | fact master_link_down_since_seconds; fi ;;
     esac
+    ;;
+
+  # Fails unless this server is a primary or follows one, and in a cluster every slot has a primary that is up.
+  covered)
+    if [ "$TOPOLOGY" = cluster ] && [ "$(ask 127.0.0.1 CLUSTER INFO | fact cluster_slots_ok)" != 16384 ]; then
+      say "Some slots have no primary that is up."; exit 1
+    fi
+    sh /settings/ready.sh || { say "$HOSTNAME has no primary: none has taken over."; exit 1; }
     ;;
 
   switch)
@@ -72,5 +80,5 @@ case $1 in
     echo "$HOSTNAME has written $(stat -c %s /data/snapshot.rdb) bytes to /data/snapshot.rdb"
     ;;
 
-  *) say "node.sh role | lag | switch | leave | stays PODS | settle NODES | backup"; exit 2 ;;
+  *) say "node.sh role | lag | covered | switch | leave | stays PODS | settle NODES | backup"; exit 2 ;;
 esac

@@ -178,6 +178,7 @@ class SimulatedFailure(StrEnum):
     IMAGE_PULL = "image_pull"
     QUOTA = "quota"
     CRASH_LOOP = "crash_loop"
+    LOST_DISK = "lost_disk"
     SLOW = "slow"
     COMMAND = "command"
     UNREACHABLE = "unreachable"

@@ -58,16 +58,17 @@ def keep(
 @app.command("repair")
 def repair(
     name: ServiceName,
-    playbook: Annotated[str, typer.Argument(help="crash_loop, failed_pods or lost_node.")],
-    confirm: Annotated[str, typer.Option(help="For lost_node: the name of the node, which must be off.")] = "",
+    playbook: Annotated[str, typer.Argument(help="crash_loop, failed_pods, lost_node or lost_member.")],
+    confirm: Annotated[str, typer.Option(help="The name of the silent node, which must be off.")] = "",
+    pod: Annotated[str, typer.Option(help="Repair only this pod.")] = "",
     cluster: ClusterOfService = "",
     namespace: Namespace = "",
     wait: Wait = False,
     timeout: Timeout = 900,
 ) -> int:
-    """Run a playbook now."""
+    """Run a playbook now. lost_member deletes the member's volume, and copies its data from the others."""
     client = connected()
-    body = {"playbook": playbook, "confirm": confirm}
+    body = {"playbook": playbook, "confirm": confirm} | ({"pod": pod} if pod else {})
     operation = client.post(f"{_address(client, name, cluster, namespace)}repair/", body)
     return output.follow(client, operation, wait, timeout, f"{name} is repaired.")
 

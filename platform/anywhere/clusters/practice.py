@@ -18,7 +18,7 @@ from anywhere.clusters.rules.kubeconfig_record import Kubeconfig
 from anywhere.lib import installation
 from anywhere.lib.addresses import AddressPolicy
 
-FAULTS = ("image_pull", "quota", "crash_loop", "slow", "command", "unreachable")
+FAULTS = ("image_pull", "quota", "crash_loop", "slow", "command", "lost_disk", "unreachable")
 
 
 def create() -> tuple[str, Kubeconfig]:

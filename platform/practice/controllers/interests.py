@@ -55,6 +55,7 @@ class Interests:
     def _of_deletion(self, entry: Entry) -> Iterator[Key]:
         if entry.key == "persistentvolumeclaims" and (volume := entry.obj()["spec"].get("volumeName")):
             yield "persistentvolumes", "", volume
+            yield from map(key_of, self._store.each("statefulsets.apps", entry.namespace))
         space = self._store.get("namespaces", "", entry.namespace) if entry.namespace else None
         if space and space.terminating:
             yield key_of(space)

@@ -172,6 +172,9 @@ def _volumes_refuse(cluster: SimulatedCluster, pod: Obj) -> tuple[str, list[Entr
         claim = entry.obj()
         if entry.terminating:
             return f'persistentvolumeclaim "{name}" is being deleted', []
+        if (claim.get("status") or {}).get("phase") == "Lost":
+            volume = claim["spec"].get("volumeName")
+            return f'persistentvolumeclaim "{name}" bound to non-existent persistentvolume "{volume}"', []
         if (claim.get("status") or {}).get("phase") == "Bound":
             continue
         kind = cluster.store.get("storageclasses.storage.k8s.io", "", claim["spec"].get("storageClassName") or "")

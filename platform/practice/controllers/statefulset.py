@@ -9,7 +9,7 @@ from practice.controllers.templates import dumps_copy, make_pod, template_hash
 from practice.deletion import delete
 from practice.kinds import Obj
 from practice.resources import create, edit
-from practice.status import ApiError
+from practice.status import ApiError, bad_request
 from practice.store import Entry
 
 REVISION = "controller-revision-hash"
@@ -141,7 +141,9 @@ def _make(cluster: SimulatedCluster, owner: Obj, number: int, revision: str) -> 
 def _claim(cluster: SimulatedCluster, owner: Obj, template: Obj, name: str) -> None:
     meta = owner["metadata"]
     pod = name.removeprefix(template["metadata"]["name"] + "-")
-    if cluster.store.get("persistentvolumeclaims", meta["namespace"], name):
+    if existing := cluster.store.get("persistentvolumeclaims", meta["namespace"], name):
+        if existing.terminating:
+            raise bad_request(f"pvc {name} is being deleted")
         return
     labels = {**(template["metadata"].get("labels") or {}), **(owner["spec"]["selector"].get("matchLabels") or {})}
     claim: Obj = {"metadata": {"name": name, "labels": labels}, "spec": dumps_copy(template["spec"])}

@@ -22,10 +22,10 @@ def reconcile_claim(cluster: SimulatedCluster, entry: Entry) -> None:
     claim = entry.obj()
     if entry.terminating:
         _release(cluster, entry, claim)
-    elif (claim.get("status") or {}).get("phase") != "Bound":
-        _bind(cluster, entry, claim)
-    else:
+    elif (claim.get("status") or {}).get("phase") == "Bound":
         _grow(cluster, entry, claim)
+    elif (claim.get("status") or {}).get("phase") != "Lost":
+        _bind(cluster, entry, claim)
 
 
 def _release(cluster: SimulatedCluster, entry: Entry, claim: Obj) -> None:

@@ -43,6 +43,7 @@ class SignOut(Out):
     playbook = serializers.ChoiceField(choices=list(PLAYBOOKS))
     text = serializers.CharField()
     repair = serializers.CharField(allow_blank=True, help_text="The verb of its repair; empty when there is none.")
+    pod = serializers.CharField(allow_blank=True, help_text="The pod that the repair replaces.")
     node = serializers.CharField(allow_blank=True, help_text="The node that must be off before the repair.")
 
 
@@ -67,10 +68,11 @@ class AcceptIn(RevertIn):
 
 
 class RepairIn(In):
-    """The playbook to run. For `lost_node`, `confirm` is the name of the node, which must be off."""
+    """The playbook to run. For a sign with a node, `confirm` is the name of that node, which must be off."""
 
     playbook = serializers.ChoiceField(choices=list(PLAYBOOKS))
     confirm = serializers.CharField(max_length=253, default="", allow_blank=True)
+    pod = serializers.CharField(max_length=253, default="", allow_blank=True, help_text="Repair only this pod.")
 
 
 class ServiceHealing(ApiView):
@@ -115,5 +117,6 @@ class Repair(ApiView):
     def post(self, request: ApiRequest, id: UUID) -> Response:
         """Return the operation that repairs what the playbook finds now."""
         service, body = get_service(request.user, id, to="change"), self.read(RepairIn)
-        signs = [one for one in live.read(service).signs if one.playbook == body["playbook"] and one.repair]
+        signs = [one for one in live.read(service).signs if one.playbook == body["playbook"]]
+        signs = [one for one in signs if body["pod"] in ("", one.pod)]
         return self.accepted(OperationOut(actions.request_repair(service, request.user, signs, body["confirm"])).data)

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from base64 import b64encode
 from collections.abc import Iterator, Sequence
+from contextlib import suppress
 from dataclasses import dataclass, field
 from datetime import datetime, timedelta
 from functools import partial
@@ -11,7 +12,7 @@ from functools import partial
 from anywhere.clusters.gateways import Gateways
 from anywhere.helm.gateway import DEPLOYED
 from anywhere.kubernetes import kinds
-from anywhere.kubernetes.errors import GatewayError, Invalid
+from anywhere.kubernetes.errors import Forbidden, GatewayError, Invalid
 from anywhere.kubernetes.gateway import MANAGER, KubernetesGateway, Object, Ref
 from anywhere.kubernetes.health.verdicts import UNHEALTHY
 from anywhere.kubernetes.objects import kind_of, mapping_at, mappings_at, name_of, number_at, value_at
@@ -20,10 +21,11 @@ from anywhere.lib.log_context import ContextPool
 from services.core.models import Service
 from services.core.operations import ownership, rollback_offer
 from services.core.operations.dry_run import MAX_CONNECTIONS, is_object_error
-from services.core.operations.live_objects import read_live_objects
+from services.core.operations.live_objects import LiveObjects, read_live_objects
 from services.core.operations.volume_expansion import HELM_FIELD_MANAGER
+from services.core.selectors.effective_values import merged_values
 from services.healing import selectors
-from services.healing.rules import drift, playbooks
+from services.healing.rules import drift, members, playbooks
 from services.healing.rules.drift import Deviation
 from services.healing.rules.playbooks import Sign
 
@@ -63,12 +65,26 @@ def examine(gateways: Gateways, service: Service, now: datetime) -> Examination:
     is_applied = release.status == DEPLOYED
     compared = compare(gateways.kubernetes, service, manifest) if is_applied else []
     differences = [difference for one in compared for difference in one.differences]
-    pods = read_live_objects(gateways.kubernetes, manifest, service.namespace, events=False).pods
-    signs = [*_crash_loop(service), *playbooks.signs_in([one.live for one in compared if one.live], pods, now)]
+    seen = read_live_objects(gateways.kubernetes, manifest, service.namespace, events=False)
+    signs = [*_crash_loop(service), *playbooks.signs_in([one.live for one in compared if one.live], seen.pods, now)]
+    signs += lost_members(gateways.kubernetes, service, seen, now)
     unchecked = [redact.text(one.problem, service.secret_texts, 300) for one in compared if one.problem]
     return Examination(
         differences, selectors.states(service, differences), signs, unchecked if is_applied else [NOT_APPLIED]
     )
+
+
+def lost_members(kubernetes: KubernetesGateway, service: Service, seen: LiveObjects, now: datetime) -> list[Sign]:
+    """Return the signs of members whose disk or node is gone. Events and nodes are read only for pending pods."""
+    sets, deleted = [one for one in seen.objects if kind_of(one) == "StatefulSet"], set()
+    if sets and any(value_at(pod, "status", "phase") == "Pending" for pod in seen.pods):
+        seen = read_live_objects(kubernetes, sets, service.namespace, events=True)
+        with suppress(Forbidden):
+            nodes = {members.node_of(claim) for claim in seen.claims} - {""}
+            deleted = {node for node in nodes if kubernetes.find(Ref("v1", "Node", node)) is None}
+    facts = members.Facts(seen.pods, seen.claims, seen.events, deleted, now)
+    declared = members.declared(service.version.definition, merged_values(service), service.name)
+    return [sign for one in sets for sign in members.signs_of(one, facts, has_copies=name_of(one) in declared)]
 
 
 def compare(kubernetes: KubernetesGateway, service: Service, manifest: Sequence[Object]) -> list[Compared]:
@@ -137,9 +153,9 @@ def _risk_of_restoring(kubernetes: KubernetesGateway, obj: Object) -> str:
     first, replicas = number_at(obj, "spec", "ordinals", "start"), value_at(obj, "spec", "replicas")
     if replicas is None:  # an autoscaler or a person has set them
         return drift.OTHER_SIZE
-    *members, beyond = (f"{name_of(obj)}-{number}" for number in range(first, first + replicas + 1))
+    *pods, beyond = (f"{name_of(obj)}-{number}" for number in range(first, first + replicas + 1))
     templates = [name_of(one) for one in mappings_at(obj, "spec", "volumeClaimTemplates")]
-    if not all(is_there("PersistentVolumeClaim", f"{template}-{pod}") for template in templates for pod in members):
+    if not all(is_there("PersistentVolumeClaim", f"{template}-{pod}") for template in templates for pod in pods):
         return drift.EMPTY
     was_larger = any(is_there("PersistentVolumeClaim", f"{template}-{beyond}") for template in templates)
     return drift.OTHER_SIZE if was_larger or is_there("Pod", beyond) else ""

@@ -1,4 +1,4 @@
-"""The operation that reverts drift or deletes pods. It leaves the release and its revisions as they are."""
+"""The operation that reverts drift, deletes pods or rebuilds members. It adds no revision to the release."""
 
 from __future__ import annotations
 
@@ -17,8 +17,10 @@ from services.core.operations.opened_release import opened_release
 from services.core.operations.settle import settle
 from services.core.operations.volume_expansion import HELM_FIELD_MANAGER
 from services.healing.operations.examine import Compared, compare
+from services.healing.operations.rebuild import rebuild
 from services.healing.rules import drift
 from services.healing.rules.drift import Deviation
+from services.healing.rules.playbooks import Member
 
 STEPS = (("repair", "Repair"), ("settle", "Wait for readiness"))
 ATTEMPTS = 5
@@ -26,7 +28,7 @@ ATTEMPTS = 5
 
 @handler("heal", steps=STEPS, deadline_seconds=15 * 60, verifies=True)
 def heal(run: Run) -> None:
-    """Revert those of the input's `differences` that are still there, and delete its `pods`."""
+    """Revert those of the input's `differences` that are still there, delete its `pods`, and rebuild its `members`."""
     with opened_release(run) as (service, gateways, manifest):
         with run.step("repair"):
             for pod in run.input.get("pods", []) if manifest else []:
@@ -34,6 +36,8 @@ def heal(run: Run) -> None:
             ids = run.input.get("differences", [])
             compared = compare(gateways.kubernetes, service, manifest) if ids else []
             repaired = [one.sent for one in compared if _revert(run, gateways, service, one, ids)]
+        for member in run.input.get("members", []):
+            rebuild(run, gateways, service, manifest, Member(**member))
         with run.step("settle"):
             settle(run, gateways, service, repaired)
 

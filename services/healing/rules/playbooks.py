@@ -37,8 +37,20 @@ PLAYBOOKS = {
     "crash_loop": Playbook("Crashes after a change", "Roll back", SUGGEST),
     "failed_pods": Playbook("Evicted and failed pods", "Delete", ACT),
     "lost_node": Playbook("Pods on a silent node", "Replace", SUGGEST, may_act=False),
+    "lost_member": Playbook("Members without their disk", "Rebuild", SUGGEST),
     "finalizers": Playbook("Stuck finalizers", "", SUGGEST, may_act=False),
 }
+
+
+@dataclass(frozen=True)
+class Member:
+    """A pod of a StatefulSet, with the uids of its claims by name. `node` is set when the pod is on a silent one."""
+
+    workload: str
+    pod: str
+    uid: str
+    claims: dict[str, str]
+    node: str
 
 
 @dataclass(frozen=True)
@@ -48,10 +60,12 @@ class Sign:
     playbook: str
     key: str
     text: str
-    pod: str = ""  # its uid is the key
+    pod: str = ""  # its uid is the key, except with `member`
     node: str = ""
     revision: int = 0
     difference: str = ""
+    member: Member | None = None
+    needs_person: bool = False
 
     @property
     def repair(self) -> str:
@@ -63,24 +77,30 @@ def signs_in(objects: Sequence[Raw], pods: Sequence[Raw], now: datetime) -> Iter
     """Yield the signs in the objects of a release and in their pods."""
     for obj in (*objects, *pods):
         finalizers = value_at(obj, "metadata", "finalizers")
-        if finalizers and _is_older(text_at(obj, "metadata", "deletionTimestamp"), DELETING_FOR, now):
+        if finalizers and is_older(text_at(obj, "metadata", "deletionTimestamp"), DELETING_FOR, now):
             text = f"{kind_of(obj)} {name_of(obj)} is deleted, but waits for the controller of {', '.join(finalizers)}."
             yield Sign("finalizers", text_at(obj, "metadata", "uid"), text)
     for pod in pods:
-        uid, name, node = text_at(pod, "metadata", "uid"), name_of(pod), text_at(pod, "spec", "nodeName")
+        uid, name, node = text_at(pod, "metadata", "uid"), name_of(pod), silent_node(pod, now)
         owners = {kind_of(owner) for owner in mappings_at(pod, "metadata", "ownerReferences")}
-        if deleted := text_at(pod, "metadata", "deletionTimestamp"):
-            is_held = value_at(pod, "metadata", "finalizers")
-            if "StatefulSet" in owners and node and not is_held and _is_older(deleted, SILENT_FOR, now):
+        if text_at(pod, "metadata", "deletionTimestamp"):
+            if "StatefulSet" in owners and node:
                 text = f"Pod {name} cannot be replaced, since the node {node} does not confirm its end."
                 yield Sign("lost_node", uid, text, name, node)
         elif "ReplicaSet" in owners and text_at(pod, "status", "phase") == "Failed":
             changes = [text_at(one, "lastTransitionTime") for one in mappings_at(pod, "status", "conditions")]
-            if _is_older(max([text_at(pod, "metadata", "creationTimestamp"), *changes]), FAILED_FOR, now):
+            if is_older(max([text_at(pod, "metadata", "creationTimestamp"), *changes]), FAILED_FOR, now):
                 yield Sign("failed_pods", uid, f"Pod {name} failed more than an hour ago, and was replaced.", name)
 
 
-def _is_older(time: str, age: timedelta, now: datetime) -> bool:
+def silent_node(pod: Raw, now: datetime) -> str:
+    """Return the node that does not confirm the end of a deleted pod; else ""."""
+    is_overdue = is_older(text_at(pod, "metadata", "deletionTimestamp"), SILENT_FOR, now)
+    return text_at(pod, "spec", "nodeName") if is_overdue and not value_at(pod, "metadata", "finalizers") else ""
+
+
+def is_older(time: str, age: timedelta, now: datetime) -> bool:
+    """Return whether a timestamp is set, and older than this."""
     at = parse_time(time)
     return at is not None and now - at > age
 

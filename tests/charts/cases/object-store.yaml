@@ -34,6 +34,7 @@ refused:
   - {case: volume servers without a filer, values: {volume: {replicas: 3}, master: {replicas: 3}}, words: Volume servers need masters and a filer}
   - {case: more copies than volume servers, values: {copies: 3, volume: {replicas: 2}, filer: {replicas: 1}, master: {replicas: 3}}, words: 'Every object is kept on 3 volume servers, so volume.replicas cannot be 2'}
   - {case: two filers, values: {volume: {replicas: 3}, filer: {replicas: 2}, master: {replicas: 3}}, words: /filer/replicas}
+  - {case: too little memory for etcd, values: {volume: {replicas: 3}, filer: {replicas: 3}, master: {replicas: 3}, etcd: {resources: {memory: 64Mi}}}, words: etcd.resources.memory is 64Mi}
   - {case: two masters, values: {volume: {replicas: 3}, filer: {replicas: 1}, master: {replicas: 2}}, words: /master/replicas}
   - {case: four copies, values: {copies: 4}, words: /copies}
   - {case: copies in other racks, values: {apart: racks}, words: /apart}

@@ -28,11 +28,11 @@ PATIENCE = {
 }
 
 
-def chart_at(commit: str, folder: Path) -> Path:
-    """Return the chart as it was at a commit, with its library."""
+def chart_at(commit: str, folder: Path, name: str = "postgresql") -> Path:
+    """Return a chart as it was at a commit, with its library."""
     released_source(commit, folder, "helm-charts")
-    shutil.copytree(folder / "helm-charts/common", folder / "helm-charts/postgresql/charts/common")
-    return folder / "helm-charts/postgresql"
+    shutil.copytree(folder / "helm-charts/common", folder / "helm-charts" / name / "charts/common")
+    return folder / "helm-charts" / name
 
 
 def reachable(release: Release) -> dict:

@@ -25,7 +25,7 @@ LESS: dict[str, dict] = {
     "object-store": {
         "resources": {"cpu": "50m", "memory": "256Mi"},
         "persistence": DISK,
-        **{part: {"resources": {"cpu": "20m", "memory": "256Mi"}} for part in ("volume", "filer", "master")},
+        **{part: {"resources": {"cpu": "20m", "memory": "256Mi"}} for part in ("volume", "filer", "etcd", "master")},
     },
     "monitoring": {"resources": {"cpu": "50m", "memory": "512Mi"}, "persistence": DISK},
     "postgresql": {key: postgresql_client.CHEAP[key] for key in ("resources", "persistence", "patroni")},

@@ -1,9 +1,8 @@
-"""Several SeaweedFS servers survive an upgrade, killed pods, scaling out and in, lost names and a power cut.
+"""Several SeaweedFS servers survive an upgrade, killed pods, scaling out and in, and lost names.
 
 The tests run in order on one release and take minutes.
 """
 
-import itertools
 import re
 import subprocess
 import time
@@ -13,8 +12,8 @@ import pytest
 
 from catalog.rules.values import overlay
 from tests.cluster.charts.ledger import Ledger, found_again
-from tests.cluster.charts.release import Release, eventually, internal
-from tests.cluster.charts.s3_client import free_port, numbers, store
+from tests.cluster.charts.release import Release, eventually
+from tests.cluster.charts.s3_client import connected, free_port, numbers, writer
 
 pytestmark = [pytest.mark.cluster, pytest.mark.slow]
 BUCKETS = ["data", *(f"more-{number}" for number in range(8))]
@@ -32,40 +31,12 @@ def objects(release: Callable[[str, str], Release]) -> Release:
         "persistence": {"size": "1Gi"},
         "volume": {"resources": SMALL, "persistence": {"size": "2Gi"}},
         "filer": {"resources": SMALL},
+        "etcd": {"resources": SMALL},
         "master": {"resources": {"cpu": "20m", "memory": "128Mi"}, "persistence": {"size": "1Gi"}},
         **free_port(made),
     }
     made.bring_up({**made.external, "serverVersion": "4.47"}, "standard")
     return made
-
-
-def addresses(release: Release) -> list[str]:
-    """Return the object store's address on each node."""
-    nodes = release.api.list_node(label_selector="type!=kwok").items
-    port = release.external["service"]["nodePort"]
-    return [f"{internal(node)}:{port}" for node in nodes]
-
-
-def writer(release: Release, prefix: str = "numbers") -> Callable[[int], None]:
-    """Return a function that writes a number as an object and tries another node if one does not respond."""
-    places, binding, client = itertools.cycle(addresses(release)), release.binding(), None
-
-    def write(number: int) -> None:
-        nonlocal client
-        client = client or store(next(places), binding)
-        try:
-            key = f"{prefix}/{number}"
-            client.put_object(Bucket="data", Key=key, Body=key.encode())
-        except Exception:
-            client = None
-            raise
-
-    return write
-
-
-def connected(release: Release, attempts: int = 8):
-    """Return a client that retries, as the SDKs do."""
-    return store(addresses(release)[0], release.binding(), attempts)
 
 
 def forget(release: Release) -> None:
@@ -160,7 +131,7 @@ def test_adding_and_removing_a_volume_server_loses_nothing(objects: Release) -> 
 
 
 @pytest.mark.parametrize("where", ["outside", "on the volume servers"])
-def test_a_lost_filer_volume_is_restored_from_saved_metadata(objects: Release, where: str) -> None:
+def test_the_lost_volumes_of_all_filers_are_restored_from_saved_metadata(objects: Release, where: str) -> None:
     client = connected(objects)
     client.put_object(Bucket="data", Key="kept", Body=b"kept")
     filer = ["-n", objects.namespace, "exec", "-i", "many-filer-0", "--", "sh"]
@@ -168,7 +139,10 @@ def test_a_lost_filer_volume_is_restored_from_saved_metadata(objects: Release, w
     keep = ("sh", "/etc/anywhere/keep-names.sh")
     for pod in objects.pods("volume"):
         assert "saved the filer metadata as of" in objects.execute(pod.metadata.name, *keep, "save")
-    objects.api.delete_namespaced_persistent_volume_claim("names-many-filer-0", objects.namespace)
+    for number in range(3):
+        objects.api.delete_namespaced_persistent_volume_claim(f"names-many-filer-{number}", objects.namespace)
+    for number in (1, 2):
+        objects.api.delete_namespaced_pod(f"many-filer-{number}", objects.namespace, grace_period_seconds=0)
     kill(objects, "many-filer-0")
     with pytest.raises(Exception, match="NoSuchBucket|NoSuchKey"):
         client.get_object(Bucket="data", Key="kept")
@@ -187,33 +161,6 @@ def test_a_lost_filer_volume_is_restored_from_saved_metadata(objects: Release, w
     eventually(found, "the object is found again", 60)
     for bucket in BUCKETS[1:]:
         assert client.get_object(Bucket=bucket, Key="word")["Body"].read() == bucket.encode()
-
-
-@pytest.mark.parametrize("which", ["another", "the filer's"])
-def test_nothing_is_lost_when_a_machine_loses_power(
-    objects: Release, power: Callable[[str, str], None], which: str
-) -> None:
-    forget(objects)
-    home = objects.pods("filer")[0].spec.node_name
-    others = {pod.spec.node_name for pod in objects.pods("volume")} - {home}
-    node = home if which == "the filer's" else min(others)
-    ledger = Ledger(writer(objects), keyed=True)
-    with ledger.running():
-        power("off", node)
-        try:
-            time.sleep(75)
-            if which == "another":
-                ledger.wait_for(20)
-        finally:
-            power("on", node)
-        started = time.monotonic()
-        time.sleep(5)
-        objects.wait_for_all(900)
-        ledger.wait_for(20, 300)
-        seconds = time.monotonic() - started
-    found = numbers(connected(objects), "data")
-    report = ledger.report(f"object-store, {which} machine without power for 75 s", found, seconds)
-    assert report.lost == 0
 
 
 @pytest.mark.parametrize(
@@ -242,7 +189,7 @@ def test_the_standard_plan_becomes_the_large_one_while_a_client_writes(objects: 
         seconds = objects.bring_up(objects.external, "large", 900)
     report = ledger.report("object-store, standard to large", numbers(connected(objects), "data"), seconds)
     assert report.lost == 0
-    assert [len(objects.pods(each)) for each in ("server", "volume", "filer", "master")] == [4, 6, 1, 3]
+    assert [len(objects.pods(each)) for each in ("server", "volume", "filer", "master")] == [4, 6, 3, 3]
 
 
 def test_a_reinstall_keeps_the_objects_and_keys(objects: Release) -> None:

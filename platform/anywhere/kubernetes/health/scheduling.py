@@ -17,7 +17,8 @@ RETRY = {"action": "retry", "title": "Retry", "detail": "After the cluster has f
 _NODES = re.compile(r"\b(\d+)/(\d+) nodes? (?:are|is) available")
 _SHORT = re.compile(r"\b(\d+) Insufficient ([\w./-]+)")
 _CLAIM = re.compile(r"unbound immediate PersistentVolumeClaims|persistentvolumeclaim \"[^\"]*\" not found", re.I)
-_VOLUME = re.compile(r"volume node affinity conflict|didn't find available persistent volumes", re.I)
+VOLUME_ELSEWHERE = re.compile(r"volume node affinity conflict|didn't match PersistentVolume's node affinity")
+_VOLUME = re.compile(rf"{VOLUME_ELSEWHERE.pattern}|didn't find available persistent volumes", re.I)
 _TRANSIENT = re.compile(
     r"node\.kubernetes\.io/(not-ready|unreachable)|were unschedulable|network-unavailable|uninitialized"
 )

@@ -20,6 +20,7 @@ const failures: { value: PracticeSettings['fail']; title: string; detail: string
   { value: 'quota', title: 'Quota exceeded', detail: 'New pods are rejected.' },
   { value: 'slow', title: 'Slow', detail: 'Everything takes much longer.' },
   { value: 'command', title: 'Commands fail', detail: 'Procedures, backups and restores fail.' },
+  { value: 'lost_disk', title: 'A disk is lost', detail: 'The last pod of each running StatefulSet loses its volume.' },
   { value: 'unreachable', title: 'Unreachable', detail: 'The cluster is unreachable.' },
 ]
 

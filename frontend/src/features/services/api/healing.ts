@@ -22,6 +22,8 @@ export function useAcceptDrift(service: string) {
   })
 }
 
+export const rebuiltPod = ({ playbook, pod }: Sign) => (playbook === 'lost_member' ? pod : '')
+
 /** Reverts differences, or runs the playbook of a sign. */
 export function useRepair(service: string) {
   const queryClient = useQueryClient()
@@ -30,7 +32,11 @@ export function useRepair(service: string) {
     mutationFn: (what: Difference[] | Sign) =>
       Array.isArray(what)
         ? api.post('/services/{id}/healing/revert/', { path, body: { differences: what.map(({ id }) => id) } })
-        : api.post('/services/{id}/healing/repair/', { path, body: { playbook: what.playbook, confirm: what.node } }),
+        : api.post('/services/{id}/healing/repair/', {
+            path,
+            // A rebuild deletes a volume, so it is only for the pod that the person has confirmed.
+            body: { playbook: what.playbook, confirm: what.node, pod: rebuiltPod(what) },
+          }),
     onSuccess: (operation) => invalidateSubject(queryClient, operation),
   })
 }

@@ -27,6 +27,20 @@ test('a difference is kept, and a pod is replaced only once its node is named', 
   expect(dialog.getByRole('button', { name: 'Replace' })).toBeDisabled()
   await userEvent.type(dialog.getByRole('textbox'), 'node2')
   await userEvent.click(dialog.getByRole('button', { name: 'Replace' }))
-  await waitFor(() => expect(repairs[0]?.body).toEqual({ playbook: 'lost_node', confirm: 'node2' }))
+  await waitFor(() => expect(repairs[0]?.body).toEqual({ playbook: 'lost_node', confirm: 'node2', pod: '' }))
   await dialog.findByText('It is gone')
+})
+
+test('only the member whose name is typed is rebuilt', async () => {
+  answerService(service)
+  const lost = { playbook: 'lost_member', text: 'Its volume is gone.', repair: 'Rebuild', node: '', pod: 'db-2' }
+  answer('get', 'services/s1/healing/', { differences: [], signs: [lost], unchecked: [] })
+  const repairs = answer('post', 'services/s1/healing/repair/', problem('x', 'It is back', ''), 409)
+  renderAt('/o/tern/services/s1/settings/automation')
+  await userEvent.click(await screen.findByRole('button', { name: 'Rebuild' }))
+  const dialog = within(await screen.findByRole('dialog'))
+  expect(dialog.getByRole('button', { name: 'Rebuild' })).toBeDisabled()
+  await userEvent.type(dialog.getByRole('textbox'), 'db-2')
+  await userEvent.click(dialog.getByRole('button', { name: 'Rebuild' }))
+  await waitFor(() => expect(repairs[0]?.body).toEqual({ playbook: 'lost_member', confirm: '', pod: 'db-2' }))
 })

@@ -9,7 +9,7 @@ import { QueryView, Skeleton } from '../../../components/states'
 import { TimeAgo } from '../../../components/time'
 import { useFollow } from '../../../lib/follow'
 import { useMayChange } from '../../../lib/session'
-import { healingQuery, useAcceptDrift, useRepair } from '../api/healing'
+import { healingQuery, rebuiltPod, useAcceptDrift, useRepair } from '../api/healing'
 import { useService } from '../use-service'
 
 const titleOf = ({ kind, name, path, what }: Difference) => `${kind} ${name}: ${path && `${path} `}${what}`
@@ -67,13 +67,14 @@ function RepairDialog({ what, onClose }: { what: Difference[] | Sign; onClose: (
   const repair = useRepair(service.id)
   const follow = useFollow(org)
   const node = Array.isArray(what) ? '' : what.node
+  const member = Array.isArray(what) ? '' : rebuiltPod(what)
   return (
     <ConfirmDialog
       title={`Repair ${service.name}`}
       opened
       verb={Array.isArray(what) ? verbOf(what) : what.repair}
-      danger={Boolean(node)}
-      typeName={node}
+      danger={Boolean(node || member)}
+      typeName={node || member}
       busy={repair.isPending}
       problem={repair.error}
       onClose={onClose}
@@ -92,7 +93,10 @@ function RepairDialog({ what, onClose }: { what: Difference[] | Sign; onClose: (
         ) : (
           <p>{what.text}</p>
         )}
-        {node && <p>Switch the node off first. If it still runs, two pods write to one volume and damage its data.</p>}
+        {member && (
+          <p>If the others hold its data, the volume of {member} is deleted for good and a new one is filled.</p>
+        )}
+        {node && <p>Switch the node off first. If it still runs, two pods write under one name and damage the data.</p>}
       </div>
     </ConfirmDialog>
   )

@@ -1,0 +1,92 @@
+"""Members whose disk or node is gone are rebuilt from the others, by the policy and by a person."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from functools import partial
+from pathlib import Path
+from typing import Any
+
+import pytest
+import yaml
+
+from tests.cluster.charts import s3_client
+from tests.cluster.charts.sizes import LESS
+from tests.support.command_line import CommandLine
+from tests.support.power import off
+
+pytestmark = [pytest.mark.cluster, pytest.mark.slow, pytest.mark.timeout(900)]
+Kubectl = Callable[..., str]
+
+
+def install(aw: CommandLine, name: str, package: str, folder: Path) -> None:
+    (values := folder / "values.yaml").write_text(yaml.safe_dump(LESS[package]))
+    aw.json("install", package, name, "--cluster", "real", "--plan", "standard", "--values", str(values))
+    aw.wait_for(lambda: aw.json("services", "show", name)["operation"]["state"] == "succeeded", 400, "the install")
+
+
+def rebuilt(aw: CommandLine, name: str) -> dict[str, Any]:
+    def ended() -> dict[str, Any] | None:
+        last = aw.json("services", "show", name)["operation"]
+        return last if last["kind"] == "heal" and last["state"] in ("succeeded", "failed") else None
+
+    operation = aw.wait_for(ended, 400, "the rebuild ends")
+    assert operation["state"] == "succeeded", operation
+    print(operation)
+    return operation
+
+
+def test_the_policy_rebuilds_a_primary_whose_volume_is_gone(
+    aw: CommandLine, kubectl: Kubectl, name: str, tmp_path: Path
+) -> None:
+    here = partial(kubectl, "-n", name)
+    install(aw, name, "postgresql", tmp_path)
+    aw.json("healing", "set", name, "--act", "lost_member")
+    pod = here("get", "pods", "-l", "anywhere/role=primary", "-o", "jsonpath={.items[0].metadata.name}")
+    sql = partial(
+        here, "exec", pod, "-c", "postgresql", "--", "psql", "-XAtq", "-U", "postgres", "-d", "postgres", "-c"
+    )
+    sql("CREATE TABLE numbers AS SELECT generate_series(1, 10000)")
+    volume = here("get", "pvc", f"data-{pod}", "-o", "jsonpath={.spec.volumeName}")
+    kubectl("delete", "pv", volume, "--wait=false")
+    kubectl("patch", "pv", volume, "-p", '{"metadata": {"finalizers": null}}')
+    here("delete", "pod", pod, "--grace-period=1")
+    assert rebuilt(aw, name)["summary"] == f"Rebuild {pod}"
+    assert sql("SELECT count(*), pg_is_in_recovery() FROM numbers").strip() == "10000|t"
+
+
+def test_the_members_of_an_object_store_on_a_dead_node_are_rebuilt_once_a_person_confirms(
+    aw: CommandLine, kubectl: Kubectl, name: str, tmp_path: Path, forward: Callable[..., Any]
+) -> None:
+    here = partial(kubectl, "-n", name)
+    install(aw, name, "object-store", tmp_path)
+    login = aw.json("services", "connect", name)["credentials"]
+    with forward(name, name, 8333) as port:
+        client = s3_client.store(f"127.0.0.1:{port}", login, 8)
+        for number in range(100):
+            client.put_object(Bucket="data", Key=f"numbers/{number}", Body=b"numbers/%d" % number)
+
+    def copies() -> list[int]:
+        return [
+            here("exec", f"{name}-volume-{n}", "--", "find", "/data", "-name", "data_*.dat").count("\n")
+            for n in range(3)
+        ]
+
+    def claims() -> set[str]:
+        return set(here("get", "pvc", "-o", "jsonpath={.items[*].metadata.uid}").split())
+
+    def lost() -> list[str]:
+        return [one["pod"] for one in aw.json("healing", "check", name)["signs"] if one["repair"] == "Rebuild"]
+
+    before, old = copies(), claims()
+    node = here("get", "pod", f"{name}-volume-{before.index(max(before))}", "-o", "jsonpath={.spec.nodeName}")
+    with off("node", node):
+        here("delete", "pods", f"--field-selector=spec.nodeName={node}", "--wait=false", "--grace-period=20")  # sooner
+        aw.wait_for(lambda: len(lost()) == 3, 120, "a master, a filer and a volume server are named")
+        refused = aw.json("healing", "repair", name, "lost_member", code=None)
+        assert refused["error"]["code"] == "healing.node_not_confirmed"
+        aw.json("healing", "repair", name, "lost_member", "--confirm", node)
+        rebuilt(aw, name)
+        assert len(claims() - old) == 3 and sum(copies()) >= sum(before) and lost() == []
+        with forward(name, name, 8333) as port:
+            assert sorted(s3_client.numbers(s3_client.store(f"127.0.0.1:{port}", login, 8), "data")) == [*range(100)]
