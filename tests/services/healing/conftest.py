@@ -56,6 +56,7 @@ class Shop:
 
     def fall_sick(self, service: Service | None = None) -> None:
         Service.objects.filter(pk=(service or self.service).pk).update(verdict="failed", health_since=self.now)
+        policy.add_and_wake(self.now)  # the periodic task sees it within a minute, however far a test then jumps
 
     def after(self, works: bool = True, **length: float) -> list[str]:
         """Let time pass, run the periodic tasks and the operations that they request, and return their summaries."""
