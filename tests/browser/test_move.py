@@ -44,5 +44,5 @@ def test_a_database_and_a_stack_move(api, portal, sit, tmp_path):
     assert "Expected interruption" in aw.run(*command, code=4)
     aw.run(*command, "--yes", "--wait", seconds=300)
     stack = aw.json("stacks", "show", "lab")
-    assert (stack["cluster"]["name"], len(stack["services"])) == ("west", len(members))
+    assert (stack["cluster"]["name"], len(stack["members"])) == ("west", len(members))
     assert seat.troubles == []
