@@ -12,6 +12,7 @@ from anywhere.accounts.models import User
 from anywhere.clusters.models import Cluster
 from anywhere.lib.locks import lock_until_commit
 from anywhere.operations import actions as operations
+from anywhere.operations.errors import operation_in_progress
 from anywhere.operations.models import Operation
 from services.core.actions.service_requests import lock_present
 from services.core.models import Service
@@ -48,3 +49,10 @@ def request_move(service: Service, user: User, cluster: Cluster, confirmed: Coll
     for one in plan.services:
         write_audit(service.organization, user, "service.move", one.service, detail)
     return operation
+
+
+def check_operation(service: Service, kind: str, parent: Operation | None) -> None:
+    """Refuse to resume a service that a move has stopped: it would run beside its successor."""
+    move = selectors.active_move(service) if kind == "resume" and parent is None else None
+    if move and move.memory.get("direction") != "back":
+        raise operation_in_progress(move.kind, move.pk)

@@ -10,5 +10,9 @@ class MovesConfig(AppConfig):
     label = api_tag = "moves"
 
     def ready(self) -> None:
-        """Register the operation handler."""
+        """Register the operation handler, and the check of other operations."""
+        from services.core.actions import service_requests
+        from services.moves import actions
         from services.moves.operations import move  # noqa: F401
+
+        service_requests.CHECKS.append(actions.check_operation)

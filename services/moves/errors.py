@@ -19,7 +19,7 @@ HAS_STANDBY = "It has a standby, which would not follow. Promote or uninstall th
 SUSPENDED = "It is suspended. Resume it first."
 NOT_RUNNING = "It has not been seen running with its present values. Wait for that, or roll it back."
 BEING_MOVED = "It is being moved."
-CHANGED = "It was changed, resumed or uninstalled during the move."
+CHANGED = "It was changed or uninstalled during the move."
 
 
 class CannotMove(ConflictFault):

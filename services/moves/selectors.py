@@ -52,9 +52,17 @@ def plan(service: Service, cluster: Cluster) -> MovePlan:
     if len(group) > MAX_SERVICES:
         return MovePlan([], [], 0, [errors.too_many(MAX_SERVICES)])
     moved = [_moved(one, cluster) for one in group]
+    # A promotion that fails before anything else has started can still be undone.
+    moved.sort(key=lambda one: one.method != "standby" or bool(bindings.bound_to(one.service)))
     seconds = sum(rules.interruption(one.method, one.bytes, _start_seconds(one.service)) for one in moved)
     refusals = [f"{one.service.name}: {reason}" for one in moved if (reason := _refusal(one, cluster))]
     return MovePlan(moved, rebound, seconds, refusals)
+
+
+def active_move(service: Service) -> Operation | None:
+    """Return the move under way that takes the service along."""
+    moves = Operation.objects.filter(organization=service.organization_id, kind="move", state__in=ACTIVE)
+    return next((move for move in moves if any(one["id"] == str(service.pk) for one in move.input["services"])), None)
 
 
 def values_on(service: Service, cluster: Cluster) -> Any:
@@ -115,8 +123,7 @@ def _cluster_refusal(source: Cluster, target: Cluster) -> str:
 
 def _refusal(moved: MovedService, cluster: Cluster) -> str:
     service = moved.service
-    moves = Operation.objects.filter(organization=service.organization_id, kind="move", state__in=ACTIVE)
-    if any(one["id"] == str(service.pk) for move in moves for one in move.input["services"]):
+    if active_move(service):
         return errors.BEING_MOVED
     if service.suspension:
         return errors.SUSPENDED

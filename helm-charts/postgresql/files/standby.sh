@@ -1,6 +1,6 @@
 #!/bin/bash
 # Hands the writes over from a source to its standby. Each verb runs on every server.
-#   on the source:  standby.sh position | flush | fence | unfence
+#   on the source:  standby.sh check | position | flush | fence | unfence
 #   on the standby: standby.sh replayed POSITION | promote
 set -euo pipefail
 . /etc/postgresql/conf/servers.sh
@@ -15,6 +15,18 @@ disconnect_clients() {
 }
 
 case ${1:-} in
+  # Fails when the primary has something that never reaches a standby.
+  check)
+    left=$(
+      sql "SELECT 'the replication slot ' || slot_name FROM pg_replication_slots WHERE slot_type = 'logical'" || exit
+      sql "SELECT datname FROM pg_database WHERE datallowconn AND NOT pg_is_in_recovery()" | while IFS= read -r database; do
+        PGDATABASE=$database psql -XAtq -h $socket -U postgres -c "SELECT 'the unlogged table ' || relname FROM pg_catalog.pg_class
+          WHERE relpersistence = 'u' AND relkind = 'r' AND pg_catalog.pg_relation_size(oid) > 0" || exit
+      done
+    )
+    [ -z "$left" ] || { echo "A standby would lack ${left%%$'\n'*}. Remove it, or turn backups off: a move then copies the volumes." >&2; exit 1; }
+    ;;
+
   # A position is NEXT_TRANSACTION,LSN,TIME. This one has no LSN: an idle primary never archives its last few records.
   position) sql "SELECT pg_snapshot_xmax(pg_current_snapshot()), '0/0', 0 WHERE NOT pg_is_in_recovery()" ;;
 
@@ -66,5 +78,5 @@ case ${1:-} in
     done
     ;;
 
-  *) echo "standby.sh position | flush | fence | unfence | replayed POSITION | promote" >&2; exit 1 ;;
+  *) echo "standby.sh check | position | flush | fence | unfence | replayed POSITION | promote" >&2; exit 1 ;;
 esac

@@ -8,6 +8,7 @@ from anywhere.clusters.connection import access_of
 from anywhere.clusters.models import Cluster
 from anywhere.kubernetes.gateway import Ref
 from anywhere.kubernetes.objects import name_of
+from anywhere.operations.errors import OperationFailed
 from anywhere.operations.run import Run
 from services.backups.rules import claims
 from services.core.models import Service
@@ -15,6 +16,7 @@ from services.core.operations import desired_release, failures, live_objects, ow
 from services.core.rules.binding_names import qualified
 from services.core.selectors import bindings
 from services.moves import errors, rules, selectors
+from services.standbys.operations.servers import servers_of
 
 
 def check_volumes(run: Run, service: Service, method: rules.Method, target: Cluster) -> None:
@@ -26,6 +28,12 @@ def check_volumes(run: Run, service: Service, method: rules.Method, target: Clus
         live = live_objects.read_live_objects(gateways.kubernetes, manifest, service.namespace, events=False)
     if objects := rules.unmovable(manifest):
         raise errors.refused(service.name, errors.not_stopped(objects))
+    if method == "standby":
+        try:
+            with servers_of(service, run.connect, needs_all=True) as servers:
+                servers.run("check")
+        except OperationFailed as failure:
+            raise errors.refused(service.name, failure.detail) from failure
     created = set(map(name_of, claims.of_release(manifest)))
     used = {*live_objects.template_claim_names(manifest), *map(name_of, claims.of_stateful_sets(live.objects))}
     if left := used | created if method == "install" else used - created:

@@ -29,6 +29,7 @@ from services.core.operations import children, restoring
 from services.moves import errors, rules
 from services.moves.operations import check, failures, successors, volumes
 from services.standbys import actions as standbys
+from services.standbys.selectors import takeover
 
 DEADLINE_SECONDS = 7 * 24 * 3600
 
@@ -122,10 +123,10 @@ def _decide(run: Run, members: list[Member]) -> None:
 
 
 def _has_newer_data(member: Member) -> bool:
-    """Return whether its successor may have taken writes. A promotion that did not happen resumes its source."""
+    """Return whether its successor has taken over."""
     if member.method == "install" or (start := member.child("start")) is None:
         return False
-    is_promoted = member.method == "standby" and member.source().suspension == Suspension.SUSPENDED
+    is_promoted = takeover(member.source()) is not None
     return is_promoted or start.state in (State.SUCCEEDED, State.SUPERSEDED)  # superseded: a person has taken it over
 
 
@@ -175,6 +176,8 @@ def _prepare(member: Member) -> None:
     else:
         snapshots = volumes.copy_running(member.run, member.step("prepare"), member.source())
         member.run.save_checkpoint(**{f"earlier-{member.place}": snapshots})
+    with transaction.atomic():
+        _unchanged(member)  # this may have taken hours, and nothing is interrupted yet
 
 
 def _stop(member: Member) -> None:
@@ -228,14 +231,19 @@ FORWARD = {"prepare": _prepare, "stop": _stop, "copy": _copy, "start": _start, "
 
 def _undo(run: Run, members: list[Member]) -> NoReturn:
     source, target = members[0].source().cluster.name, members[0].target.name
+    created = [one for one in reversed(members) if one.child("prepare") or one.child("start")]
+
+    def discarding(one: Member) -> tuple[str, str, Callable[[], None]]:
+        return one.step("discard"), f"Remove {one.source().name} from {target}", partial(_discard, one)
+
     steps = [
-        (one.step("resume"), f"Resume {one.source().name} on {source}", partial(_resume, one))
-        for one in members
-        if one.child("stop")
-    ] + [
-        (one.step("discard"), f"Remove {one.source().name} from {target}", partial(_discard, one))
-        for one in reversed(members)
-        if one.child("prepare") or one.child("start")
+        *(discarding(one) for one in created if _has_run(one)),
+        *(
+            (one.step("resume"), f"Resume {one.source().name} on {source}", partial(_resume, one))
+            for one in members
+            if one.child("stop")
+        ),
+        *(discarding(one) for one in created if not _has_run(one)),
     ]
     run.insert_steps([(name, title) for name, title, _ in steps])
     for name, _, work in steps:
@@ -245,6 +253,12 @@ def _undo(run: Run, members: list[Member]) -> NoReturn:
     if "error" in run.checkpoint:
         raise failures.stopped(run.checkpoint["error"], kept)
     raise Cancelled(kept)
+
+
+def _has_run(member: Member) -> bool:
+    """Return whether pods may have used the copied volumes. One that never became ready can have taken writes."""
+    start = member.child("start") if member.method == "volumes" else None
+    return start is not None and any(step["name"] == "apply" and step["started_at"] for step in start.steps)
 
 
 def _resume(member: Member) -> None:
@@ -260,13 +274,14 @@ def _resume(member: Member) -> None:
 
 def _discard(member: Member) -> None:
     def uninstall(successor: Service) -> Operation:
-        row, data = service_requests.lock_present(successor), {"delete_data": True, "skip_backup": True}
+        row, data = service_requests.lock_present(successor), {"delete_data": not _has_run(member), "skip_backup": True}
         return service_requests.start_operation(row, None, "uninstall", "Uninstall: the move was undone", data)
 
     install = cast(Operation, member.child("prepare") or member.child("start"))
     successor = Service.objects.get(pk=str(install.subject_id))
     if successor.state == ServiceState.PRESENT or member.child("discard"):
         member.delegate("discard", partial(uninstall, successor))
+    if member.child("discard") and not _has_run(member):
         with member.run.connect(access_of(member.target)) as gateways:
             volumes.delete_jobs(gateways.kubernetes, member.source())
             volumes.delete_restored(gateways.kubernetes, successor)

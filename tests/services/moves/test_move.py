@@ -8,19 +8,22 @@ from dataclasses import dataclass, field
 import pytest
 from django.utils import timezone
 
-from anywhere.clusters.models import Credential
+from anywhere.clusters.models import Cluster, Credential
 from anywhere.operations import actions as operations
+from anywhere.operations.errors import OperationFailed
 from anywhere.operations.models import ACTIVE, Operation
 from anywhere.operations.run import Run
 from services.backups.models import Storage, VolumeBackup
 from services.backups.rules import jobs
 from services.core.actions import service_requests
 from services.core.models import Service
+from services.core.operations import restoring
 from services.moves import errors, rules
 from services.moves.operations import failures, volumes
 from services.policies.actions import policies
 from tests.services.backups.test_backups import STORAGE, JobCell, post
-from tests.services.core.operations.conftest import Killed, due, inventory, work, world
+from tests.services.core.operations.conftest import Cell, Killed, due, inventory, work, world
+from tests.services.standbys.test_promotion import Pair
 from tests.support import factories, fakes
 
 __all__ = ["world"]
@@ -182,12 +185,42 @@ def test_nothing_is_undone_once_data_is_served_on_the_target(world, west, db, ap
     assert (end(retry).state, len(west.jobs)) == ("succeeded", jobs_before + 1)
 
 
-def test_a_source_that_somebody_resumed_is_not_replaced_by_its_older_copy(world, west, db):
-    moving = end(move(world, db), until=lambda active: active.kind == "suspend")
-    work(moving.children.get())
-    service_requests.request_resume(db, world.owner)
-    assert end(moving).error["detail"] == errors.refused("db", errors.CHANGED).detail
-    assert (present(), west.applied) == ([("db", "home", "")], [])
+def test_a_stopped_source_cannot_be_resumed_beside_its_successor(world, db):
+    moving = end(move(world, db), until=lambda active: active.kind == "install")
+    assert post(world, f"services/{db.pk}/resume/").status_code == 409
+    assert (end(moving).state, present()) == ("succeeded", [("db", "west", "")])
+
+
+def test_a_source_that_was_changed_meanwhile_is_not_stopped(world, db):
+    moving = move(world, db)
+    world.change(db, values={"replicas": 2})
+    assert (end(moving).error["detail"], children(moving)) == (errors.refused("db", errors.CHANGED).detail, [])
+
+
+def test_a_successor_that_has_run_is_stopped_first_and_keeps_its_volumes(world, west, db, monkeypatch):
+    def fail(*_):
+        raise OperationFailed("One of three is not ready.", code="operation.failed", title="Not ready")
+
+    monkeypatch.setattr(restoring, "AFTER_SETTLE", [fail])
+    assert children(end(move(world, db))) == ["suspend db", "install db", "uninstall db", "resume db"]
+    assert (present(), west.claims("db")) == ([("db", "home", "")], ["data-db-0"])
+
+
+@pytest.mark.parametrize(("verb", "left"), [("check", "db"), ("fence", "db"), ("promote", "copy db"), ("", "copy")])
+def test_a_standby_is_deleted_only_if_it_was_not_promoted(world, west, verb, left):
+    world.cell = fakes.FAKES.clusters[world.cluster.server] = Cell()
+    pair = Pair(world)
+    pair.failing.add(verb)
+    steps = [(name, name) for name in ("check", "prepare-0", "start-0", "remove-0")]
+    source = {"id": str(pair.source.pk), "method": "standby", "generation": pair.source.generation}
+    moving = operations.request(
+        kind="move", organization=world.organization, requested_by=world.owner, steps=steps,
+        subject=("move", pair.source.pk, "db"),
+        input={"cluster": str(Cluster.objects.get(name="west").pk), "services": [source]},
+    )  # fmt: skip
+    Operation.objects.filter(pk=moving.pk).update(memory={"prepare-0": str(pair.standby.operation_id)})
+    assert pair.end(moving).state == ("failed" if verb else "succeeded")
+    assert [name for name, *_ in present()] == left.split()
 
 
 def test_volumes_on_the_target_and_volumes_not_yet_seen_stop_it_at_the_check(world, west, db):

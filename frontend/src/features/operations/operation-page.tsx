@@ -136,10 +136,6 @@ function Done({ operation, org }: { operation: Operation; org: string }): ReactE
         Open the stack
       </ButtonLink>
     )
-  if (type === 'move') {
-    const successor = (operation.result as { services?: Record<string, string> } | null)?.services?.[id]
-    return successor ? <Installed service={successor} org={org} /> : null
-  }
   if (type === 'copies')
     return (
       <ButtonLink variant="main" to="/o/$org/services/$id/settings" params={{ org, id }}>
