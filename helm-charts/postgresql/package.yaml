@@ -150,7 +150,7 @@ rebuild:
           - bash
           - -c
           - >-
-            . /etc/postgresql/conf/servers.sh; [ "$(psql -XAtq "$(at "$SERVICE")" -c 'SELECT pg_is_in_recovery()')" = f ] ||
+            . /etc/postgresql/conf/servers.sh; is_standby || [ "$(psql -XAtq "$(at "$SERVICE")" -c 'SELECT pg_is_in_recovery()')" = f ] ||
             { echo "No other server is the primary, so they may lack commits. Promote one first." >&2; exit 1; }
 failover:
   - when: [{path: replicas, above: 2}, {path: synchronous.replicas, above: 0}]

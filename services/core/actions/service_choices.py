@@ -10,6 +10,7 @@ from anywhere.clusters import selectors as clusters
 from anywhere.clusters.models import Cluster
 from anywhere.lib import redact
 from catalog.models import Version
+from catalog.rules import versions
 from catalog.rules.corrections import with_defaults
 from catalog.rules.schema import generated_secrets
 from catalog.rules.validation import messages_by_path, problems
@@ -130,7 +131,10 @@ def guard_problems(service: Service, choice: Choice) -> list[dict[str, str]]:
     """Return [{code, path, detail, way}] of the guards that refuse the change."""
     new = effective_values.merged(choice.version, choice.plan, choice.values)
     old, ran = effective_values.applied_values(service), effective_values.last_running_values(service)
-    found = refusals.all_refusals(choice.version.definition, service.version.definition, old, new, ran)
+    definition, before = choice.version.definition, service.version.definition
+    if versions.key(choice.version.version) < versions.key(service.version.version):
+        definition = refusals.for_downgrade(definition, before, new)
+    found = refusals.all_refusals(definition, before, old, new, ran)
     return [{"code": r.code, "path": r.path, "detail": r.detail, "way": r.way} for r in found]
 
 

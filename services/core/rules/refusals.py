@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any
 
+from catalog.rules.values import find
 from services.core.rules import conditions, guards, upgrades
 from services.core.rules.guards import GuardRefusal
 
@@ -30,3 +31,9 @@ def all_refusals(
     for refusal in found:
         paths.setdefault(refusal.path, refusal)
     return list(paths.values())
+
+
+def for_downgrade(definition: Mapping[str, Any], before: Mapping[str, Any], new: Mapping[str, Any]) -> dict[str, Any]:
+    """Return an earlier version's definition with the guards that the current one has for its values."""
+    later = [guard for guard in before.get("guards") or [] if find(new, guard["path"]) is not None]
+    return {**definition, "guards": [*(definition.get("guards") or before.get("guards") or []), *later]}

@@ -68,3 +68,11 @@ def test_current_guards_apply_when_the_new_version_has_none():
     guards = {"guards": [{"path": "replicas", "rule": "no-decrease", "reason": "Gone.", "way": "Copy."}]}
     (refusal,) = refusals.all_refusals({}, guards, {"replicas": 3}, {"replicas": 1})
     assert refusal.detail == "replicas: 3 → 1. Gone."
+
+
+def test_a_downgrade_obeys_the_guards_that_a_later_version_added_for_its_values():
+    earlier = {"guards": [{"path": "size", "rule": "no-decrease"}]}
+    later = {"guards": [{"path": "filers", "rule": "no-decrease"}, {"path": "follow", "rule": "no-change"}]}
+    old, new = {"filers": 3, "follow": False}, {"filers": 1}
+    (refusal,) = refusals.all_refusals(refusals.for_downgrade(earlier, later, new), later, old, new)
+    assert refusal.path == "filers"
