@@ -22,9 +22,9 @@ from services.backups.models import Archive, BackupHooks, BackupSchedule, Pendin
 from services.backups.rules import archives, hooks
 from services.core.actions import service_requests
 from services.core.errors import service_suspended
-from services.core.models import Revision, Service
+from services.core.models import Revision, Service, ServiceState
 from services.core.rules.edits import patched
-from services.core.selectors.effective_values import server_version
+from services.core.selectors.effective_values import is_standby, server_version
 from services.policies.rules import cron
 
 STORAGE_FIELDS = ("endpoint", "bucket", "access_key_id", "secret_access_key")
@@ -85,6 +85,9 @@ def set_schedule(service: Service, user: User | None, *, enabled: bool, schedule
         raise errors.InvalidBackupSettings.of_field("schedule", problem)
     row = BackupSchedule.objects.filter(service=service).first() or BackupSchedule(service=service)
     if selectors.declared_archive(service.version) and enabled != bool(row.enabled):
+        restored = Archive.objects.filter(source=service, service__state=ServiceState.PRESENT)
+        if not enabled and any(is_standby(one.service) for one in restored):
+            raise errors.archive_followed(service.name)
         summary = f"Turn backups {'on' if enabled else 'off'}"
         service_requests.start_operation(service, user, "change", summary, supersede=False)
     row.enabled, row.cron = enabled, schedule or row.cron or selectors.default_cron(service)

@@ -71,6 +71,11 @@ def has_own_hooks(service: str) -> NotBackedUp:
     return NotBackedUp(f"The package of {service} has its own way to take backups.")
 
 
+def archive_followed(name: str) -> NotBackedUp:
+    """Return the error of turning off an archive that a standby reads."""
+    return NotBackedUp(f"A standby follows the backups of {name}. Uninstall it before you turn them off.")
+
+
 def archive_off(service: str) -> NotBackedUp:
     """Return the error for a backup or drill that needs the archive, which only a person turns on."""
     return NotBackedUp(

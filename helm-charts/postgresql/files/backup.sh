@@ -11,6 +11,11 @@ is_filling_up() {
   [ "$(df --output=pcent "$PGDATA" | tr -dc 0-9)" -ge 90 ] && [ -n "$(find "$PGDATA/pg_wal/archive_status" -name "$1.ready" -mmin +5)" ]
 }
 
+# After the loss of its volume, a service would write over its own WAL, and its backups would expire the real ones. Takes their labels.
+refuse_second_history() {
+  [ -z "$1" ] || stop "this service has lost its data, and has backups of its own in $prefix. Restore those as a new service."
+}
+
 case ${1:-} in
   # Exits with 0 when the object store has the file. The backup storage is on by default, so its outage must not stop the database:
   # as a last resort a segment is dropped, and `archive.sh check` asks for a new base backup.
@@ -120,11 +125,8 @@ case ${1:-} in
 
   # Extracts into FOLDER the latest backup that completed before RESTORE_TIME, or the latest one if that is not set.
   restore)
-    # After the loss of its volume, a restored service would write a second history over its own WAL.
-    if [ -n "$key" ]; then
-      labels=$(finished)
-      [ -z "$labels" ] || stop "this service has lost its data, and has backups of its own in $prefix. Restore those as a new service."
-    fi
+    [ -z "$key" ] || labels=$(finished)
+    refuse_second_history "${labels:-}"
     open_folder "$RESTORE_PREFIX" "${RESTORE_KEY:-}"
     labels=$(finished)
     chosen= limit=9999
@@ -138,5 +140,8 @@ case ${1:-} in
     extract "$chosen" "$2"
     ;;
 
-  *) stop "backup.sh archive PATH NAME | fetch NAME PATH | run | list | restore FOLDER" ;;
+  # Before a new database is created. A storage that is away does not hold up an install.
+  unused) refuse_second_history "$(patience=15 finished)" ;;
+
+  *) stop "backup.sh archive PATH NAME | fetch NAME PATH | run | list | restore FOLDER | unused" ;;
 esac

@@ -17,6 +17,7 @@ put_in_place() {
 }
 
 make_database() {
+  [ -z "${BACKUP_KEY:-}" ] || bash $settings/backup.sh unused
   echo "start: creating a new database in $PGDATA"
   rm -rf "$parent/partial"; mkdir -p "$parent"
   initdb --pgdata "$parent/partial" --username postgres --pwfile /etc/postgresql/auth/admin-password --encoding UTF8 --locale en_US.utf8 \

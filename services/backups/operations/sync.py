@@ -222,13 +222,13 @@ def look_after(service_id: UUID, now: datetime) -> None:
             schedule.update(problem=f"The schedule could not be applied: {redact.text(error.detail, limit=500)}")
         return
     schedule.filter(enabled=False, saved_at__lte=now).update(next_sync_at=None)
-    needs_backup = needs_backup or _was_missed_while_suspended(service)
-    if needs_backup and not pauses(service.organization_id, service.cluster_id).exists():
+    is_paused = pauses(service.organization_id, service.cluster_id).exists()
+    if needs_backup or (not is_paused and _was_missed_while_suspended(service)):  # an archive is useless without it
         with suppress(ConflictFault):
             actions.request_backup(service, None)
     is_due = Q(drilled_at=None, created_at__lt=now - FIRST_DRILL_AFTER) | Q(drilled_at__lt=now - DRILL_INTERVAL)
     drills = Operation.objects.filter(organization=service.organization_id, kind="drill", state__in=ACTIVE)
-    is_held = drills.exists() or pauses(service.organization_id, service.cluster_id).exists()
+    is_held = drills.exists() or is_paused
     if not is_held and schedule.filter(is_due, enabled=True).exists():
         with suppress(ConflictFault):
             actions.request_drill(service, None)

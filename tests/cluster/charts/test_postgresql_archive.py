@@ -41,5 +41,9 @@ def test_it_is_restored_across_a_switchover_and_an_outage_fails_the_check(
     eventually(lambda: answers(again), "its address leads to it", 60)
     assert rows(again, "SELECT count(*) FROM later") == [(700,)]
 
+    creating = ("exec", "orders-1", "-c", "postgresql", "--", "bash", "/etc/postgresql/conf/data.sh", "create")
+    refused = orders.run(orders.kubectl, "-n", orders.namespace, *creating)
+    assert refused.returncode == 1 and "has lost its data" in refused.stderr
+
     store.uninstall()
     assert archive(orders, 1, "check") == 1

@@ -13,11 +13,12 @@ from anywhere.helm.gateway import ReleaseRequest
 from anywhere.kubernetes.objects import secret_entries
 from anywhere.operations.models import Operation
 from catalog.publishing.actions import publish_archive
-from services.backups import actions, selectors
+from services.backups import actions, errors, selectors
 from services.backups.operations import sync
 from services.backups.rules import archives, jobs
 from services.core.actions import service_requests
 from services.core.models import Service
+from services.policies.actions.policies import set_paused
 from tests.catalog.archives import chart
 from tests.services.backups.test_backups import STORAGE, JobCell, healthy, listed, post, problems, run
 from tests.services.backups.test_before_changes import DELETE, requested, with_backup
@@ -128,6 +129,21 @@ def test_turning_it_off_removes_the_keys_and_turning_it_on_again_takes_a_base_ba
     assert ("archive" in world.cell.applied[-1], secrets(world), world.cell.of("CronJob")) == (False, {}, [])
     actions.set_schedule(service, world.owner, enabled=True)
     assert (work(last_operation(service)), look_after(service)) == ("succeeded", ["back_up succeeded"])
+
+
+def test_its_first_base_backup_is_taken_while_policies_are_paused(world):
+    set_storage(world)
+    set_paused(world.organization, None, world.owner, True)
+    assert look_after(world.installed()) == ["back_up succeeded"]
+
+
+def test_it_stays_on_while_a_standby_reads_it(world, service):
+    world.version.definition["standby"] = {"enabled": "follow"}
+    world.version.save()
+    place = {"name": "copy", "namespace": "copy", "cluster": world.cluster}
+    actions.request_restore(service, world.owner, **place, at=None, values={"follow": True})
+    with pytest.raises(errors.NotBackedUp):
+        actions.set_schedule(service, world.owner, enabled=False)
 
 
 def test_a_bound_object_store_takes_the_place_of_the_storage(world, service):
