@@ -13,11 +13,6 @@
 {{- if and $applied (eq $applied (include "postgresql.previousMajor" .)) (ne $applied (include "postgresql.major" .)) }}true{{ end -}}
 {{- end }}
 
-{{/* "true" in the one upgrade that gives up the data of 18: no server has to hand over. */}}
-{{- define "postgresql.goesBack" -}}
-{{- if and (include "postgresql.changesMajor" .) (not (include "postgresql.converts" .)) }}true{{ end -}}
-{{- end }}
-
 {{- define "postgresql.refuseMajor" -}}
 {{- $old := include "common.dataVersion" . | regexFind "^[0-9]+" -}}
 {{- $major := include "postgresql.major" . -}}

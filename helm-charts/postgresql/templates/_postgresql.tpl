@@ -93,7 +93,7 @@ include_if_exists = '/var/run/postgresql/disk.conf'
 {{- $lock := lookup "v1" "ConfigMap" $namespace (printf "%s-leader" (include "postgresql.scope" .)) | default dict -}}
 {{- if and (not (include "common.live" . | fromJson)) (lookup "v1" "PersistentVolumeClaim" $namespace $last) -}}
 {{- fail (printf "\n\nThe kept volumes are those of %d servers, and any of them may have the latest data. Install %d servers, then scale down.\n" $servers $servers) -}}
-{{- else if and (not (include "postgresql.goesBack" .)) (dig "metadata" "annotations" "initialize" "" $config) (not (dig "metadata" "annotations" "leader" "" $lock)) -}}
+{{- else if and (dig "metadata" "annotations" "initialize" "" $config) (not (dig "metadata" "annotations" "leader" "" $lock)) -}}
 {{- fail (printf "\n\nNo server is the primary now, and any of the %d may have the latest data. Scale down once there is a primary.\n" $servers) -}}
 {{- end -}}
 {{- end -}}
@@ -101,7 +101,7 @@ include_if_exists = '/var/run/postgresql/disk.conf'
 
 {{- define "postgresql.refuseDowngrade" -}}
 {{- $old := include "common.dataVersion" . -}}
-{{- if and $old (not (include "postgresql.goesBack" .)) (semverCompare (printf "< %s" $old) .Values.serverVersion) -}}
+{{- if and $old (not (include "postgresql.changesMajor" .)) (semverCompare (printf "< %s" $old) .Values.serverVersion) -}}
 {{- fail (printf "\n\nThe data was used by PostgreSQL %s, and %s is older: PostgreSQL advises against downgrading. Stay with %s, or restore a backup under another name.\n" $old .Values.serverVersion $old) -}}
 {{- end -}}
 {{- end }}

@@ -6,7 +6,7 @@
 {{- $arguments := list -}}
 {{- if and $plain (include "postgresql.hasPatroni" .) -}}
 {{- $arguments = list "label" $plain -}}
-{{- else if and $leader (not (include "postgresql.goesBack" .)) (ge (splitList "-" $leader | last | int) (int .Values.replicas)) -}}
+{{- else if and $leader (ge (splitList "-" $leader | last | int) (int .Values.replicas)) -}}
 {{- $arguments = list "keep" (printf "%s-%d" $name (int .Values.primary)) -}}
 {{- range until (int .Values.replicas) }}{{ $arguments = append $arguments (printf "%s-%d" $name .) }}{{ end -}}
 {{- end -}}

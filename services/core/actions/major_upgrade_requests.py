@@ -37,7 +37,7 @@ def request_upgrade(service: Service, user: User) -> Operation:
 
 @transaction.atomic
 def request_rollback(service: Service, user: User, confirm: str) -> Operation:
-    """Return the operation that goes back to the data from before the upgrade; it also works on a broken service."""
+    """Return the operation that goes back to the data from before the upgrade; also after a failed change."""
     row = lock_present(service)
     back = _way_back(row, confirm)
     return _change(row, user, back.values, f"Roll back to {row.package.title} {back.target} and its data")
