@@ -233,7 +233,7 @@ def _console_problems(definition: Mapping[str, Any]) -> Iterator[str]:
 
 def _upgrade_problems(definition: Mapping[str, Any]) -> Iterator[str]:
     for entry in definition.get("upgrades") or []:
-        if (entry["how"] == "guided") != ("guided" in entry):
+        if (entry.get("how") == "guided") != ("guided" in entry):
             yield "In upgrades, `how: guided` and the key `guided` need each other."
         for wanted in (entry["from"], entry["to"]):
             try:
