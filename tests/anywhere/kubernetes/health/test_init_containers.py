@@ -1,0 +1,17 @@
+"""The crash loop of an init container is recognized while the kubelet reports it as terminated."""
+
+import pytest
+
+from anywhere.kubernetes.health import pods
+
+
+@pytest.mark.parametrize(("restarts", "is_certain"), [(1, False), (2, True)])
+def test_repeated_failures_are_certain_without_crash_loop_back_off(restarts: int, is_certain: bool) -> None:
+    status = {"name": "convert", "restartCount": restarts, "state": {"terminated": {"exitCode": 1, "reason": "Error"}}}
+    pod = {
+        "metadata": {"name": "db-0"},
+        "spec": {"initContainers": [{"name": "convert"}]},
+        "status": {"phase": "Pending", "initContainerStatuses": [status]},
+    }
+    cause = pods.cause(pod)
+    assert (cause.code, cause.certain) == ("container.exited", is_certain)
