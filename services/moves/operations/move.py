@@ -236,7 +236,7 @@ def _undo(run: Run, members: list[Member]) -> NoReturn:
     def discarding(one: Member) -> tuple[str, str, Callable[[], None]]:
         return one.step("discard"), f"Remove {one.source().name} from {target}", partial(_discard, one)
 
-    steps = [
+    steps: list[tuple[str, str, Callable[[], None]]] = [
         *(discarding(one) for one in created if _has_run(one)),
         *(
             (one.step("resume"), f"Resume {one.source().name} on {source}", partial(_resume, one))
