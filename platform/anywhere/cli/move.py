@@ -59,4 +59,5 @@ def _lines(plan: dict[str, Any], cluster: str) -> list[str]:
     lines += [f"{name} stays, with its data: the {name} on {cluster} is bound instead." for name in plan["rebound"]]
     seconds = plan["interruption_seconds"]
     length = f"{seconds} seconds" if seconds < 120 else f"{ceil(seconds / 60)} minutes"
-    return [*lines, f"Expected interruption: about {length}."]
+    if_full = "" if all(one["is_measured"] for one in plan["services"]) else " if the volumes are full"
+    return [*lines, f"Expected interruption: about {length}{if_full}."]

@@ -47,7 +47,10 @@ function Plan({ plan, source }: { plan: MovePlan; source: string }): ReactElemen
         ))}
       </dl>
       <p className="note v-degraded gap-top">
-        <b>Expected interruption: about {duration(plan.interruption_seconds)}</b>
+        <b>
+          Expected interruption: about {duration(plan.interruption_seconds)}
+          {plan.services.some((one) => !one.is_measured) && ' if the volumes are full'}
+        </b>
       </p>
       <p className="dim gap-top">
         Clients that do not move need the new address. Volumes stay on {source} until you delete them.
