@@ -144,6 +144,17 @@ def backups_of(service: Service) -> QuerySet[VolumeBackup]:
     return rows.order_by("-taken_at", "repository__volume")
 
 
+def has_current_backup(service: Service) -> bool:
+    """Return whether there is a backup from after the last change of the server's major version."""
+    listed_at = backups_of(service).aggregate(at=Max("created_at"))["at"]
+    if listed_at is None:
+        return False
+    revisions = service.revisions.exclude(status="failed").select_related("version").order_by("-number")
+    since = (*revisions.filter(created_at__gt=listed_at), *revisions.filter(created_at__lte=listed_at)[:1])
+    versions = (effective_values.server_version(one.version, one.plan, one.values) for one in since)
+    return len({version.partition(".")[0] for version in versions}) <= 1
+
+
 def newest_of_each_volume(service: Service, at: datetime | None = None) -> list[VolumeBackup]:
     """Return each volume's newest backup up to a time; without one, only of the volumes that were in use last."""
     rows = backups_of(service).filter(taken_at__lte=at) if at else backups_of(service)

@@ -16,6 +16,7 @@ LOCAL_STORAGE = (
 IS_STORAGE = "It is the backup storage, which cannot travel through itself. Set another storage first."
 IS_STANDBY = "It is a standby. Create a standby on the other cluster, and uninstall this one."
 HAS_STANDBY = "It has a standby, which would not follow. Promote or uninstall that first."
+KEEPS_WAY_BACK = "It keeps the data of its former major version. Finish that upgrade first, or roll it back."
 SUSPENDED = "It is suspended. Resume it first."
 NOT_RUNNING = "It has not been seen running with its present values. Wait for that, or roll it back."
 BEING_MOVED = "It is being moved."
@@ -53,7 +54,7 @@ def data_there(name: str, cluster: str) -> str:
     """Return the reason for volumes that an earlier service of this name has left."""
     return (
         f"{cluster} still has volumes of an earlier {name}. Delete them first, under Services → Recently deleted "
-        f"or by `anywhere services delete-data {name} --cluster {cluster}`."
+        f"or by `anywhere services delete-data {name} --cluster {cluster} --confirm {name}`."
     )
 
 

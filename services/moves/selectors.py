@@ -14,7 +14,7 @@ from anywhere.operations.models import ACTIVE, Operation, State
 from services.backups import selectors as backups
 from services.backups.models import Storage
 from services.core.models import Service, ServiceState, Volume
-from services.core.selectors import bindings, free_names
+from services.core.selectors import bindings, free_names, major_upgrades
 from services.core.selectors.effective_values import is_standby
 from services.moves import errors, rules
 from services.policies.selectors import operations
@@ -145,6 +145,7 @@ def _data_refusal(service: Service, cluster: Cluster) -> str:
         errors.LOCAL_STORAGE: rules.is_local(storage.endpoint) and not cluster.is_practice,
         errors.IS_STANDBY: is_standby(service),
         errors.HAS_STANDBY: standbys.standbys_of(service).exists(),
+        errors.KEEPS_WAY_BACK: major_upgrades.of_service(service).rollback is not None,
         errors.data_there(service.name, cluster.name): kept.exists(),
     }
     return next((reason for reason, holds in reasons.items() if holds), "")

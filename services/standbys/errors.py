@@ -11,7 +11,7 @@ VERSION_TOO_OLD = "Its version of the package has no standbys. Upgrade it first.
 IS_STANDBY = "It is a standby itself."
 NOT_RUNNING = "It is not running."
 NOT_ARCHIVED = "A standby is fed from the backup storage. Turn on its backups there first."
-NO_BACKUP = "A standby starts from a backup. Wait for the first one, or back it up now."
+NO_BACKUP = "A standby starts from a backup of the running major version. Wait for it, or back it up now."
 
 
 def named(service: Service) -> str:

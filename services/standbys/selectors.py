@@ -39,7 +39,7 @@ def why_no_standby(service: Service) -> str:
         return errors.NOT_RUNNING
     if not backups.is_archived(service):
         return errors.NOT_ARCHIVED
-    return "" if backups.backups_of(service).exists() else errors.NO_BACKUP
+    return "" if backups.has_current_backup(service) else errors.NO_BACKUP
 
 
 def standbys_of(source: Service) -> QuerySet[Standby]:

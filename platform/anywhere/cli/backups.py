@@ -29,7 +29,8 @@ def _service(client: Client, name: str, cluster: str, namespace: str) -> Any:
     for state in ("present", "uninstalled"):
         rows = client.pages(f"{client.org}services/", cluster=cluster, state=state)
         if rows := [row for row in rows if name in (row["name"], row["id"]) and namespace in ("", row["namespace"])]:
-            if len(places := {f"{row['cluster']['name']}/{row['namespace']}" for row in rows}) > 1:
+            if len({(row["cluster"]["name"], row["namespace"]) for row in rows}) > 1:
+                places = [f"{row['cluster']['name']}/{row['namespace']} ({row['id']})" for row in rows]
                 raise errors.ambiguous("service", sorted(places), "Name it by its id.")
             return max(rows, key=lambda row: row["created_at"])
     raise errors.not_found("service", name)

@@ -244,23 +244,30 @@ class Client:
         """Return the install form of a version: its schema, its values and the paths of its secrets."""
         return self.get(f"{package_address(package)}versions/{quote(version, safe='')}/form/")
 
-    def service(self, name: str, cluster: str = "", namespace: str = "", state: str = "present") -> Any:
+    def service(
+        self,
+        name: str,
+        cluster: str = "",
+        namespace: str = "",
+        state: str = "present",
+        cluster_option: str = "--cluster",
+    ) -> Any:
         """Return the service with this name or id; cluster and namespace disambiguate duplicate names."""
         rows = self.pages(f"{self.org}services/", cluster=cluster, state=state)
-        return self._only("service", name, rows, namespace)
+        return self._only("service", name, rows, namespace, cluster_option)
 
     def stack(self, name: str, cluster: str = "", namespace: str = "") -> Any:
         """Return the stack with this name or id; cluster and namespace disambiguate duplicate names."""
         return self._only("stack", name, self.pages(f"{self.org}stacks/", cluster=cluster), namespace)
 
     @staticmethod
-    def _only(noun: str, name: str, rows: list[Any], namespace: str) -> Any:
+    def _only(noun: str, name: str, rows: list[Any], namespace: str, cluster_option: str = "--cluster") -> Any:
         found = [row for row in rows if name in (row["name"], row["id"]) and namespace in ("", row["namespace"])]
         if not found:
             raise errors.not_found(noun, name, f"Namespace: {namespace}." if namespace else "")
         if len(found) > 1:
             places = [f"{row['cluster']['name']}/{row['namespace']}" for row in found]
-            raise errors.ambiguous(noun, places, "Choose with --cluster, --namespace or its id.")
+            raise errors.ambiguous(noun, places, f"Choose with {cluster_option}, --namespace or its id.")
         return found[0]
 
     # operations

@@ -6,7 +6,6 @@ from math import ceil
 from typing import Annotated, Any
 
 import typer
-from rich.filesize import decimal
 from rich.text import Text
 
 from anywhere.cli import completion, output
@@ -14,6 +13,7 @@ from anywhere.cli.auth import connected
 from anywhere.cli.completion import Namespace, ServiceName
 from anywhere.cli.errors import DONE, FAILED
 from anywhere.cli.install import Timeout, WaitForEnd
+from anywhere.lib import quantities
 
 METHODS = {"standby": "a standby takes over", "volumes": "its volumes are copied", "install": "it has no data to copy"}
 
@@ -35,7 +35,7 @@ def move(
 ) -> int:
     """Move a service to another cluster, with its data and the services that bindings tie to it."""
     client = connected()
-    service = client.service(name, source, namespace)
+    service = client.service(name, source, namespace, cluster_option="--from")
     plan = client.post(f"services/{service['id']}/move/plan/", {"cluster": cluster})
     body = {"cluster": cluster, "services": [one["id"] for one in plan["services"]]}
     if output.options.json and dry_run:
@@ -53,7 +53,7 @@ def move(
 def _lines(plan: dict[str, Any], cluster: str) -> list[str]:
     lines = []
     for one in plan["services"]:
-        size = f" ({'' if one['is_measured'] else 'at most '}{decimal(one['bytes'])})" if one["bytes"] else ""
+        size = f" ({'' if one['is_measured'] else 'at most '}{quantities.size(one['bytes'])})" if one["bytes"] else ""
         other_class = " It gets the default storage class." if one["changes_storage_class"] else ""
         lines.append(f"{one['name']} moves: {METHODS[one['moved_by']]}{size}.{other_class}")
     lines += [f"{name} stays, with its data: the {name} on {cluster} is bound instead." for name in plan["rebound"]]

@@ -195,7 +195,7 @@ def _check_archive(gateways: Gateways, service: Service, repository: VolumeRepos
     if checked:
         VolumeRepository.objects.filter(pk=repository.pk).update(check_problem=checked.problem)
     started_at = Archive.objects.filter(service=service).values("started_at")
-    has_backup = repository.backups.filter(created_at__gt=started_at).exists()
+    has_backup = repository.backups.filter(created_at__gt=started_at).exists() and selectors.has_current_backup(service)
     has_just_failed = BackupSchedule.objects.filter(
         service=service, operation__kind="back_up", operation__state__in=(State.FAILED, State.CANCELLED),
         operation__finished_at__gt=now - RETRY_AFTER,

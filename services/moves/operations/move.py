@@ -107,8 +107,8 @@ def _decide(run: Run, members: list[Member]) -> None:
     is_cancelled = False
     if "direction" not in run.checkpoint:
         try:
-            # Once something starts on the target, only its outcome tells which cluster has the newest data.
-            if any(member.child("start") for member in members):
+            # Once data is served on the target, only its outcome tells which cluster has the newest data.
+            if any(_has_run(one) or one.child("start" if one.method == "standby" else "remove") for one in members):
                 run.ignore_stops()
             children.stop_if_requested(run)
         except Cancelled:
@@ -156,9 +156,12 @@ def _attempt(run: Run, name: str, work: Callable[[], None]) -> None:
 
 def _check(run: Run, members: list[Member]) -> None:
     target = members[0].target
-    check.check_fit(run, [member.source() for member in members], target)
-    for member in members:
-        check.check_volumes(run, member.source(), member.method, target)
+    try:
+        check.check_fit(run, [member.source() for member in members], target)
+        for member in members:
+            check.check_volumes(run, member.source(), member.method, target)
+    except GatewayError as error:  # without retries, which would begin the interruption at a time that nobody chose
+        raise failures.of_step(error) from error
 
 
 def _unchanged(member: Member) -> Service:

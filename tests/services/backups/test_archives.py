@@ -137,6 +137,11 @@ def test_its_first_base_backup_is_taken_while_policies_are_paused(world):
     assert look_after(world.installed()) == ["back_up succeeded"]
 
 
+def test_a_base_backup_is_due_after_a_change_of_the_major_version(world, service):
+    assert with_backup(world.change(service, values={"serverVersion": "3.0"})) == "succeeded"
+    assert look_after(service) == ["back_up succeeded"]
+
+
 def test_it_stays_on_while_a_standby_reads_it(world, service):
     world.version.definition["standby"] = {"enabled": "follow"}
     world.version.save()

@@ -167,11 +167,13 @@ def test_a_failure_on_the_target_is_undone_and_the_move_can_be_repeated(world, w
 
 
 @pytest.mark.parametrize(
-    ("before", "state", "place"), [("suspend", "cancelled", "home"), ("install", "succeeded", "west")]
+    ("before", "state", "place"),
+    [("suspend", "cancelled", "home"), ("install", "cancelled", "home"), ("uninstall", "succeeded", "west")],
 )
-def test_cancelling_undoes_the_move_until_something_starts_on_the_target(world, db, before, state, place):
+def test_cancelling_undoes_the_move_until_data_is_served_on_the_target(world, db, before, state, place):
     moving = end(move(world, db), until=lambda active: active.kind == before)
     operations.cancel(moving, world.owner)
+    work(moving)
     assert (end(moving).state, present()) == (state, [("db", place, "")])
 
 
