@@ -39,6 +39,8 @@ case ${1:-} in
 
   # pg_hba.conf includes this file. It is on the volume, so that it holds however the server is started again.
   fence)
+    enabled=$(sql "SELECT string_agg(subname, ', ') FROM pg_subscription WHERE subenabled AND NOT pg_is_in_recovery()")
+    [ -z "$enabled" ] || { echo "Subscriptions would go on writing: $enabled. Disable them, and enable them on the new primary." >&2; exit 1; }
     printf '%s\n' "local all postgres,replicator trust" "host all replicator all scram-sha-256" \
       "local all all reject" "host all all all reject" >"$VOLUME/fence.new"
     sync "$VOLUME/fence.new"

@@ -20,6 +20,7 @@ from tests.support.command_line import CommandLine
 pytestmark = [pytest.mark.cluster, pytest.mark.slow, pytest.mark.timeout(900), pytest.mark.usefixtures("shared_store")]
 SMALL = "resources.cpu=50m,networkPolicy.clients=anywhere"
 SEVERAL = f"{SMALL},replicas=2,synchronous.replicas=1,patroni.image.tag={PATRONI['image']['tag']}"
+SUBSCRIPTION = "CREATE SUBSCRIPTION feed CONNECTION 'host=/var/run/postgresql' PUBLICATION none WITH (connect = off)"
 STARTED = "SELECT pg_postmaster_start_time()"
 
 
@@ -128,6 +129,10 @@ def test_a_standby_takes_over_when_its_source_and_the_storage_are_off(
     database.write(1)
     database.wait(lambda: database.column("second") == [1], "the row arrives")
     database.wait(lambda: database.pair()["lag_seconds"] == 0, "an idle source leaves no lag")
+    as_admin = ("real", "exec", f"{name}-0", "-c", "postgresql", "--", "psql", "-U", "postgres", "-c")
+    database.kubectl(*as_admin, f"{SUBSCRIPTION}; ALTER SUBSCRIPTION feed ENABLE")
+    assert "feed" in aw.json("standbys", "promote", name, "--yes", "--wait", code=None)["error"]["detail"]
+    assert database.column("real") == [1]
     done(aw, "services", "suspend", name, "--cluster", "real")
     done(aw, "services", "suspend", shared_store, "--force")
     try:
