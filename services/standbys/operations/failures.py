@@ -20,7 +20,9 @@ AGAIN = {"action": "standby", "title": "Promote it again", "detail": "Correct th
 
 def unavailable(service: Service, why: str) -> OperationFailed:
     """Return the failure of a command that could not run, or failed, on the servers of a service."""
-    return OperationFailed(why, code="standby.unavailable", title=f"{named(service)} is not ready for this", whose="cluster")
+    return OperationFailed(
+        why, code="standby.unavailable", title=f"{named(service)} is not ready for this", whose="cluster"
+    )
 
 
 def unreachable(service: Service, error: GatewayError) -> OperationFailed:
