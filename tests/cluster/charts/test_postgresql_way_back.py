@@ -27,4 +27,5 @@ def test_it_changes_nothing_while_server_0_cannot_take_over(release: Callable[[s
     back = {"serverVersion": "17.12", "upgrade": {"from": "18.6"}, "replicas": 1, "primary": 0}
     assert "pre-upgrade hooks failed" in shop.apply(values | back).stderr
     assert len(shop.staying()) == 2 and answers(shop) and rows(shop, "TABLE late") == [(1,)]
+    shop.run(shop.kubectl, "-n", shop.namespace, "delete", "job", "back-prepare")  # Helm leaves a failed hook
     shop.uninstall()
