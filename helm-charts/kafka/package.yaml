@@ -138,7 +138,7 @@ volumeBackups:
       unit: topics
 rebuild:
   - component: server
-    when: [{path: replicas, above: 2}, {path: controller.replicas, equals: 0}]
+    when: [{path: replicas, above: 2}, {path: controllers, equals: 0}]
     check:
       - {title: Check that the others lead every partition, pods: one, command: [bash, /etc/kafka/settings/move.sh, check, "{replicas}"]}
 failover:

@@ -18,7 +18,7 @@ from anywhere.clusters.models import Cluster
 from anywhere.operations import actions as operations
 from anywhere.operations.models import ACTIVE, Operation
 from services.backups import errors, selectors
-from services.backups.models import Archive, BackupHooks, BackupSchedule, PendingRestore, Storage, VolumeBackup
+from services.backups.models import BackupHooks, BackupSchedule, PendingRestore, ServiceArchive, Storage, VolumeBackup
 from services.backups.rules import archives, hooks
 from services.core.actions import service_requests
 from services.core.errors import service_suspended
@@ -85,7 +85,7 @@ def set_schedule(service: Service, user: User | None, *, enabled: bool, schedule
         raise errors.InvalidBackupSettings.of_field("schedule", problem)
     row = BackupSchedule.objects.filter(service=service).first() or BackupSchedule(service=service)
     if selectors.declared_archive(service.version) and enabled != bool(row.enabled):
-        restored = Archive.objects.filter(source=service, service__state=ServiceState.PRESENT)
+        restored = ServiceArchive.objects.filter(source=service, service__state=ServiceState.PRESENT)
         if not enabled and any(is_standby(one.service) for one in restored):
             raise errors.archive_followed(service.name)
         summary = f"Turn backups {'on' if enabled else 'off'}"
@@ -218,7 +218,9 @@ def request_restore(
     for own in BackupHooks.objects.filter(service=source):
         save_hooks(service, own.commands)
     if is_archive:
-        Archive.objects.create(service=service, source=source, source_folder=backups[0].repository.folder, moment=at)
+        ServiceArchive.objects.create(
+            service=service, source=source, source_folder=backups[0].repository.folder, moment=at
+        )
     else:
         PendingRestore.objects.create(service=service, source=source, snapshots=snapshots)
     write_audit(source.organization, user, "service.restore_backup", source, {"name": name})

@@ -97,7 +97,7 @@ class VolumeBackup(Row):
         return self.snapshot[:8]
 
 
-class Archive(Row):
+class ServiceArchive(Row):
     """Since when a service writes an archive, and which one it was restored from."""
 
     service = models.OneToOneField(Service, on_delete=models.CASCADE, related_name="+")

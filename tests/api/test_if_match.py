@@ -19,7 +19,12 @@ NOTHING_READABLE_CHANGES = (
     "/policies/preview/", "/recovery-key/",
 )  # fmt: skip
 READ_FROM_A_CLUSTER = ("/adopt/", ">/practice/", "/healing/revert/", "/healing/accept/", "/healing/repair/")
-BODIES = {"/channel/": {"channel": ""}, "/rollback/": {"revision": 1}, "/scale/": {"component": "node", "replicas": 2}}
+BODIES = {
+    "/move/": {"cluster": "west"},
+    "/channel/": {"channel": ""},
+    "/rollback/": {"revision": 1},
+    "/scale/": {"component": "node", "replicas": 2},
+}
 CHANGES = [
     pytest.param(path, method, id=f"{method} {path}")
     for (path, method), kind in EVERY.items()

@@ -19,7 +19,7 @@ class Migration(migrations.Migration):
             field=models.CharField(blank=True, db_default="", default="", max_length=600),
         ),
         migrations.CreateModel(
-            name="Archive",
+            name="ServiceArchive",
             fields=[
                 ("id", models.UUIDField(default=uuid.uuid4, editable=False, primary_key=True, serialize=False)),
                 (

@@ -20,7 +20,7 @@ from anywhere.operations.run import Run
 from catalog.models import Version
 from catalog.rules.values import find
 from services.backups import selectors
-from services.backups.models import Archive, BackupSchedule, Storage, VolumeRepository
+from services.backups.models import BackupSchedule, ServiceArchive, Storage, VolumeRepository
 from services.backups.operations import failures
 from services.backups.rules import archives, claims, jobs, reports
 from services.core.models import Service, ServiceState
@@ -64,7 +64,7 @@ def added_values(service_id: str, version: Version, values: Mapping[str, Any]) -
     service = Service.objects.filter(pk=service_id).first() if declared else None
     if service is None:
         return {}
-    row = Archive.objects.filter(service=service).first() or Archive()
+    row = ServiceArchive.objects.filter(service=service).first() or ServiceArchive()
     folder = _folder(service) if _writes(service, declared, values) else ""
     return archives.values(declared, _secret(service).name, folder, row.source_folder, row.moment)
 
@@ -78,10 +78,10 @@ def prepare(run: Run, gateways: Gateways, service: Service) -> None:
     """Before Helm runs: record whether the archive is on, and put its Secret into the namespace."""
     declared, now = selectors.declared_archive(service.version), timezone.now()
     writes = bool(declared) and _writes(service, declared, merged_values(service))
-    row = Archive.objects.filter(service=service).first()
+    row = ServiceArchive.objects.filter(service=service).first()
     if row is None and not writes:
         return
-    row = row or Archive(service=service)
+    row = row or ServiceArchive(service=service)
     if row.source_folder and not service.applied_generation and not service.restorable_until:
         _before_restore(run, gateways, service, row.source)
     with desired_release.locked(service), run.fenced():
@@ -110,7 +110,7 @@ def _before_restore(run: Run, gateways: Gateways, service: Service, source: Serv
             run.log(SOURCE_SILENT.format(source.name), level="warning", step="namespace")
 
 
-def _apply_secret(gateways: Gateways, service: Service, row: Archive) -> None:
+def _apply_secret(gateways: Gateways, service: Service, row: ServiceArchive) -> None:
     storage, ref = selectors.storage_of(service), _secret(service)
     folders = {"key": _folder(service), "restore-key": row.source_folder}
     entries = {
@@ -126,7 +126,7 @@ def _apply_secret(gateways: Gateways, service: Service, row: Archive) -> None:
 
 def sync_secret(gateways: Gateways, service: Service, manifest: Sequence[Object]) -> None:
     """Give the Secret the storage's present keys while the release uses it; delete it once the archive is off."""
-    for row in Archive.objects.filter(service=service):
+    for row in ServiceArchive.objects.filter(service=service):
         if _secret(service).name in str(manifest):
             _apply_secret(gateways, service, row)
         elif not row.started_at and not row.source_folder:
@@ -135,7 +135,7 @@ def sync_secret(gateways: Gateways, service: Service, manifest: Sequence[Object]
 
 def delete_secret(gateways: Gateways, service: Service) -> None:
     """Delete the Secret of an uninstalled service."""
-    if Archive.objects.filter(service=service).exists():
+    if ServiceArchive.objects.filter(service=service).exists():
         gateways.kubernetes.delete(_secret(service))
 
 

@@ -22,7 +22,7 @@ from anywhere.lib import redact
 from anywhere.lib.errors import AppError, ConflictFault
 from anywhere.operations.models import ACTIVE, Operation, State
 from services.backups import actions, selectors
-from services.backups.models import Archive, BackupSchedule, Storage, VolumeBackup, VolumeRepository
+from services.backups.models import BackupSchedule, ServiceArchive, Storage, VolumeBackup, VolumeRepository
 from services.backups.operations import archiving, job_runs
 from services.backups.rules import archives, claims, hooks, jobs, reports
 from services.core.models import Service, ServiceState, Verdict
@@ -194,7 +194,7 @@ def _check_archive(gateways: Gateways, service: Service, repository: VolumeRepos
     checked = archiving.check(gateways, service)
     if checked:
         VolumeRepository.objects.filter(pk=repository.pk).update(check_problem=checked.problem)
-    started_at = Archive.objects.filter(service=service).values("started_at")
+    started_at = ServiceArchive.objects.filter(service=service).values("started_at")
     has_backup = repository.backups.filter(created_at__gt=started_at).exists() and selectors.has_current_backup(service)
     has_just_failed = BackupSchedule.objects.filter(
         service=service, operation__kind="back_up", operation__state__in=(State.FAILED, State.CANCELLED),

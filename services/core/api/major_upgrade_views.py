@@ -37,7 +37,7 @@ class MajorUpgradeOut(Out):
     warnings = serializers.ListField(child=serializers.CharField())
 
 
-class MajorUpgrade(GenerationView):
+class ServiceMajorUpgrade(GenerationView):
     """The guided upgrade."""
 
     @extend_schema(operation_id="services_major_upgrade", responses=MajorUpgradeOut)

@@ -38,7 +38,7 @@ urlpatterns = [
     path("services/<uuid:id>/plan/", views.ServicePlan.as_view()),
     path("services/<uuid:id>/change/", views.ServiceChange.as_view()),
     path("services/<uuid:id>/rollback/", views.ServiceRollback.as_view()),
-    path("services/<uuid:id>/major-upgrade/", major_upgrade_views.MajorUpgrade.as_view()),
+    path("services/<uuid:id>/major-upgrade/", major_upgrade_views.ServiceMajorUpgrade.as_view()),
     path("services/<uuid:id>/major-upgrade/check/", major_upgrade_views.MajorUpgradeCheck.as_view()),
     path("services/<uuid:id>/major-upgrade/rollback/", major_upgrade_views.MajorUpgradeRollback.as_view()),
     path("services/<uuid:id>/major-upgrade/finish/", major_upgrade_views.MajorUpgradeFinish.as_view()),

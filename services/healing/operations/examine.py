@@ -82,7 +82,7 @@ def lost_members(kubernetes: KubernetesGateway, service: Service, seen: LiveObje
         with suppress(Forbidden):
             nodes = {members.node_of(claim) for claim in seen.claims} - {""}
             deleted = {node for node in nodes if kubernetes.find(Ref("v1", "Node", node)) is None}
-    facts = members.Facts(seen.pods, seen.claims, seen.events, deleted, now)
+    facts = members.MemberFacts(seen.pods, seen.claims, seen.events, deleted, now)
     declared = members.declared(service.version.definition, merged_values(service), service.name)
     return [sign for one in sets for sign in members.signs_of(one, facts, has_copies=name_of(one) in declared)]
 

@@ -20,7 +20,7 @@ from services.healing.operations.examine import Compared, compare
 from services.healing.operations.rebuild import rebuild
 from services.healing.rules import drift
 from services.healing.rules.drift import Deviation
-from services.healing.rules.playbooks import Member
+from services.healing.rules.playbooks import LostMember
 
 STEPS = (("repair", "Repair"), ("settle", "Wait for readiness"))
 ATTEMPTS = 5
@@ -37,7 +37,7 @@ def heal(run: Run) -> None:
             compared = compare(gateways.kubernetes, service, manifest) if ids else []
             repaired = [one.sent for one in compared if _revert(run, gateways, service, one, ids)]
         for member in run.input.get("members", []):
-            rebuild(run, gateways, service, manifest, Member(**member))
+            rebuild(run, gateways, service, manifest, LostMember(**member))
         with run.step("settle"):
             settle(run, gateways, service, repaired)
 

@@ -22,13 +22,13 @@ from services.core.selectors.effective_values import merged_values
 from services.healing import failures
 from services.healing.operations.examine import lost_members
 from services.healing.rules import members
-from services.healing.rules.playbooks import Member
+from services.healing.rules.playbooks import LostMember
 
 COPY_SECONDS = 24 * 3600
 RELEASE_SECONDS = 300
 
 
-def rebuild(run: Run, gateways: Gateways, service: Service, manifest: Sequence[Object], member: Member) -> None:
+def rebuild(run: Run, gateways: Gateways, service: Service, manifest: Sequence[Object], member: LostMember) -> None:
     """Add the member's steps to the operation, and run those that are not done."""
     kubernetes, definition, pod = gateways.kubernetes, service.version.definition, member.pod
     entry = members.declared(definition, merged_values(service), service.name).get(member.workload)
@@ -65,25 +65,27 @@ def rebuild(run: Run, gateways: Gateways, service: Service, manifest: Sequence[O
     commands.run_tasks(run, gateways, service.namespace, after, failures.volume_replaced(pod), [])
 
 
-def _old_claims(kubernetes: KubernetesGateway, namespace: str, member: Member) -> list[Object]:
+def _old_claims(kubernetes: KubernetesGateway, namespace: str, member: LostMember) -> list[Object]:
     claims = (kubernetes.find(Ref.named("PersistentVolumeClaim", name, namespace)) for name in member.claims)
     return [one for one in claims if one and one["metadata"]["uid"] in member.claims.values()]
 
 
-def _is_untouched(kubernetes: KubernetesGateway, namespace: str, member: Member) -> bool:
+def _is_untouched(kubernetes: KubernetesGateway, namespace: str, member: LostMember) -> bool:
     """Return whether no earlier attempt has deleted a claim, which cannot be undone."""
     claims = _old_claims(kubernetes, namespace, member)
     return sum(not text_at(one, "metadata", "deletionTimestamp") for one in claims) == len(member.claims)
 
 
-def _check_still_lost(kubernetes: KubernetesGateway, service: Service, own: Sequence[Object], member: Member) -> None:
+def _check_still_lost(
+    kubernetes: KubernetesGateway, service: Service, own: Sequence[Object], member: LostMember
+) -> None:
     seen = read_live_objects(kubernetes, own, service.namespace, events=False)
     signs = lost_members(kubernetes, service, seen, timezone.now())
     if member not in [one.member for one in signs]:
         raise failures.not_rebuilt(member.pod)
 
 
-def _replace_volumes(run: Run, kubernetes: KubernetesGateway, namespace: str, member: Member) -> None:
+def _replace_volumes(run: Run, kubernetes: KubernetesGateway, namespace: str, member: LostMember) -> None:
     """Delete the claims, then the pod, so that the StatefulSet creates both again. Only these uids are deleted."""
     for name, uid in member.claims.items():
         ownership.delete_exactly(kubernetes, Ref.named("PersistentVolumeClaim", name, namespace), uid)

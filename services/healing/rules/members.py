@@ -12,7 +12,7 @@ from anywhere.kubernetes.health.scheduling import VOLUME_ELSEWHERE
 from anywhere.kubernetes.objects import Raw, is_condition_true, mappings_at, name_of, number_at, text_at
 from catalog.rules.values import holds
 from services.core.rules.commands import workloads
-from services.healing.rules.playbooks import Member, Sign, is_older, silent_node
+from services.healing.rules.playbooks import LostMember, Sign, is_older, silent_node
 
 GONE_FOR = timedelta(minutes=10)  # time for a disk to be attached again, or for a node to be added beside it
 NO_COPIES = "It cannot be rebuilt, since its package declares no copies with these values: restore a backup."
@@ -20,7 +20,7 @@ _MISSING = re.compile(r"does not exist|\.NotFound|code = NotFound")
 
 
 @dataclass(frozen=True)
-class Facts:
+class MemberFacts:
     """The live objects around a release's StatefulSets, and the nodes of its volumes that the cluster no longer has."""
 
     pods: Sequence[Raw]
@@ -62,7 +62,7 @@ def is_working(pod: Raw) -> bool:
     return is_condition_true(pod, "Ready") and not text_at(pod, "metadata", "deletionTimestamp")
 
 
-def signs_of(stateful_set: Raw, facts: Facts, *, has_copies: bool) -> Iterator[Sign]:
+def signs_of(stateful_set: Raw, facts: MemberFacts, *, has_copies: bool) -> Iterator[Sign]:
     """Yield a sign for each lost member. It has a repair only with copies, and while all other members are ready."""
     names = pod_names(stateful_set)
     working = {name_of(pod) for pod in facts.pods if is_working(pod)}
@@ -81,12 +81,12 @@ def signs_of(stateful_set: Raw, facts: Facts, *, has_copies: bool) -> Iterator[S
         else:
             uids = {name_of(one): text_at(one, "metadata", "uid") for one in claims}
             node = silent_node(pod, facts.now)
-            member = Member(name_of(stateful_set), name, text_at(pod, "metadata", "uid"), uids, node)
+            member = LostMember(name_of(stateful_set), name, text_at(pod, "metadata", "uid"), uids, node)
             text = f"{loss.text} {'It' if loss.is_certain else 'If that lasts, it'} can be rebuilt from the others."
             yield Sign("lost_member", name, text, name, node, member=member, needs_person=not loss.is_certain)
 
 
-def _loss(pod: Raw, claims: Sequence[Raw], facts: Facts) -> _Loss | None:
+def _loss(pod: Raw, claims: Sequence[Raw], facts: MemberFacts) -> _Loss | None:
     name = name_of(pod)
     if text_at(pod, "metadata", "deletionTimestamp"):
         node = silent_node(pod, facts.now)

@@ -43,7 +43,7 @@ PLAYBOOKS = {
 
 
 @dataclass(frozen=True)
-class Member:
+class LostMember:
     """A pod of a StatefulSet, with the uids of its claims by name. `node` is set when the pod is on a silent one."""
 
     workload: str
@@ -64,7 +64,7 @@ class Sign:
     node: str = ""
     revision: int = 0
     difference: str = ""
-    member: Member | None = None
+    member: LostMember | None = None
     needs_person: bool = False
 
     @property

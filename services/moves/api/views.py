@@ -38,7 +38,7 @@ class Move(GenerationView):
         """Return the operation that moves the service; `services` in its result has the new id for each former one."""
         service = get_service(request.user, id, to="change")
         body = self.read(MoveIn)
-        cluster = get_cluster_by_name(service.organization, body["cluster"])
         with require_unchanged(service, request.headers.get("If-Match")):
+            cluster = get_cluster_by_name(service.organization, body["cluster"])
             operation = actions.request_move(service, request.user, cluster, body.get("services", ()))
         return self.accepted(OperationOut(operation).data)

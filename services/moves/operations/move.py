@@ -35,7 +35,7 @@ DEADLINE_SECONDS = 7 * 24 * 3600
 
 
 @dataclass(frozen=True)
-class Member:
+class MovingService:
     """One service of a running move. The checkpoint has each step's child operation under the step's name."""
 
     run: Run
@@ -86,7 +86,7 @@ def move(run: Run) -> None:
     """Check, copy ahead, stop, copy the rest, start on the target, and uninstall what has started there."""
     run.confirm()
     target = Cluster.objects.get(pk=run.input["cluster"])
-    members = [Member(run, target, place, **one) for place, one in enumerate(run.input["services"])]
+    members = [MovingService(run, target, place, **one) for place, one in enumerate(run.input["services"])]
     for member in members:
         run.secrets |= member.source().secret_texts
     steps = {"check": partial(_check, run, members)}
@@ -102,7 +102,7 @@ def move(run: Run) -> None:
         raise failures.stopped(run.checkpoint["error"], kept)
 
 
-def _decide(run: Run, members: list[Member]) -> None:
+def _decide(run: Run, members: list[MovingService]) -> None:
     """Return if the move goes on; otherwise undo it."""
     is_cancelled = False
     if "direction" not in run.checkpoint:
@@ -122,7 +122,7 @@ def _decide(run: Run, members: list[Member]) -> None:
         _undo(run, members)
 
 
-def _has_newer_data(member: Member) -> bool:
+def _has_newer_data(member: MovingService) -> bool:
     """Return whether its successor has taken over."""
     if member.method == "install" or (start := member.child("start")) is None:
         return False
@@ -154,7 +154,7 @@ def _attempt(run: Run, name: str, work: Callable[[], None]) -> None:
 # the way there
 
 
-def _check(run: Run, members: list[Member]) -> None:
+def _check(run: Run, members: list[MovingService]) -> None:
     target = members[0].target
     try:
         check.check_fit(run, [member.source() for member in members], target)
@@ -164,7 +164,7 @@ def _check(run: Run, members: list[Member]) -> None:
         raise failures.of_step(error) from error
 
 
-def _unchanged(member: Member) -> Service:
+def _unchanged(member: MovingService) -> Service:
     """Lock and return the source; raise CannotMove when the target would not get what it has now."""
     source, stop = service_requests.lock_present(member.source()), member.child("stop")
     is_edited = member.method != "install" and source.generation != member.generation
@@ -173,7 +173,7 @@ def _unchanged(member: Member) -> Service:
     return source
 
 
-def _prepare(member: Member) -> None:
+def _prepare(member: MovingService) -> None:
     if member.method == "standby":
         member.delegate("prepare", lambda: successors.request_standby(_unchanged(member), member.user, member.target))
     else:
@@ -183,35 +183,35 @@ def _prepare(member: Member) -> None:
         _unchanged(member)  # this may have taken hours, and nothing is interrupted yet
 
 
-def _stop(member: Member) -> None:
+def _stop(member: MovingService) -> None:
     member.delegate("stop", lambda: service_requests.request_suspend(_unchanged(member), member.user, force=True))
 
 
-def _copy(member: Member) -> None:
+def _copy(member: MovingService) -> None:
     earlier = member.run.checkpoint[f"earlier-{member.place}"]
     snapshots = volumes.copy_stopped(member.run, member.step("copy"), member.source(), earlier)
     member.run.save_checkpoint(**{f"final-{member.place}": snapshots})
 
 
-def _start(member: Member) -> None:
+def _start(member: MovingService) -> None:
     member.delegate("start", partial(_request_promotion if member.method == "standby" else _request_install, member))
 
 
-def _request_install(member: Member) -> Operation:
+def _request_install(member: MovingService) -> Operation:
     with member.run.connect(access_of(member.source().cluster)) as gateways:
         secrets = restoring.read_secrets(gateways, member.source(), with_kept=True)
     snapshots = member.run.checkpoint.get(f"final-{member.place}", {})
     return successors.request_install(_unchanged(member), member.user, member.target, secrets, snapshots)
 
 
-def _request_promotion(member: Member) -> Operation:
+def _request_promotion(member: MovingService) -> Operation:
     source, successor = _unchanged(member), member.successor()
     if successor is None:
         raise errors.refused(source.name, errors.CHANGED)
     return standbys.request_promotion(successor, member.user)
 
 
-def _remove(member: Member) -> None:
+def _remove(member: MovingService) -> None:
     def uninstall() -> Operation:
         source = _unchanged(member)
         source.deletion_protection = False  # the successor has it, and the volumes stay
@@ -232,11 +232,11 @@ FORWARD = {"prepare": _prepare, "stop": _stop, "copy": _copy, "start": _start, "
 # the way back; its operations have no requester, who may have lost the permission
 
 
-def _undo(run: Run, members: list[Member]) -> NoReturn:
+def _undo(run: Run, members: list[MovingService]) -> NoReturn:
     source, target = members[0].source().cluster.name, members[0].target.name
     created = [one for one in reversed(members) if one.child("prepare") or one.child("start")]
 
-    def discarding(one: Member) -> tuple[str, str, Callable[[], None]]:
+    def discarding(one: MovingService) -> tuple[str, str, Callable[[], None]]:
         return one.step("discard"), f"Remove {one.source().name} from {target}", partial(_discard, one)
 
     steps: list[tuple[str, str, Callable[[], None]]] = [
@@ -258,13 +258,13 @@ def _undo(run: Run, members: list[Member]) -> NoReturn:
     raise Cancelled(kept)
 
 
-def _has_run(member: Member) -> bool:
+def _has_run(member: MovingService) -> bool:
     """Return whether pods may have used the copied volumes. One that never became ready can have taken writes."""
     start = member.child("start") if member.method == "volumes" else None
     return start is not None and any(step["name"] == "apply" and step["started_at"] for step in start.steps)
 
 
-def _resume(member: Member) -> None:
+def _resume(member: MovingService) -> None:
     def resume() -> Operation:
         with member.run.connect(access_of(source.cluster)) as gateways:
             volumes.delete_jobs(gateways.kubernetes, source)
@@ -275,7 +275,7 @@ def _resume(member: Member) -> None:
         member.delegate("resume", resume)
 
 
-def _discard(member: Member) -> None:
+def _discard(member: MovingService) -> None:
     def uninstall(successor: Service) -> Operation:
         row, data = service_requests.lock_present(successor), {"delete_data": not _has_run(member), "skip_backup": True}
         return service_requests.start_operation(row, None, "uninstall", "Uninstall: the move was undone", data)

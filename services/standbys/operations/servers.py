@@ -28,7 +28,7 @@ EPOCH_SECONDS = re.compile(r"\d{1,10}(\.\d+)?")
 
 
 @dataclass(frozen=True)
-class Replay:
+class ReplayState:
     """Whether a standby has reached a position; if not, the time of the last commit on its slowest server."""
 
     has_reached: bool
@@ -78,11 +78,11 @@ class Servers:
             raise failures.no_primary(self.service)
         return printed.pop()
 
-    def replay(self, position: str) -> Replay:
+    def replay(self, position: str) -> ReplayState:
         """Return how far the servers are; none reaches the position "unknown"."""
         behind = [_printed(result) for result in self.run("replayed", position) if result.exit_code]
         times = [datetime.fromtimestamp(float(text), UTC) for text in behind if EPOCH_SECONDS.fullmatch(text)]
-        return Replay(not behind, min(times, default=None))
+        return ReplayState(not behind, min(times, default=None))
 
 
 def _printed(result: ExecResult) -> str:

@@ -29,7 +29,7 @@ def who_repairs(phase="Bound", conditions=(), event="", deleted=(), other=READY,
     }
     pods = [{"metadata": {"name": "db-0"}, "status": {"conditions": other}}, pod]
     events = [{"involvedObject": {"uid": "p"}, "reason": "FailedMount", "message": event}]
-    signs = members.signs_of(SET, members.Facts(pods, [claim], events, deleted, NOW), has_copies=has_copies)
+    signs = members.signs_of(SET, members.MemberFacts(pods, [claim], events, deleted, NOW), has_copies=has_copies)
     return " ".join("nobody" if not one.repair else "person" if one.needs_person else "policy" for one in signs)
 
 
