@@ -16,6 +16,7 @@ from services.core.models import Service
 from services.core.operations import failures
 from services.core.operations.broken_pods import delete_blocking_pods
 from services.core.operations.live_objects import LiveObjects, read_live_objects
+from services.core.rules.containers import LOG_REMOVED
 
 TIMEOUT_SECONDS = 600  # Deployment's own progressDeadlineSeconds default
 MIN_POLL_SECONDS, MAX_POLL_SECONDS, BACKOFF_FACTOR = 0.05, 1.5, 1.5
@@ -81,6 +82,6 @@ def _log_tail(gateways: Gateways, why: Cause, namespace: str) -> list[str]:
             )  # fmt: skip
         except GatewayError:
             continue
-        if lines:
+        if lines and not lines[0].startswith(LOG_REMOVED):
             return lines
     return []

@@ -13,6 +13,7 @@ from anywhere.kubernetes.objects import Raw, elapsed, mapping_at, mappings_at, n
 from anywhere.lib.times import parse_time
 
 _ID = re.compile(r"[0-9a-f]{12}")
+LOG_REMOVED = "unable to retrieve container logs for "  # what a kubelet sends in place of the log, with status 200
 
 
 @dataclass(frozen=True)

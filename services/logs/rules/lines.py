@@ -9,13 +9,13 @@ from datetime import datetime, timedelta
 from typing import NamedTuple
 
 from anywhere.lib.times import require_time, second_prefix
+from services.core.rules.containers import LOG_REMOVED
 from services.logs.rules.cleaning import Cleaner
 from services.logs.rules.cursor import Position
 from services.logs.rules.levels import level_of
 
 LONGEST = 16 * 1024  # per line; the excess is counted but not stored
 _END_SLACK = timedelta(seconds=2)  # the end is reported in whole seconds, and the last line may be written after it
-_REMOVED = "unable to retrieve container logs for "  # what a kubelet sends in place of the log, with status 200
 _TIME = 31  # bytes of the timestamp that the node writes before the text
 _STATES = 3  # kept of a redrawn line: the last ones may only erase it
 _FRACTION = re.compile(r"[^.]*\.(\d+)")
@@ -113,7 +113,7 @@ class Log:
         for (_, left_out), (time, text), cleaned in zip(cut, split, texts, strict=True):
             if self._until and time >= self._until:
                 break
-            if not time and text.startswith(_REMOVED):
+            if not time and text.startswith(LOG_REMOVED):
                 self.is_removed = True
                 continue
             if self._earlier_runs and time:
