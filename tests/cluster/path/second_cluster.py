@@ -53,7 +53,7 @@ def shared_store(aw: CommandLine, kubectl: Kubectl) -> Iterator[str]:
     try:
         aw.run("install", "object-store", name, "--cluster", "real", "--plan", "small", "--set", exposed, "--wait")
         address = kubectl("-n", name, "get", "service", name, "-o", "jsonpath={.status.loadBalancer.ingress[0].ip}")
-        aw.run("backups", "storage", "set", "--service", name, "--endpoint", f"http://{address}:8333")
+        aw.run("backups", "storage", "set", "--service", name, "--endpoint", f"http://{address}:8333", "--moved")
         yield name
     finally:
         kubectl("delete", "namespace", name, "--wait=false", "--ignore-not-found", check=False)
