@@ -286,6 +286,94 @@ image:
       title: Image pull policy
       enum: [IfNotPresent, Always, Never]
 
+source:
+  type: object
+  title: Source
+  properties:
+    git:
+      type: object
+      title: Git
+      properties:
+        url:
+          type: string
+          title: Git repository
+          description: The portal builds the image from it.
+          pattern: ^$|^https?://[A-Za-z0-9.:_-]+/[A-Za-z0-9._~%/+-]+$
+          words: an address without a user or password, such as https://github.com/team/app.git
+          maxLength: 500
+          form: {group: Basics}
+        ref:
+          type: string
+          title: Branch
+          description: "Or a tag, or a commit. Empty: the default branch."
+          pattern: ^$|^[A-Za-z0-9_][A-Za-z0-9._/+@#-]{0,199}$
+          words: the name of a branch or tag, or a commit
+          form: {group: Basics}
+        username:
+          type: string
+          title: Git user
+          description: Only where the access token needs one.
+          pattern: ^$|^[!-9;-~]{1,200}$
+          words: a name without spaces and colons
+          form: {group: Security, level: advanced}
+        token:
+          type: string
+          title: Git access token
+          description: For a private repository. It only has to read.
+          pattern: ^$|^[!-~]{1,1000}$
+          words: a token without spaces
+          writeOnly: true
+          form: {group: Security, widget: password}
+        secret:
+          use: binding
+          title: Git Secret
+          description: A Secret with username and password, instead of the token.
+          form: {group: Security, widget: secretRef, level: advanced}
+    upload:
+      type: string
+      title: Uploaded folder
+      pattern: ^$|^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$
+      words: the id of an upload
+    files:
+      type: object
+      title: Source files
+      additionalProperties: {type: string}
+    folder:
+      type: string
+      title: Folder
+      description: "The part of the source to build. Empty: all of it."
+      pattern: ^$|^\.?[A-Za-z0-9_][A-Za-z0-9._ -]*(/\.?[A-Za-z0-9_][A-Za-z0-9._ -]*)*/?$
+      words: a path inside the source, such as apps/web
+      form: {group: Basics, level: advanced}
+    builder:
+      type: string
+      title: Builder
+      description: "auto: chosen by the files of the source."
+      enum: [auto, dockerfile, python, node, go, static]
+      form: {group: Basics, level: advanced}
+    dockerfile:
+      type: string
+      title: Dockerfile
+      description: Its path in the folder.
+      pattern: ^\.?[A-Za-z0-9_][A-Za-z0-9._-]*(/\.?[A-Za-z0-9_][A-Za-z0-9._-]*)*$
+      words: a path inside the folder, such as docker/Dockerfile
+      form: {group: Basics, level: advanced}
+
+built:
+  type: object
+  title: Built image
+  description: Written by the portal after a build.
+  properties:
+    id: {type: string, title: Build}
+    key: {type: string, title: Digest of the source settings}
+    image: {type: string, title: Image, pattern: "^[a-z0-9][a-z0-9./:_-]*@sha256:[0-9a-f]{64}$", words: an image with its digest}
+    pullSecret: {type: string, title: Pull secret}
+    commit: {type: string, title: Commit}
+    builder: {type: string, title: Builder}
+    processes: {type: object, title: Commands of the Procfile, additionalProperties: {type: string}}
+    user: {type: integer, title: User of the image, minimum: 1}
+    port: {type: integer, title: Port of the image, minimum: 1, maximum: 65535}
+
 otherImage:
   type: object
   title: Image

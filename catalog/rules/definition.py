@@ -144,6 +144,8 @@ def inconsistencies(
     ]
     if (standby := definition.get("standby")) and not has_value(standby["enabled"], values, schema):
         found.append(f"standby names {standby['enabled']}, which the chart's values do not have.")
+    if "build" in definition:
+        found += _build_problems(definition["build"], values, schema)
     found += _command_problems(definition)
     found += _console_problems(definition)
     found += _upgrade_problems(definition)
@@ -153,6 +155,17 @@ def inconsistencies(
         merged = merge([Layer("chart", values), Layer("plan", plan["values"])]).values
         if refused := validation.problems(schema, merged):
             found.append(f"The plan {plan['name']}: {validation.described(refused)}")
+    return found
+
+
+def _build_problems(build: Mapping[str, Any], values: Mapping[str, Any], schema: Mapping[str, Any]) -> list[str]:
+    found = [
+        f"build needs {path}, which the chart's values do not have."
+        for path in ("source", "built", build.get("image"))
+        if path and not has_value(path, values, schema)
+    ]
+    if ("image" in build) != ("script" in build):
+        found.append("build needs both image and script, or neither.")
     return found
 
 

@@ -25,7 +25,7 @@ securityContext:
     - {name: {{ $name }}, value: {{ $value | quote }}}
   {{- end }}
 {{- end }}
-{{- with .context.Values.global.imagePullSecrets }}
+{{- with compact (append (default list .context.Values.global.imagePullSecrets) (.context.Values.built).pullSecret) }}
 imagePullSecrets:
   {{- range . }}
   - name: {{ . | quote }}
