@@ -249,6 +249,39 @@ binding:
   words: "a Kubernetes object name: lowercase letters, digits, hyphens and dots, such as my-object"
   form: {group: Basics, widget: bindingRef}
 
+env:
+  type: object
+  title: Variables
+  description: Environment variables. Everybody who sees the service can read them.
+  maxProperties: 200
+  propertyNames: {pattern: "^[A-Za-z_][A-Za-z0-9_]{0,127}$", words: "a name of letters, digits and underscores that starts with no digit, such as LOG_LEVEL"}
+  additionalProperties: {type: [string, number, boolean], pattern: "^[^\\x00]*$", words: a text without NUL characters}
+  form: {group: Basics, widget: variables}
+
+secrets:
+  use: env
+  title: Secrets
+  description: Environment variables that are stored encrypted and not shown again.
+  additionalProperties: {writeOnly: true}
+
+appBindings:
+  type: object
+  title: Bound services
+  propertyNames: {pattern: "^[a-z][A-Za-z]{0,23}$", words: "a name of at most 24 letters, such as reports"}
+  additionalProperties: {use: binding, form: null}
+  properties:
+    database: {use: binding, title: PostgreSQL, description: Sets DATABASE_URL and the PG variables of libpq., form: {accepts: postgresql}}
+    cache: {use: binding, title: Valkey, description: Sets REDIS_URL., form: {accepts: redis}}
+    objectStore: {use: binding, title: Object store, description: "Sets AWS_ENDPOINT_URL, the AWS keys and S3_BUCKET.", form: {accepts: s3}}
+    kafka: {use: binding, title: Kafka, description: "Sets KAFKA_BOOTSTRAP_SERVERS, KAFKA_USERNAME and KAFKA_PASSWORD.", form: {accepts: kafka, level: advanced}}
+    cassandra: {use: binding, title: Cassandra, description: "Sets CASSANDRA_HOST, CASSANDRA_USERNAME and CASSANDRA_PASSWORD.", form: {accepts: cassandra, level: advanced}}
+    spark: {use: binding, title: Spark, description: Sets SPARK_REMOTE., form: {accepts: spark, level: advanced}}
+    tableStore: {use: binding, title: Table store, description: Sets AWS_ENDPOINT_URL_DYNAMODB and the AWS keys., form: {accepts: dynamodb, level: advanced}}
+    mlflow: {use: binding, title: MLflow, description: Sets MLFLOW_TRACKING_URI and its login., form: {accepts: mlflow, level: advanced}}
+    model: {use: binding, title: Model server, description: Sets MODEL_URL and MODEL_NAME., form: {accepts: model, level: advanced}}
+    llm: {use: binding, title: Language model, description: "Sets OPENAI_BASE_URL, OPENAI_API_KEY and OPENAI_MODEL.", form: {accepts: openai, level: advanced}}
+    app: {use: binding, title: Web app, description: Sets BACKEND_URL., form: {accepts: http, level: advanced}}
+
 image:
   type: object
   title: Image

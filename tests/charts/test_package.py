@@ -32,6 +32,7 @@ WIDGETS = {
     "secretRef",
     "code",
     "bindingRef",
+    "variables",
 }
 MONITORING = json.loads((REPOSITORY / "catalog/rules/monitoring.schema.json").read_text())
 
