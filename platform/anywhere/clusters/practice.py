@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import json
+import time
 from collections.abc import Iterator, Mapping
 from contextlib import contextmanager, suppress
 from types import ModuleType
@@ -19,11 +20,15 @@ from anywhere.lib import installation
 from anywhere.lib.addresses import AddressPolicy
 
 FAULTS = ("image_pull", "quota", "crash_loop", "slow", "command", "lost_disk", "unreachable")
+START_SECONDS = 30  # the portal takes requests before the simulator has started
 
 
 def create() -> tuple[str, Kubeconfig]:
     """Return the id and kubeconfig of a new practice cluster; raise PracticeUnavailable without the simulator."""
     with _simulator() as client:
+        deadline = time.monotonic() + START_SECONDS
+        while not client.is_ready(settings.HOME) and time.monotonic() < deadline:
+            time.sleep(0.2)
         made = client.create_cluster(settings.HOME)
     record = kubeconfig.parse(
         json.dumps(made.kubeconfig), now=timezone.now(), policy=AddressPolicy(allow_loopback=True)

@@ -66,7 +66,7 @@ def released_python(source: Path, folder: Path) -> Path:
 def done(client: httpx.Client, operation: dict[str, Any]) -> dict[str, Any]:
     address = f"/api/v1/operations/{operation['id']}/"
     operation = wait_for(lambda: (now := client.get(address).json())["state"] in ENDED and now, operation["kind"], 300)
-    assert operation["state"] == "succeeded", operation
+    assert operation["state"] == "succeeded", json.dumps(operation)
     return operation
 
 
@@ -98,6 +98,7 @@ def released(request: pytest.FixtureRequest) -> Iterator[Released]:
         before = Portal(folder / "home", free_ports(), environment, root=source, program=program)
         try:
             before.start()
+            wait_for((before.home / "practice/server.json").exists, "the simulator, which a release does not wait for")
             client = before.client()
             org = client.get("/api/v1/organizations/").json()["results"][0]["slug"]
             ask(client, f"organizations/{org}/clusters/practice/", name="lab")

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import sys
+import threading
 from collections.abc import Iterator
 from datetime import timedelta
 from typing import Any
@@ -119,7 +120,21 @@ def test_removing_it_deletes_the_simulation(cluster, alice, carry_out, portal):
     assert refused.value.code == "practice.not_found"
 
 
-def test_without_the_simulator_creating_a_practice_cluster_fails(settings, acme, alice, carry_out, tmp_path):
+def test_creating_a_practice_cluster_waits_for_a_simulator_that_is_starting(settings, tmp_path):
+    settings.HOME, late = tmp_path, PracticeServer(tmp_path)
+    starting = threading.Timer(0.3, late.start)
+    starting.start()
+    try:
+        assert practice.read(practice.create()[0])["fail"] is None
+    finally:
+        starting.join()
+        late.end()
+
+
+def test_without_the_simulator_creating_a_practice_cluster_fails(
+    settings, acme, alice, carry_out, tmp_path, monkeypatch
+):
+    monkeypatch.setattr(practice, "START_SECONDS", 0)
     settings.HOME = tmp_path
     operation = carry_out(actions.request_practice(acme, alice))
     assert operation.error["code"] == "practice.unavailable"
