@@ -1,4 +1,7 @@
-"""The values that minimize each chart's resource use, for any plan."""
+"""The values that minimize each chart's resource use, for any plan.
+
+A chart that needs another service, a program or a model to start is not here: only its own suite installs it.
+"""
 
 from tests.cluster.charts import model_client, postgresql_client
 from tests.cluster.charts.cassandra_client import CHEAP

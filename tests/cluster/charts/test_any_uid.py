@@ -9,7 +9,6 @@ import pytest
 from kubernetes import client
 
 from catalog.rules.values import overlay
-from tests.charts.chart import CHARTS
 from tests.cluster.charts import maven, model_client, postgresql_client
 from tests.cluster.charts.cassandra_client import CHEAP
 from tests.cluster.charts.release import SLOW, Release, eventually
@@ -60,7 +59,7 @@ LARGER = {
     "valkey": {"cluster": {"enabled": True, "copies": 1}, "replicas": 6},
 }
 SHAPES = [
-    *((chart, {}) for chart in CHARTS),
+    *((chart, {}) for chart in VALUES),
     *((chart, overlay([LESS[chart], more])) for chart, more in LARGER.items()),
 ]
 

@@ -1,6 +1,7 @@
 """Every chart installs with an account limited to one namespace, and still reports what is missing there."""
 
 import base64
+import json
 from collections.abc import Callable
 from pathlib import Path
 
@@ -9,7 +10,7 @@ import yaml
 from kubernetes import client
 
 from anywhere.clusters.rules import access
-from tests.charts.chart import CHARTS
+from tests.charts.chart import CHARTS, ROOT
 from tests.cluster.charts.postgresql_client import CHEAP
 from tests.cluster.charts.release import LOOKING, Release
 
@@ -55,7 +56,13 @@ def tenant(kubeconfig: Path, monkeypatch: pytest.MonkeyPatch) -> None:
 @pytest.mark.usefixtures("tenant")
 @pytest.mark.parametrize("chart", CHARTS)
 def test_a_chart_looks_only_at_what_the_account_may_read(release: Callable[[str, str], Release], chart: str) -> None:
-    assert "kind: " in release("one", chart).rendered({}, "small", *LOOKING)
+    one, required = release("one", chart), ROOT / chart / "ci/required-values.yaml"
+    fields = json.loads((ROOT / chart / "values.schema.json").read_text())["properties"]
+    for key, name in (yaml.safe_load(required.read_text()).get("bindings", {}) if required.exists() else {}).items():
+        kind = fields["bindings"]["properties"][key]["x-form"]["accepts"]
+        secret = {"apiVersion": "v1", "kind": "Secret", "metadata": {"name": name}, "type": f"servicebinding.io/{kind}"}
+        one.apply_as_others(json.dumps(secret))
+    assert "kind: " in one.rendered({}, "small", *LOOKING)
 
 
 @pytest.mark.usefixtures("tenant")

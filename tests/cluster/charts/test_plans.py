@@ -7,14 +7,14 @@ import pytest
 import yaml
 from kubernetes import client
 
-from tests.charts.chart import CHARTS, ROOT
+from tests.charts.chart import ROOT
 from tests.cluster.charts import model_client
 from tests.cluster.charts.ledger import Healthy, keep
 from tests.cluster.charts.release import SLOW, Release, eventually
 from tests.cluster.charts.sizes import LESS
 
 pytestmark = [pytest.mark.cluster, pytest.mark.slow, pytest.mark.usefixtures("metrics_permissions")]
-PLANS = [(chart, path.stem) for chart in CHARTS for path in sorted((ROOT / chart / "plans").glob("*.yaml"))]
+PLANS = [(chart, path.stem) for chart in LESS for path in sorted((ROOT / chart / "plans").glob("*.yaml"))]
 # The parts of a plan that the values below may override: its resources and its autoscaling maximum.
 AMOUNTS = {"cpu", "memory", "size", "scratch", "maximum"}
 

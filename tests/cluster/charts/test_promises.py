@@ -8,14 +8,14 @@ import yaml
 from kubernetes import client
 
 from catalog.rules.values import holds, overlay
-from tests.charts.chart import CHARTS, ROOT
+from tests.charts.chart import ROOT
 from tests.cluster.charts import model_client
 from tests.cluster.charts.knocking import knock, reaches
 from tests.cluster.charts.release import LOOKING, SLOW, Release, eventually
 from tests.cluster.charts.sizes import LESS
 
 pytestmark = [pytest.mark.cluster, pytest.mark.slow]
-SERVICES = [chart for chart in CHARTS if chart != "spark-job"]
+SERVICES = [chart for chart in LESS if chart != "spark-job"]
 # Values to try for each guard in package.yaml: Helm alone must reject them, as the portal does. Other guards are
 # covered by the chart's own tests.
 TRIED = {
