@@ -137,7 +137,7 @@ images:
     license: MIT
   - image: docker.io/library/python
     tags: ["3.13-slim"]
-    used_by: [agent, Dockerfile, postgresql, backups]
+    used_by: [agent, Dockerfile, postgresql, backups, model-server]
     published: https://github.com/docker-library/official-images/blob/master/library/python
     dockerfile: https://github.com/docker-library/python/blob/master/Dockerfile-linux.template
     architectures: [amd64, arm64]

@@ -1,8 +1,8 @@
 apiVersion: v2
 name: model-server
-description: Versions of a machine-learning model side by side under one endpoint, with a share of the requests for each. MLServer.
+description: Versions of a machine-learning model side by side under one endpoint, with a share of the requests for each. KServe or MLServer.
 type: application
-version: 1.3.6
+version: 1.4.0
 appVersion: "1.7.1"
 kubeVersion: ">=1.29.0-0"
 dependencies:

@@ -2,7 +2,9 @@ title: Model server
 properties:
   serverVersion:
     use: version
-    description: Of MLServer. The pods of each version of the model are replaced one at a time.
+    description: Serves the versions that do not have the format mlflow. Their pods are replaced one at a time.
+    title: MLServer version
+    form: {level: advanced}
     enum: ["1.7.1", "1.7.0"]
     examples: ["1.7.1", "1.7.0"]
   modelName:
@@ -15,8 +17,8 @@ properties:
   models:
     type: array
     title: Versions
-    description: Model versions that run side by side. The weights must add up to 100.
-    examples: [[{version: "1", weight: 90, uri: "s3://models/iris/1/model.joblib"}, {version: "2", weight: 10, uri: "s3://models/iris/2/model.joblib"}]]
+    description: Model versions that run side by side. The weights must add up to 100. Without a version, requests get 503.
+    examples: [[{version: "1", weight: 90, format: mlflow, uri: "s3://models/iris/1/"}, {version: "2", weight: 10, format: mlflow, uri: "s3://models/iris/2/"}]]
     maxItems: 20
     items:
       type: object
@@ -34,6 +36,11 @@ properties:
           description: Percentage of the requests. A version with weight 0 is served only at its own path.
           minimum: 0
           maximum: 100
+        format:
+          type: string
+          title: Format
+          description: "mlflow: a folder that MLflow saved, served by KServe with its own requirements. Otherwise a file for MLServer, which is no longer maintained."
+          enum: [mlflow, mlserver]
         uri:
           type: string
           title: Address
@@ -42,8 +49,8 @@ properties:
           words: "a file or folder of an object store, or a file at a web address without a password, such as s3://models/iris/1/model.joblib"
         sha256:
           type: string
-          title: File digest
-          description: The pod does not start if the file does not match.
+          title: Digest
+          description: The pod does not start if the file, or the folder of an MLflow model, does not match.
           pattern: ^[0-9a-f]{64}$
           words: "the SHA-256 of the file: 64 hexadecimal digits"
         claim:
@@ -60,12 +67,23 @@ properties:
           words: a path without .. in it, such as iris/1/model.joblib
         image:
           use: otherImage
-          description: An MLServer image with the dependencies of this version, or with the model itself.
+          description: An image with the server and the dependencies of this version, or with the model itself.
           required: [repository, tag]
+        pullSecret:
+          type: string
+          title: Pull secret
+          description: A Secret with the credentials for this version's image.
+          pattern: ^$|^[a-z0-9]([a-z0-9.-]{0,251}[a-z0-9])?$
+          words: "a Kubernetes object name: lowercase letters, digits, hyphens and dots, such as my-object"
+        python:
+          type: string
+          title: Python
+          description: The version that an MLflow model without an image was trained with.
+          enum: ["3.13", "3.12", "3.11", "3.10"]
         implementation:
           type: string
           title: Runtime
-          description: The class that loads the model. A custom class is a file next to the model or in the image.
+          description: The class that loads the model in MLServer. A custom class is a file next to the model or in the image.
           pattern: ^[A-Za-z_][A-Za-z0-9_]*(\.[A-Za-z_][A-Za-z0-9_]*)+$
           words: a class with its module, such as mlserver_sklearn.SKLearnModel
           default: mlserver_sklearn.SKLearnModel
@@ -116,7 +134,7 @@ properties:
   parallelWorkers:
     type: integer
     title: Worker processes
-    description: "Per pod. 0: inference runs in the server process, which uses the least memory."
+    description: "Per pod. 0: inference runs in the server process, which uses the least memory. For MLflow models they are threads."
     minimum: 0
     maximum: 64
     form: {group: Size, level: advanced}
@@ -136,6 +154,48 @@ properties:
         pattern: ^[1-9][0-9]{0,7}(Mi|Gi|Ti)$
         words: an amount with the unit Mi, Gi or Ti, such as 10Gi
         form: {group: Storage, widget: quantity, level: advanced, unit: GiB}
+  pip:
+    type: object
+    title: Requirements
+    properties:
+      index:
+        type: string
+        title: Package index
+        description: An MLflow model without an image installs its requirements from here at each start. PyPI or a mirror of it.
+        pattern: ^https?://[A-Za-z0-9][A-Za-z0-9.:_~/+-]*$
+        words: "an address without a password, such as https://pypi.org/simple"
+        form: {group: Advanced}
+      image: {use: otherImage, title: Python image}
+  drift:
+    type: object
+    title: Drift
+    properties:
+      enabled:
+        type: boolean
+        title: Measure drift
+        description: Compares the inputs and predictions of an MLflow model with its input example, if that has 500 rows or more.
+        form: {group: Monitoring}
+      windowRows:
+        type: integer
+        title: Rows of a window
+        description: Each replica compares when it has at least this many new rows.
+        minimum: 500
+        maximum: 100000000
+        form: &drift {group: Monitoring, level: advanced, showIf: {path: drift.enabled, equals: true}}
+      windowSeconds:
+        type: integer
+        title: Shortest window
+        description: Make it a day if the requests differ by the time of day.
+        minimum: 0
+        maximum: 604800
+        form: {<<: *drift, unit: seconds}
+      threshold:
+        type: number
+        title: Drift threshold
+        description: The population stability index above which two windows in a row raise an alert.
+        minimum: 0.05
+        maximum: 10
+        form: *drift
   example:
     type: object
     title: Example request

@@ -2,10 +2,11 @@ apiVersion: anywhere/v1
 title: Model server
 summary: Serves versions of a machine-learning model side by side, with a share of the requests for each.
 category: machine-learning
-keywords: [model, inference, machine learning, ml, ai, mlserver, mlflow, scikit-learn, xgboost, canary, serving]
+keywords: [model, inference, machine learning, ml, ai, kserve, mlserver, mlflow, onnx, tensorflow, drift, scikit-learn, xgboost, canary, serving]
 license: Apache-2.0
 links:
-  - {title: Website, url: "https://mlserver.readthedocs.io"}
+  - {title: KServe, url: "https://github.com/kserve/kserve/tree/master/python/kserve"}
+  - {title: MLServer, url: "https://mlserver.readthedocs.io"}
   - {title: Protocol, url: "https://github.com/open-inference/open-inference-protocol"}
   - {title: Image, url: "https://hub.docker.com/r/seldonio/mlserver"}
 maintainer: Anywhere

@@ -1,12 +1,13 @@
 # Model server: every value, with its default. The defaults are those of the small plan.
 
-serverVersion: "1.7.1"         # of MLServer
+serverVersion: "1.7.1"         # of MLServer, for versions without the format mlflow
 
 modelName: model               # used in the request path: /v2/models/NAME/infer
-models: []                     # the versions of the model, side by side; at least one
+models: []                     # the versions of the model, side by side
 # - version: "1"
 #   weight: 90                 # percent of the requests; the weights add up to 100
-#   uri: s3://models/iris/1/model.joblib
+#   format: mlflow
+#   uri: s3://models/iris/1/
 # - version: "2"
 #   weight: 10
 #   claim: trained             # in place of uri: a PersistentVolumeClaim of the namespace, read only
@@ -25,6 +26,20 @@ resources:                     # per pod, unless a version sets them
   memory: 512Mi
 download:
   size: 1Gi                    # disk space for a model downloaded from uri
+
+pip:                           # installs the requirements of an MLflow model that has no image of its own
+  index: https://pypi.org/simple
+  image:
+    registry: docker.io
+    repository: library/python
+    tag: 3.13-slim
+    digest: ""
+
+drift:                         # of MLflow models, against their input example
+  enabled: true
+  windowRows: 500              # a window closes when it has both the rows and the seconds
+  windowSeconds: 300
+  threshold: 0.2               # population stability index
 
 bindings:
   objectStore: ""              # the binding Secret for s3:// URIs

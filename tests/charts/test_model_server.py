@@ -72,3 +72,19 @@ def test_a_sticky_header_replaces_random_routing(shared: Callable) -> None:
     told = nginx(shared(50, 50, router={"stickyHeader": "X-User"}))
     assert 'map $http_x_user $chance { "" $request_id; default $http_x_user; }' in told
     assert "split_clients $chance $version {" in told
+
+
+def test_a_service_without_a_version_has_a_router_that_says_so(shared: Callable) -> None:
+    pods = shared()
+    assert list(pods) == ["shop"]
+    assert "No version of the model gets requests yet." in nginx(pods) and "split_clients" not in nginx(pods)
+
+
+def test_an_mlflow_model_installs_its_requirements_unless_it_has_an_image(shared: Callable) -> None:
+    entry = {"weight": 50, "format": "mlflow", "claim": "trained"}
+    built = {"version": "2", "image": {"repository": "built", "tag": "1"}, "pullSecret": "registry"}
+    pods = shared(models=[{**entry, "version": "1", "python": "3.12"}, entry | built])
+    plain, own = (pods[f"shop-version-{version}"]["spec"] for version in "12")
+    assert plain["containers"][0]["image"] == "docker.io/library/python:3.12-slim"
+    assert ["install.sh" in pod["initContainers"][0]["command"][-1] for pod in (plain, own)] == [True, False]
+    assert own["imagePullSecrets"] == [{"name": "registry"}]

@@ -1,7 +1,7 @@
 {{/*
 Pod settings of the restricted Pod Security Standard. Takes a component with "uid", "gid" when it differs,
 "arch" when its image is built for one architecture only, and "sysctls" (dict "NAME" VALUE), of those that the standard allows.
-"stays" keeps Kubernetes' own wait for a lost node, for a pod whose work an eviction would lose.
+"pullSecret" is for an image of this pod alone. "stays" keeps Kubernetes' own wait for a lost node, for a pod whose work an eviction would lose.
 With global.openshift the platform assigns the IDs, and the pod requests none.
 */}}
 {{- define "common.pod" -}}
@@ -25,7 +25,7 @@ securityContext:
     - {name: {{ $name }}, value: {{ $value | quote }}}
   {{- end }}
 {{- end }}
-{{- with compact (append (default list .context.Values.global.imagePullSecrets) (.context.Values.built).pullSecret) }}
+{{- with compact (append (default list .context.Values.global.imagePullSecrets) (default (.context.Values.built).pullSecret .pullSecret)) }}
 imagePullSecrets:
   {{- range . }}
   - name: {{ . | quote }}

@@ -5,6 +5,9 @@ models:
   - {version: v2-rc, weight: 10, claim: trained, path: iris/2/model.bst, implementation: mlserver_xgboost.XGBoostModel, cpu: "2", memory: 4Gi}
   - {version: "3", weight: 5, uri: s3://models/iris/3/, implementation: rules.Rules, extra: {threshold: 0.5}}
   - {version: "4", weight: 0, image: {registry: docker.io, repository: seldonio/mlserver, tag: "1.7.1"}, path: /opt/mlserver/iris, replicas: 0}
+  - {version: "5", weight: 0, format: mlflow, uri: s3://models/iris/5/, python: "3.13", sha256: 0123456789abcdef0123456789abcdef0123456789abcdef0123456789abcdef}
+pip: {index: "http://wheels.test:8000/simple"}
+drift: {windowRows: 2000000, windowSeconds: 86400, threshold: 0.25}
 replicas: 2
 parallelWorkers: 2
 resources: {cpu: "1", cpuLimit: "2", memory: 2Gi}

@@ -22,6 +22,25 @@ panels:
     queries:
       - {label: median, expression: 'histogram_quantile(0.5, sum by (le) (rate(rest_server_request_duration_seconds_bucket{namespace="$namespace", pod=~"$release-version-.*", method="POST"}[2m])))'}
       - {label: 95th percentile, expression: 'histogram_quantile(0.95, sum by (le) (rate(rest_server_request_duration_seconds_bucket{namespace="$namespace", pod=~"$release-version-.*", method="POST"}[2m])))'}
+  - title: Failures per version
+    kind: line
+    unit: perSecond
+    queries: [{label: "version {{version}}", expression: 'sum by (version) (label_replace(rate(rest_server_requests_total{namespace="$namespace", pod=~"$release-version-.*", method="POST", status_code=~"[45].."}[2m]), "version", "$1", "pod", ".*-version-(.+)-[a-z0-9]+-[a-z0-9]+")) or 0 * sum by (version) (label_replace(rate(rest_server_requests_total{namespace="$namespace", pod=~"$release-version-.*", method="POST"}[2m]), "version", "$1", "pod", ".*-version-(.+)-[a-z0-9]+-[a-z0-9]+"))'}]
+  - title: Latency per version
+    kind: line
+    unit: seconds
+    help: The 95th percentile.
+    queries: [{label: "version {{version}}", expression: 'histogram_quantile(0.95, sum by (version, le) (label_replace(rate(rest_server_request_duration_seconds_bucket{namespace="$namespace", pod=~"$release-version-.*", method="POST"}[2m]), "version", "$1", "pod", ".*-version-(.+)-[a-z0-9]+-[a-z0-9]+")))'}]
+  - title: Drift of inputs
+    kind: line
+    unit: count
+    help: Population stability index against training; above 0.2 is a clear shift. Empty until an MLflow model with an input example of 500 rows has filled a window.
+    queries: [{label: "{{feature}}, version {{version}}", expression: 'topk(8, max by (version, feature) (model_drift_psi{namespace="$namespace", pod=~"$release-version-.*", kind="input"}))'}]
+  - title: Drift of predictions
+    kind: line
+    unit: count
+    help: Population stability index against training; above 0.2 is a clear shift. Empty until an MLflow model with an input example of 500 rows has filled a window.
+    queries: [{label: "{{feature}}, version {{version}}", expression: 'topk(8, max by (version, feature) (model_drift_psi{namespace="$namespace", pod=~"$release-version-.*", kind="prediction"}))'}]
   - title: Requests in progress
     id: requests-under-way
     kind: line

@@ -61,11 +61,13 @@ http {
   {{- with $router.stickyHeader }}
   map $http_{{ . | lower | replace "-" "_" }} $chance { "" $request_id; default $http_{{ . | lower | replace "-" "_" }}; }
   {{- end }}
+  {{- if $weighted }}
   split_clients ${{ $router.stickyHeader | empty | ternary "request_id" "chance" }} $version {
     {{- range $number, $model := $weighted }}
     {{ eq (add1 $number | int) (len $weighted) | ternary "*" (printf "%d%%" (int $model.weight)) }} version-{{ $model.version }};
     {{- end }}
   }
+  {{- end }}
   {{- range .Values.models }}
   {{- $part := dict "context" $root "component" (printf "version-%s" .version) }}
   # The Service tracks the replicas immediately, but may keep routing to one on a powered-off node; each replica behind it
@@ -113,7 +115,11 @@ http {
     location = {{ $path }} { set $target version-{{ .version }}; proxy_pass http://version-{{ .version }}; }
     location {{ $path }}/ { set $target version-{{ .version }}; proxy_pass http://version-{{ .version }}; }
     {{- end }}
+    {{- if $weighted }}
     location / { set $target $version; proxy_pass http://$version; }
+    {{- else }}
+    location / { set $target ""; return 503 '{"error": "No version of the model gets requests yet."}'; }
+    {{- end }}
   }
 }
 {{- end }}
@@ -125,7 +131,6 @@ http {
 {{- define "models.refuse" -}}
 {{- include "common.refuseMove" (dict "context" . "kind" "Deployment") -}}
 {{- $values := .Values -}}
-{{- if not $values.models }}{{ include "models.fail" "models is empty. Name at least one version of the model, with its weight and its location." }}{{ end -}}
 {{- $seen := dict -}}
 {{- $sum := 0 -}}
 {{- range $values.models -}}
@@ -134,12 +139,12 @@ http {
 {{- $_ := set $seen .version true -}}
 {{- $sum = add $sum (int .weight) | int -}}
 {{- end -}}
-{{- if ne $sum 100 }}{{ include "models.fail" (printf "The weights of models add up to %d. They are percentages of the requests and must add up to 100." $sum) }}{{ end -}}
+{{- if not (has $sum (list 0 100)) }}{{ include "models.fail" (printf "The weights of models add up to %d. They are percentages of the requests and must add up to 100." $sum) }}{{ end -}}
 {{- if and $values.autoscaling.enabled (gt (int $values.autoscaling.minimum) (int $values.autoscaling.maximum)) -}}
 {{- include "models.fail" (printf "autoscaling.minimum is %d and autoscaling.maximum is %d. The minimum must not be above the maximum." (int $values.autoscaling.minimum) (int $values.autoscaling.maximum)) -}}
 {{- end -}}
 {{- if and $values.ingress.enabled (not $values.ingress.host) }}{{ include "models.fail" "ingress.enabled needs ingress.host, the host name that clients send requests to." }}{{ end -}}
-{{- include "common.refuseBindings" (dict "context" . "types" (dict "objectStore" "s3")) -}}
+{{- include "common.refuseBindings" (dict "context" . "types" (dict "objectStore" "s3" "mlflow" "mlflow")) -}}
 {{- include "models.refuseLive" (dict "context" . "now" $seen) -}}
 {{- end }}
 
@@ -148,6 +153,8 @@ http {
 {{- $model := .model -}}
 {{- $path := default "" $model.path -}}
 {{- $name := printf "The version %s of models" $model.version -}}
+{{- $isMlflow := eq (default "" $model.format) "mlflow" -}}
+{{- if and $model.python (not $isMlflow) }}{{ include "models.fail" (printf "%s names a Python version, which applies only to the format mlflow. Remove it." $name) }}{{ end -}}
 {{- if and $model.uri $model.claim }}{{ include "models.fail" (printf "%s has both a uri and a claim. Set only one of them." $name) }}{{ end -}}
 {{- if not (or $model.uri $model.claim $model.image) }}{{ include "models.fail" (printf "%s has no location. Give it a uri, a claim with a path, or an image with a path." $name) }}{{ end -}}
 {{- if and $model.uri $path }}{{ include "models.fail" (printf "%s has both a uri and a path. The path belongs to a claim or an image: remove it." $name) }}{{ end -}}
@@ -155,7 +162,7 @@ http {
 {{- if and (not $model.uri) (not $model.claim) (not (hasPrefix "/" $path)) }}{{ include "models.fail" (printf "%s is inside an image, and needs a path that begins with a slash." $name) }}{{ end -}}
 {{- if and (hasPrefix "s3://" (default "" $model.uri)) (not $values.bindings.objectStore) }}{{ include "models.fail" (printf "%s is at %s, but no object store is bound: name its binding Secret in bindings.objectStore." $name $model.uri) }}{{ end -}}
 {{- if regexMatch "/[.][.]?(/|$)" (default "" $model.uri) }}{{ include "models.fail" (printf "%s is at %s, which has . or .. as a path segment. Write the address without it." $name $model.uri) }}{{ end -}}
-{{- if and $model.sha256 (or (not $model.uri) (hasSuffix "/" $model.uri)) }}{{ include "models.fail" (printf "%s has a sha256, which applies only to the uri of a single file. Remove it." $name) }}{{ end -}}
+{{- if and $model.sha256 (not $isMlflow) (or (not $model.uri) (hasSuffix "/" $model.uri)) }}{{ include "models.fail" (printf "%s has a sha256, which applies only to the uri of a single file, or to the format mlflow. Remove it." $name) }}{{ end -}}
 {{- $part := include "models.part" . | fromJson -}}
 {{- if and (gt (int $model.weight) 0) (eq (int $part.values.replicas) 0) }}{{ include "models.fail" (printf "%s gets %d %% of the requests and has no replicas (replicas is 0). Give it a replica, or set its weight to 0." $name (int $model.weight)) }}{{ end -}}
 {{- if hasSuffix "-headless" $model.version }}{{ include "models.fail" (printf "%s has a name that ends with -headless, as does a Service of another version. Choose another name." $name) }}{{ end -}}

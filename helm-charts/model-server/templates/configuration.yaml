@@ -4,10 +4,7 @@ kind: ConfigMap
 metadata:
   {{- include "common.metadata" . | nindent 2 }}
 data:
-  {{- range list "fetch.py" "s3.py" }}
-  {{ . }}: |
-    {{- $.Files.Get (printf "files/%s" .) | nindent 4 }}
-  {{- end }}
+  {{- include "kserve.scripts" . | nindent 2 }}
   {{- range .Values.models }}
   version-{{ .version }}.json: {{ include "models.settings" (dict "context" $ "model" .) | quote }}
   {{- end }}

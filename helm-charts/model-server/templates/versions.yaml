@@ -1,7 +1,12 @@
 {{- range $model := .Values.models }}
 {{- $here := dict "context" $ "model" $model }}
 {{- $part := merge (dict "context" $) (include "models.part" $here | fromJson) }}
+{{- $isMlflow := eq (default "" $model.format) "mlflow" }}
+{{- $server := ternary "kserve" "mlserver" $isMlflow }}
+{{- $store := dict "context" $ "only" (list "objectStore") }}
 {{- $image := dict "context" $ }}
+{{- if $isMlflow }}{{ $image = dict "context" $ "image" $.Values.pip.image }}{{ end }}
+{{- with $model.python }}{{ $image = dict "context" $ "image" (merge (dict "tag" (print . "-slim")) (omit $.Values.pip.image "digest")) }}{{ end }}
 {{- with $model.image }}{{ $image = dict "context" $ "image" (merge (dict) . (dict "registry" $.Values.image.registry)) }}{{ end }}
 ---
 apiVersion: apps/v1
@@ -25,13 +30,18 @@ spec:
         {{- include "common.selector" $part | nindent 8 }}
       annotations:
         checksum/model: {{ include "common.checksum" (cat (include "models.settings" $here) $model.uri $model.sha256 ($.Files.Get "files/fetch.py") ($.Files.Get "files/s3.py")) }}
+        {{- if $isMlflow }}
+        checksum/scripts: {{ include "common.checksum" (include "kserve.scripts" $) }}
+        {{- end }}
         {{- include "common.metricsAnnotations" (dict "context" $ "port" 8082) | nindent 8 }}
     spec:
-      {{- include "common.pod" (dict "context" $ "uid" 1000 "arch" (include "models.arch" (default $.Values.image $image.image))) | nindent 6 }}
+      {{- include "common.pod" (dict "context" $ "uid" 1000 "pullSecret" $model.pullSecret "arch" (include "models.arch" (default $.Values.image $image.image))) | nindent 6 }}
       {{- include "common.spread" $part | nindent 6 }}
       terminationGracePeriodSeconds: {{ $.Values.terminationGracePeriodSeconds }}
-      {{- if $model.uri }}
+      {{- if or $model.uri $isMlflow }}
       initContainers:
+      {{- end }}
+      {{- if $model.uri }}
         - name: model
           {{- include "common.containerImage" $image | nindent 10 }}
           {{- include "common.containerSecurity" $ | nindent 10 }}
@@ -46,29 +56,21 @@ spec:
           volumeMounts:
             - {name: models, mountPath: /mnt/models}
             - {name: fetch, mountPath: /etc/anywhere, readOnly: true}
-            {{- include "common.bindingMounts" (dict "context" $) | nindent 12 }}
+            {{- include "common.bindingMounts" $store | nindent 12 }}
       {{- end }}
-      containers:
-        - name: mlserver
+      {{- if $isMlflow }}
+        - name: prepare
           {{- include "common.containerImage" $image | nindent 10 }}
           {{- include "common.containerSecurity" $ | nindent 10 }}
-          command: [mlserver, start, /etc/anywhere]
+          {{- include "kserve.prepare" $here | nindent 10 }}
+          {{- include "common.resources" $part | nindent 10 }}
+      {{- end }}
+      containers:
+        - name: {{ $server }}
+          {{- include "common.containerImage" $image | nindent 10 }}
+          {{- include "common.containerSecurity" $ | nindent 10 }}
+          {{- include (print $server ".server") $here | nindent 10 }}
           workingDir: /tmp
-          env:
-            - {name: HOME, value: /tmp}
-            # The image has both in /opt/mlserver, which is read-only here.
-            - {name: HF_HOME, value: /tmp/cache}
-            - {name: NUMBA_CACHE_DIR, value: /tmp/cache}
-            - {name: MLSERVER_HTTP_PORT, value: "8080"}
-            - {name: MLSERVER_METRICS_PORT, value: "8082"}
-            - {name: MLSERVER_METRICS_DIR, value: /tmp/metrics}
-            - {name: MLSERVER_ENVIRONMENTS_DIR, value: /tmp/environments}
-            - {name: MLSERVER_PARALLEL_WORKERS, value: {{ $.Values.parallelWorkers | quote }}}
-            - {name: MLSERVER_DEBUG, value: "false"}
-            {{- if not (hasPrefix "mlserver_" (default "mlserver_" $model.implementation)) }}
-            # The class is in the model's folder, or next to its file.
-            - {name: PYTHONPATH, value: "{{ include "models.place" $model }}:{{ include "models.place" $model | dir }}"}
-            {{- end }}
           ports:
             - {name: http, containerPort: 8080}
             - {name: metrics, containerPort: 8082}
@@ -92,17 +94,8 @@ spec:
             preStop:
               exec: {command: [sleep, "10"]}
           {{- include "common.resources" $part | nindent 10 }}
-          volumeMounts:
-            - {name: settings, mountPath: "/etc/anywhere/{{ $.Values.modelName }}", readOnly: true}
-            - {name: tmp, mountPath: /tmp}
-            {{- if or $model.uri $model.claim }}
-            - {name: models, mountPath: /mnt/models, readOnly: true}
-            {{- end }}
       volumes:
-        - name: settings
-          configMap:
-            name: {{ include "common.fullname" $ }}
-            items: [{key: version-{{ $model.version }}.json, path: model-settings.json}]
+        {{- include (print $server ".volumes") $here | nindent 8 }}
         - name: tmp
           emptyDir: {sizeLimit: 1Gi}
         {{- if $model.claim }}
@@ -115,7 +108,7 @@ spec:
           configMap:
             name: {{ include "common.fullname" $ }}
             items: [{key: fetch.py, path: fetch.py}, {key: s3.py, path: s3.py}]
-        {{- include "common.bindingVolumes" (dict "context" $) | nindent 8 }}
+        {{- include "common.bindingVolumes" $store | nindent 8 }}
         {{- end }}
 ---
 {{ include "common.clientService" (merge (dict "name" "http" "port" 8080 "service" dict) $part) }}

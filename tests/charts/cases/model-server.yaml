@@ -16,7 +16,8 @@ quiet:
   - {replicas: 3}
   - {example: {inputs: []}}
 refused:
-  - {case: no model, values: {models: []}, words: models is empty. Name at least one version}
+  - {case: a Python for MLServer, values: {models: [{version: a, weight: 100, claim: c, python: "3.12"}]}, words: applies only to the format mlflow}
+  - {case: a window so small that chance alerts, values: {drift: {windowRows: 50}}, words: /drift/windowRows}
   - {case: a version named as a service of another, values: {models: [{version: 1-headless, weight: 100, claim: c}]}, words: ends with -headless}
   - {case: a version named twice, values: {models: [{version: a, weight: 50, claim: c}, {version: a, weight: 50, claim: c}]}, words: models names the version a twice}
   - {case: weights below 100, values: {models: [{version: a, weight: 50, claim: c}, {version: b, weight: 40, claim: c}]}, words: The weights of models add up to 90}

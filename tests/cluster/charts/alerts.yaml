@@ -126,6 +126,18 @@ model-server:
       kube_pod_container_resource_limits{pod="$release-version-1-6d4cf56db6-x7k2p", container="istio-proxy", resource="memory"}: 300
       kube_pod_container_resource_limits{pod="$release-version-1-6d4cf56db6-x7k2p", container="mlserver", resource="cpu"}: 1
       kube_pod_container_resource_limits{pod="$release-version-2-5b8d9f7c4d-q9w8e", container="mlserver", resource="memory"}: 300
+  ModelInputsDrift:
+    after: 2
+    labels: [{version: "1", feature: age}]
+    series:
+      model_drift_windows{pod="$release-version-1-6d4cf56db6-x7k2p", version="1", kind="input", feature="age"}: [[1, 2], 2]
+      model_rows_total{pod="$release-version-1-6d4cf56db6-x7k2p", version="1"}: [[0+500, 1000], 0+500]
+  ModelPredictionsDrift:
+    after: 2
+    labels: [{version: "1", feature: age}]
+    series:
+      model_drift_windows{pod="$release-version-1-6d4cf56db6-x7k2p", version="1", kind="prediction", feature="age"}: [[1, 2], 2]
+      model_rows_total{pod="$release-version-1-6d4cf56db6-x7k2p", version="1"}: [[0+500, 1000], 0+500]
 
 object-store:
   ObjectStoreServerDown:

@@ -89,7 +89,8 @@ def test_each_version_answers_at_its_own_path_and_clients_load_none(models: Rele
 
 
 def test_metrics_exist_for_every_alert_and_panel(models: Release, asked: Client) -> None:
-    assert not models.without_numbers(models.numbers("version-1", 8082))
+    of_drift = {"model_drift_psi", "model_drift_windows", "model_rows_total"}  # only MLflow models have them
+    assert models.without_numbers(models.numbers("version-1", 8082)) == of_drift
 
 
 def test_the_binding_leads_to_the_endpoint(models: Release) -> None:

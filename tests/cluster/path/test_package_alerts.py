@@ -246,7 +246,8 @@ def _shows_load(metrics: Mapping[str, Any], package: str) -> bool:
     assert [one["title"] for one in panels] == [one["title"] for one in dashboard["panels"]]
     load = LOADS[package]
     (loaded,) = [one for one in panels if one["title"] == load.panel]
-    return all(_values(one) for one in panels) and max(_values(loaded, load.series), default=0) > load.idle
+    filled = [one for one in panels if not one["id"].startswith("drift-of-")]  # only MLflow models have drift
+    return all(_values(one) for one in filled) and max(_values(loaded, load.series), default=0) > load.idle
 
 
 def _values(panel: Mapping[str, Any], label: str = "") -> list[float]:

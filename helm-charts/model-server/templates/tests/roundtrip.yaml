@@ -16,7 +16,7 @@ def ask(path, body=None):
     except urllib.error.HTTPError as error:
         return error.code, None
 
-assert ask(model + "/ready")[0] == 200, "the model is not ready"
+assert ask(model + "/ready")[0] == (200 if any(json.loads(os.environ["WEIGHTS"]).values()) else 503), "the model is not ready"
 for version in json.loads(os.environ["VERSIONS"]):
     code, about = ask(f"{model}/versions/{version}")
     assert (code, about["name"]) == (200, entries["model-name"]), f"the version {version} returns no metadata"
@@ -31,5 +31,5 @@ print("Each version of the model answers." if example else "Each version of the 
 END
 python /tmp/ask.py
 ` -}}
-{{- $env := list (dict "name" "VERSIONS" "value" (toJson $versions)) (dict "name" "EXAMPLE" "value" (toJson .Values.example)) -}}
-{{ include "common.testPod" (dict "context" . "uid" 1000 "arch" (include "models.arch" .Values.image) "memory" "64Mi" "script" (trim $script) "env" $env) }}
+{{- $env := list (dict "name" "VERSIONS" "value" (toJson $versions)) (dict "name" "EXAMPLE" "value" (toJson .Values.example)) (dict "name" "WEIGHTS" "value" (include "models.weights" .)) -}}
+{{ include "common.testPod" (dict "context" . "uid" 1000 "image" .Values.pip.image "memory" "64Mi" "script" (trim $script) "env" $env) }}

@@ -1,0 +1,13 @@
+#!/bin/sh
+# Installs the server and a model's requirements into a new virtual environment: install.sh FOLDER REQUIREMENTS_FILE
+set -eu
+export PIP_NO_CACHE_DIR=1 PIP_DISABLE_PIP_VERSION_CHECK=1 PIP_PROGRESS_BAR=off
+python -m venv --clear --without-pip "$1"
+python="$(cd "$1" && pwd)/bin/python"
+# Loading a model needs MLflow's client only, a tenth of the whole.
+requirements=$(mktemp)
+sed -E 's/^mlflow([[:space:]]*([=<>~!;]|$))/mlflow-skinny\1/' "$2" >"$requirements"
+# Two runs, so that the model's versions win: KServe caps pandas and psutil below those that models are trained with.
+python -m pip --python "$python" install --no-compile kserve==0.21.0 'fastapi<=0.168.5'  # KServe uses a class that FastAPI will remove
+cd "$(dirname "$2")"  # a requirement may be a wheel in the model's folder
+python -m pip --python "$python" install --no-compile --no-warn-conflicts mlflow-skinny -r "$requirements"
