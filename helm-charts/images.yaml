@@ -56,6 +56,13 @@ images:
     architectures: [amd64, arm64]
     user: 1000
     license: Apache-2.0
+  - image: docker.io/library/registry
+    tags: ["3.1.2"]
+    used_by: [registry]
+    published: https://github.com/docker-library/official-images/blob/master/library/registry
+    dockerfile: https://github.com/distribution/distribution-library-image/blob/master/Dockerfile
+    architectures: [amd64, arm64]
+    license: Apache-2.0
   - image: quay.io/coreos/etcd
     tags: ["v3.6.14"]
     used_by: [object-store]
@@ -105,7 +112,7 @@ images:
     license: curl
   - image: docker.io/library/haproxy
     tags: ["3.0.26"]
-    used_by: [valkey]
+    used_by: [valkey, webapp]
     published: https://github.com/docker-library/official-images/blob/master/library/haproxy
     dockerfile: https://github.com/docker-library/haproxy/blob/master/Dockerfile.template
     architectures: [amd64, arm64]
@@ -137,7 +144,7 @@ images:
     license: MIT
   - image: docker.io/library/python
     tags: ["3.13-slim"]
-    used_by: [agent, Dockerfile, postgresql, backups, model-server]
+    used_by: [agent, Dockerfile, postgresql, backups, model-server, registry, webapp]
     published: https://github.com/docker-library/official-images/blob/master/library/python
     dockerfile: https://github.com/docker-library/python/blob/master/Dockerfile-linux.template
     architectures: [amd64, arm64]

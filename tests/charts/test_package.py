@@ -105,7 +105,7 @@ def test_each_component_reports_its_role_unless_all_pods_are_alike(chart: Chart)
 
 def test_stateful_charts_have_version_guards(chart: Chart) -> None:
     rules = {guard["rule"] for guard in chart.package.get("guards", []) if guard["path"] == "serverVersion"}
-    if chart.name == "spark-job":
+    if chart.name == "spark-job" or "serverVersion" not in chart.values:
         assert not [item for item in chart.defaults if item["kind"] in {"StatefulSet", "PersistentVolumeClaim"}]
         return
     assert "no-downgrade" in rules

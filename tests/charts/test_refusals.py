@@ -35,7 +35,7 @@ def test_a_refused_secret_is_not_echoed(chart: Chart, write_values: Callable) ->
     if not secrets:
         pytest.skip("it takes no secret")
     for path in secrets:
-        values: object = 'quoted"Canary'
+        values: object = 'quoted" Canary'
         for part in reversed(path.split(".")):
             values = {part: values}
         answer = chart.template(write_values(values))
@@ -65,7 +65,8 @@ BOUND = {
 @pytest.mark.parametrize("name", CHARTS)
 def test_every_chart_has_cases_of_each_kind(name: str) -> None:
     words = [case["words"] for _, case in _of(name)]
-    binds = "bindings" in yaml.safe_load((ROOT / name / "values.yaml").read_text())
+    values = yaml.safe_load((ROOT / name / "values.yaml").read_text())
+    binds = "bindings" in values and "secrets" not in values  # a user's program requires no binding
     kinds = KINDS | (BOUND if binds else {})
     assert not [kind for kind, pattern in kinds.items() if not any(re.search(pattern, each) for each in words)]
 

@@ -82,7 +82,7 @@ def test_the_notes_name_the_binding_secret_and_contain_no_secret(chart: Chart) -
     assert not [value for value in generated_secrets if value in notes or base64.b64decode(value).decode() in notes]
 
 
-def assert_restricted(pod: dict) -> None:
+def assert_restricted(pod: dict, is_writable: bool = False) -> None:
     """Assert that the pod meets the restricted Pod Security Standard and our stricter rules."""
     context = pod["securityContext"]
     assert context["runAsNonRoot"] is True and context["runAsUser"] > 0
@@ -95,7 +95,7 @@ def assert_restricted(pod: dict) -> None:
     for container in containers(pod):
         security = container["securityContext"]
         assert security["allowPrivilegeEscalation"] is False
-        assert security["readOnlyRootFilesystem"] is True
+        assert is_writable or security["readOnlyRootFilesystem"] is True
         assert security["capabilities"] == {"drop": ["ALL"]}
         assert not {"privileged", "runAsUser"} & security.keys()
 
@@ -111,8 +111,8 @@ def test_pods_obey_the_restricted_pod_security_standard(chart: Chart) -> None:
     with_token = set(chart.cases().get("token", []))
     for objects in chart.rendered.values():
         for name, pod in pod_specs(objects):
-            assert_restricted(pod)
             known = re.sub(DIGEST, "", name)  # a Job's name ends with a digest
+            assert_restricted(pod, is_writable=known in chart.cases().get("programs", []))
             assert pod["automountServiceAccountToken"] is (known in with_token and "serviceAccountName" in pod), name
             for container in containers(pod):
                 assert container["resources"]["requests"].keys() == {"cpu", "memory"}
@@ -139,7 +139,8 @@ def test_servers_are_probed_and_their_data_outlive_the_release(chart: Chart) -> 
     for objects in chart.rendered.values():
         for item in of_kind(objects, *WORKLOADS):
             pod = item["spec"]["template"]["spec"]
-            assert {"startupProbe", "readinessProbe", "livenessProbe"} <= pod["containers"][0].keys()
+            is_probed = {"startupProbe", "readinessProbe", "livenessProbe"} <= pod["containers"][0].keys()
+            assert is_probed is (item["metadata"]["name"] not in chart.cases().get("unprobed", []))
             assert pod["terminationGracePeriodSeconds"] >= 10
             if item["kind"] == "StatefulSet" and item["spec"].get("volumeClaimTemplates"):
                 kept = item["spec"]["persistentVolumeClaimRetentionPolicy"]
@@ -154,6 +155,8 @@ def test_startup_probes_allow_enough_time_and_liveness_differs_from_readiness(ch
 
     for item in workloads(chart):
         server = item["spec"]["template"]["spec"]["containers"][0]
+        if "startupProbe" not in server:
+            continue
         assert seconds(server["startupProbe"]) >= seconds(server["livenessProbe"]), item["metadata"]["name"]
         assert server["livenessProbe"] != server["readinessProbe"], item["metadata"]["name"]
 
@@ -234,6 +237,8 @@ def test_no_network_policy_allows_all_sources_by_default(chart: Chart) -> None:
         objects = chart.rendered[name]
         for policy in of_kind(objects, "NetworkPolicy"):
             for rule in policy["spec"].get("ingress", []):
+                if "open" in chart.cases() and rule == {"ports": [{"port": "http"}]}:
+                    continue
                 assert rule["from"], policy["metadata"]["name"]
                 among = [peer["podSelector"].get("matchLabels", {}) for peer in rule["from"] if "podSelector" in peer]
                 own = [labels for labels in among if labels.get("app.kubernetes.io/instance") == "shop"]
@@ -254,8 +259,9 @@ def test_every_server_has_a_network_policy_unless_it_is_switched_off(chart: Char
 
 
 def test_selectors_find_the_pods_and_do_not_change_with_the_version(chart: Chart, write_values: Callable) -> None:
-    older = chart.property("serverVersion")["examples"][-1]
-    before, after = chart.render(), chart.render(write_values({"serverVersion": older}))
+    version = chart.property("serverVersion")
+    older = {"serverVersion": version["examples"][-1]} if version else {"image": {"tag": "older"}}
+    before, after = chart.render(), chart.render(write_values(older))
     for objects in (before, after):
         pods = [item["spec"]["template"]["metadata"]["labels"] for item in of_kind(objects, *WORKLOADS, "Job")]
         for item in of_kind(objects, *WORKLOADS):
@@ -375,6 +381,8 @@ def test_images_are_in_the_list_of_images_and_never_the_latest(chart: Chart) -> 
         mirrored = {re.sub("^[^/]+", "registry.test/mirror", image) for image in listed}
         assert images <= listed | mirrored, (name, images - listed - mirrored)
     assert not [image for image in listed if image.endswith(":latest")]
+    if "serverVersion" not in chart.values:  # it runs a user's image
+        return
     server = _images(chart)[0]
     versions = chart.property("serverVersion")["examples"]
     assert len(versions) == len(server["tags"])

@@ -71,7 +71,7 @@ app.kubernetes.io/component: {{ include "common.component" . }}
 
 {{- define "common.labels" -}}
 {{ include "common.selectorLabels" . }}
-app.kubernetes.io/version: {{ .Values.serverVersion | quote }}
+app.kubernetes.io/version: {{ .Values.serverVersion | default .Chart.AppVersion | quote }}
 app.kubernetes.io/part-of: {{ include "common.fullname" . }}
 app.kubernetes.io/managed-by: {{ .Release.Service }}
 helm.sh/chart: {{ printf "%s-%s" .Chart.Name .Chart.Version | replace "+" "_" }}

@@ -315,3 +315,26 @@ valkey:
       kubelet_volume_stats_capacity_bytes{persistentvolumeclaim="data-$release-0"}: 100
       kubelet_volume_stats_available_bytes{persistentvolumeclaim="data-$release-1"}: 190
       kubelet_volume_stats_capacity_bytes{persistentvolumeclaim="data-$release-1"}: 200
+
+webapp:
+  WebAppErrors:
+    after: 6
+    series:
+      haproxy_frontend_http_responses_total{pod="$release-router-6d4cf56db6-x7k2p", proxy="http", code="2xx"}: 900+95
+      haproxy_frontend_http_responses_total{pod="$release-router-6d4cf56db6-x7k2p", proxy="http", code="5xx"}: [90+4, 90+6]
+  WebAppMemoryIsShort:
+    after: 10
+    series:
+      container_memory_working_set_bytes{pod="$release-6d4cf56db6-x7k2p", container="web"}: [94, 96]
+      kube_pod_container_resource_limits{pod="$release-6d4cf56db6-x7k2p", container="web", resource="memory"}: 100
+
+registry:
+  RegistryDown:
+    after: 5
+    series:
+      up{pod="$release-0"}: [1, 0]
+  RegistryDiskFull:
+    after: 10
+    series:
+      kubelet_volume_stats_available_bytes{persistentvolumeclaim="data-$release-0", node="node1"}: [16, 14]
+      kubelet_volume_stats_capacity_bytes{persistentvolumeclaim="data-$release-0", node="node1"}: 100

@@ -1,0 +1,55 @@
+title: Image registry
+properties:
+  serverVersion:
+    use: version
+    description: Of CNCF Distribution.
+    pattern: ^3\.[0-9]+\.[0-9]+$
+    words: a version of series 3, such as 3.1.2
+    examples: [3.1.2]
+  auth:
+    type: object
+    title: Access
+    properties:
+      username: {use: username, description: "It may push, pull and delete."}
+      password: {use: password}
+      seed: {use: seed}
+  garbageCollection:
+    type: object
+    title: Garbage collection
+    properties:
+      enabled:
+        type: boolean
+        title: Garbage collection
+        description: Frees the space of deleted images once a day. It never deletes an image.
+        form: {group: Storage}
+      hour:
+        type: integer
+        title: Hour of the collection
+        description: In UTC. Pushes are refused while it runs.
+        minimum: 0
+        maximum: 23
+        form: {group: Storage, level: advanced, showIf: {path: garbageCollection.enabled, equals: true}}
+  resources: {use: resources}
+  persistence: {use: persistence}
+  service:
+    use: service
+    properties:
+      nodePort: {description: "It is part of the names of images. 0: one from 30000 to 30085, derived from the name."}
+  ingress:
+    use: ingress
+    properties:
+      host: {description: "Such as images.example.org. With a certificate, nodes pull from this name."}
+      path: null
+  metrics: {use: metrics}
+  networkPolicy:
+    use: networkPolicy
+    properties:
+      clients: {description: "Nodes reach the node port only with anywhere. cluster: every pod. namespace: pods of this namespace and of those listed below."}
+  image: {use: image}
+  pythonImage: {use: otherImage, title: Python image}
+  nodeSelector: {use: nodeSelector}
+  tolerations: {use: tolerations}
+  terminationGracePeriodSeconds: {use: terminationGracePeriodSeconds}
+  clusterDomain: {use: clusterDomain}
+  fullnameOverride: {use: fullnameOverride}
+  global: {use: global}

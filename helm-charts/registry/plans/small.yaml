@@ -1,0 +1,3 @@
+# For a few apps.
+resources: {cpu: 50m, memory: 256Mi}
+persistence: {size: 10Gi}

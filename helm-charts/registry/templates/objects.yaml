@@ -1,0 +1,14 @@
+{{ include "common.clientService" (dict "context" . "name" "http" "port" 5000 "service" (merge (dict "nodePort" (include "registry.nodePort" .)) .Values.service)) }}
+---
+{{ include "common.headlessService" (dict "context" . "ports" (dict "http" 5000)) }}
+---
+{{ include "common.disruptionBudget" (dict "context" .) }}
+{{- if .Values.ingress.enabled }}
+---
+{{ include "common.ingress" (dict "context" . "port" "http" "number" 5000) }}
+{{- end }}
+{{- if .Values.networkPolicy.enabled }}
+---
+{{ include "common.networkPolicy" (dict "context" . "ports" (list "http")) }}
+{{- end }}
+{{- include "common.monitoring" (dict "context" .) }}

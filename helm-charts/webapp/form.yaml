@@ -1,0 +1,195 @@
+title: Web app
+properties:
+  source: {use: source}
+  built: {use: built}
+  image:
+    use: image
+    properties:
+      repository:
+        description: Instead of a repository to build. Its path in the registry, without the tag.
+        pattern: ^$|^[a-z0-9][a-z0-9./_-]*$
+      tag: {description: A version of the image.}
+  port:
+    type: integer
+    title: Port
+    description: "Where the app listens; it gets this as PORT. 0: the one that its Dockerfile exposes, else 8080."
+    minimum: 0
+    maximum: 65535
+    form: {group: Basics}
+  command:
+    type: string
+    title: Start command
+    description: "A shell command. Empty: web of the Procfile, else the image's own."
+    maxLength: 10000
+    form: {group: Basics}
+  release:
+    type: object
+    title: Release
+    properties:
+      command:
+        type: string
+        title: Release command
+        description: "Runs before a new version starts, for migrations. Empty: release of the Procfile."
+        maxLength: 10000
+        form: {group: Basics}
+      timeoutSeconds:
+        type: integer
+        title: Release time limit
+        description: The deployment fails when the release command takes longer.
+        minimum: 10
+        maximum: 1800
+        form: {group: Advanced, unit: seconds}
+  bindings: {use: appBindings}
+  env: {use: env}
+  secrets: {use: secrets}
+  workers:
+    type: array
+    title: Workers
+    description: Background processes with the app's image, variables and size.
+    maxItems: 20
+    examples: [[{name: worker, replicas: 1, command: celery -A shop worker}]]
+    items:
+      type: object
+      required: [name, replicas]
+      properties:
+        name: &name
+          type: string
+          title: Name
+          pattern: ^[a-z]([a-z0-9-]{0,18}[a-z0-9])?$
+          words: a name of at most 20 lowercase letters, digits and hyphens, such as mail
+        replicas: {type: integer, title: Replicas, minimum: 0, maximum: 100}
+        command: &command {type: string, title: Command, description: "Empty: the Procfile's line of this name.", maxLength: 10000}
+    form: {group: Basics, level: advanced, widget: list}
+  cron:
+    type: array
+    title: Scheduled commands
+    description: They run with the app's image, variables and size. A run never overlaps the previous one.
+    maxItems: 20
+    examples: [[{name: cleanup, schedule: 0 3 * * *, command: python manage.py clearsessions}]]
+    items:
+      type: object
+      required: [name, schedule]
+      properties:
+        name: *name
+        schedule:
+          type: string
+          title: Schedule
+          description: "In cron format: 0 3 * * * is daily at 03:00."
+          pattern: ^(@(hourly|daily|weekly|monthly|yearly)|[0-9*,/-]+( +[0-9A-Za-z*?,/-]+){4})$
+          words: five fields for minute, hour, day, month and weekday, or a word such as @daily
+        command: *command
+        timeZone: {type: string, title: Time zone, description: "Empty: UTC.", pattern: "^[A-Za-z][A-Za-z0-9_+/-]*$", words: "a time zone, such as Europe/Berlin"}
+        timeoutSeconds: {type: integer, title: Time limit, description: "In seconds. Empty: one hour.", minimum: 10, maximum: 604800}
+    form: {group: Basics, level: advanced, widget: list}
+  health:
+    type: object
+    title: Health check
+    properties:
+      path:
+        type: string
+        title: Health check path
+        description: "A pod gets requests only while this path answers with a status below 400. Empty: while its port is open."
+        pattern: ^$|^/[A-Za-z0-9._~/?=&%-]*$
+        words: a path that begins with a slash, such as /healthz
+        form: {group: Monitoring}
+      startSeconds:
+        type: integer
+        title: Time to start
+        description: A pod that is not ready by then is restarted.
+        minimum: 30
+        maximum: 600
+        form: {group: Monitoring, level: advanced, unit: seconds}
+  allowRoot:
+    type: boolean
+    title: Allow root
+    description: Runs as the image's own user, even root. A namespace with restricted Pod Security refuses this.
+    form: {group: Security}
+  user:
+    type: integer
+    title: User ID
+    description: "0: the numeric USER of the Dockerfile that was built, else 1000."
+    minimum: 0
+    maximum: 2147483647
+    form: {group: Security, level: advanced, showIf: {path: allowRoot, equals: false}}
+  replicas:
+    type: integer
+    title: Replicas
+    description: Pods of the web process.
+    minimum: 1
+    maximum: 100
+    form: {group: Size, showIf: {path: autoscaling.enabled, equals: false}}
+  resources: {use: resources}
+  autoscaling: {use: autoscaling}
+  sleep:
+    type: object
+    title: Scale to zero
+    properties:
+      enabled:
+        type: boolean
+        title: Scale to zero
+        description: Stops the web process when idle. The next request starts it and waits.
+        form: {group: Size}
+      idleSeconds:
+        type: integer
+        title: Idle time
+        description: How long after the last request it stops.
+        minimum: 1
+        maximum: 604800
+        form: {group: Size, unit: seconds, showIf: {path: sleep.enabled, equals: true}}
+      ignorePaths:
+        type: array
+        title: Paths that do not wake it
+        description: For uptime checks. They get an empty 200 while the app sleeps.
+        maxItems: 20
+        items: {type: string, pattern: "^/[A-Za-z0-9._~/-]*$", words: "a path that begins with a slash, such as /healthz"}
+        form: {group: Size, level: advanced, widget: list, showIf: {path: sleep.enabled, equals: true}}
+  router:
+    type: object
+    title: Router
+    properties:
+      replicas:
+        type: integer
+        title: Routers
+        description: They run in front of an app that has metrics or scales to zero.
+        minimum: 1
+        maximum: 10
+        form: {group: Advanced}
+      queue:
+        type: integer
+        title: Waiting requests
+        description: How many requests each router holds while no pod is ready. Further ones get 503.
+        minimum: 1
+        maximum: 1500
+        form: {group: Advanced}
+      waitSeconds:
+        type: integer
+        title: Longest wait
+        description: A request that finds no ready pod in this time gets 503.
+        minimum: 1
+        maximum: 600
+        form: {group: Advanced, unit: seconds}
+      resources: &resources {use: resources, properties: {cpu: {form: null}, memory: {form: null}, cpuLimit: {form: null}}}
+      image: {use: otherImage}
+  activator:
+    type: object
+    title: Activator
+    properties:
+      resources: *resources
+      image: {use: otherImage}
+  service: {use: service}
+  ingress:
+    use: ingress
+    properties:
+      host: {description: Such as shop.example.org. It must resolve to the ingress controller.}
+      path: {description: "The app gets the requests below this path, with the path unchanged."}
+  metrics:
+    use: metrics
+    properties:
+      enabled: {description: "Requests, errors and response times, counted by a router in front of the app."}
+  networkPolicy: {use: networkPolicy}
+  nodeSelector: {use: nodeSelector}
+  tolerations: {use: tolerations}
+  terminationGracePeriodSeconds: {use: terminationGracePeriodSeconds}
+  clusterDomain: {use: clusterDomain}
+  fullnameOverride: {use: fullnameOverride}
+  global: {use: global}

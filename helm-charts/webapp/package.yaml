@@ -1,0 +1,61 @@
+apiVersion: anywhere/v1
+title: Web app
+summary: Your own application from a git repository or an image, with a URL, bindings, workers and scaling to zero.
+category: web
+keywords: [app, paas, deploy, git, heroku, serverless, django, node, dockerfile, website, api]
+license: Apache-2.0
+links:
+  - {title: The twelve-factor app, url: "https://12factor.net"}
+maintainer: Anywhere
+plans:
+  - {name: small, title: Small, summary: "One pod with a tenth of a core and 512 MiB of memory.", values: plans/small.yaml, recommended: true}
+  - {name: standard, title: Standard, summary: "Two pods with half a core and 1 GiB of memory each, and request metrics.", values: plans/standard.yaml}
+  - {name: large, title: Large, summary: "3 to 10 pods by load, with one core and 2 GiB of memory each, and request metrics.", values: plans/large.yaml}
+requires: {kubernetes: ">=1.29.0-0", storage: false}
+creates:
+  - 1 Deployment for the web process and 1 for each worker, each with a PodDisruptionBudget and a NetworkPolicy
+  - 1 CronJob for each scheduled command, and 1 Job while the release command runs
+  - 2 Services and, if enabled, 1 Ingress and 1 HorizontalPodAutoscaler
+  - 2 Secrets, one with the app's secrets and one for applications to bind to
+  - With metrics or scale to zero, 1 Deployment of routers, whose Role reads the app's endpoints and may scale it
+build: {}
+scaling:
+  - {component: server, title: Replicas, path: replicas, minimum: 1, maximum: 100, out: free, in: free, when: {path: autoscaling.enabled, equals: false}}
+guards:
+  - {path: fullnameOverride, rule: no-change, reason: Clients know the app by its current address., way: Install under the other name and move the clients.}
+  - {path: clusterDomain, rule: no-change, reason: Clients know the app by its current address., way: Install again with the other domain.}
+nodes:
+  - {component: server, title: Web process, workload: "{fullname}", container: web}
+costs:
+  - {unit: cpu, path: resources.cpu, times: replicas, when: {path: autoscaling.enabled, equals: false}}
+  - {unit: memory, path: resources.memory, times: replicas, when: {path: autoscaling.enabled, equals: false}}
+  - {unit: cpu, path: resources.cpu, times: autoscaling.minimum, when: {path: autoscaling.enabled, equals: true}}
+  - {unit: memory, path: resources.memory, times: autoscaling.minimum, when: {path: autoscaling.enabled, equals: true}}
+  - {unit: cpu, per: workers, path: resources.cpu, times: replicas}
+  - {unit: memory, per: workers, path: resources.memory, times: replicas}
+  - {unit: cpu, path: router.resources.cpu, times: router.replicas, when: {path: sleep.enabled, equals: true}}
+  - {unit: memory, path: router.resources.memory, times: router.replicas, when: {path: sleep.enabled, equals: true}}
+  - {unit: cpu, path: activator.resources.cpu, times: router.replicas, when: {path: sleep.enabled, equals: true}}
+  - {unit: memory, path: activator.resources.memory, times: router.replicas, when: {path: sleep.enabled, equals: true}}
+  - {unit: cpu, path: router.resources.cpu, times: router.replicas, when: [{path: sleep.enabled, equals: false}, {path: metrics.enabled, equals: true}]}
+  - {unit: memory, path: router.resources.memory, times: router.replicas, when: [{path: sleep.enabled, equals: false}, {path: metrics.enabled, equals: true}]}
+  - {unit: cpu, path: activator.resources.cpu, times: router.replicas, when: [{path: sleep.enabled, equals: false}, {path: metrics.enabled, equals: true}]}
+  - {unit: memory, path: activator.resources.memory, times: router.replicas, when: [{path: sleep.enabled, equals: false}, {path: metrics.enabled, equals: true}]}
+failover:
+  - {when: [{path: autoscaling.enabled, equals: false}, {path: replicas, above: 1}], mode: automatic, summary: The other pods take the requests.}
+  - {when: [{path: autoscaling.enabled, equals: true}, {path: autoscaling.minimum, above: 1}], mode: automatic, summary: The other pods take the requests.}
+  - {when: {path: autoscaling.enabled, equals: true}, mode: none, summary: At low load there is one pod.}
+  - {mode: none, summary: One pod. Requests fail until it is replaced., fix: scale}
+monitoring: {alerts: monitoring/alerts.yaml, dashboard: monitoring/dashboard.yaml}
+binding: {secret: "{fullname}-binding", type: http}
+fullname: "{release}"
+credentials: [uri]
+endpoints:
+  - {name: http, service: "{fullname}", port: 80, scope: inside, protocol: http}
+pages:
+  - {name: app, title: App, endpoint: http}
+domain: {host: ingress.host, enabled: ingress.enabled, tls: ingress.tls, annotations: ingress.annotations, gateway: ingress.gateway, signIn: none}
+snippets:
+  - {id: curl, title: curl, language: shell, text: "curl http://{host}:{port}/"}
+notes: >-
+  An app has no volume: files that it writes are lost when its pod stops. Keep data in a bound database or object store, which have backups.

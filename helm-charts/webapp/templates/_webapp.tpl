@@ -1,0 +1,103 @@
+{{- define "webapp.port" -}}
+{{- .Values.port | default .Values.built.port | default 8080 | int -}}
+{{- end }}
+
+{{- define "webapp.hasRouter" -}}
+{{- if or .Values.sleep.enabled .Values.metrics.enabled }}true{{ end -}}
+{{- end }}
+
+{{/* "true" while there is a source but no image of it: the portal renders the chart for its checks before it builds. */}}
+{{- define "webapp.awaitsBuild" -}}
+{{- if and (or .Values.source.git.url .Values.source.upload .Values.source.files) (not .Values.built.image) }}true{{ end -}}
+{{- end }}
+
+{{- define "webapp.image" -}}
+{{- if .Values.built.image -}}
+{{- .Values.built.image -}}
+{{- else if include "webapp.awaitsBuild" . -}}
+{{- include "common.image" (dict "context" . "image" .Values.activator.image) -}}
+{{- else if .Values.image.tag -}}
+{{- include "common.image" (dict "context" .) -}}
+{{- else -}}
+{{- printf "%s/%s@%s" (default .Values.image.registry .Values.global.imageRegistry | trimSuffix "/") .Values.image.repository .Values.image.digest -}}
+{{- end -}}
+{{- end }}
+
+{{/* The shell command of a process: the given one, else the Procfile's. Takes (dict "context" $ "name" "web" "command" …). */}}
+{{- define "webapp.command" -}}
+{{- default "" .command | trim | default (dig "processes" .name "" .context.Values.built) | replace "\r\n" "\n" -}}
+{{- end }}
+
+{{/*
+The pod spec of a process. It ends inside its container, to which the caller may add. Takes (dict "context" $ "name" "web" "command" …),
+and "secret" for another Secret than NAME-env.
+*/}}
+{{- define "webapp.pod" -}}
+{{- $root := .context -}}
+{{- $values := $root.Values -}}
+{{- $part := dict "context" $root -}}
+{{- $port := include "webapp.port" $root -}}
+{{- $sysctls := ternary (dict "net.ipv4.ip_unprivileged_port_start" "0") dict (lt (int $port) 1024) -}}
+{{- $pod := include "common.pod" (dict "context" $root "uid" ($values.user | default $values.built.user | default 1000 | int) "sysctls" $sysctls) | fromYaml -}}
+{{- if $values.allowRoot }}{{ $_ := set $pod "securityContext" (omit $pod.securityContext "runAsNonRoot" "runAsUser" "runAsGroup") }}{{ end -}}
+{{- $defaults := ternary dict (dict "HOME" "/tmp") (or $values.allowRoot (hasKey $values.built "user")) -}}
+{{- $command := include "webapp.command" . -}}
+{{- /* A single program replaces the shell, which would not pass on the signal to stop. */ -}}
+{{- if and (regexMatch "^[A-Za-z0-9_./-]+( [^;&|\n]*)?$" $command) (not (regexMatch "^(exec|exit|eval|cd|[.])( |$)" $command)) }}{{ $command = printf "exec %s" $command }}{{ end -}}
+{{- if include "webapp.awaitsBuild" $root }}{{ $command = "echo 'Only the portal builds a source. With Helm alone, set image instead.'; exit 1" }}{{ end -}}
+{{ toYaml $pod }}
+terminationGracePeriodSeconds: {{ $values.terminationGracePeriodSeconds }}
+volumes:
+  - {name: tmp, emptyDir: {}}
+  {{- include "common.bindingVolumes" $part | nindent 2 }}
+containers:
+  - name: {{ quote .name }}
+    image: {{ include "webapp.image" $root | quote }}
+    imagePullPolicy: {{ $values.image.pullPolicy }}
+    {{- with $command }}
+    command: [/bin/sh, -c, {{ include "common.verbatim" . }}]
+    {{- end }}
+    securityContext:
+      allowPrivilegeEscalation: false
+      capabilities:
+        drop: [ALL]
+        {{- if $values.allowRoot }}
+        add: [CHOWN, DAC_OVERRIDE, FOWNER, KILL, NET_BIND_SERVICE, SETGID, SETUID]
+        {{- end }}
+    {{- include "common.environment" (dict "context" $root "name" .secret "defaults" (merge $defaults (dict "PORT" $port "PYTHONUNBUFFERED" "1"))) | nindent 4 }}
+    {{- include "common.resources" $part | nindent 4 }}
+    volumeMounts:
+      - {name: tmp, mountPath: /tmp}
+      {{- include "common.bindingMounts" $part | nindent 6 }}
+{{- end }}
+
+{{/* Identifies what a release command runs with. */}}
+{{- define "webapp.released" -}}
+{{- list (include "webapp.image" .) .Values.release.command .Values.env .Values.secrets .Values.bindings | toJson | sha256sum | trunc 10 -}}
+{{- end }}
+
+{{- define "webapp.refuse" -}}
+{{- include "common.refuseMove" (dict "context" . "kind" "Deployment") -}}
+{{- include "common.refuseEnvironment" . -}}
+{{- $awaitsBuild := include "webapp.awaitsBuild" . -}}
+{{- if not (or $awaitsBuild .Values.built.image) -}}
+{{- if not .Values.image.repository }}{{ fail "\n\nThere is nothing to run. Set source.git.url to a repository, or image.repository to an image.\n" }}{{ end -}}
+{{- if not (or .Values.image.tag .Values.image.digest) }}{{ fail "\n\nThe image has no version, so a rollback could not find it again. Set image.tag or image.digest.\n" }}{{ end -}}
+{{- end -}}
+{{- range list .Values.env .Values.secrets -}}
+{{- if and (hasKey . "PORT") (ne (toString .PORT) (include "webapp.port" $)) }}{{ fail "\n\nThe variable PORT differs from the port that gets the requests. Remove the variable and set port.\n" }}{{ end -}}
+{{- end -}}
+{{- if and .Values.autoscaling.enabled (gt (int .Values.autoscaling.minimum) (int .Values.autoscaling.maximum)) -}}
+{{- fail (printf "\n\nautoscaling.minimum is %v, more than autoscaling.maximum. Lower it, or raise the maximum.\n" .Values.autoscaling.minimum) -}}
+{{- end -}}
+{{- range $list := list "workers" "cron" -}}
+{{- $seen := dict -}}
+{{- range get $.Values $list -}}
+{{- if hasKey $seen .name }}{{ fail (printf "\n\n%s names %s twice. Give each its own name.\n" $list .name) }}{{ end -}}
+{{- $_ := set $seen .name true -}}
+{{- if not (or $awaitsBuild (include "webapp.command" (merge (dict "context" $) .))) -}}
+{{- fail (printf "\n\n%s of %s has no command, and no Procfile has a line of that name. Give it a command.\n" .name $list) -}}
+{{- end -}}
+{{- end -}}
+{{- end -}}
+{{- end }}

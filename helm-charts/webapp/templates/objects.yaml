@@ -1,0 +1,27 @@
+{{- $part := dict "context" . -}}
+{{- /* The routers have the entry label, or else the web pods; so the Service stays the same when a router is added. */ -}}
+{{- $service := include "common.clientService" (dict "context" . "name" "http" "port" 80 "selector" (dict "anywhere/entry" "true")) | fromYaml -}}
+{{- $_ := unset $service.spec.selector "app.kubernetes.io/component" -}}
+{{ toYaml $service }}
+---
+{{- /* The routers find the pods by it, also while they are being removed. */}}
+{{ include "common.headlessService" (dict "context" . "ports" (dict "http" 80) "ready" true) }}
+---
+{{ include "common.environmentSecret" $part }}
+---
+{{ include "common.binding" (dict "context" . "type" "http" "entries" (dict "host" (include "common.host" .) "port" "80" "uri" (printf "http://%s" (include "common.host" .)))) }}
+---
+{{ include "common.disruptionBudget" $part }}
+{{- if .Values.autoscaling.enabled }}
+---
+{{ include "common.autoscaler" $part }}
+{{- end }}
+{{- if .Values.ingress.enabled }}
+---
+{{ include "common.ingress" (dict "context" . "port" "http" "number" 80) }}
+{{- end }}
+{{- if .Values.networkPolicy.enabled }}
+---
+{{ include "common.networkPolicy" (dict "context" . "ports" (list "http")) }}
+{{- end }}
+{{- include "common.monitoring" $part }}

@@ -1,0 +1,32 @@
+{{- $part := dict "context" . "component" "release" -}}
+{{- $process := dict "context" . "name" "release" "command" .Values.release.command "secret" (include "common.componentName" $part) -}}
+{{- $isDue := include "webapp.command" $process -}}
+{{- /* ReplicaSets keep the annotations of their Deployment. A version that has one was released before: this is scaling or a rollback. */ -}}
+{{- if and $isDue .Release.IsUpgrade -}}
+{{- $released := include "webapp.released" . -}}
+{{- range dig "items" list (lookup "apps/v1" "ReplicaSet" .Release.Namespace "") -}}
+{{- if and (eq (dig "labels" "app.kubernetes.io/instance" "" .metadata) $.Release.Name) (eq (dig "annotations" "anywhere/released" "" .metadata) $released) }}{{ $isDue = "" }}{{ end -}}
+{{- end -}}
+{{- end -}}
+{{- if $isDue -}}
+{{- $hook := dict "helm.sh/hook" "pre-install,pre-upgrade" "helm.sh/hook-delete-policy" "before-hook-creation,hook-succeeded" -}}
+{{ include "common.environmentSecret" (dict "context" . "name" $process.secret "annotations" (merge (dict "helm.sh/hook-weight" "-1") $hook)) }}
+---
+apiVersion: batch/v1
+kind: Job
+metadata:
+  {{- include "common.componentMetadata" $part | nindent 2 }}
+  annotations:
+    {{- toYaml $hook | nindent 4 }}
+spec:
+  backoffLimit: 0
+  activeDeadlineSeconds: {{ .Values.release.timeoutSeconds }}
+  ttlSecondsAfterFinished: 86400
+  template:
+    metadata:
+      labels:
+        {{- include "common.selector" $part | nindent 8 }}
+    spec:
+      restartPolicy: Never
+      {{- include "webapp.pod" $process | nindent 6 }}
+{{- end }}
