@@ -104,7 +104,7 @@ images:
     license: BSD-3-Clause
   - image: docker.io/curlimages/curl
     tags: ["8.22.0"]
-    used_by: [cassandra, kafka, object-store, postgresql]
+    used_by: [builds, cassandra, kafka, object-store, postgresql]
     published: https://github.com/curl/curl-container/blob/main/CHANGELOG.md
     dockerfile: https://github.com/curl/curl-container/blob/main/create_base_image.sh
     architectures: [amd64, arm64]
@@ -120,7 +120,7 @@ images:
     license: GPL-2.0-or-later
   - image: docker.io/nginxinc/nginx-unprivileged
     tags: ["1.30.6"]
-    used_by: [model-server]
+    used_by: [builds, model-server]
     published: https://github.com/nginx/docker-nginx-unprivileged/blob/main/README.md
     dockerfile: https://github.com/nginx/docker-nginx-unprivileged/blob/main/stable/debian/Dockerfile
     architectures: [amd64, arm64]
@@ -144,11 +144,46 @@ images:
     license: MIT
   - image: docker.io/library/python
     tags: ["3.13-slim"]
-    used_by: [agent, Dockerfile, postgresql, backups, model-server, registry, webapp]
+    used_by: [builds, agent, Dockerfile, postgresql, backups, model-server, registry, webapp]
     published: https://github.com/docker-library/official-images/blob/master/library/python
     dockerfile: https://github.com/docker-library/python/blob/master/Dockerfile-linux.template
     architectures: [amd64, arm64]
     license: PSF-2.0
+  - image: docker.io/library/buildpack-deps
+    tags: ["trixie-scm"]
+    used_by: [builds]
+    published: https://github.com/docker-library/official-images/blob/master/library/buildpack-deps
+    dockerfile: https://github.com/docker-library/buildpack-deps/blob/master/debian/trixie/scm/Dockerfile
+    architectures: [amd64, arm64]
+    license: GPL-2.0-only
+  - image: docker.io/library/node
+    tags: ["24-slim"]
+    used_by: [builds]
+    published: https://github.com/docker-library/official-images/blob/master/library/node
+    dockerfile: https://github.com/nodejs/docker-node/blob/main/Dockerfile-slim.template
+    architectures: [amd64, arm64]
+    license: MIT
+  - image: docker.io/library/golang
+    tags: ["1.27"]
+    used_by: [builds]
+    published: https://github.com/docker-library/official-images/blob/master/library/golang
+    dockerfile: https://github.com/docker-library/golang/blob/master/Dockerfile-linux.template
+    architectures: [amd64, arm64]
+    license: BSD-3-Clause
+  - image: gcr.io/go-containerregistry/crane
+    tags: ["debug"]
+    used_by: [builds]
+    published: https://github.com/google/go-containerregistry/blob/main/cmd/crane/README.md
+    dockerfile: https://github.com/google/go-containerregistry/blob/main/cloudbuild.yaml
+    architectures: [amd64, arm64]
+    license: Apache-2.0
+  - image: ghcr.io/osscontainertools/kaniko
+    tags: ["v1.29.0"]
+    used_by: [builds]
+    published: https://github.com/osscontainertools/kaniko/blob/main/README.md
+    dockerfile: https://github.com/osscontainertools/kaniko/blob/main/deploy/Dockerfile
+    architectures: [amd64, arm64]
+    license: Apache-2.0
   - image: docker.io/restic/restic
     tags: ["0.18.0"]
     used_by: [backups]

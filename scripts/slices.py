@@ -76,6 +76,7 @@ SUITES = (
         Slice("valkey-plans", plans("valkey"), "haproxy"),
     ],
     [
+        Slice("path-deploy", path("deploy"), "git crane node golang kaniko registry nginx nginx-later"),
         Slice("path-life", path("life")),
         Slice("path-kills", path("faults", "replicas")),
         Slice("path-others", ("tests/cluster/",)),

@@ -2982,6 +2982,72 @@ paths:
               schema:
                 $ref: '#/components/schemas/Problem'
           description: A refusal, with a stable code.
+  /api/v1/organizations/{org}/build-settings/:
+    get:
+      operationId: builds_settings
+      description: Return the settings, without the password and the values of variables.
+      parameters:
+      - in: path
+        name: org
+        schema:
+          type: string
+        required: true
+      tags:
+      - builds
+      security:
+      - token: []
+      - cookieAuth: []
+      responses:
+        '200':
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/BuildSettings'
+          description: ''
+        default:
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+          description: A refusal, with a stable code.
+    put:
+      operationId: builds_set_settings
+      description: Change the settings of future builds.
+      parameters:
+      - in: header
+        name: If-Match
+        schema:
+          type: string
+        description: The ETag of this resource or, for an action, of its parent resource.
+          If the ETag has changed, the response is 412.
+      - in: path
+        name: org
+        schema:
+          type: string
+        required: true
+      tags:
+      - builds
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: '#/components/schemas/BuildSettingsRequest'
+      security:
+      - token: []
+      - cookieAuth: []
+      responses:
+        '200':
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/BuildSettings'
+          description: ''
+        default:
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+          description: A refusal, with a stable code.
   /api/v1/organizations/{org}/channel-kinds/:
     get:
       operationId: channels_kinds
@@ -4723,6 +4789,56 @@ paths:
             application/json:
               schema:
                 $ref: '#/components/schemas/Operation'
+          description: ''
+        default:
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+          description: A refusal, with a stable code.
+  /api/v1/organizations/{org}/uploads/:
+    post:
+      operationId: builds_upload
+      description: Store a folder. It is deleted after an hour unless it is the source
+        of a service.
+      parameters:
+      - in: header
+        name: Idempotency-Key
+        schema:
+          type: string
+          minLength: 1
+          maxLength: 200
+          pattern: ^[ -~]+$
+        description: The same key with the same body replays the first response, for
+          24 hours.
+      - in: header
+        name: If-Match
+        schema:
+          type: string
+        description: The ETag of this resource or, for an action, of its parent resource.
+          If the ETag has changed, the response is 412.
+      - in: path
+        name: org
+        schema:
+          type: string
+        required: true
+      tags:
+      - builds
+      requestBody:
+        content:
+          multipart/form-data:
+            schema:
+              $ref: '#/components/schemas/SourceUploadRequest'
+        required: true
+      security:
+      - token: []
+      - cookieAuth: []
+      responses:
+        '201':
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/SourceUpload'
           description: ''
         default:
           content:
@@ -8254,6 +8370,292 @@ paths:
             application/json:
               schema:
                 $ref: '#/components/schemas/Service'
+          description: ''
+        default:
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+          description: A refusal, with a stable code.
+  /api/v1/services/{id}/deploy-on-push/:
+    get:
+      operationId: builds_on_push
+      description: Return how pushes are noticed.
+      parameters:
+      - in: path
+        name: id
+        schema:
+          type: string
+          format: uuid
+        required: true
+      tags:
+      - builds
+      security:
+      - token: []
+      - cookieAuth: []
+      responses:
+        '200':
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/DeployOnPush'
+          description: ''
+        default:
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+          description: A refusal, with a stable code.
+    put:
+      operationId: builds_set_on_push
+      description: Turn the webhook and polling on or off.
+      parameters:
+      - in: header
+        name: If-Match
+        schema:
+          type: string
+        description: The ETag of this resource or, for an action, of its parent resource.
+          If the ETag has changed, the response is 412.
+      - in: path
+        name: id
+        schema:
+          type: string
+          format: uuid
+        required: true
+      tags:
+      - builds
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: '#/components/schemas/DeployOnPushRequest'
+      security:
+      - token: []
+      - cookieAuth: []
+      responses:
+        '200':
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/DeployOnPush'
+          description: ''
+        default:
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+          description: A refusal, with a stable code.
+  /api/v1/services/{id}/deploy-on-push/secret/:
+    post:
+      operationId: builds_webhook_secret
+      description: Return the secret, and write an audit entry.
+      parameters:
+      - in: header
+        name: Idempotency-Key
+        schema:
+          type: string
+          minLength: 1
+          maxLength: 200
+          pattern: ^[ -~]+$
+        description: The same key with the same body replays the first response, for
+          24 hours.
+      - in: header
+        name: If-Match
+        schema:
+          type: string
+        description: The ETag of this resource or, for an action, of its parent resource.
+          If the ETag has changed, the response is 412.
+      - in: path
+        name: id
+        schema:
+          type: string
+          format: uuid
+        required: true
+      tags:
+      - builds
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: '#/components/schemas/PushSecretRequest'
+      security:
+      - token: []
+      - cookieAuth: []
+      responses:
+        '200':
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/PushSecret'
+          description: ''
+        default:
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+          description: A refusal, with a stable code.
+  /api/v1/services/{id}/deploy-on-push/webhook/:
+    post:
+      operationId: builds_webhook
+      description: Deploy after a push event with the header X-Hub-Signature-256 or
+        X-Gitlab-Token.
+      parameters:
+      - in: path
+        name: id
+        schema:
+          type: string
+          format: uuid
+        required: true
+      tags:
+      - builds
+      requestBody:
+        content:
+          application/json:
+            schema:
+              type: object
+              additionalProperties: {}
+      responses:
+        '200':
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/PushReceipt'
+          description: ''
+        default:
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+          description: A refusal, with a stable code.
+  /api/v1/services/{id}/deployments/:
+    get:
+      operationId: builds_deployments
+      description: Return the deployments, newest first.
+      parameters:
+      - in: query
+        name: cursor
+        schema:
+          type: string
+        description: '`next` or `previous` of a page, or the cursor in it.'
+      - in: path
+        name: id
+        schema:
+          type: string
+          format: uuid
+        required: true
+      - in: query
+        name: limit
+        schema:
+          type: integer
+          minimum: 1
+        description: Rows per page, 50 by default. More than 200 means 200; `limit`
+          of the page is the value used.
+      tags:
+      - builds
+      security:
+      - token: []
+      - cookieAuth: []
+      responses:
+        '200':
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/DeploymentPage'
+          description: ''
+        default:
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+          description: A refusal, with a stable code.
+    post:
+      operationId: builds_deploy
+      description: Return the operation that builds the source as it is now, and deploys
+        the image.
+      parameters:
+      - in: header
+        name: Idempotency-Key
+        schema:
+          type: string
+          minLength: 1
+          maxLength: 200
+          pattern: ^[ -~]+$
+        description: The same key with the same body replays the first response, for
+          24 hours.
+      - in: header
+        name: If-Match
+        schema:
+          type: string
+        description: The ETag of the service or of its values as you saw them, or
+          the generation in quotes. When the service was changed since, the response
+          is 412 and lists the changes. Without the header the request is unconditional.
+      - in: path
+        name: id
+        schema:
+          type: string
+          format: uuid
+        required: true
+      tags:
+      - builds
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: '#/components/schemas/DeployRequest'
+      security:
+      - token: []
+      - cookieAuth: []
+      responses:
+        '202':
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/Operation'
+          description: ''
+        '412':
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/ChangedMeanwhile'
+          description: ''
+        default:
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+          description: A refusal, with a stable code.
+  /api/v1/services/{id}/deployments/{number}/log/:
+    get:
+      operationId: builds_log
+      description: Return the lines so far.
+      parameters:
+      - in: query
+        name: after
+        schema:
+          type: integer
+        description: The number of lines to skip.
+      - in: path
+        name: id
+        schema:
+          type: string
+          format: uuid
+        required: true
+      - in: path
+        name: number
+        schema:
+          type: integer
+        required: true
+      tags:
+      - builds
+      security:
+      - token: []
+      - cookieAuth: []
+      responses:
+        '200':
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/DeploymentLog'
           description: ''
         default:
           content:
@@ -12669,6 +13071,82 @@ components:
       - name
       - title
       - verdict
+    BuildSettings:
+      type: object
+      description: How an organization builds, without secrets.
+      properties:
+        registry:
+          type: string
+        username:
+          type: string
+        has_password:
+          type: boolean
+        insecure:
+          type: boolean
+        mirror:
+          type: string
+        variable_names:
+          type: array
+          items:
+            type: string
+        memory_gib:
+          type: integer
+        services:
+          type: array
+          items:
+            $ref: '#/components/schemas/RegistryService'
+      required:
+      - has_password
+      - insecure
+      - memory_gib
+      - mirror
+      - registry
+      - services
+      - username
+      - variable_names
+    BuildSettingsRequest:
+      type: object
+      description: The settings to change; the others stay.
+      properties:
+        registry:
+          description: 'Such as ghcr.io/acme. Empty: a registry service on the cluster
+            of each build.'
+          oneOf:
+          - type: string
+            maxLength: 200
+            pattern: ^([a-z0-9-]+((\.[a-z0-9-]+)+(:[0-9]{1,5})?|:[0-9]{1,5})(/[a-z0-9][a-z0-9._-]*)*)?$
+          - type: string
+            maxLength: 0
+        username:
+          type: string
+          maxLength: 200
+        password:
+          type: string
+          maxLength: 8000
+        insecure:
+          type: boolean
+          description: Push by plain HTTP, or with any certificate.
+        mirror:
+          description: The registry from which builds read base images.
+          oneOf:
+          - type: string
+            maxLength: 200
+            pattern: ^((https?://)?[a-z0-9-]+((\.[a-z0-9-]+)+(:[0-9]{1,5})?|:[0-9]{1,5})(/[a-z0-9][a-z0-9._-]*)*)?$
+          - type: string
+            maxLength: 0
+        variables:
+          type: object
+          additionalProperties:
+            type: string
+            nullable: true
+            maxLength: 4000
+          description: Variables of every build, such as PIP_INDEX_URL. Null removes
+            one.
+        memory_gib:
+          type: integer
+          maximum: 256
+          minimum: 1
+      additionalProperties: false
     ByEnum:
       enum:
       - publisher
@@ -14054,6 +14532,177 @@ components:
       required:
       - delivered
       - detail
+    DeployOnPush:
+      type: object
+      description: How pushes are noticed.
+      properties:
+        webhook:
+          type: boolean
+        poll:
+          type: boolean
+        webhook_url:
+          type: string
+          description: Return the URL that the git host calls.
+          readOnly: true
+        polled_at:
+          type: string
+          format: date-time
+          nullable: true
+        problem:
+          type: string
+      required:
+      - poll
+      - polled_at
+      - problem
+      - webhook
+      - webhook_url
+    DeployOnPushRequest:
+      type: object
+      description: How pushes are noticed; what is left out stays.
+      properties:
+        webhook:
+          type: boolean
+        poll:
+          type: boolean
+          description: Ask the git host every minute.
+      additionalProperties: false
+    DeployRequest:
+      type: object
+      description: What to change with the deployment.
+      properties:
+        values:
+          oneOf:
+          - type: object
+            additionalProperties: {}
+          - type: string
+            description: The text of a values file.
+          description: A merge patch.
+      additionalProperties: false
+    Deployment:
+      type: object
+      description: A build, and what became of its image.
+      properties:
+        id:
+          type: string
+          format: uuid
+        number:
+          type: integer
+        state:
+          allOf:
+          - $ref: '#/components/schemas/DeploymentStateEnum'
+          readOnly: true
+        trigger:
+          $ref: '#/components/schemas/DeploymentTriggerEnum'
+        commit:
+          type: string
+        message:
+          type: string
+        ref:
+          type: string
+        builder:
+          type: string
+        image:
+          type: string
+          description: Return the image with its digest.
+          readOnly: true
+        problem:
+          type: string
+          description: Return the line at which the build failed, or why its image
+            did not start.
+          readOnly: true
+        revision:
+          type: integer
+          nullable: true
+          description: 'Return the revision to roll back to: the last one that worked
+            with this image.'
+          readOnly: true
+        operation:
+          type: string
+          format: uuid
+          nullable: true
+        requested_by:
+          type: string
+          nullable: true
+        created_at:
+          type: string
+          format: date-time
+        finished_at:
+          type: string
+          format: date-time
+          nullable: true
+      required:
+      - builder
+      - commit
+      - created_at
+      - finished_at
+      - id
+      - image
+      - message
+      - number
+      - operation
+      - problem
+      - ref
+      - requested_by
+      - revision
+      - state
+      - trigger
+    DeploymentLog:
+      type: object
+      description: Lines of a build's log.
+      properties:
+        lines:
+          type: array
+          items:
+            type: string
+        next:
+          type: integer
+          description: The `after` of the next request.
+        is_complete:
+          type: boolean
+      required:
+      - is_complete
+      - lines
+      - next
+    DeploymentPage:
+      type: object
+      description: A page of DeploymentOut.
+      properties:
+        results:
+          type: array
+          items:
+            $ref: '#/components/schemas/Deployment'
+        next:
+          type: string
+          nullable: true
+        previous:
+          type: string
+          nullable: true
+        limit:
+          type: integer
+          description: The maximum number of rows per page.
+      required:
+      - limit
+      - next
+      - previous
+      - results
+    DeploymentStateEnum:
+      enum:
+      - queued
+      - building
+      - deploying
+      - live
+      - superseded
+      - failed
+      - cancelled
+      type: string
+    DeploymentTriggerEnum:
+      enum:
+      - install
+      - change
+      - manual
+      - webhook
+      - poll
+      type: string
     DescribeVersionRequest:
       type: object
       description: Changes to a version's state or release notes. Omitted fields are
@@ -18816,6 +19465,33 @@ components:
       - next
       - previous
       - results
+    PushReceipt:
+      type: object
+      description: What a push has started; null if it concerns another branch, is
+        known already, or has to wait.
+      properties:
+        operation:
+          type: string
+          format: uuid
+          nullable: true
+      required:
+      - operation
+    PushSecret:
+      type: object
+      description: The secret of a webhook.
+      properties:
+        secret:
+          type: string
+      required:
+      - secret
+    PushSecretRequest:
+      type: object
+      description: Whether to replace the secret.
+      properties:
+        renew:
+          type: boolean
+          default: false
+      additionalProperties: false
     Queue:
       type: object
       description: The queue of operations for the workers.
@@ -19058,6 +19734,22 @@ components:
         name:
           type: string
       required:
+      - id
+      - name
+    RegistryService:
+      type: object
+      description: A service that takes the images of its cluster while no registry
+        is set.
+      properties:
+        id:
+          type: string
+          format: uuid
+        name:
+          type: string
+        cluster:
+          type: string
+      required:
+      - cluster
       - id
       - name
     ReleaseChannel:
@@ -20926,6 +21618,29 @@ components:
       - language
       - text
       - title
+    SourceUpload:
+      type: object
+      description: A stored folder; its id goes into the value `source.upload`.
+      properties:
+        id:
+          type: string
+          format: uuid
+        bytes:
+          type: integer
+      required:
+      - bytes
+      - id
+    SourceUploadRequest:
+      type: object
+      description: A folder to build.
+      properties:
+        archive:
+          type: string
+          format: binary
+          description: A .tar.gz archive of at most 10 MiB.
+      required:
+      - archive
+      additionalProperties: false
     Stack:
       type: object
       description: An installed stack and its services.

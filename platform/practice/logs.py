@@ -9,7 +9,7 @@ from dataclasses import dataclass
 from functools import lru_cache
 
 from anywhere.lib.times import second_prefix
-from practice import images, restic
+from practice import builds, images, restic
 from practice.clock import seconds
 from practice.cluster import SimulatedCluster
 from practice.controllers.containers import will_crash
@@ -91,7 +91,7 @@ def container_log(cluster: SimulatedCluster, pod: Obj, query: Mapping[str, str])
     ended = run.get("finishedAt")
     fails = bool(run.get("exitCode")) if ended else will_crash(cluster, pod) and not row.get("ready")
     is_short = fails or pod["spec"].get("restartPolicy") != "Always" or one not in pod["spec"]["containers"]
-    printed = restic.output(pod, run)
+    printed = restic.output(pod, run) or builds.output(pod, one["name"], run)
     return ContainerLog(
         one["image"], printed or images.log_lines(one["image"], fails, bool(ended) and is_short),
         int(seconds(run.get("startedAt"))) * _SECOND, int(seconds(ended)) * _SECOND if ended else None,

@@ -8,6 +8,7 @@ from uuid import uuid4
 
 from anywhere.clusters import joins
 from catalog.charts import cache
+from services.builds.models import Build
 from tests.catalog import archives
 from tests.support import factories
 
@@ -244,6 +245,16 @@ CASES: dict[tuple[str, str], str] = {
     ("services/<uuid:service>/volume-backups/hooks/", "delete"): CHANGE,
     ("services/<uuid:service>/volume-backups/drill/", "post"): CHANGE,
     ("services/<uuid:service>/volume-backups/restore/", "post"): CHANGE,
+    ("organizations/<slug:org>/build-settings/", "get"): VIEW,
+    ("organizations/<slug:org>/build-settings/", "put"): OWN,
+    ("organizations/<slug:org>/uploads/", "post"): CHANGE,
+    ("services/<uuid:service>/deployments/", "get"): VIEW,
+    ("services/<uuid:service>/deployments/", "post"): CHANGE,
+    ("services/<uuid:service>/deployments/<int:deployment>/log/", "get"): VIEW,
+    ("services/<uuid:service>/deploy-on-push/", "get"): VIEW,
+    ("services/<uuid:service>/deploy-on-push/", "put"): CHANGE,
+    ("services/<uuid:service>/deploy-on-push/secret/", "post"): CHANGE,
+    ("services/<uuid:service>/deploy-on-push/webhook/", "post"): PUBLIC,
     ("organizations/<slug:org>/backup-storage/", "get"): VIEW,
     ("organizations/<slug:org>/backup-storage/", "post"): OWN,
     ("organizations/<slug:org>/backup-storage/recovery-key/", "post"): OWN,
@@ -342,4 +353,5 @@ def build() -> World:
         "release_channel": package.release_channels.create(name="stable", version=package.latest).name,
         "token": "00000000-0000-4000-8000-000000000000",
     }
+    names["deployment"] = str(Build.objects.create(service_id=names["service"], number=1, trigger="install").number)
     return World(people, names)

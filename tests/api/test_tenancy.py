@@ -85,7 +85,8 @@ def test_an_anonymous_request_gets_401(world, path, method):
 @pytest.mark.parametrize(("path", "method"), pick(VIEW, CHANGE, OWN, INVITED))
 def test_a_non_member_gets_404_whether_or_not_the_resource_exists(world, path, method):
     there = ask(world.people["stranger"], method, path, world.names)
-    not_there = ask(world.people["stranger"], method, path, dict.fromkeys(world.names, NOWHERE))
+    numbers = dict.fromkeys(re.findall(r"<int:(\w+)>", path), "987654")
+    not_there = ask(world.people["stranger"], method, path, dict.fromkeys(world.names, NOWHERE) | numbers)
     named = [world.names[name] for name in re.findall(r"<\w+:(\w+)>", path)]
     # A response may echo the names in the URL; nothing else may differ.
     assert there.status_code == 404
@@ -166,7 +167,8 @@ def test_a_service_cannot_be_put_on_a_cluster_of_another_organization(world):
     assert world.names["cluster"] not in preflight.content.decode()
 
 
-OF_OTHERS = ("organizations/<slug:org>/alerts/received/",)  # Alertmanager defines the fields of its payload
+# Alertmanager and git hosts define the fields of their payloads.
+OF_OTHERS = ("organizations/<slug:org>/alerts/received/", "services/<uuid:service>/deploy-on-push/webhook/")
 WRITES = [
     pytest.param(path, method, id=f"{method} {path}")
     for path, method in EVERY

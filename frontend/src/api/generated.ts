@@ -929,6 +929,24 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/organizations/{org}/build-settings/": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** @description Return the settings, without the password and the values of variables. */
+        get: operations["builds_settings"];
+        /** @description Change the settings of future builds. */
+        put: operations["builds_set_settings"];
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/organizations/{org}/channel-kinds/": {
         parameters: {
             query?: never;
@@ -1341,6 +1359,23 @@ export interface paths {
         put?: never;
         /** @description Return the one operation that installs all services of the stack. */
         post: operations["stacks_install"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/organizations/{org}/uploads/": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** @description Store a folder. It is deleted after an hour unless it is the source of a service. */
+        post: operations["builds_upload"];
         delete?: never;
         options?: never;
         head?: never;
@@ -2427,6 +2462,93 @@ export interface paths {
         put?: never;
         /** @description Turn it on or off. While it is on, neither the service nor its stack or cluster can be removed. */
         post: operations["services_protect"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/services/{id}/deploy-on-push/": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** @description Return how pushes are noticed. */
+        get: operations["builds_on_push"];
+        /** @description Turn the webhook and polling on or off. */
+        put: operations["builds_set_on_push"];
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/services/{id}/deploy-on-push/secret/": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** @description Return the secret, and write an audit entry. */
+        post: operations["builds_webhook_secret"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/services/{id}/deploy-on-push/webhook/": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** @description Deploy after a push event with the header X-Hub-Signature-256 or X-Gitlab-Token. */
+        post: operations["builds_webhook"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/services/{id}/deployments/": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** @description Return the deployments, newest first. */
+        get: operations["builds_deployments"];
+        put?: never;
+        /** @description Return the operation that builds the source as it is now, and deploys the image. */
+        post: operations["builds_deploy"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/services/{id}/deployments/{number}/log/": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** @description Return the lines so far. */
+        get: operations["builds_log"];
+        put?: never;
+        post?: never;
         delete?: never;
         options?: never;
         head?: never;
@@ -3982,6 +4104,33 @@ export interface components {
             title: string;
             verdict: components["schemas"]["VerdictEnum"];
         };
+        /** @description How an organization builds, without secrets. */
+        BuildSettings: {
+            registry: string;
+            username: string;
+            has_password: boolean;
+            insecure: boolean;
+            mirror: string;
+            variable_names: string[];
+            memory_gib: number;
+            services: components["schemas"]["RegistryService"][];
+        };
+        /** @description The settings to change; the others stay. */
+        BuildSettingsRequest: {
+            /** @description Such as ghcr.io/acme. Empty: a registry service on the cluster of each build. */
+            registry?: string;
+            username?: string;
+            password?: string;
+            /** @description Push by plain HTTP, or with any certificate. */
+            insecure?: boolean;
+            /** @description The registry from which builds read base images. */
+            mirror?: string;
+            /** @description Variables of every build, such as PIP_INDEX_URL. Null removes one. */
+            variables?: {
+                [key: string]: string | null;
+            };
+            memory_gib?: number;
+        };
         /** @enum {string} */
         ByEnum: "publisher" | "package" | "rules";
         /** @description One service of a stack, on its card. */
@@ -4492,6 +4641,73 @@ export interface components {
             delivered: boolean;
             detail: string;
         };
+        /** @description How pushes are noticed. */
+        DeployOnPush: {
+            webhook: boolean;
+            poll: boolean;
+            /** @description Return the URL that the git host calls. */
+            readonly webhook_url: string;
+            /** Format: date-time */
+            polled_at: string | null;
+            problem: string;
+        };
+        /** @description How pushes are noticed; what is left out stays. */
+        DeployOnPushRequest: {
+            webhook?: boolean;
+            /** @description Ask the git host every minute. */
+            poll?: boolean;
+        };
+        /** @description What to change with the deployment. */
+        DeployRequest: {
+            /** @description A merge patch. */
+            values?: {
+                [key: string]: unknown;
+            } | string;
+        };
+        /** @description A build, and what became of its image. */
+        Deployment: {
+            /** Format: uuid */
+            id: string;
+            number: number;
+            readonly state: components["schemas"]["DeploymentStateEnum"];
+            trigger: components["schemas"]["DeploymentTriggerEnum"];
+            commit: string;
+            message: string;
+            ref: string;
+            builder: string;
+            /** @description Return the image with its digest. */
+            readonly image: string;
+            /** @description Return the line at which the build failed, or why its image did not start. */
+            readonly problem: string;
+            /** @description Return the revision to roll back to: the last one that worked with this image. */
+            readonly revision: number | null;
+            /** Format: uuid */
+            operation: string | null;
+            requested_by: string | null;
+            /** Format: date-time */
+            created_at: string;
+            /** Format: date-time */
+            finished_at: string | null;
+        };
+        /** @description Lines of a build's log. */
+        DeploymentLog: {
+            lines: string[];
+            /** @description The `after` of the next request. */
+            next: number;
+            is_complete: boolean;
+        };
+        /** @description A page of DeploymentOut. */
+        DeploymentPage: {
+            results: components["schemas"]["Deployment"][];
+            next: string | null;
+            previous: string | null;
+            /** @description The maximum number of rows per page. */
+            limit: number;
+        };
+        /** @enum {string} */
+        DeploymentStateEnum: "queued" | "building" | "deploying" | "live" | "superseded" | "failed" | "cancelled";
+        /** @enum {string} */
+        DeploymentTriggerEnum: "install" | "change" | "manual" | "webhook" | "poll";
         /** @description Changes to a version's state or release notes. Omitted fields are unchanged. */
         DescribeVersionRequest: {
             state?: components["schemas"]["VersionStateEnum"];
@@ -6344,6 +6560,20 @@ export interface components {
             /** @description The maximum number of rows per page. */
             limit: number;
         };
+        /** @description What a push has started; null if it concerns another branch, is known already, or has to wait. */
+        PushReceipt: {
+            /** Format: uuid */
+            operation: string | null;
+        };
+        /** @description The secret of a webhook. */
+        PushSecret: {
+            secret: string;
+        };
+        /** @description Whether to replace the secret. */
+        PushSecretRequest: {
+            /** @default false */
+            renew?: boolean;
+        };
         /** @description The queue of operations for the workers. */
         Queue: {
             waiting: number;
@@ -6454,6 +6684,13 @@ export interface components {
             /** Format: uuid */
             id: string;
             name: string;
+        };
+        /** @description A service that takes the images of its cluster while no registry is set. */
+        RegistryService: {
+            /** Format: uuid */
+            id: string;
+            name: string;
+            cluster: string;
         };
         /** @description A name that points to a version. */
         ReleaseChannel: {
@@ -7184,6 +7421,20 @@ export interface components {
             title: string;
             language: string;
             text: string;
+        };
+        /** @description A stored folder; its id goes into the value `source.upload`. */
+        SourceUpload: {
+            /** Format: uuid */
+            id: string;
+            bytes: number;
+        };
+        /** @description A folder to build. */
+        SourceUploadRequest: {
+            /**
+             * Format: binary
+             * @description A .tar.gz archive of at most 10 MiB.
+             */
+            archive: string;
         };
         /** @description An installed stack and its services. */
         Stack: {
@@ -10568,6 +10819,73 @@ export interface operations {
             };
         };
     };
+    builds_settings: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                org: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["BuildSettings"];
+                };
+            };
+            /** @description A refusal, with a stable code. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    builds_set_settings: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description The ETag of this resource or, for an action, of its parent resource. If the ETag has changed, the response is 412. */
+                "If-Match"?: string;
+            };
+            path: {
+                org: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: {
+            content: {
+                "application/json": components["schemas"]["BuildSettingsRequest"];
+            };
+        };
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["BuildSettings"];
+                };
+            };
+            /** @description A refusal, with a stable code. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
     channels_kinds: {
         parameters: {
             query?: never;
@@ -11825,6 +12143,45 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["Operation"];
+                };
+            };
+            /** @description A refusal, with a stable code. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    builds_upload: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description The same key with the same body replays the first response, for 24 hours. */
+                "Idempotency-Key"?: string;
+                /** @description The ETag of this resource or, for an action, of its parent resource. If the ETag has changed, the response is 412. */
+                "If-Match"?: string;
+            };
+            path: {
+                org: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "multipart/form-data": components["schemas"]["SourceUploadRequest"];
+            };
+        };
+        responses: {
+            201: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["SourceUpload"];
                 };
             };
             /** @description A refusal, with a stable code. */
@@ -14833,6 +15190,264 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["Service"];
+                };
+            };
+            /** @description A refusal, with a stable code. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    builds_on_push: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["DeployOnPush"];
+                };
+            };
+            /** @description A refusal, with a stable code. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    builds_set_on_push: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description The ETag of this resource or, for an action, of its parent resource. If the ETag has changed, the response is 412. */
+                "If-Match"?: string;
+            };
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: {
+            content: {
+                "application/json": components["schemas"]["DeployOnPushRequest"];
+            };
+        };
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["DeployOnPush"];
+                };
+            };
+            /** @description A refusal, with a stable code. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    builds_webhook_secret: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description The same key with the same body replays the first response, for 24 hours. */
+                "Idempotency-Key"?: string;
+                /** @description The ETag of this resource or, for an action, of its parent resource. If the ETag has changed, the response is 412. */
+                "If-Match"?: string;
+            };
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: {
+            content: {
+                "application/json": components["schemas"]["PushSecretRequest"];
+            };
+        };
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["PushSecret"];
+                };
+            };
+            /** @description A refusal, with a stable code. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    builds_webhook: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: {
+            content: {
+                "application/json": {
+                    [key: string]: unknown;
+                };
+            };
+        };
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["PushReceipt"];
+                };
+            };
+            /** @description A refusal, with a stable code. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    builds_deployments: {
+        parameters: {
+            query?: {
+                /** @description `next` or `previous` of a page, or the cursor in it. */
+                cursor?: string;
+                /** @description Rows per page, 50 by default. More than 200 means 200; `limit` of the page is the value used. */
+                limit?: number;
+            };
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["DeploymentPage"];
+                };
+            };
+            /** @description A refusal, with a stable code. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    builds_deploy: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description The same key with the same body replays the first response, for 24 hours. */
+                "Idempotency-Key"?: string;
+                /** @description The ETag of the service or of its values as you saw them, or the generation in quotes. When the service was changed since, the response is 412 and lists the changes. Without the header the request is unconditional. */
+                "If-Match"?: string;
+            };
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: {
+            content: {
+                "application/json": components["schemas"]["DeployRequest"];
+            };
+        };
+        responses: {
+            202: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Operation"];
+                };
+            };
+            412: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["ChangedMeanwhile"];
+                };
+            };
+            /** @description A refusal, with a stable code. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    builds_log: {
+        parameters: {
+            query?: {
+                /** @description The number of lines to skip. */
+                after?: number;
+            };
+            header?: never;
+            path: {
+                id: string;
+                number: number;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["DeploymentLog"];
                 };
             };
             /** @description A refusal, with a stable code. */

@@ -178,6 +178,13 @@ class Client:
         """Return the JSON of a POST."""
         return self.call("POST", path, body if body is not None else {}, seen=seen)
 
+    def upload(self, path: str, archive: bytes) -> Any:
+        """Return the JSON of a POST of an archive, which may be larger than a JSON body."""
+        try:
+            return self._read(self.http.post(path, files={"archive": ("archive.tar.gz", archive)}))
+        except httpx.TransportError as exc:
+            raise errors.server_unreachable(self.config.server, exc, FAILED) from None
+
     def act(self, service: dict[str, Any], verb: str, body: Any = None) -> Any:
         """Request an action on a service and return the operation; refused if the service changed since it was read."""
         return self.post(f"services/{service['id']}/{verb}/", body, seen=service["desired"]["generation"])

@@ -20,6 +20,8 @@ COMMANDS = {
     "api": "api.api",
     "audit": "audit.audit",
     "install": "install.install",
+    "deploy": "deploy.deploy",
+    "deployments": "deployments.app",
     "logs": "logs.logs",
     "connect": "connect.connect",
     "console": "console.console",

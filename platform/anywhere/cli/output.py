@@ -257,6 +257,8 @@ def watch(client: Client, operation: dict[str, Any], timeout: float) -> dict[str
                     operation["state"] = event["data"]["state"]
                 elif not options.json and (line := warning(event)):
                     err.print(line)
+                elif not options.json and (event["event"], event.get("step")) == ("log", "build"):
+                    err.print(Text(f"  {event['message']}", "dim"), soft_wrap=True)
                 show(event)
         return dict(client.operation(operation["id"]))
     except KeyboardInterrupt:

@@ -45,6 +45,7 @@ OF_TASK = {
     "clusters.upgrade_agents": OUTBOUND,
     "services.evaluate_alert_rules_of": OUTBOUND,
     "policies.sweep_cluster": OUTBOUND,
+    "builds.check": OUTBOUND,
     "backups.sync": OUTBOUND,
     "standbys.measure": OUTBOUND,
     "services.refresh_bindings": OUTBOUND,

@@ -33,6 +33,8 @@ BEAT_SCHEDULE = {
     "advance-rollouts": {"task": "rollouts.advance", "schedule": Every(5.0)},
     "sweep-policies": {"task": "policies.sweep", "schedule": Every(15.0)},
     "add-and-wake-healing": {"task": "healing.add_and_wake", "schedule": Every(30.0)},
+    "sweep-pushes": {"task": "builds.sweep", "schedule": Every(15.0)},
+    "delete-unused-uploads": {"task": "builds.delete_unused_uploads", "schedule": Every(600.0)},
     "sweep-backups": {"task": "backups.sweep", "schedule": Every(15.0)},
     "sweep-standbys": {"task": "standbys.sweep", "schedule": Every(30.0)},
     "forget-old-actions": {"task": "policies.forget_old_actions", "schedule": Every(3600.0)},

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import hashlib
 
-from practice import events, images, pods, restic
+from practice import builds, events, images, pods, restic
 from practice.clock import seconds, stamp
 from practice.cluster import SimulatedCluster
 from practice.controllers import blockers, containers
@@ -174,8 +174,8 @@ def _make_ready(cluster: SimulatedCluster, entry: Entry, pod: Obj) -> None:
 
 
 def _end(cluster: SimulatedCluster, entry: Entry, pod: Obj, now: str) -> None:
-    backup = restic.finish(cluster, pod)
-    codes = [backup[0] if backup else images.exit_code(c) for c in pod["spec"]["containers"]]
+    script = restic.finish(cluster, pod) or builds.finish(cluster, pod)
+    codes = [script[0] if script else images.exit_code(c) for c in pod["spec"]["containers"]]
     worst = max(codes)
     if worst and pod["spec"]["restartPolicy"] == "OnFailure":
         containers.crash(pod, worst, now)
@@ -186,8 +186,8 @@ def _end(cluster: SimulatedCluster, entry: Entry, pod: Obj, now: str) -> None:
     status["phase"] = "Failed" if worst else "Succeeded"
     for row, code in zip(status["containerStatuses"], codes, strict=True):
         containers.terminate(row, code, now)
-        if backup:
-            row["state"]["terminated"]["message"] = backup[1]
+        if script:
+            row["state"]["terminated"]["message"] = script[1]
     containers.completed(status, now)
 
 

@@ -87,6 +87,7 @@ def _apply(run: Run, service: Service) -> None:
         newest = recovery.recover_release(run, gateways, service)
         run.confirm()
         run.left_behind = state_before_apply(newest)
+        wanted = desired_release.after_value_steps(run, gateways, service) or wanted
         first = guided_upgrade.begin(run, gateways, service, wanted) if newest else wanted
         is_checked = _is_checked(run, newest)
         if not is_checked:

@@ -13,6 +13,7 @@ from typing import Any
 
 from django.db import transaction
 
+from anywhere.clusters.gateways import Gateways
 from anywhere.helm.gateway import ReleaseRequest
 from anywhere.operations.run import Run
 from catalog import selectors as catalog
@@ -26,6 +27,8 @@ from services.core.selectors import effective_values
 _ALPHABET = string.ascii_letters + string.digits
 PASSWORD_LENGTH = 24
 SEED_LENGTH = 48  # a seed needs more entropy than each secret derived from it
+# Features add steps before preflight that write values of the service, such as a build; each says whether it did.
+VALUE_STEPS: list[Callable[[Run, Gateways, Service], bool]] = []
 # Features add values above a person's, given the service's id, the version and the merged values.
 ADDED_VALUES: list[Callable[[str, Version, Mapping[str, Any]], dict[str, Any]]] = []
 
@@ -95,6 +98,12 @@ def of_service(service: Service) -> DesiredRelease:
         secrets=service.secrets or {},
         owner=str(service.pk),
     )
+
+
+def after_value_steps(run: Run, gateways: Gateways, service: Service) -> DesiredRelease | None:
+    """Run the steps that write values; return the new desired release, or None if it is the same."""
+    changed = [step(run, gateways, service) for step in VALUE_STEPS]
+    return of_service(service) if any(changed) else None
 
 
 def generate_missing(

@@ -70,6 +70,11 @@ commands:
   standbys list: [standbys_list]
   standbys promote: [standbys_promote]
   standbys release: [standbys_release]
+  deploy: [builds_upload, builds_deploy]
+  deployments list: [builds_deployments]
+  deployments log: [builds_log]
+  deployments on-push: [builds_on_push, builds_set_on_push, builds_webhook_secret]
+  deployments settings: [builds_settings, builds_set_settings]
   healing check: [services_healing]
   healing keep: [services_accept_drift]
   healing repair: [services_repair]
@@ -158,7 +163,7 @@ exceptions:
     services_totals, services_names, services_objects, packages_icon,
     packages_preview_corrections, channels_kinds, clusters_options,
     clusters_inspect, services_consoles]
-  other programs call it: [alerts_receive, providers_chart, providers_chart_index]
+  other programs call it: [alerts_receive, builds_webhook, providers_chart, providers_chart_index]
   '`services change` sends a patch instead': [services_change]
   '`anywhere api` is the way': [account_change_password, organizations_change, clusters_replace_credential,
     packages_remove_channel, packages_shares, services_alert_rules,

@@ -63,6 +63,8 @@ const sentences: Record<string, (detail: Detail) => string> = {
   'service.drill': () => `Started a drill of the backup of ${it}`,
   'service.schedule_backups': (d) => `Turned scheduled backups of ${it} ${d.enabled ? 'on' : 'off'}`,
   'service.set_backup_hooks': (d) => `${d.enabled ? 'Set' : 'Removed'} the backup hooks of ${it}`,
+  'service.set_deploy_on_push': (d) => `Turned deploy on push of ${it} ${d.enabled ? 'on' : 'off'}`,
+  'service.reveal_webhook_secret': (d) => `${d.renewed ? 'Renewed' : 'Revealed'} the webhook secret of ${it}`,
   'service.restore_backup': (d) => `Restored a backup of ${it}${part(' as ', d.name)}`,
   'service.label': (d) => (d.labels ? `Set the labels of ${it} to ${d.labels}` : `Removed the labels of ${it}`),
   'service.choose_updates': (d) => `Turned automatic updates of ${it} ${d.automatic ? 'on' : 'off'}`,
@@ -122,6 +124,7 @@ const sentences: Record<string, (detail: Detail) => string> = {
   'channel.delete': () => `Deleted the notification channel ${it}`,
 
   'organization.create': () => `Created the organization ${it}`,
+  'organization.set_build_settings': () => `Changed the build settings of ${it}`,
   'organization.set_backup_storage': (d) => `Set the backup storage of ${it}${part(' to the bucket ', d.bucket)}`,
   'organization.reveal_recovery_key': () => `Revealed the recovery key of the backups of ${it}`,
   'organization.rename': (d) => `Renamed the organization${part(' ', d.before)} to ${it}`,

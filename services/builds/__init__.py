@@ -1,0 +1,1 @@
+"""Builds of images from source, in the cluster of the service that runs them."""

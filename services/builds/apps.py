@@ -1,0 +1,19 @@
+"""The builds app."""
+
+from django.apps import AppConfig
+
+
+class BuildsConfig(AppConfig):
+    """Configuration of the builds app."""
+
+    name = "services.builds"
+    label = api_tag = "builds"
+    default_auto_field = "django.db.models.BigAutoField"
+
+    def ready(self) -> None:
+        """Add the build to each apply, and the removal of its objects to each uninstall."""
+        from services.builds.operations import before_apply, images
+        from services.core.operations import desired_release, restoring
+
+        desired_release.VALUE_STEPS.append(before_apply.ensure_built)
+        restoring.AFTER_UNINSTALL.append(images.delete_objects)

@@ -1,0 +1,74 @@
+"""Why builds fail."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from typing import Any
+
+from anywhere.operations.errors import OperationFailed
+from services.builds.rules import jobs, reports
+from services.core.operations.failures import ACTIONS
+
+_TITLES = {
+    "source": "The source cannot be used",
+    "restore": "The base image cannot be read",
+    "push": "The image cannot be pushed",
+}
+_SETTINGS = "`anywhere deployments settings`"
+
+
+def _failure(code: str, title: str, detail: str, **more: Any) -> OperationFailed:
+    actions = [dict(ACTIONS["retry"]), dict(ACTIONS["change"])]
+    return OperationFailed(detail, code=code, title=title, kept="Nothing was deployed.", next=actions, **more)
+
+
+def no_registry(cluster: str) -> OperationFailed:
+    """Return the failure with both ways to get a registry."""
+    detail = (
+        f"Install the package registry on {cluster} (`anywhere install registry images --cluster {cluster}`), "
+        f"or let an owner name yours in Settings or with {_SETTINGS}. Then retry."
+    )
+    return _failure("build.no_registry", "There is no registry for the image", detail)
+
+
+def upload_gone() -> OperationFailed:
+    """Return the failure for an upload that was deleted, or is another organization's."""
+    return _failure("build.failed", _TITLES["source"], "The uploaded folder is no longer stored. Deploy it again.")
+
+
+def step_failed(pod: str, container: str, reason: str, lines: Sequence[str]) -> OperationFailed:
+    """Return the failure with the line that explains it."""
+    line = reports.failing_line(lines) or f"It ended without output: {reason}"
+    if reason == "OOMKilled":
+        line = f"It ran out of memory. An owner can allow more with {_SETTINGS}."
+    cause = {"kind": "Pod", "name": pod, "reason": reason, "message": line, "log_tail": list(lines[-20:])}
+    return _failure("build.failed", _TITLES.get(container, "The build failed"), line, cause=cause)
+
+
+def interrupted(why: str = "") -> OperationFailed:
+    """Return the failure of a job that the cluster ended."""
+    detail = why or f"Its pod was deleted, or ran for more than {jobs.JOB_SECONDS // 60} minutes."
+    return _failure("build.failed", "The build was interrupted", detail, whose="cluster")
+
+
+def not_started(why: str) -> OperationFailed:
+    """Return the failure with the cluster's message."""
+    return _failure("build.not_started", "The build did not start", why or "Its pod is pending.", whose="cluster")
+
+
+def needs_baseline(namespace: str) -> OperationFailed:
+    """Return the failure of a Dockerfile under restricted Pod Security."""
+    detail = (
+        f"A Dockerfile is built as root, which the Pod Security level of {namespace} forbids. Choose the builder "
+        "python, node, go or static, use a namespace with the level baseline, or deploy an image built elsewhere."
+    )
+    return _failure("build.needs_baseline", "A Dockerfile cannot be built in this namespace", detail)
+
+
+def not_pullable(registry: str, why: str) -> OperationFailed:
+    """Return the failure of the probe."""
+    detail = (
+        f"The image was pushed, but a node cannot pull it from {registry}. Nodes use neither the cluster's DNS nor its "
+        f"certificates: use a registry with a name and a certificate that they trust. The node says: {why}"
+    )
+    return _failure("build.not_pullable", "Nodes cannot pull from the registry", detail, whose="cluster")

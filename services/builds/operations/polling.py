@@ -1,0 +1,57 @@
+"""Asks git hosts for new commits."""
+
+from __future__ import annotations
+
+from base64 import b64encode
+from datetime import datetime, timedelta
+from uuid import UUID
+
+from django.db.models import Q
+
+from anywhere.lib.http_client import HttpClient, RequestError
+from services.builds import actions, selectors
+from services.builds.models import PushTrigger
+from services.builds.rules import pushes
+from services.builds.rules.recipes import Recipe
+from services.core.models import ServiceState
+
+INTERVAL = timedelta(seconds=55)
+LISTING_BYTES = 16 << 20
+
+
+def claim_due(now: datetime) -> list[tuple[UUID, UUID]]:
+    """Return (organization, service) of each trigger to poll, or with a commit that waits."""
+    is_due = Q(poll=True) & (Q(polled_at=None) | Q(polled_at__lt=now - INTERVAL))
+    rows = PushTrigger.objects.filter(
+        is_due | ~Q(pending=""), service__state=ServiceState.PRESENT, service__suspension=""
+    )
+    due = list(rows.values_list("service__organization", "service"))
+    rows.filter(is_due).update(polled_at=now)
+    return due
+
+
+def check(service_id: UUID) -> None:
+    """Deploy a service's waiting commit, else its newest if that is new; save why the host cannot be asked."""
+    rows = PushTrigger.objects.filter(service=service_id, service__state=ServiceState.PRESENT)
+    if (row := rows.select_related("service__version").first()) is None:
+        return
+    if row.pending:
+        actions.notice_commit(row.service)
+    elif row.poll and (recipe := selectors.recipe_of(row.service)) and recipe.url:
+        try:
+            actions.notice_commit(row.service, _newest_commit(recipe), "poll")
+        except RequestError as error:
+            rows.update(problem=str(error))
+
+
+def _newest_commit(recipe: Recipe) -> str:
+    url = f"{recipe.url.rstrip('/')}/info/refs?service=git-upload-pack"
+    login = b64encode(f"{recipe.username or 'x-access-token'}:{recipe.token}".encode()).decode()
+    headers = {"User-Agent": "git/2 (Anywhere)"} | ({"Authorization": f"Basic {login}"} if recipe.token else {})
+    with HttpClient(seconds=20, redirects=3).request("GET", url, headers, limit=LISTING_BYTES) as response:
+        if response.status != 200:
+            raise RequestError(url, f"answered {response.status}. Check the repository's address and access token.")
+        commit = pushes.listed_commit(response.read_all().decode(errors="replace"), recipe.ref)
+    if not commit:
+        raise RequestError(url, f"lists no branch or tag {recipe.ref or 'HEAD'} in the repository.")
+    return commit

@@ -1,0 +1,217 @@
+"""The Kubernetes objects of a build. Its containers run in turn, and each gets only the credentials that it needs."""
+
+from __future__ import annotations
+
+import json
+from base64 import b64encode
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass, field
+from importlib.resources import files
+from typing import Any
+
+from anywhere.kubernetes.objects import text_at, value_at
+from services.builds.rules import runtimes
+from services.builds.rules.recipes import Recipe
+from services.builds.rules.registries import ImageRegistry
+
+Object = dict[str, Any]
+LABEL = "anywhere/build"
+LOGINS = ".dockerconfigjson"
+JOB_SECONDS = 3600
+OTHER_RUNTIME = 42  # an exit code of source.sh
+PART_BYTES = 900_000  # a Secret holds 1 MiB
+PROXY_VARIABLES = ("http_proxy", "https_proxy", "no_proxy")
+_KANIKO_CAPABILITIES = ["CHOWN", "DAC_OVERRIDE", "FOWNER", "SETUID", "SETGID"]
+_TMP = "/tmp"  # noqa: S108
+
+
+@dataclass(frozen=True)
+class BuildJob:
+    """All that decides a build's objects. `owner` is the id of the service, and `values` are its merged values."""
+
+    name: str
+    namespace: str
+    owner: str
+    repository: str
+    recipe: Recipe
+    runtime: str
+    registry: ImageRegistry
+    archive: bytes = field(default=b"", repr=False)
+    values: Mapping[str, Any] = field(default_factory=dict, repr=False)
+    variables: Mapping[str, str] = field(default_factory=dict, repr=False)
+    mirror: str = ""
+    memory_gib: int = 2
+    expired: Sequence[str] = ()  # digests to delete
+    has_probe: bool = False
+
+    @property
+    def base_mirror(self) -> str:
+        """Return the registry from which the pod reads base images; "" for their own."""
+        return self.mirror.rpartition("://")[2] or text_at(self.values, "global", "imageRegistry")
+
+    @property
+    def parts(self) -> dict[str, bytes]:
+        """Return the archive in parts, whose names sort in their order."""
+        starts = range(0, len(self.archive), PART_BYTES)
+        return {f"part-{at // PART_BYTES:02}": self.archive[at : at + PART_BYTES] for at in starts}
+
+
+def secret(name: str, namespace: str, labels: Mapping[str, str], entries: Mapping[str, bytes]) -> Object:
+    """Return a Secret; one with registry logins serves as a pull Secret."""
+    return {
+        "apiVersion": "v1",
+        "kind": "Secret",
+        "metadata": {"name": name, "namespace": namespace, "labels": dict(labels)},
+        "type": "kubernetes.io/dockerconfigjson" if LOGINS in entries else "Opaque",
+        "data": {key: b64encode(value).decode() for key, value in entries.items()},
+    }
+
+
+def secrets(build: BuildJob) -> list[Object]:
+    """Return the Secrets of a job: its credentials and variables, and the parts of an uploaded source."""
+    texts = {f"variable.{name}": value for name, value in build.variables.items()}
+    texts |= {"username": build.recipe.username, "password": build.recipe.token}
+    texts[LOGINS] = json.dumps({"auths": build.registry.auths})
+    contents = {build.name: {key: text.encode() for key, text in texts.items()}}
+    contents |= {f"{build.name}-{key}": {key: part} for key, part in build.parts.items()}
+    return [secret(name, build.namespace, {LABEL: build.owner}, entries) for name, entries in contents.items()]
+
+
+def job(build: BuildJob) -> Object:
+    """Return the job."""
+    labels = {LABEL: build.owner}
+    return {
+        "apiVersion": "batch/v1",
+        "kind": "Job",
+        "metadata": {"name": build.name, "namespace": build.namespace, "labels": labels},
+        "spec": {
+            "backoffLimit": 0,
+            "activeDeadlineSeconds": JOB_SECONDS,
+            "ttlSecondsAfterFinished": JOB_SECONDS,
+            "template": {"metadata": {"labels": labels}, "spec": _pod(build)},
+        },
+    }
+
+
+def _pod(build: BuildJob) -> Object:
+    is_kaniko = build.runtime == "dockerfile"
+    steps = [
+        _source(build),
+        _crane(build, "restore"),
+        _kaniko(build) if is_kaniko else _layer(build),
+        _crane(build, "push", *runtimes.image_options(build.recipe, build.runtime)),
+    ]
+    if build.has_probe:
+        image = f"{build.registry.pull}/{build.repository}:{build.name}"
+        steps.append(_container(build, "probe", "", ["true"], ()) | {"image": image})
+    user: Object = {"runAsUser": 0} if is_kaniko else {"runAsNonRoot": True}
+    if not is_kaniko and not value_at(build.values, "global", "openshift"):
+        user |= {"runAsUser": 1000, "runAsGroup": 1000}
+    folders = ["app", "cache", "meta", *(f"tmp-{step['name']}" for step in steps)]
+    volumes: list[Object] = [{"name": name, "emptyDir": {"sizeLimit": "20Gi"}} for name in folders]
+    login = {"secretName": build.name, "items": [{"key": LOGINS, "path": "config.json"}]}
+    volumes.append({"name": "login", "secret": login})
+    if parts := [{"secret": {"name": f"{build.name}-{key}"}} for key in build.parts]:
+        volumes.append({"name": "upload", "projected": {"sources": parts}})
+    pull_secrets = [build.name, *(value_at(build.values, "global", "imagePullSecrets") or ())]
+    return {
+        **{key: build.values[key] for key in ("nodeSelector", "tolerations") if build.values.get(key)},
+        "restartPolicy": "Never",
+        "automountServiceAccountToken": False,
+        "enableServiceLinks": False,
+        "terminationGracePeriodSeconds": 1,
+        "securityContext": {**user, "seccompProfile": {"type": "RuntimeDefault"}},
+        "imagePullSecrets": [{"name": name} for name in pull_secrets],
+        "initContainers": steps[:-1],
+        "containers": steps[-1:],
+        "volumes": volumes,
+    }
+
+
+def _source(build: BuildJob) -> Object:
+    recipe, folders = build.recipe, ["app", "meta", *(["upload"] if build.archive else [])]
+    container = _container(build, "source", runtimes.GIT, _script("source.sh"), folders)
+    container["env"] += _env(
+        GIT_URL=recipe.url, GIT_REF=recipe.ref, FOLDER=recipe.folder, BUILDER=recipe.builder,
+        DOCKERFILE=recipe.dockerfile, RUNTIMES=" ".join(runtimes.names_of(build.runtime)),
+    )  # fmt: skip
+    login = recipe.secret or build.name
+    container["env"] += [_from_secret(f"GIT_{key.upper()}", login, key) for key in ("username", "password")]
+    return container
+
+
+def _crane(build: BuildJob, verb: str, *options: str) -> Object:
+    command = [*_script("image.sh"), verb, *options]
+    container = _container(build, verb, runtimes.CRANE, command, ("app", "cache", "meta", "login"))
+    container["env"] += _env(
+        DOCKER_CONFIG="/login",
+        REPOSITORY=f"{build.registry.push}/{build.repository}",
+        PRUNE=json.dumps(build.registry.is_pruned),
+        EXPIRED=" ".join(build.expired),
+        TAG=build.name,
+        INSECURE=json.dumps(build.registry.is_insecure),
+        BASE=runtimes.mirrored(runtimes.images(build.recipe, build.runtime)[1], build.base_mirror),
+        INSECURE_BASE=json.dumps(build.mirror.startswith("http://")),
+        CACHED_IN="/" if runtimes.builder_of(build.runtime) == "python" else "/cache",
+    )
+    return container
+
+
+def _layer(build: BuildJob) -> Object:
+    builder, image = runtimes.builder_of(build.runtime), runtimes.images(build.recipe, build.runtime)[0]
+    command = ["sh", "-ec", build.recipe.script] if builder == "script" else [*_script("build.sh"), builder]
+    return _container(build, "build", image, command, ("app", "cache")) | {"workingDir": "/app/src"}
+
+
+def _kaniko(build: BuildJob) -> Object:
+    command = [
+        "/kaniko/executor", "--context=/build-app/src", f"--dockerfile=/build-app/src/{build.recipe.dockerfile}",
+        "--no-push", "--destination=image", "--tar-path=/build-app/image.tar", "--log-format=text",
+        "--cache", "--cache-repo=oci:/build-cache/layers", "--compressed-caching=false",
+        *(f"--build-arg={name}" for name in build.variables),  # without a value, it is read from the environment
+    ]  # fmt: skip
+    if build.base_mirror:
+        command += [f"--registry-mirror={build.base_mirror}", "--skip-default-registry-fallback"]
+    if build.mirror.startswith("http://"):
+        command.append(f"--insecure-registry={build.base_mirror.partition('/')[0]}")
+    capabilities = {"drop": ["ALL"], "add": _KANIKO_CAPABILITIES}
+    return _container(build, "build", runtimes.KANIKO, command, ()) | {
+        "securityContext": {"allowPrivilegeEscalation": False, "capabilities": capabilities},
+        # kaniko leaves mounted folders out of the image, so they must be none that a Dockerfile uses.
+        "volumeMounts": [{"name": name, "mountPath": f"/build-{name}"} for name in ("app", "cache")],
+    }
+
+
+def _container(build: BuildJob, name: str, image: str, command: Sequence[str], folders: Sequence[str]) -> Object:
+    variables = [key for key in build.variables if name == "build" or key.lower() in PROXY_VARIABLES]
+    mounts = {f"tmp-{name}": _TMP} | {folder: f"/{folder}" for folder in folders}
+    return {
+        "name": name,
+        "image": runtimes.mirrored(image, text_at(build.values, "global", "imageRegistry")),
+        "command": [_literal(word) for word in command],
+        "env": _env(HOME=_TMP) + [_from_secret(key, build.name, f"variable.{key}") for key in variables],
+        "resources": {"requests": {"cpu": "250m", "memory": "256Mi"}, "limits": {"memory": f"{build.memory_gib}Gi"}},
+        "securityContext": {
+            "allowPrivilegeEscalation": False,
+            "readOnlyRootFilesystem": True,
+            "capabilities": {"drop": ["ALL"]},
+        },
+        "volumeMounts": [{"name": volume, "mountPath": path} for volume, path in mounts.items()],
+    }
+
+
+def _script(name: str) -> list[str]:
+    return ["sh", "-c", files("services.builds.rules").joinpath(name).read_text(), name]
+
+
+def _literal(text: str) -> str:
+    """Return a text in which Kubernetes expands no $(VARIABLE)."""
+    return text.replace("$", "$$")
+
+
+def _env(**variables: str) -> list[Object]:
+    return [{"name": name, "value": _literal(value)} for name, value in variables.items()]
+
+
+def _from_secret(name: str, secret_name: str, key: str) -> Object:
+    return {"name": name, "valueFrom": {"secretKeyRef": {"name": secret_name, "key": key}}}

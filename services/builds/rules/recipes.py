@@ -1,0 +1,72 @@
+"""What a build is made from, as the values and the package of a service say it."""
+
+from __future__ import annotations
+
+import hashlib
+import io
+import json
+import tarfile
+from collections.abc import Mapping
+from dataclasses import dataclass, field
+from typing import Any
+
+from anywhere.kubernetes.objects import mapping_at, text_at
+from catalog.rules.values import find, holds
+
+
+@dataclass(frozen=True)
+class Recipe:
+    """A source and how to build it. `base`, `script` and `env` belong to the builder "script"."""
+
+    url: str = ""
+    ref: str = ""
+    upload: str = ""
+    files: Mapping[str, str] = field(default_factory=dict, repr=False)
+    folder: str = ""
+    builder: str = "auto"
+    dockerfile: str = "Dockerfile"
+    base: str = ""
+    script: str = ""
+    env: Mapping[str, str] = field(default_factory=dict)
+    username: str = ""
+    token: str = field(default="", repr=False)
+    secret: str = ""
+
+    @property
+    def key(self) -> str:
+        """Return a digest of what decides the image, besides the commit. A new login needs no new build."""
+        source = [self.url, self.ref] if self.url else self.upload or dict(self.files)
+        parts = [source, self.folder, self.builder, self.dockerfile, self.base, self.script, dict(self.env)]
+        return hashlib.sha256(json.dumps(parts, sort_keys=True).encode()).hexdigest()[:32]
+
+
+def of_values(definition: Mapping[str, Any], values: Mapping[str, Any]) -> Recipe | None:
+    """Return the recipe in merged values; None when nothing is to be built."""
+    declared, source = definition.get("build"), mapping_at(values, "source")
+    if declared is None or not holds(declared, values):
+        return None
+    given: dict[str, Any] = {key: text_at(source, "git", key) for key in ("url", "ref", "username", "token", "secret")}
+    given |= {key: text_at(source, key) for key in ("upload", "folder", "builder", "dockerfile")}
+    given["files"] = {name: str(text) for name, text in mapping_at(source, "files").items()}
+    if "script" in declared and given["builder"] != "dockerfile":
+        base = _image(find(values, declared["image"]), text_at(values, "serverVersion"))
+        given |= {"builder": "script", "base": base, "script": declared["script"], "env": declared.get("env")}
+    recipe = Recipe(**{key: value for key, value in given.items() if value})
+    return recipe if recipe.url or recipe.upload or recipe.files else None
+
+
+def _image(image: Any, default_tag: str) -> str:
+    registry, repository, tag, digest = (text_at(image, key) for key in ("registry", "repository", "tag", "digest"))
+    return f"{registry.rstrip('/')}/{repository}" + (f"@{digest}" if digest else f":{tag or default_tag}")
+
+
+def archive_of(files: Mapping[str, str]) -> bytes:
+    """Return the files as a .tar.gz archive."""
+    buffer = io.BytesIO()
+    with tarfile.open(fileobj=buffer, mode="w:gz") as archive:
+        for name, text in sorted(files.items()):
+            entry, content = tarfile.TarInfo(name), text.encode()
+            entry.size, entry.mode = len(content), 0o755 if text.startswith("#!") else 0o644
+            entry.mtime = 10**9  # a wheel cannot hold a file from before 1980
+            archive.addfile(entry, io.BytesIO(content))
+    return buffer.getvalue()

@@ -1,0 +1,72 @@
+"""Reads about builds."""
+
+from __future__ import annotations
+
+from datetime import timedelta
+from uuid import UUID
+
+from django.db.models import QuerySet
+from django.utils import timezone
+
+from anywhere.operations.models import ACTIVE, State
+from catalog.rules.values import insert_secrets
+from services.builds.models import Build, BuildSettings, PushTrigger
+from services.builds.rules import recipes
+from services.core.models import Service, ServiceState
+from services.core.selectors import effective_values
+
+
+def settings_of(organization: UUID) -> BuildSettings:
+    """Return an organization's settings, or the defaults."""
+    stored = BuildSettings.objects.filter(organization=organization).first()
+    return stored or BuildSettings(organization_id=organization)
+
+
+def trigger_of(service: Service) -> PushTrigger:
+    """Return whether pushes deploy a service."""
+    return PushTrigger.objects.filter(service=service).first() or PushTrigger(service=service)
+
+
+def recipe_of(service: Service) -> recipes.Recipe | None:
+    """Return what the desired state says to build."""
+    values = insert_secrets(effective_values.merged_values(service), service.secrets or {})
+    return recipes.of_values(service.version.definition, values)
+
+
+def registry_services(organization: UUID) -> QuerySet[Service]:
+    """Return the installed registries, oldest first."""
+    rows = Service.objects.filter(organization=organization, state=ServiceState.PRESENT, applied_generation__gt=0)
+    return rows.filter(version__definition__binding__type="registry").select_related("cluster").order_by("created_at")
+
+
+def builds(service: Service) -> QuerySet[Build]:
+    """Return a service's builds, newest first."""
+    rows = Build.objects.filter(service=service).select_related("operation__requested_by")
+    return rows.defer("log", "operation__input_blob").order_by("-number")
+
+
+def recent_images(service: Service, registry: str) -> QuerySet[Build]:
+    """Return the builds that have succeeded on the service's cluster with this registry in the last day."""
+    rows = Build.objects.filter(service__cluster=service.cluster_id, registry=registry).exclude(built={})
+    return rows.filter(finished_at__gt=timezone.now() - timedelta(days=1)).defer("log").order_by("-finished_at")
+
+
+def working_revisions(service: Service) -> dict[str, int]:
+    """Return the newest working revision by the id of its build, newest first; "" stands for no build."""
+    rows = service.revisions.exclude(status="failed").order_by("-number")
+    revisions: dict[str, int] = {}
+    for build, number in rows.values_list("values__built__id", "number"):
+        revisions.setdefault(str(build or ""), number)
+    return revisions
+
+
+def state_of(build: Build, revisions: dict[str, int]) -> str:
+    """Return the state of a deployment, given the service's `working_revisions`."""
+    if str(build.pk) in revisions:
+        return "live" if str(build.pk) == next(iter(revisions)) else "superseded"
+    state = build.operation.state if build.operation else State.FAILED
+    if build.problem or state == State.FAILED:
+        return "failed"
+    if state in ACTIVE:
+        return "deploying" if build.built else "building" if build.key else "queued"
+    return "superseded" if state == State.SUCCEEDED else "cancelled"

@@ -1,0 +1,181 @@
+"""Apps go from source to a URL. Those of Django and Express come from the frameworks' own generators."""
+
+from __future__ import annotations
+
+import hmac
+import json
+import secrets
+import sys
+import threading
+from collections import Counter
+from collections.abc import Iterator
+from contextlib import contextmanager
+from typing import Any
+
+import httpx2 as httpx
+import pytest
+
+from tests.cluster.path.test_backups import done
+from tests.support import ingress
+from tests.support.build_sources import TOKEN, run, serving_sources
+
+pytestmark = [pytest.mark.cluster, pytest.mark.slow, pytest.mark.timeout(600)]
+REQUIREMENTS = ("django==5.2.*", "gunicorn", "dj-database-url", "psycopg2-binary")
+SETTINGS = 'import dj_database_url\nDATABASES = {"default": dj_database_url.config()}\nALLOWED_HOSTS = ["*"]\n'
+DOCKERFILE = """FROM busybox:1.38.0
+ARG PIP_NO_INDEX
+RUN mkdir /app && echo "ran with $PIP_NO_INDEX" >/app/index.html
+COPY . /source
+USER 1234
+EXPOSE 3000
+CMD ["httpd", "-f", "-p", "3000", "-h", "/app"]
+"""
+GO = """package main
+import ("net/http"; "os")
+func main() { http.ListenAndServe(":"+os.Getenv("PORT"), http.FileServer(http.Dir("."))) }
+"""
+BUILD_SCRIPT = json.dumps({"scripts": {"build": "mkdir dist && echo Hello >dist/index.html"}})
+
+
+@pytest.fixture(scope="module")
+def sources(aw, api, kubectl, tmp_path_factory):
+    registry = f"images-{secrets.token_hex(3)}"
+    try:
+        done(aw, "install", "registry", registry)
+        with serving_sources(tmp_path_factory.mktemp("sources")) as served:
+            api.call("PUT", "organizations/home/build-settings/", served.settings)
+            yield served
+        done(aw, "services", "uninstall", registry, "--yes")
+    finally:
+        kubectl("delete", "namespace", registry, "--wait=false", check=False)
+
+
+class DeployedApp:
+    """An app in a namespace with restricted Pod Security, and its visitors."""
+
+    def __init__(self, aw: Any, kubectl: Any, name: str) -> None:
+        self.aw, self.kubectl, self.name, self.gateway = aw, kubectl, name, ""
+        self.http = httpx.Client(headers={"Host": f"{name}.test", "Connection": "close"}, timeout=20, trust_env=False)
+        kubectl("create", "namespace", name)
+        self.enforce("restricted")
+
+    def enforce(self, level: str) -> None:
+        self.kubectl("label", "--overwrite", "namespace", self.name, f"pod-security.kubernetes.io/enforce={level}")
+
+    def deploy(self, *arguments: str) -> None:
+        printed = self.aw.run("deploy", self.name, *arguments, "--domain", f"{self.name}.test", "--wait", stdin=TOKEN)
+        assert f"http://{self.name}.test" in printed
+        self.gateway = ingress.gateway(self.kubectl, self.name)
+
+    def failure(self, *arguments: str) -> Any:
+        return self.aw.json("deploy", self.name, *arguments, "--wait", code=1)["error"]
+
+    def get(self, path: str) -> httpx.Response:
+        return self.http.get(f"http://{self.gateway}{path}")
+
+    def shows(self, text: str, path: str = "/") -> None:
+        self.aw.wait_for(lambda: text in self.get(path).text, 30, text)
+
+    def log(self) -> str:
+        return self.aw.run("deployments", "log", self.name)
+
+    @contextmanager
+    def visited(self, path: str) -> Iterator[None]:
+        """Send requests while the context is open; all must succeed."""
+        results: Counter[object] = Counter()
+        stop = threading.Event()
+
+        def visit() -> None:
+            while not stop.wait(0.1):
+                try:
+                    results[self.get(path).status_code] += 1
+                except httpx.TransportError as error:
+                    results[repr(error)] += 1
+
+        (visitor := threading.Thread(target=visit)).start()
+        try:
+            yield
+        finally:
+            stop.set()
+            visitor.join()
+        print(f"Responses: {dict(results)}")
+        assert set(results) == {200}
+
+
+@pytest.fixture
+def app(aw, kubectl, name, sources):
+    with (deployed := DeployedApp(aw, kubectl, name)).http:
+        yield deployed
+
+
+def test_django_migrates_follows_pushes_and_outlives_broken_commits(aw, kubectl, app, name, sources):
+    def commit(files):
+        return sources.commit("private-shop", files)
+
+    folder = sources.folder("private-shop")
+    run("env", "-u", "DJANGO_SETTINGS_MODULE", sys.executable, "-m", "django", "startproject", "shop", ".", cwd=folder)
+    settings, requirements = (folder / "shop/settings.py").read_text() + SETTINGS, "\n".join(REQUIREMENTS)
+    commit({"shop/settings.py": settings, "requirements.txt": requirements, "Procfile": "release: ./manage.py migrate"})
+    sources.add_wheels(*REQUIREMENTS)
+    done(aw, "install", "postgresql", "db", "--namespace", name, "--plan", "small")
+    app.deploy("--git", sources.url("private-shop"), "--token-stdin", "--bind", f"{name}/db")
+    app.shows("Log in", "/admin/login/")
+    psql = ("-n", name, "exec", "db-0", "--", "psql", "-U", "postgres", "-d", "app", "-Atc")
+    assert "auth" in kubectl(*psql, "SELECT app FROM django_migrations")
+
+    hook = aw.json("deployments", "on-push", name, "--webhook")
+    with app.visited("/admin/login/"):
+        pushed = commit({"shop/settings.py": settings + 'LANGUAGE_CODE = "de"\n'})
+        body = json.dumps({"ref": "refs/heads/main", "after": pushed, "repository": {"default_branch": "main"}})
+        signature = hmac.new(hook["secret"].encode(), body.encode(), "sha256").hexdigest()
+        signed = {"X-Hub-Signature-256": f"sha256={signature}"}
+        aw.run("operations", "watch", httpx.post(hook["webhook_url"], content=body, headers=signed).json()["operation"])
+        app.shows("Anmelden", "/admin/login/")
+        assert "Restored the cache" in app.log() and "Downloading" not in app.log()
+
+        commit({"requirements.txt": "no-such-package"})
+        assert app.failure()["detail"] == "ERROR: No matching distribution found for no-such-package"
+        commit({"requirements.txt": requirements, "shop/wsgi.py": "import misspelt"})
+        assert "misspelt" in json.dumps(app.failure())
+        app.shows("Anmelden", "/admin/login/")
+
+        done(aw, "deployments", "rollback", name, "1")
+        app.shows("Log in", "/admin/login/")
+    assert [one["state"] for one in aw.json("deployments", "list", name)] == ["failed", "failed", "superseded", "live"]
+    assert not kubectl("-n", name, "get", "jobs,secrets", "-l", "anywhere/build", "-o", "name")
+
+
+def test_express_is_deployed_again_when_polling_finds_a_commit(aw, app, name, sources):
+    run("npx", "--yes", "express-generator@4.16.1", "--no-view", ".", cwd=sources.folder("express"))
+    sources.add_npm_packages("express")
+    sources.commit("express", {})
+    app.deploy("--git", sources.url("express"))
+    app.shows("Welcome to Express")
+    sources.commit("express", {"public/index.html": "Polled"})
+    aw.run("deployments", "on-push", name, "--poll")
+    aw.wait_for(lambda: app.get("/").text == "Polled", 150)
+    assert "Restored the cache" in app.log()
+
+
+def test_a_dockerfile_needs_baseline_and_caches_its_layers(app, sources):
+    sources.commit("docker", {"Dockerfile": DOCKERFILE})
+    assert app.failure("--git", sources.url("docker"))["code"] == "build.needs_baseline"
+    app.enforce("baseline")
+    app.deploy()
+    app.shows("ran with 1")
+    app.deploy()
+    assert "Using caching version" in app.log()
+    sources.commit("docker", {"Dockerfile": DOCKERFILE + "RUN misspelt\n"})
+    assert "misspelt: not found" in app.failure()["detail"]
+
+
+@pytest.mark.parametrize(
+    "files",
+    [{}, {"package.json": BUILD_SCRIPT, "index.html": ""}, {"go.mod": "module hello\ngo 1.22\n", "main.go": GO}],
+    ids=["static", "site", "golang"],
+)
+def test_an_uploaded_folder_is_served(app, tmp_path, files):
+    for path, text in {"index.html": "Hello", "large": secrets.token_hex(3_000_000), **files}.items():
+        (tmp_path / path).write_text(text)
+    app.deploy(str(tmp_path))
+    app.shows("Hello")

@@ -1,0 +1,116 @@
+"""What a build makes of a source, what it says about a failure, and which container gets which credentials."""
+
+from __future__ import annotations
+
+import json
+import os
+import re
+import subprocess
+from importlib.resources import files
+
+import pytest
+
+from anywhere.cli import source_folder
+from services.builds.rules import jobs, pushes, reports
+from services.builds.rules.recipes import Recipe, archive_of
+from services.builds.rules.registries import ImageRegistry
+from tests.support.build_sources import TOKEN, run, serving_sources
+
+
+@pytest.fixture
+def fetch(tmp_path):
+    """Return a function that runs source.sh below a folder, and returns its report and its failing line."""
+    script = files("services.builds.rules").joinpath("source.sh").read_text()
+    script = re.sub(r"/(app|meta|upload|tmp|dev(?=/term))\b", rf"{tmp_path}/\1", script)
+    for name in ("app", "meta", "upload", "tmp", "dev"):
+        (tmp_path / name).mkdir()
+    (message := tmp_path / "dev/termination-log").touch()
+
+    def fetch(archive=b"", **variables):
+        (tmp_path / "upload/part-00").write_bytes(archive)
+        env = dict.fromkeys(("GIT_URL", "GIT_REF", "FOLDER", "RUNTIMES"), "")
+        env |= {"PATH": os.environ["PATH"], "HOME": str(tmp_path), "BUILDER": "auto", "DOCKERFILE": "Dockerfile"}
+        done = subprocess.run(["sh", "-c", script], env=env | variables, capture_output=True, text=True, check=False)
+        (report := reports.BuildReport()).read(message.read_text())
+        return report, reports.failing_line(done.stderr.splitlines())
+
+    return fetch
+
+
+@pytest.mark.parametrize(
+    ("source", "runtime"),
+    [
+        ({"Dockerfile": "", "requirements.txt": ""}, "dockerfile"),
+        ({"requirements.txt": "", "package.json": "{}", ".python-version": "\ufeff3.12.1\r\n"}, "python-3.12"),
+        ({"train.py": ""}, "python"),
+        ({"package.json": "{}", ".nvmrc": "v22.1"}, "node-22"),
+        ({"package.json": '{"scripts": {"build": "vite build"}}', "index.html": ""}, "site"),
+        ({"go.mod": ""}, "go"),
+        ({"public/index.html": ""}, "static"),
+        ({"README": ""}, ""),
+    ],
+)
+def test_the_files_choose_the_runtime(fetch, source, runtime):
+    assert fetch(archive_of(source))[0].runtime == runtime
+
+
+def test_a_procfile_from_windows_is_read_as_text(fetch):
+    source = {"my app/a.py": "", "my app/Procfile": "\ufeffweb: serve $(id) :$PORT\r\n# old: x\r\nrelease:migrate"}
+    assert fetch(archive_of(source), FOLDER="my app")[0].processes == {
+        "web": "serve $(id) :$PORT",
+        "release": "migrate",
+    }
+
+
+@pytest.mark.parametrize(
+    ("variables", "problem"),
+    [
+        ({}, ""),
+        ({"GIT_PASSWORD": "old"}, "access token"),
+        ({"GIT_REF": "gone"}, "gone"),
+        ({"FOLDER": "x"}, "no folder"),
+    ],
+)
+def test_a_private_commit_is_fetched_or_the_cause_is_named(fetch, tmp_path, variables, problem):
+    with serving_sources(tmp_path, "127.0.0.1") as sources:
+        first, _ = (sources.commit("private", {"a.py": text}) for text in "12")
+        report, line = fetch(
+            GIT_URL=sources.url("private"), **{"GIT_PASSWORD": TOKEN, "GIT_REF": first[:8]} | variables
+        )
+    assert problem in line and report.commit == ("" if problem else first)
+
+
+def test_an_upload_leaves_out_secrets_and_what_git_ignores(fetch, tmp_path):
+    (folder := tmp_path / "work").mkdir()
+    for name in ("a.py", ".env", "a.log", ".gitignore"):
+        (folder / name).write_text("*.log")
+    run("git", "init", cwd=folder)
+    fetch(source_folder.pack(folder))
+    assert sorted(os.listdir(tmp_path / "app/src")) == [".gitignore", "a.py"]
+
+
+@pytest.mark.parametrize(
+    "log",
+    [
+        "Collecting x\n>ERROR: No matching distribution found for x\n",
+        "npm error code ETARGET\n>npm error notarget No matching version found for x@9.\nnpm error A complete log",
+        "# shop\n>./main.go:3:15: undefined: x\n\thave ()",
+        "make: compiling\n>Killed",
+    ],
+)
+def test_the_failing_line_is_the_cause_and_not_the_summary(log):
+    assert f">{reports.failing_line(log.replace('>', '').splitlines())}" in log.splitlines()
+
+
+def test_an_annotated_tag_stands_for_its_commit():
+    listing = f"003f{'a' * 40} refs/tags/v1\n0041{'b' * 40} refs/tags/v1^{{}}\n0000"
+    assert [pushes.listed_commit(listing, ref) for ref in ("v1", "v")] == ["b" * 40, ""]
+
+
+@pytest.mark.parametrize("runtime", ["python", "dockerfile"])
+def test_the_code_of_the_source_runs_without_credentials(runtime):
+    registry = ImageRegistry("", "r.example", "r.example", "ci", TOKEN)
+    job = jobs.job(jobs.BuildJob("b", "n", "o", "r", Recipe(url="https://g.example/a", token=TOKEN), runtime, registry))
+    (build,) = (one for one in job["spec"]["template"]["spec"]["initContainers"] if one["name"] == "build")
+    assert {mount["name"] for mount in build["volumeMounts"]} <= {"app", "cache", "tmp-build"}
+    assert "secretKeyRef" not in json.dumps(build) and TOKEN not in json.dumps(job)
