@@ -232,6 +232,33 @@ autoscaling:
       maximum: 95
       form: {group: Size, level: advanced, unit: "%", showIf: {path: autoscaling.enabled, equals: true}}
 
+runSchedule:
+  type: object
+  title: Schedule
+  properties:
+    cron:
+      type: string
+      title: Schedule
+      description: "Minute, hour, day, month, day of the week: 0 3 * * * is every night at 03:00. Empty: none."
+      pattern: ^$|^[0-9*/,-]+( +[0-9A-Za-z*/,-]+){4}$
+      words: "five cron fields: minute, hour, day, month and day of the week"
+      maxLength: 100
+      form: {group: Basics}
+    timeZone:
+      type: string
+      title: Time zone
+      description: Of the schedule.
+      pattern: ^[A-Za-z][A-Za-z0-9_+/-]{0,63}$
+      words: the name of a time zone, such as Europe/Berlin
+      form: {group: Basics, showIf: {path: schedule.cron, not: ""}}
+
+runOnChange:
+  type: string
+  title: Run after install and changes
+  description: "auto: unless there is a schedule. never: only on schedule and on request."
+  enum: [auto, always, never]
+  form: {group: Basics, level: advanced}
+
 scaleIn:
   type: object
   title: Scale-in

@@ -142,6 +142,11 @@ def inconsistencies(
         for path in backup_paths(definition.get("backups") or {})
         if not has_value(path, values, schema)
     ]
+    found += [
+        f"runs.{key} names {path}, which the chart's values do not have."
+        for key, path in (definition.get("runs") or {}).items()
+        if not has_value(path, values, schema)
+    ]
     if (standby := definition.get("standby")) and not has_value(standby["enabled"], values, schema):
         found.append(f"standby names {standby['enabled']}, which the chart's values do not have.")
     if "build" in definition:

@@ -1,8 +1,8 @@
 apiVersion: v2
 name: spark-job
-description: One run of an Apache Spark program, with executors that exist only for that run.
+description: An Apache Spark program, run once or on a schedule, with executors that exist only for each run.
 type: application
-version: 1.0.6
+version: 1.1.0
 appVersion: "4.1.4"
 kubeVersion: ">=1.29.0-0"
 dependencies:

@@ -43,7 +43,9 @@ properties:
     description: "Change this number to run the same job again."
     minimum: 1
     maximum: 1000000
-    form: {group: Basics}
+    form: {group: Basics, level: advanced}
+  schedule: {use: runSchedule}
+  runOnChange: {use: runOnChange}
   retries:
     type: integer
     title: Retries

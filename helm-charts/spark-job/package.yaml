@@ -1,6 +1,6 @@
 apiVersion: anywhere/v1
 title: Spark job
-summary: One run of a Spark program, with executors that exist only for that run.
+summary: A Spark program, run once or on a schedule, with executors that exist only for each run.
 category: compute
 keywords: [spark, job, batch, etl, python, pyspark, analytics, big data]
 license: Apache-2.0
@@ -15,7 +15,8 @@ plans:
   - {name: large, title: Large, summary: "Ten executors, each with eight cores and 32 GiB of memory.", values: plans/large.yaml}
 requires: {kubernetes: ">=1.29.0-0"}
 creates:
-  - 1 Job, whose pod is the driver and creates the executor pods
+  - 1 CronJob, which is suspended while there is no schedule
+  - 1 Job for each run, whose pod is the driver and creates the executor pods
   - 1 ServiceAccount, 1 Role and 1 RoleBinding, which let the driver create and delete pods in its namespace
   - 1 ConfigMap and 1 NetworkPolicy
 guards:
@@ -34,6 +35,7 @@ costs:
   - {unit: memory, path: executors.resources.memory, times: executors.number}
   - {unit: cpu, path: driver.resources.cpu}
   - {unit: memory, path: driver.resources.memory}
+runs: {cron: schedule.cron, timeZone: schedule.timeZone}
 monitoring: {alerts: monitoring/alerts.yaml, dashboard: monitoring/dashboard.yaml}
 fullname: "{release}"
 credentials: []
@@ -58,4 +60,4 @@ snippets:
       bucket = spark.conf.get("spark.bindings.object-store.bucket")
       frame.write.mode("overwrite").parquet(f"s3a://{bucket}/NAME")
 notes: >-
-  To run the program again, change the run number. Any other change also runs it again.
+  Run now on the Runs tab runs the program again. Without a schedule, so does a change of what it runs.

@@ -14,6 +14,11 @@ main:
 arguments: []                  # visible to anyone who can read pods: no secrets
 run: 1                         # change it to run the same job again
 
+schedule:
+  cron: ""                     # such as "0 3 * * *"; empty: none
+  timeZone: UTC
+runOnChange: auto              # run at install and after a change: always, never, or auto: unless there is a schedule
+
 retries: 2                     # when the program fails; a pod that is evicted does not count
 timeoutSeconds: 0              # 0: no limit
 keepSeconds: 0                 # how long the job and its log stay after the end; 0: until the release is uninstalled

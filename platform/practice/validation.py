@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import re
 from typing import Any
+from zoneinfo import available_timezones
 
 from anywhere.lib.pod_resources import requested_storage
 from practice.clock import quantity
@@ -145,10 +146,17 @@ def _spec(resource: ServedResource, obj: Obj) -> Causes:
     if resource.key == "services" and spec.get("type") != "ExternalName":
         return _service_ports(spec)
     if resource.key in _REQUIRED:
-        return _required(obj, _REQUIRED[resource.key])
+        return _required(obj, _REQUIRED[resource.key]) + _time_zone(spec)
     if resource.key == "persistentvolumeclaims":
         return _claim(spec)
     return []
+
+
+def _time_zone(spec: Obj) -> Causes:
+    zone = spec.get("timeZone") or "UTC"
+    if zone == "UTC" or str(zone) in available_timezones():
+        return []
+    return [("spec.timeZone", "FieldValueInvalid", f'Invalid value: "{zone}": unknown time zone {zone}')]
 
 
 def _required(obj: Obj, paths: tuple[str, ...]) -> Causes:

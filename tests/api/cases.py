@@ -202,6 +202,10 @@ CASES: dict[tuple[str, str], str] = {
     ("services/<uuid:service>/healing/revert/", "post"): CHANGE,
     ("services/<uuid:service>/healing/accept/", "post"): CHANGE,
     ("services/<uuid:service>/healing/repair/", "post"): CHANGE,
+    ("services/<uuid:service>/runs/", "get"): VIEW,
+    ("services/<uuid:service>/runs/", "post"): CHANGE,
+    ("services/<uuid:service>/runs/<int:run>/", "get"): VIEW,
+    ("services/<uuid:service>/runs/<int:run>/stop/", "post"): CHANGE,
     ("services/<uuid:service>/policies/", "get"): VIEW,
     ("services/<uuid:service>/policies/", "post"): CHANGE,
     ("services/<uuid:service>/policies/preview/", "post"): VIEW,
@@ -354,4 +358,5 @@ def build() -> World:
         "token": "00000000-0000-4000-8000-000000000000",
     }
     names["deployment"] = str(Build.objects.create(service_id=names["service"], number=1, trigger="install").number)
+    names["run"] = str(factories.job_run(names["service"]).number)
     return World(people, names)

@@ -20,6 +20,7 @@ from services.core.models import Revision, Service, Stack, Volume
 from services.metering.models import Price
 from services.policies.models import Policy
 from services.rollouts.models import Rollout
+from services.runs.models import JobRun
 from services.support.models import SupportRequest
 
 PASSWORD = "correct horse battery"
@@ -93,6 +94,12 @@ def policy(of: Service, **fields: Any) -> Policy:
     spec = {"action": "scale", "cron": "0 8 * * *", "time_zone": "UTC", "component": "server", "replicas": 2}
     facts = {"kind": "schedule", "spec": spec, "saved_at": timezone.now(), "next_at": timezone.now()}
     return Policy.objects.create(service=of, **(facts | fields))
+
+
+def job_run(service_id: Any, number: int = 1, **fields: Any) -> JobRun:
+    """Return a scheduled run that is pending."""
+    facts = {"trigger": "schedule", "started_at": timezone.now()}
+    return JobRun.objects.create(service_id=service_id, number=number, **(facts | fields))
 
 
 def repository(owner: Organization, name: str = "", **fields: Any) -> Repository:

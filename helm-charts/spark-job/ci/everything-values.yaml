@@ -2,6 +2,8 @@ serverVersion: "4.0.5"
 main: {file: "s3a://lake/jobs/report.jar", class: org.example.Report}
 arguments: [--day, "2026-11-27", a word with spaces]
 run: 3
+schedule: {cron: "0 3 * * 1-5", timeZone: Europe/Berlin}
+runOnChange: always
 retries: 5
 timeoutSeconds: 7200
 keepSeconds: 86400

@@ -44,6 +44,7 @@ COMMANDS = {
     "copies": "copies.app",
     "policies": "policies.app",
     "healing": "healing.app",
+    "runs": "runs.app",
     "backups": "backups.app",
     "backups storage": "backups.storage_app",
     "stacks": "stacks.app",

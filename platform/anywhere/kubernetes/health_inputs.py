@@ -10,6 +10,7 @@ from collections.abc import Callable, Mapping
 from functools import lru_cache
 from typing import Any
 
+from anywhere.kubernetes.health.jobs import RUN_LABEL
 from anywhere.kubernetes.health.pods import restarted_without_probe
 from anywhere.kubernetes.objects import is_running_and_ready, mapping_at
 from anywhere.lib import pod_resources
@@ -18,7 +19,7 @@ Kept = dict[str, Any]
 Trim = Callable[[Mapping[str, Any]], Kept]
 MAX_MESSAGE = 1000
 RESUME_ANNOTATION = "anywhere/resume"  # on each workload of a suspended service: what its spec had before
-_LABELS = ("pod-template-hash", "controller-revision-hash", "app.kubernetes.io/component")
+_LABELS = ("pod-template-hash", "controller-revision-hash", "app.kubernetes.io/component", RUN_LABEL)
 
 
 def _intern(value: Any) -> Any:

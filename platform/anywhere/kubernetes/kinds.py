@@ -152,7 +152,7 @@ KINDS = (
     ),
     Kind(
         "CronJob", "batch/v1", health=jobs.cron_job,
-        trim=keep(spec="suspend", status="lastScheduleTime lastSuccessfulTime active.name"),
+        trim=keep(spec="suspend schedule", status="lastScheduleTime lastSuccessfulTime active.name"),
         pods=Pods(
             ("spec", "jobTemplate", "spec", "template"), default=0, lasting=False, name_suffix=f"-[0-9]+{_RANDOM}",
         ),

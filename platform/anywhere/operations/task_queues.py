@@ -46,6 +46,7 @@ OF_TASK = {
     "services.evaluate_alert_rules_of": OUTBOUND,
     "policies.sweep_cluster": OUTBOUND,
     "builds.check": OUTBOUND,
+    "runs.record": OUTBOUND,
     "backups.sync": OUTBOUND,
     "standbys.measure": OUTBOUND,
     "services.refresh_bindings": OUTBOUND,

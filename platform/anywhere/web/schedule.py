@@ -32,6 +32,7 @@ BEAT_SCHEDULE = {
     "forget-old-history": {"task": "services.forget_old_history", "schedule": Every(3600.0)},
     "advance-rollouts": {"task": "rollouts.advance", "schedule": Every(5.0)},
     "sweep-policies": {"task": "policies.sweep", "schedule": Every(15.0)},
+    "sweep-runs": {"task": "runs.sweep", "schedule": Every(15.0)},
     "add-and-wake-healing": {"task": "healing.add_and_wake", "schedule": Every(30.0)},
     "sweep-pushes": {"task": "builds.sweep", "schedule": Every(15.0)},
     "delete-unused-uploads": {"task": "builds.delete_unused_uploads", "schedule": Every(600.0)},

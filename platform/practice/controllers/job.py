@@ -2,7 +2,9 @@
 
 from __future__ import annotations
 
+import math
 import time
+from zoneinfo import ZoneInfo
 
 from practice import events, pods
 from practice.clock import seconds, stamp
@@ -134,13 +136,15 @@ def reconcile_cron(cluster: SimulatedCluster, entry: Entry) -> None:
         return
     jobs = [e.obj() for e in cluster.store.owned(entry.uid, "jobs.batch")]
     last = seconds(status.get("lastScheduleTime") or cron["metadata"]["creationTimestamp"])
-    missed = latest_time(spec["schedule"], last, time.time())
+    zone = ZoneInfo(spec.get("timeZone") or "UTC")
+    earliest = max(last, time.time() - spec.get("startingDeadlineSeconds", math.inf))
+    missed = latest_time(spec["schedule"], earliest, time.time(), zone)
     running = [j for j in jobs if not _finished(j)]
     if missed and not spec.get("suspend"):
         if not (running and spec.get("concurrencyPolicy") == "Forbid"):
             _launch(cluster, cron, missed)
         last = missed
-    due = next_time(spec["schedule"], time.time())
+    due = next_time(spec["schedule"], time.time(), zone)
     _forget_old(cluster, spec, jobs)
     if due:
         cluster.controllers.requeue(entry, due - time.time() + 0.1)

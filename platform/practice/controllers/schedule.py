@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from datetime import UTC, datetime, timedelta
+from datetime import UTC, datetime, timedelta, tzinfo
 
 _NAMED = {
     "@hourly": "0 * * * *",
@@ -38,8 +38,8 @@ def _number(text: str) -> int:
     return _WORDS[text] if text in _WORDS else int(text)
 
 
-def next_time(schedule: str, after: float) -> float | None:
-    """Return the first scheduled time (in UTC) after `after`, or None when there is none."""
+def next_time(schedule: str, after: float, zone: tzinfo = UTC) -> float | None:
+    """Return the first scheduled time after `after`, or None when there is none."""
     parts = _NAMED.get(schedule, schedule).split()
     if len(parts) != 5:
         return None
@@ -48,7 +48,7 @@ def next_time(schedule: str, after: float) -> float | None:
     except (ValueError, KeyError):
         return None
     weekdays = {day % 7 for day in weekdays}
-    moment = datetime.fromtimestamp(after, UTC).replace(second=0, microsecond=0) + timedelta(minutes=1)
+    moment = datetime.fromtimestamp(after, zone).replace(second=0, microsecond=0) + timedelta(minutes=1)
     any_day, any_weekday = parts[2].startswith("*"), parts[4].startswith("*")
     for ahead in range(_DAYS_AHEAD):
         day = (moment + timedelta(days=ahead)).replace(hour=0, minute=0)
@@ -59,17 +59,17 @@ def next_time(schedule: str, after: float) -> float | None:
         for hour in sorted(hours):
             for minute in sorted(minutes):
                 found = day.replace(hour=hour, minute=minute)
-                if found >= moment:
+                if found.timestamp() > after:
                     return found.timestamp()
     return None
 
 
-def latest_time(schedule: str, after: float, now: float) -> float | None:
+def latest_time(schedule: str, after: float, now: float, zone: tzinfo = UTC) -> float | None:
     """Return the last scheduled time between `after` and `now`, or None when there was none."""
     for back in _WINDOWS:
-        found, moment = None, next_time(schedule, max(after, now - back))
+        found, moment = None, next_time(schedule, max(after, now - back), zone)
         while moment and moment <= now:
-            found, moment = moment, next_time(schedule, moment)
+            found, moment = moment, next_time(schedule, moment, zone)
         if found or now - back <= after:
             return found
     return None

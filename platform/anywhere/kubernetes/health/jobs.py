@@ -21,6 +21,9 @@ from anywhere.kubernetes.objects import (
 )
 from anywhere.lib.times import parse_time
 
+RUN_LABEL = "anywhere/run-of"  # on the CronJob and the Jobs of a package with runs: the name of the release
+NEVER = "0 0 31 2 *"  # the schedule of a suspended CronJob that is only the template of requested runs
+
 
 def job(obj: Raw, now: datetime | None = None) -> Health:
     """Return the health of a Job. A condition counts only when it is True: a resumed Job keeps Suspended=False."""
@@ -43,25 +46,36 @@ def without_past_runs(objects: Sequence[Raw]) -> list[Raw]:
     """Return the objects without the Jobs of CronJobs, except failed runs with no later success.
 
     Only the outcome of a CronJob's last run matters; a running or completed Job does not affect the service's health.
+    A run that the release itself started counts until a later run has succeeded.
     """
     last: dict[tuple[str, str], datetime] = {}
     for obj in objects:
         schedule, done = _schedule_of(obj), None
         if kind_of(obj) == "CronJob":
-            schedule = (namespace_of(obj), name_of(obj))
+            schedule = _runs_of(obj) or (namespace_of(obj), name_of(obj))
             done = parse_time(text_at(obj, "status", "lastSuccessfulTime"))
         elif schedule and is_condition_true(obj, "Complete"):
             done = parse_time(condition(obj, "Complete").get("lastTransitionTime")) or _begun(obj)
         if schedule and done:
             last[schedule] = max(done, last.get(schedule, done))
-    return [obj for obj in objects if (of := _schedule_of(obj)) is None or _still_failed(obj, last.get(of))]
+    return [obj for obj in objects if (of := _schedule_of(obj)) is None or _counts(obj, last.get(of))]
+
+
+def _runs_of(obj: Raw) -> tuple[str, str] | None:
+    release = text_at(obj, "metadata", "labels", RUN_LABEL)
+    return (namespace_of(obj), release) if release else None
+
+
+def _counts(run: Raw, success: datetime | None) -> bool:
+    is_of_release = not mappings_at(run, "metadata", "ownerReferences")
+    return _still_failed(run, success) or (is_of_release and not is_condition_true(run, "Failed"))
 
 
 def _schedule_of(obj: Raw) -> tuple[str, str] | None:
     if kind_of(obj) != "Job":
         return None
     owners = mappings_at(obj, "metadata", "ownerReferences")
-    return next(
+    return _runs_of(obj) or next(
         ((namespace_of(obj), text_at(one, "name")) for one in owners if text_at(one, "kind") == "CronJob"), None
     )
 
@@ -77,6 +91,8 @@ def _still_failed(obj: Raw, success: datetime | None) -> bool:
 
 def cron_job(obj: Raw, now: datetime | None = None) -> Health:
     """Return the health of a CronJob: whether its last finished run succeeded."""
+    if text_at(obj, "spec", "schedule") == NEVER:
+        return Health(HEALTHY, "cronjob.on_request", "It runs on request.")
     if value_at(obj, "spec", "suspend") is True:
         return Health(HEALTHY, "cronjob.suspended", "Its schedule is suspended.")
     last, success = text_at(obj, "status", "lastScheduleTime"), text_at(obj, "status", "lastSuccessfulTime")

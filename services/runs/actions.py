@@ -1,0 +1,56 @@
+"""Requests to start and to stop a run."""
+
+from __future__ import annotations
+
+from django.db import transaction
+from django.utils import timezone
+
+from anywhere.accounts.actions import write_audit
+from anywhere.accounts.models import User
+from anywhere.operations import actions as operations
+from anywhere.operations.models import Operation
+from services.core.actions.service_requests import lock_present
+from services.core.errors import service_not_installed, service_suspended
+from services.core.models import Service
+from services.runs import errors, rules, selectors
+from services.runs.models import JobRun
+
+
+@transaction.atomic
+def request_run(service: Service, user: User | None, reason: str = "") -> JobRun:
+    """Return a new run, whose operation creates its Job; raise unless the service is an installed job at rest."""
+    row = lock_present(service)
+    if not selectors.has_runs(row):
+        latest = row.package.latest
+        raise errors.not_a_job(row.name, after_upgrade=latest is not None and "runs" in latest.definition)
+    if not row.is_installed:
+        raise service_not_installed(row.name)
+    if row.suspension:
+        raise service_suspended(row.name)
+    if other := selectors.unfinished(row).first():
+        raise errors.in_progress(other.number)
+    number = selectors.next_number(row)
+    return JobRun.objects.create(
+        service=row, number=number, trigger=rules.REQUEST, reason=reason[:200], requested_by=user,
+        started_at=timezone.now(), operation=_request(row, user, "start", number),
+    )  # fmt: skip
+
+
+@transaction.atomic
+def request_stop(service: Service, user: User, number: int) -> Operation:
+    """Return the operation that stops a run; raise RunNotFound or RunEnded."""
+    row = lock_present(service)
+    if selectors.get_run(row, number).state not in rules.UNFINISHED:
+        raise errors.ended(number)
+    return _request(row, user, "stop", number)
+
+
+def _request(service: Service, user: User | None, verb: str, number: int) -> Operation:
+    """Start an operation on the service's runs, beside any on the service itself: an install waits for its run."""
+    operation = operations.request(
+        kind=f"{verb}_run", organization=service.organization, summary=f"{verb.capitalize()} run {number}",
+        subject=("runs", service.pk, service.name), requested_by=user, input={"number": number}, supersede=False,
+    )  # fmt: skip
+    detail = {"number": number, "operation": str(operation.pk)}
+    write_audit(service.organization, user, f"service.{verb}_run", ("service", service.pk, service.name), detail)
+    return operation
