@@ -128,6 +128,7 @@ SUITES = (
         Slice("spark-others", charts("spark"), "spark spark-connectors"),
         Slice("spark-plans", (*plans("spark"), *charts("promises")), "spark"),
         Slice("spark-job", charts("spark_job"), "spark spark-connectors"),
+        Slice("job", (*charts("job"), *path("runs")), "pytorch tensorflow"),
     ],
     [
         Slice("jupyter-failures", (*charts("jupyter_survives"), *plans("jupyter")), "jupyter jupyter-earlier"),

@@ -112,7 +112,7 @@ def _checked(given: str, issuer: str, key_id: str) -> dict[str, Any]:
     return claims
 
 
-def _fits(job: TrustedJob, run: run_claims.JobRun) -> bool:
+def _fits(job: TrustedJob, run: run_claims.CiRun) -> bool:
     """Return whether the run belongs to this job and the user who trusts the job is still an owner."""
     is_same = (job.repository_id, job.workflow) == (run.repository_id, run.workflow)
     is_there = job.environment in ("", run.environment)

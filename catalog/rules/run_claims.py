@@ -8,7 +8,7 @@ from typing import Any
 
 
 @dataclass(frozen=True)
-class JobRun:
+class CiRun:
     """A run of a CI job, as its signed token describes it."""
 
     repository_id: str
@@ -22,7 +22,7 @@ class JobRun:
         return f"repository {self.repository} (id {self.repository_id}), workflow {self.workflow or '?'}{environment}"
 
 
-def of_claims(claims: Mapping[str, Any]) -> JobRun:
+def of_claims(claims: Mapping[str, Any]) -> CiRun:
     """Return the run of a token's claims.
 
     GitHub names the file as OWNER/NAME/PATH@REF in `workflow_ref`, GitLab as HOST/GROUP/NAME//PATH@REF in
@@ -39,7 +39,7 @@ def of_claims(claims: Mapping[str, Any]) -> JobRun:
     else:
         folder, _, workflow = place.partition("//")
         is_own = folder.endswith(f"/{repository}")
-    return JobRun(
+    return CiRun(
         repository_id=text("repository_id") or text("project_id"),
         repository=repository,
         workflow=workflow if repository and is_own else "",

@@ -3931,6 +3931,8 @@ paths:
           - retry
           - rollback
           - scale
+          - start_run
+          - stop_run
           - suspend
           - undo_copies
           - uninstall
@@ -4038,6 +4040,8 @@ paths:
           - retry
           - rollback
           - scale
+          - start_run
+          - stop_run
           - suspend
           - undo_copies
           - uninstall
@@ -10347,6 +10351,173 @@ paths:
               schema:
                 $ref: '#/components/schemas/Problem'
           description: A refusal, with a stable code.
+  /api/v1/services/{id}/runs/:
+    get:
+      operationId: services_runs
+      description: Return its runs and its schedule; a service that is not a job has
+        neither.
+      parameters:
+      - in: path
+        name: id
+        schema:
+          type: string
+          format: uuid
+        required: true
+      tags:
+      - runs
+      security:
+      - token: []
+      - cookieAuth: []
+      responses:
+        '200':
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/JobRuns'
+          description: ''
+        default:
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+          description: A refusal, with a stable code.
+    post:
+      operationId: services_start_run
+      description: Run the job now. The operation ends once the run is created, and
+        its result has the run's `number`.
+      parameters:
+      - in: header
+        name: Idempotency-Key
+        schema:
+          type: string
+          minLength: 1
+          maxLength: 200
+          pattern: ^[ -~]+$
+        description: The same key with the same body replays the first response, for
+          24 hours.
+      - in: header
+        name: If-Match
+        schema:
+          type: string
+        description: The ETag of this resource or, for an action, of its parent resource.
+          If the ETag has changed, the response is 412.
+      - in: path
+        name: id
+        schema:
+          type: string
+          format: uuid
+        required: true
+      tags:
+      - runs
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: '#/components/schemas/StartRunRequest'
+      security:
+      - token: []
+      - cookieAuth: []
+      responses:
+        '202':
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/Operation'
+          description: ''
+        default:
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+          description: A refusal, with a stable code.
+  /api/v1/services/{id}/runs/{number}/:
+    get:
+      operationId: services_read_run
+      description: Return the run with its log.
+      parameters:
+      - in: path
+        name: id
+        schema:
+          type: string
+          format: uuid
+        required: true
+      - in: path
+        name: number
+        schema:
+          type: integer
+        required: true
+      tags:
+      - runs
+      security:
+      - token: []
+      - cookieAuth: []
+      responses:
+        '200':
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/JobRunDetail'
+          description: ''
+        default:
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+          description: A refusal, with a stable code.
+  /api/v1/services/{id}/runs/{number}/stop/:
+    post:
+      operationId: services_stop_run
+      description: Return the operation that ends the run's pods. The schedule stays.
+      parameters:
+      - in: header
+        name: Idempotency-Key
+        schema:
+          type: string
+          minLength: 1
+          maxLength: 200
+          pattern: ^[ -~]+$
+        description: The same key with the same body replays the first response, for
+          24 hours.
+      - in: header
+        name: If-Match
+        schema:
+          type: string
+        description: The ETag of this resource or, for an action, of its parent resource.
+          If the ETag has changed, the response is 412.
+      - in: path
+        name: id
+        schema:
+          type: string
+          format: uuid
+        required: true
+      - in: path
+        name: number
+        schema:
+          type: integer
+        required: true
+      tags:
+      - runs
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: '#/components/schemas/EmptyRequest'
+      security:
+      - token: []
+      - cookieAuth: []
+      responses:
+        '202':
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/Operation'
+          description: ''
+        default:
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+          description: A refusal, with a stable code.
   /api/v1/services/{id}/scale/:
     post:
       operationId: services_scale
@@ -14187,6 +14358,10 @@ components:
           $ref: '#/components/schemas/ServiceStateEnum'
         installed:
           type: boolean
+        has_runs:
+          type: boolean
+          description: Return whether it is a job, with a run history.
+          readOnly: true
         data_kept:
           type: array
           items:
@@ -14246,6 +14421,7 @@ components:
       - delete_data_at
       - desired
       - differences
+      - has_runs
       - health
       - id
       - installed
@@ -15803,6 +15979,128 @@ components:
             $ref: '#/components/schemas/Issuer'
       required:
       - results
+    JobRun:
+      type: object
+      description: One run of a job, with all its retries.
+      properties:
+        number:
+          type: integer
+        name:
+          type: string
+          description: Of its Job in the cluster.
+        trigger:
+          allOf:
+          - $ref: '#/components/schemas/RunTriggerEnum'
+          description: '`change` includes the install.'
+        reason:
+          type: string
+          description: Why it was requested.
+        requested_by:
+          type: string
+          format: email
+          nullable: true
+        state:
+          $ref: '#/components/schemas/RunStateEnum'
+        message:
+          type: string
+          description: Why it waits, was retried or has failed.
+        started_at:
+          type: string
+          format: date-time
+        finished_at:
+          type: string
+          format: date-time
+          nullable: true
+      required:
+      - finished_at
+      - message
+      - name
+      - number
+      - reason
+      - started_at
+      - state
+      - trigger
+    JobRunDetail:
+      type: object
+      description: 'A run with the end of its log: at most 2000 lines and 500000 characters,
+        of all its pods.'
+      properties:
+        number:
+          type: integer
+        name:
+          type: string
+          description: Of its Job in the cluster.
+        trigger:
+          allOf:
+          - $ref: '#/components/schemas/RunTriggerEnum'
+          description: '`change` includes the install.'
+        reason:
+          type: string
+          description: Why it was requested.
+        requested_by:
+          type: string
+          format: email
+          nullable: true
+        state:
+          $ref: '#/components/schemas/RunStateEnum'
+        message:
+          type: string
+          description: Why it waits, was retried or has failed.
+        started_at:
+          type: string
+          format: date-time
+        finished_at:
+          type: string
+          format: date-time
+          nullable: true
+        log:
+          type: array
+          items:
+            $ref: '#/components/schemas/RunLine'
+        is_log_cut:
+          type: boolean
+          description: Earlier lines were dropped.
+        is_log_final:
+          type: boolean
+          description: No more lines will come.
+        problem:
+          type: string
+          description: Why the cluster could not be read; the rest is then what was
+            last saved.
+          readOnly: true
+      required:
+      - finished_at
+      - is_log_cut
+      - is_log_final
+      - log
+      - message
+      - name
+      - number
+      - problem
+      - reason
+      - started_at
+      - state
+      - trigger
+    JobRuns:
+      type: object
+      description: The last 100 runs, newest first.
+      properties:
+        runs:
+          type: array
+          items:
+            $ref: '#/components/schemas/JobRun'
+        schedule:
+          allOf:
+          - $ref: '#/components/schemas/RunSchedule'
+          nullable: true
+        problem:
+          type: string
+          description: Why the cluster could not be read; the rest is then what was
+            last saved.
+      required:
+      - problem
+      - runs
+      - schedule
     Join:
       type: object
       description: A request to connect a cluster with a command, and its status.
@@ -20721,6 +21019,51 @@ components:
       - resources
       - verbs
       - why
+    RunLine:
+      type: object
+      description: A line of a run's log, with secrets masked.
+      properties:
+        time:
+          type: string
+        pod:
+          type: string
+        container:
+          type: string
+        text:
+          type: string
+      required:
+      - container
+      - pod
+      - text
+      - time
+    RunSchedule:
+      type: object
+      description: When the job runs by itself.
+      properties:
+        cron:
+          type: string
+        time_zone:
+          type: string
+        text:
+          type: string
+          description: The schedule in words.
+        next_at:
+          type: string
+          format: date-time
+          nullable: true
+      required:
+      - cron
+      - next_at
+      - text
+      - time_zone
+    RunStateEnum:
+      enum:
+      - pending
+      - running
+      - succeeded
+      - failed
+      - stopped
+      type: string
     RunTokenRequest:
       type: object
       description: The OIDC token of a CI run, issued with the portal's URL as its
@@ -20733,6 +21076,12 @@ components:
       required:
       - token
       additionalProperties: false
+    RunTriggerEnum:
+      enum:
+      - change
+      - schedule
+      - request
+      type: string
     ScaleRequest:
       type: object
       description: The component to scale and its number of replicas.
@@ -20909,6 +21258,10 @@ components:
           $ref: '#/components/schemas/ServiceStateEnum'
         installed:
           type: boolean
+        has_runs:
+          type: boolean
+          description: Return whether it is a job, with a run history.
+          readOnly: true
         data_kept:
           type: array
           items:
@@ -20962,6 +21315,7 @@ components:
       - data_kept
       - delete_data_at
       - desired
+      - has_runs
       - health
       - id
       - installed
@@ -22067,6 +22421,15 @@ components:
       - package
       - version
       additionalProperties: false
+    StartRunRequest:
+      type: object
+      description: '`reason` is shown in the run history.'
+      properties:
+        reason:
+          type: string
+          default: ''
+          maxLength: 200
+      additionalProperties: false
     State822Enum:
       enum:
       - waiting
@@ -22174,6 +22537,7 @@ components:
       - copies
       - standby
       - move
+      - runs
       - none
       type: string
     Suggestion:

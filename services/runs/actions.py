@@ -32,7 +32,7 @@ def request_run(service: Service, user: User | None, reason: str = "") -> JobRun
     number = selectors.next_number(row)
     return JobRun.objects.create(
         service=row, number=number, trigger=rules.REQUEST, reason=reason[:200], requested_by=user,
-        started_at=timezone.now(), operation=_request(row, user, "start", number),
+        started_at=timezone.now(), operation=_request(row, user, "start_run", f"Start run {number}", number),
     )  # fmt: skip
 
 
@@ -42,15 +42,15 @@ def request_stop(service: Service, user: User, number: int) -> Operation:
     row = lock_present(service)
     if selectors.get_run(row, number).state not in rules.UNFINISHED:
         raise errors.ended(number)
-    return _request(row, user, "stop", number)
+    return _request(row, user, "stop_run", f"Stop run {number}", number)
 
 
-def _request(service: Service, user: User | None, verb: str, number: int) -> Operation:
+def _request(service: Service, user: User | None, kind: str, summary: str, number: int) -> Operation:
     """Start an operation on the service's runs, beside any on the service itself: an install waits for its run."""
     operation = operations.request(
-        kind=f"{verb}_run", organization=service.organization, summary=f"{verb.capitalize()} run {number}",
+        kind=kind, organization=service.organization, summary=summary,
         subject=("runs", service.pk, service.name), requested_by=user, input={"number": number}, supersede=False,
     )  # fmt: skip
     detail = {"number": number, "operation": str(operation.pk)}
-    write_audit(service.organization, user, f"service.{verb}_run", ("service", service.pk, service.name), detail)
+    write_audit(service.organization, user, f"service.{kind}", ("service", service.pk, service.name), detail)
     return operation

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from anywhere.lib.errors import ConflictFault, UserFault
+from anywhere.lib.errors import ConflictFault, NotFoundFault
 
 
 class NotAJob(ConflictFault):
@@ -26,12 +26,11 @@ class RunEnded(ConflictFault):
     title = "The run has ended"
 
 
-class RunNotFound(UserFault):
+class RunNotFound(NotFoundFault):
     """The service has no run of this number, or it is no longer kept."""
 
     code = "runs.not_found"
     title = "There is no such run"
-    http_status = 404
 
 
 def not_a_job(name: str, *, after_upgrade: bool) -> NotAJob:

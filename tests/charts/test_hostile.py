@@ -39,6 +39,7 @@ WORDS: dict[str, list[dict]] = {
         },
         {"arguments": ["", "on", "'", '"', "{{ x }}", "\\"]},
     ],
+    "job": [{"command": "\ufeff  echo '$(RANK)' {{ x }}\r\n", "arguments": ["", "on"], "volume": {"claim": "1"}}],
     "jupyter": [
         {"source": {"git": {"url": "https://example.org/'a\"$b{{c}}", "ref": "on", "secret": "1"}}},
         {"ingress": {"enabled": True, "host": "1.5", "className": "on", "tls": "null"}, "bindings": {"spark": "1"}},

@@ -281,7 +281,7 @@ def test_declared_costs_match_the_resource_requests(chart: Chart) -> None:
         for unit, amount, times in counted(chart.package, values_of(chart, file)):
             costs[unit] += amount * times
         objects = chart.rendered[file.name]
-        asked = total_requests([*objects, *job_of_spark(objects)])
+        asked = total_requests([*objects, *pods_of_a_run(objects)])
         declared = {"cpu": costs["cpu"], "memory": costs["memory"], "storage": costs["disk"]}
         assert declared == pytest.approx({unit: asked[unit] for unit in declared}), file.name
 
@@ -292,11 +292,15 @@ def values_of(chart: Chart, file: Path) -> dict:
     return merge([("chart", chart.values), *(("example", layer) for layer in layers)]).values
 
 
-def job_of_spark(objects: list[dict]) -> list[dict]:
-    """Return the pods of a Spark job: the driver and the executors that it creates; none for other charts.
+def pods_of_a_run(objects: list[dict]) -> list[dict]:
+    """Return the pods of a job's run; other Jobs are transient and do not count."""
+    runs = [job["spec"] for job in of_kind(objects, "Job") if "anywhere/run-of" in job["metadata"]["labels"]]
+    pods = [{"kind": "Pod", "spec": run["template"]["spec"]} for run in runs for _ in range(run.get("parallelism", 1))]
+    return [*pods, *spark_executors(objects)]
 
-    Other Jobs are transient and do not count.
-    """
+
+def spark_executors(objects: list[dict]) -> list[dict]:
+    """Return the pods that the driver of a Spark job creates; none for other charts."""
     if not told_pods(objects):
         return []
     lines = only(objects, "ConfigMap")["data"]["driver.conf"].splitlines()
@@ -304,8 +308,7 @@ def job_of_spark(objects: list[dict]) -> list[dict]:
     heap, beside = (int(settings[f"spark.executor.{name}"].removesuffix("m")) for name in ("memory", "memoryOverhead"))
     requests = {"cpu": settings["spark.kubernetes.executor.request.cores"], "memory": f"{heap + beside}Mi"}
     executor = {"kind": "Pod", "spec": {"containers": [{"resources": {"requests": requests}}]}}
-    driver = {"kind": "Pod", "spec": only(objects, "Job")["spec"]["template"]["spec"]}
-    return [driver] + [executor] * int(settings["spark.executor.instances"])
+    return [executor] * int(settings["spark.executor.instances"])
 
 
 def test_the_readme_names_every_field_of_the_form(chart: Chart) -> None:

@@ -3171,6 +3171,58 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/services/{id}/runs/": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** @description Return its runs and its schedule; a service that is not a job has neither. */
+        get: operations["services_runs"];
+        put?: never;
+        /** @description Run the job now. The operation ends once the run is created, and its result has the run's `number`. */
+        post: operations["services_start_run"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/services/{id}/runs/{number}/": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** @description Return the run with its log. */
+        get: operations["services_read_run"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/services/{id}/runs/{number}/stop/": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** @description Return the operation that ends the run's pods. The schedule stays. */
+        post: operations["services_stop_run"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/services/{id}/scale/": {
         parameters: {
             query?: never;
@@ -4511,6 +4563,8 @@ export interface components {
             readonly update: components["schemas"]["Update"] | null;
             state: components["schemas"]["ServiceStateEnum"];
             installed: boolean;
+            /** @description Return whether it is a job, with a run history. */
+            readonly has_runs: boolean;
             data_kept: components["schemas"]["KeptClaim"][];
             deletion_protection?: boolean;
             /**
@@ -5130,6 +5184,58 @@ export interface components {
         /** @description The issuers that can issue a certificate for a service. */
         Issuers: {
             results: components["schemas"]["Issuer"][];
+        };
+        /** @description One run of a job, with all its retries. */
+        JobRun: {
+            number: number;
+            /** @description Of its Job in the cluster. */
+            name: string;
+            /** @description `change` includes the install. */
+            trigger: components["schemas"]["RunTriggerEnum"];
+            /** @description Why it was requested. */
+            reason: string;
+            /** Format: email */
+            requested_by?: string | null;
+            state: components["schemas"]["RunStateEnum"];
+            /** @description Why it waits, was retried or has failed. */
+            message: string;
+            /** Format: date-time */
+            started_at: string;
+            /** Format: date-time */
+            finished_at: string | null;
+        };
+        /** @description A run with the end of its log: at most 2000 lines and 500000 characters, of all its pods. */
+        JobRunDetail: {
+            number: number;
+            /** @description Of its Job in the cluster. */
+            name: string;
+            /** @description `change` includes the install. */
+            trigger: components["schemas"]["RunTriggerEnum"];
+            /** @description Why it was requested. */
+            reason: string;
+            /** Format: email */
+            requested_by?: string | null;
+            state: components["schemas"]["RunStateEnum"];
+            /** @description Why it waits, was retried or has failed. */
+            message: string;
+            /** Format: date-time */
+            started_at: string;
+            /** Format: date-time */
+            finished_at: string | null;
+            log: components["schemas"]["RunLine"][];
+            /** @description Earlier lines were dropped. */
+            is_log_cut: boolean;
+            /** @description No more lines will come. */
+            is_log_final: boolean;
+            /** @description Why the cluster could not be read; the rest is then what was last saved. */
+            readonly problem: string;
+        };
+        /** @description The last 100 runs, newest first. */
+        JobRuns: {
+            runs: components["schemas"]["JobRun"][];
+            schedule: components["schemas"]["RunSchedule"] | null;
+            /** @description Why the cluster could not be read; the rest is then what was last saved. */
+            problem: string;
         };
         /** @description A request to connect a cluster with a command, and its status. */
         Join: {
@@ -7091,10 +7197,30 @@ export interface components {
             resource_names: string[];
             why: string;
         };
+        /** @description A line of a run's log, with secrets masked. */
+        RunLine: {
+            time: string;
+            pod: string;
+            container: string;
+            text: string;
+        };
+        /** @description When the job runs by itself. */
+        RunSchedule: {
+            cron: string;
+            time_zone: string;
+            /** @description The schedule in words. */
+            text: string;
+            /** Format: date-time */
+            next_at: string | null;
+        };
+        /** @enum {string} */
+        RunStateEnum: "pending" | "running" | "succeeded" | "failed" | "stopped";
         /** @description The OIDC token of a CI run, issued with the portal's URL as its audience. */
         RunTokenRequest: {
             token: string;
         };
+        /** @enum {string} */
+        RunTriggerEnum: "change" | "schedule" | "request";
         /** @description The component to scale and its number of replicas. */
         ScaleRequest: {
             component?: string;
@@ -7158,6 +7284,8 @@ export interface components {
             readonly update: components["schemas"]["Update"] | null;
             state: components["schemas"]["ServiceStateEnum"];
             installed: boolean;
+            /** @description Return whether it is a job, with a run history. */
+            readonly has_runs: boolean;
             data_kept: components["schemas"]["KeptClaim"][];
             deletion_protection?: boolean;
             /**
@@ -7608,6 +7736,11 @@ export interface components {
              */
             max_failures?: number;
         };
+        /** @description `reason` is shown in the run history. */
+        StartRunRequest: {
+            /** @default  */
+            reason?: string;
+        };
         /** @enum {string} */
         State822Enum: "waiting" | "joined" | "cancelled" | "expired";
         /** @description One named step. */
@@ -7651,7 +7784,7 @@ export interface components {
             name: string;
         };
         /** @enum {string} */
-        SubjectTypeEnum: "service" | "cluster" | "stack" | "volume" | "repository" | "backups" | "copies" | "standby" | "move" | "none";
+        SubjectTypeEnum: "service" | "cluster" | "stack" | "volume" | "repository" | "backups" | "copies" | "standby" | "move" | "runs" | "none";
         /** @description A well-known repository. */
         Suggestion: {
             name: string;
@@ -11606,7 +11739,7 @@ export interface operations {
                 cluster?: string;
                 /** @description `next` or `previous` of a page, or the cursor in it. */
                 cursor?: string;
-                kind?: "adopt" | "autoscale" | "back_up" | "change" | "change_copies" | "change_stack" | "delete_volume" | "drill" | "finish" | "heal" | "install" | "install_stack" | "move" | "procedure" | "promote_standby" | "publish" | "refresh" | "refresh_repository" | "register" | "remove" | "reopen_source" | "replace_credential" | "restart" | "resume" | "retry" | "rollback" | "scale" | "suspend" | "undo_copies" | "uninstall" | "uninstall_stack";
+                kind?: "adopt" | "autoscale" | "back_up" | "change" | "change_copies" | "change_stack" | "delete_volume" | "drill" | "finish" | "heal" | "install" | "install_stack" | "move" | "procedure" | "promote_standby" | "publish" | "refresh" | "refresh_repository" | "register" | "remove" | "reopen_source" | "replace_credential" | "restart" | "resume" | "retry" | "rollback" | "scale" | "start_run" | "stop_run" | "suspend" | "undo_copies" | "uninstall" | "uninstall_stack";
                 /** @description Rows per page, 50 by default. More than 200 means 200; `limit` of the page is the value used. */
                 limit?: number;
                 /** @description An id or a name. */
@@ -11650,7 +11783,7 @@ export interface operations {
                 cluster?: string;
                 /** @description `next` or `previous` of a page, or the cursor in it. */
                 cursor?: string;
-                kind?: "adopt" | "autoscale" | "back_up" | "change" | "change_copies" | "change_stack" | "delete_volume" | "drill" | "finish" | "heal" | "install" | "install_stack" | "move" | "procedure" | "promote_standby" | "publish" | "refresh" | "refresh_repository" | "register" | "remove" | "reopen_source" | "replace_credential" | "restart" | "resume" | "retry" | "rollback" | "scale" | "suspend" | "undo_copies" | "uninstall" | "uninstall_stack";
+                kind?: "adopt" | "autoscale" | "back_up" | "change" | "change_copies" | "change_stack" | "delete_volume" | "drill" | "finish" | "heal" | "install" | "install_stack" | "move" | "procedure" | "promote_standby" | "publish" | "refresh" | "refresh_repository" | "register" | "remove" | "reopen_source" | "replace_credential" | "restart" | "resume" | "retry" | "rollback" | "scale" | "start_run" | "stop_run" | "suspend" | "undo_copies" | "uninstall" | "uninstall_stack";
                 /** @description Rows per page, 50 by default. More than 200 means 200; `limit` of the page is the value used. */
                 limit?: number;
                 /** @description An id or a name. */
@@ -16864,6 +16997,146 @@ export interface operations {
                 };
                 content: {
                     "application/problem+json": components["schemas"]["ChangedMeanwhile"];
+                };
+            };
+            /** @description A refusal, with a stable code. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    services_runs: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["JobRuns"];
+                };
+            };
+            /** @description A refusal, with a stable code. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    services_start_run: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description The same key with the same body replays the first response, for 24 hours. */
+                "Idempotency-Key"?: string;
+                /** @description The ETag of this resource or, for an action, of its parent resource. If the ETag has changed, the response is 412. */
+                "If-Match"?: string;
+            };
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: {
+            content: {
+                "application/json": components["schemas"]["StartRunRequest"];
+            };
+        };
+        responses: {
+            202: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Operation"];
+                };
+            };
+            /** @description A refusal, with a stable code. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    services_read_run: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: string;
+                number: number;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["JobRunDetail"];
+                };
+            };
+            /** @description A refusal, with a stable code. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    services_stop_run: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description The same key with the same body replays the first response, for 24 hours. */
+                "Idempotency-Key"?: string;
+                /** @description The ETag of this resource or, for an action, of its parent resource. If the ETag has changed, the response is 412. */
+                "If-Match"?: string;
+            };
+            path: {
+                id: string;
+                number: number;
+            };
+            cookie?: never;
+        };
+        requestBody?: {
+            content: {
+                "application/json": components["schemas"]["EmptyRequest"];
+            };
+        };
+        responses: {
+            202: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Operation"];
                 };
             };
             /** @description A refusal, with a stable code. */

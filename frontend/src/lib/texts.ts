@@ -66,6 +66,8 @@ export const operationVerbs = {
   delete_volume: { doing: 'Deleting', done: 'is deleted', undone: 'was not deleted', noun: 'Delete volume' },
   back_up: { doing: 'Backing up', done: 'is backed up', undone: 'was not backed up', noun: 'Back up' },
   drill: { doing: 'Verifying', done: 'has a verified backup', undone: 'was not verified', noun: 'Drill' },
+  start_run: { doing: 'Starting a run of', done: 'has started a run', undone: 'started no run', noun: 'Run' },
+  stop_run: { doing: 'Stopping a run of', done: 'has stopped a run', undone: 'was not stopped', noun: 'Stop' },
   adopt: { doing: 'Adopting', done: 'is adopted', undone: 'was not adopted', noun: 'Adopt' },
   register: { doing: 'Connecting', done: 'is connected', undone: 'was not connected', noun: 'Connect' },
   remove: { doing: 'Removing', done: 'is removed', undone: 'was not removed', noun: 'Remove' },

@@ -171,6 +171,7 @@ class ServiceOut(Out):
     update = serializers.SerializerMethodField()  # type: ignore[assignment]
     state = serializers.ChoiceField(choices=ServiceState.choices)
     installed = serializers.BooleanField(source="is_installed")
+    has_runs = serializers.SerializerMethodField()
     data_kept = KeptClaimOut(many=True)
     deletion_protection = serializers.BooleanField(required=False)
     restorable_until = serializers.SerializerMethodField()
@@ -197,6 +198,10 @@ class ServiceOut(Out):
     def get_server_version(self, service: Service) -> str:
         """Return the version of the server itself; `version` is that of its package. Empty when it is not known."""
         return effective_values.server_version(service.version, service.plan, service.values)
+
+    def get_has_runs(self, service: Service) -> bool:
+        """Return whether it is a job, with a run history."""
+        return "runs" in service.version.definition
 
     def get_restorable_until(self, service: Service) -> datetime | None:
         """Return the time until which its uninstall can be undone; null when it cannot."""

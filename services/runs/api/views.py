@@ -99,7 +99,7 @@ class ServiceRuns(ApiView):
 class ServiceRun(ApiView):
     """One run."""
 
-    @extend_schema(operation_id="services_run", responses=JobRunDetailOut)
+    @extend_schema(operation_id="services_read_run", responses=JobRunDetailOut)
     def get(self, request: ApiRequest, id: UUID, number: int) -> Response:
         """Return the run with its log."""
         service = get_service(request.user, id)

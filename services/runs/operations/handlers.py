@@ -75,3 +75,14 @@ def save_before_apply(run: Run, gateways: Gateways, service: Service) -> None:
         with suppress(GatewayError):
             history.update(gateways, service)
             logs.save_all(gateways.kubernetes, service)
+            _delete_outdated_failures(gateways, service)
+
+
+def _delete_outdated_failures(gateways: Gateways, service: Service) -> None:
+    """Delete the failed Jobs before the last success: they would count for health again if the apply removes that."""
+    runs = selectors.runs_of(service)
+    if success := runs.filter(state=rules.SUCCEEDED).first():
+        outdated = runs.filter(state=rules.FAILED, number__lt=success.number).exclude(trigger=rules.CHANGE)
+        for job in history.labelled(gateways.kubernetes, service, "Job"):
+            if outdated.filter(uid=job["metadata"]["uid"]).exists():
+                ownership.delete_exactly(gateways.kubernetes, Ref.of(job), job["metadata"]["uid"])

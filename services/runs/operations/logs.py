@@ -1,4 +1,4 @@
-"""Saves the logs of runs. That begins while they run, since a time limit or an eviction deletes pods with their logs."""
+"""Saves the logs of runs, also while they run: a time limit or an eviction deletes pods with their logs."""
 
 from __future__ import annotations
 

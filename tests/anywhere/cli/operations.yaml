@@ -80,7 +80,7 @@ commands:
   healing repair: [services_repair]
   healing revert: [services_revert]
   runs list: [services_runs]
-  runs logs: [services_run]
+  runs logs: [services_read_run]
   runs start: [services_start_run]
   runs stop: [services_stop_run]
   policies autoscale: [policies_change]

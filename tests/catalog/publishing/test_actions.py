@@ -229,7 +229,7 @@ def test_the_bundled_charts_are_published_once_with_what_each_plan_asks_for(char
         assert len(version.plans) >= 3
         assert sum(plan["recommended"] for plan in version.plans) == 1
         assert version.schema["properties"]
-        stays = version.package.name != "spark-job"  # a job has no lasting pod or secret of its own
+        stays = "runs" not in version.definition  # a job has no lasting pod or secret of its own
         assert all((plan["requests"]["memory"] > 0) is stays for plan in version.plans)
         assert bool(version.secret_paths) is (version.package.name not in ("spark-job", "model-server", "monitoring"))
 

@@ -256,6 +256,13 @@ spark:
       metrics_worker_coresFree_Value{pod="$release-worker-6d4cf56db6-q9w8e", type="gauges"}: [[1, 0], 0]
       metrics_connect_driver_DAGScheduler_stage_waitingStages_Value{pod="$release-connect-6d4cf56db6-x7k2p", type="gauges"}: [[1, 0], 1]
 
+job:
+  JobStandsStill:  # well: one worker computes
+    after: 31
+    series:
+      container_cpu_usage_seconds_total{pod="$release-29950000-0-x7k2p", container="worker"}: 7
+      container_cpu_usage_seconds_total{pod="$release-29950000-1-x7k2p", container="worker"}: [7+1, 7]
+
 spark-job:
   SparkJobStageFailed:
     after: 2

@@ -83,12 +83,20 @@ def promtool(
     return run
 
 
-@pytest.mark.parametrize("chart", WATCHED)
+def declared(made: Release) -> dict:
+    """Return the alert group of a chart without metrics of its own, which only the portal evaluates."""
+    text = (made.chart / "monitoring/alerts.yaml").read_text()
+    listed = yaml.safe_load(text.replace("$namespace", made.namespace).replace("$release", made.name))["alerts"]
+    rules = [{"alert": one["name"], "expr": one["expression"], "for": one["for"]} for one in listed]
+    return {"name": made.name, "rules": [{**rule, "labels": {}, "annotations": {}} for rule in rules]}
+
+
+@pytest.mark.parametrize("chart", [*WATCHED, "job"])
 def test_each_alert_fires_for_its_condition_and_for_no_other_release(
     chart: str, promtool: Callable, release: Callable[[str, str], Release]
 ) -> None:
     made = release(chart, chart)
-    group, told = alerts(made), TOLD[chart]
+    group, told = (alerts if chart in WATCHED else declared)(made), TOLD[chart]
     assert [rule["alert"] for rule in group["rules"]] == list(told)
     tried = [each for rule in group["rules"] for each in trials(rule, made.namespace, chart, told[rule["alert"]])]
     answer = promtool(group, tried)

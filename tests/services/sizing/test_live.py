@@ -176,7 +176,7 @@ def test_a_cluster_that_does_not_answer_is_said(shop):
     assert shop.advice()["state"] == "unreachable"
 
 
-@pytest.mark.parametrize("name", [name for name in CHARTS if name != "spark-job"])  # which has no workload
+@pytest.mark.parametrize("name", [name for name in CHARTS if not name.endswith("job")])  # which has no workload
 def test_every_request_of_a_bundled_package_is_found(name, settings, tmp_path):
     settings.CHART_CACHE = tmp_path
     (archive := tmp_path / "chart.tgz").write_bytes(pack_folder(ROOT / name))

@@ -21,7 +21,7 @@ import { useRetry } from '../../lib/retry'
 import { pagesQuery } from '../../lib/service-pages'
 import { useMayChange } from '../../lib/session'
 import type { LineState } from '../../lib/sse'
-import { clusterQuery } from '../../lib/subjects'
+import { clusterQuery, serviceQuery } from '../../lib/subjects'
 import { useCancelOperation } from './api/cancel-operation'
 import { useLiveOperation } from './api/live-operation'
 import { Cause, ClusterOutput } from './components/cause'
@@ -102,9 +102,19 @@ function SubjectLink({ operation, org }: { operation: Operation; org: string }):
   )
 }
 
+function ToRuns({ service, org }: { service: string; org: string }): ReactElement {
+  return (
+    <ButtonLink variant="main" to="/o/$org/services/$id/runs" params={{ org, id: service }}>
+      Open the runs
+    </ButtonLink>
+  )
+}
+
 /** Next steps for a newly installed service: open its web page, if any, or connect. */
 function Installed({ service, org }: { service: string; org: string }): ReactElement {
   const { data: pages } = useQuery(pagesQuery(service))
+  const isJob = useQuery(serviceQuery(service)).data?.has_runs
+  if (isJob) return <ToRuns service={service} org={org} />
   const opens = Boolean(pages?.results.length && !pages.refusal)
   return (
     <>
@@ -136,6 +146,7 @@ function Done({ operation, org }: { operation: Operation; org: string }): ReactE
         Open the stack
       </ButtonLink>
     )
+  if (type === 'runs') return <ToRuns service={id} org={org} />
   if (type === 'copies')
     return (
       <ButtonLink variant="main" to="/o/$org/services/$id/settings" params={{ org, id }}>

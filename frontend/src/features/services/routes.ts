@@ -34,6 +34,14 @@ const connectRoute = createRoute({
   path: '/connect',
   component: lazyRouteComponent(() => import('./connect-page'), 'ConnectPage'),
 })
+const runsRoute = createRoute({
+  getParentRoute: () => serviceRoute,
+  path: '/runs',
+  validateSearch: ({ number }): { number?: number } => ({
+    number: typeof number === 'number' && Number.isSafeInteger(number) && number > 0 ? number : undefined,
+  }),
+  component: lazyRouteComponent(() => import('./runs/runs-page'), 'RunsPage'),
+})
 const logsRoute = createRoute({
   getParentRoute: () => serviceRoute,
   path: '/logs',
@@ -101,6 +109,7 @@ export const serviceRoutes = [
     connectRoute,
     metricsRoute,
     logsRoute,
+    runsRoute,
     consoleRoute,
     backupsRoute,
     activityRoute,

@@ -41,6 +41,7 @@ import { useDialog } from './use-dialog'
 const tabs = [
   { to: '/o/$org/services/$id', label: 'Overview' },
   { to: '/o/$org/services/$id/connect', label: 'Connect' },
+  { to: '/o/$org/services/$id/runs', label: 'Runs' },
   { to: '/o/$org/services/$id/metrics', label: 'Metrics' },
   { to: '/o/$org/services/$id/logs', label: 'Logs' },
   { to: '/o/$org/services/$id/console', label: 'Console' },
@@ -58,9 +59,11 @@ function useOptionalTabs(id: string, service: Service | undefined): OptionalTabs
   const protection = useQuery(protectionQuery(id)).data
   const { backups, volume_backups: volumes } = protection ?? {}
   const isPresent = service?.state === 'present'
-  const hasNoAddress = service?.health.verdict === 'healthy' && connection?.endpoints.length === 0
+  const hasNoAddress =
+    (service?.health.verdict === 'healthy' || service?.has_runs) && connection?.endpoints.length === 0
   return {
     Connect: isPresent && !hasNoAddress,
+    Runs: service?.has_runs === true,
     Console: isPresent,
     Backups: Boolean(
       volumes?.last_at || (isPresent ? backups || (volumes && volumes.state !== 'unsupported') : backups?.restore),

@@ -21,6 +21,7 @@ const service: Service = {
   successor: '',
   server_version: '4.3.1',
   installed: true,
+  has_runs: false,
   stack: null,
   bound_to: [],
   availability: null,

@@ -16,7 +16,19 @@ class SubjectOut(Out):
     """What an operation works on."""
 
     type = serializers.ChoiceField(
-        choices=["service", "cluster", "stack", "volume", "repository", "backups", "copies", "standby", "move", "runs", "none"]
+        choices=[
+            "service",
+            "cluster",
+            "stack",
+            "volume",
+            "repository",
+            "backups",
+            "copies",
+            "standby",
+            "move",
+            "runs",
+            "none",
+        ]
     )
     id = serializers.UUIDField(allow_null=True)
     name = serializers.CharField()

@@ -61,6 +61,8 @@ const sentences: Record<string, (detail: Detail) => string> = {
   'service.deletion_protection': (d) => `Turned deletion protection of ${it} ${d.enabled ? 'on' : 'off'}`,
   'service.back_up': () => `Started a backup of ${it}`,
   'service.drill': () => `Started a drill of the backup of ${it}`,
+  'service.start_run': (d) => `Started run${part(' ', d.number)} of ${it}`,
+  'service.stop_run': (d) => `Stopped run${part(' ', d.number)} of ${it}`,
   'service.schedule_backups': (d) => `Turned scheduled backups of ${it} ${d.enabled ? 'on' : 'off'}`,
   'service.set_backup_hooks': (d) => `${d.enabled ? 'Set' : 'Removed'} the backup hooks of ${it}`,
   'service.set_deploy_on_push': (d) => `Turned deploy on push of ${it} ${d.enabled ? 'on' : 'off'}`,

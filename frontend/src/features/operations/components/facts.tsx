@@ -78,7 +78,8 @@ function StackFacts({ id }: { id: string }): ReactElement {
 export function OperationFacts({ operation }: { operation: Operation }): ReactElement {
   const now = useNow()
   const subject = subjectOf(operation)
-  const isService = ['service', 'backups', 'copies', 'standby', 'move'].includes(subject.type) && subject.id !== null
+  const isService =
+    ['service', 'backups', 'copies', 'standby', 'move', 'runs'].includes(subject.type) && subject.id !== null
   const isStack = subject.type === 'stack' && subject.id !== null
   const { data: stack } = useQuery({ ...stackQuery(subject.id ?? ''), enabled: isStack })
   const { data: service } = useQuery({ ...serviceQuery(subject.id ?? ''), enabled: isService })

@@ -1,0 +1,4 @@
+networkPolicy: {enabled: false}
+fullnameOverride: reports
+arguments: [python, --version]
+timeoutSeconds: 0

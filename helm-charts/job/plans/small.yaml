@@ -1,0 +1,2 @@
+# For scripts.
+resources: {cpu: 100m, memory: 512Mi}

@@ -1,0 +1,2 @@
+# For small models.
+resources: {cpu: "1", memory: 4Gi}

@@ -1,0 +1,36 @@
+{{- include "job.refuse" . -}}
+{{- $part := dict "context" . "component" "worker" -}}
+{{- $spec := include "job.run" . -}}
+{{ include "common.runs" (dict "context" . "component" "worker" "spec" $spec "what" (fromYaml $spec | toJson)) }}
+---
+{{ include "common.environmentSecret" (dict "context" .) }}
+---
+apiVersion: v1
+kind: Service
+metadata:
+  {{- include "common.metadata" . | nindent 2 }}
+spec:
+  clusterIP: None
+  publishNotReadyAddresses: true
+  selector:
+    {{- include "common.selector" $part | nindent 4 }}
+  ports:
+    - {name: workers, port: 29500}
+{{- if .Values.networkPolicy.enabled }}
+---
+# Gloo and NCCL choose their ports at random.
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata:
+  {{- include "common.metadata" . | nindent 2 }}
+spec:
+  podSelector:
+    matchLabels:
+      {{- include "common.selector" $part | nindent 6 }}
+  policyTypes: [Ingress]
+  ingress:
+    - from:
+        - podSelector:
+            matchLabels:
+              {{- include "common.selector" $part | nindent 14 }}
+{{- end }}

@@ -1,0 +1,35 @@
+"""The Runs tab of a job on a practice cluster."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+
+import pytest
+from playwright.sync_api import expect
+
+from tests.browser.conftest import Api
+from tests.support.browser import Seat, open_tab
+
+
+@pytest.mark.parametrize(("package", "width"), [("job", 360), ("spark-job", 1280)])
+def test_a_scheduled_job_is_run_and_stopped(api: Api, sit: Callable[..., Seat], package: str, width: int) -> None:
+    org = api.organization(f"runs-{package}")
+    cluster = api.practice(org, "try")
+    values = {"schedule": {"cron": "0 3 29 2 *", "timeZone": "Europe/Berlin"}, "retries": 0}
+    body = {"package": package, "name": "report", "cluster": cluster, "values": values}
+    service = api.finished(api.call("POST", f"organizations/{org}/services/", body))["subject"]["id"]
+    seat = sit(width=width)
+    page = seat.open(f"/o/{org}/services/{service}")
+    open_tab(page, "Runs")
+    expect(page.get_by_text("No runs yet")).to_be_visible()
+    expect(page.get_by_text("Runs at 03:00")).to_contain_text("Europe/Berlin")
+    for number, fail, text in ((1, None, "Succeeded"), (2, "crash_loop", "exited 1"), (3, "image_pull", "image")):
+        api.behave(cluster, fail=fail)
+        page.get_by_role("button", name="Run now").click()
+        expect(page.get_by_role("region", name=f"Run {number}")).to_contain_text(text, ignore_case=True)
+    page.get_by_role("button", name="Stop").click()
+    page.get_by_role("dialog").get_by_role("button", name="Stop").click()
+    expect(page.get_by_role("region", name="Run 3")).to_contain_text("Stopped by")
+    page.get_by_role("link", name="Log of run 2").click()
+    expect(page.get_by_role("log")).not_to_be_empty()
+    assert seat.overflow() <= 0 and seat.violations("light") == seat.violations("dark") == seat.troubles == []

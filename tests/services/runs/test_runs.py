@@ -1,0 +1,148 @@
+"""The chart `job` on a practice cluster, through the API."""
+
+from __future__ import annotations
+
+import tarfile
+from dataclasses import dataclass
+from pathlib import Path
+from typing import Any
+
+import pytest
+
+from anywhere.clusters.connection import access_of
+from anywhere.clusters.gateways import open_cluster
+from anywhere.helm.gateway import ReleaseRequest
+from anywhere.kubernetes.release_health import service_health
+from anywhere.operations import runner
+from services.core.models import Service
+from services.runs import rules
+from services.runs.models import JobRun
+from services.runs.operations.handlers import save_before_apply
+from tests.charts.chart import ROOT
+from tests.practice.session import Session
+from tests.support import factories
+from tests.support.waiting import wait_for
+
+BATCH = "/apis/batch/v1/namespaces/default"
+NO_ROOM = {"memory": "900Gi"}
+
+
+@dataclass
+class PracticeJob:
+    service: Service
+    practice: Session
+    chart: Path
+    client: Any
+
+    def apply(self, **values: Any) -> None:
+        request = ReleaseRequest("web", "default", self.chart, values, owner=str(self.service.pk))
+        with open_cluster(access_of(self.service.cluster)) as gateways:
+            gateways.helm.install_or_upgrade(request)
+
+    def get(self, path: str = "") -> Any:
+        return self.client.get(f"/api/v1/services/{self.service.pk}/runs/{path}").json()
+
+    def post(self, path: str = "") -> Any:
+        return self.client.post(f"/api/v1/services/{self.service.pk}/runs/{path}", {}).json()
+
+    def do(self, path: str = "") -> str:
+        return runner.run(self.post(path)["id"])
+
+    def ended(self, number: int) -> Any:
+        return wait_for(lambda: (run := self.get(f"{number}/"))["is_log_final"] and run)
+
+    def items(self, resource: str) -> list[Any]:
+        listed = self.practice.get(f"{BATCH}/{resource}")
+        return [{**one, "apiVersion": "batch/v1", "kind": listed["kind"][:-4]} for one in listed["items"]]
+
+    def verdict(self) -> str:
+        return service_health([*self.items("cronjobs"), *self.items("jobs")], []).verdict
+
+
+@pytest.fixture
+def job(transactional_db, _database, service, practice, tmp_path):
+    practice.configure(ready_seconds=0)
+    service.version.definition = {"runs": {"cron": "cron", "timeZone": "zone"}}
+    service.version.save(update_fields=["definition"])
+    chart = tmp_path / "charts/job.tgz"
+    chart.parent.mkdir(exist_ok=True)
+    with tarfile.open(chart, "w:gz") as archive:
+        archive.add(ROOT / "job", "job")
+        archive.add(ROOT / "common", "job/charts/common")
+    return PracticeJob(service, practice, chart, factories.client(service.organization.memberships.get().user))
+
+
+def test_a_requested_run_makes_up_for_a_failed_one_and_logs_outlive_their_pods(job):
+    job.practice.configure(fail="crash_loop")
+    job.apply(retries=0)
+    first = job.ended(1)
+    assert (first["state"], first["trigger"], job.verdict()) == ("failed", "change", "failed")
+    assert "exited 1" in first["message"] and first["log"]
+    job.practice.configure(fail=None)
+    assert job.do() == "succeeded"
+    second = job.ended(2)
+    assert (second["state"], second["requested_by"], job.verdict()) == ("succeeded", "alice@example.com", "healthy")
+    job.apply(runOnChange="never")
+    assert job.get("1/") == first
+
+
+def test_a_failure_that_a_change_has_fixed_does_not_return_with_the_next_change(job):
+    job.apply(command="exit 1", retries=0, runOnChange="never")
+    job.do()
+    assert job.ended(1)["state"] == "failed"
+    job.apply()
+    wait_for(lambda: job.verdict() == "healthy")
+    with open_cluster(access_of(job.service.cluster)) as gateways:
+        save_before_apply(None, gateways, job.service)
+    job.apply(runOnChange="never")
+    assert (job.verdict(), [run["state"] for run in job.get()["runs"]]) == ("healthy", ["succeeded", "failed"])
+
+
+def test_a_run_that_cannot_start_says_why_holds_up_the_next_and_can_be_stopped(job):
+    job.apply(resources=NO_ROOM)
+    wait_for(lambda: "memory" in job.get("1/")["message"])
+    assert job.post()["code"] == "runs.in_progress"
+    assert [job.do("1/stop/"), job.do(), job.do("2/stop/")] == ["succeeded"] * 3
+    assert [run["message"] for run in job.get()["runs"]] == ["Stopped by alice@example.com."] * 2
+    assert [one["spec"]["suspend"] for one in job.items("jobs")] == [True]
+    assert (job.post("2/stop/")["code"], job.get(f"{10**30}/")["code"]) == ("runs.ended", "runs.not_found")
+
+
+def test_a_job_that_a_lost_worker_created_is_not_created_again(job):
+    job.apply(runOnChange="never")
+    operation = job.post()
+    assert job.get("1/")["state"] == "pending"
+    JobRun.objects.update(name="web-1")
+    job.practice.make(f"{BATCH}/jobs", rules.requested_job(job.items("cronjobs")[0], "web-1"))
+    assert runner.run(operation["id"]) == "succeeded"
+    assert (len(job.items("jobs")), len(job.get()["runs"])) == (1, 1)
+
+
+def test_a_run_without_a_template_fails_and_the_oldest_are_forgotten(job):
+    for number in (1, 2, 100):
+        factories.job_run(job.service.pk, number, state="succeeded", uid=str(number))
+    assert job.do() == "failed"
+    assert "has no CronJob" in job.get("101/")["message"]
+    assert [run["number"] for run in job.get()["runs"]] == [101, 100, 2]
+
+
+def test_the_schedule_is_told_in_its_time_zone_and_a_suspended_job_does_not_run(job):
+    Service.objects.update(values={"cron": "0 3 * * *", "zone": "Asia/Kolkata"})
+    assert job.get()["schedule"]["next_at"].endswith("T21:30:00Z")
+    Service.objects.update(suspension="suspended")
+    assert (job.get()["schedule"]["next_at"], job.post()["code"]) == (None, "service.suspended")
+
+
+def line(pod: str, second: int, text: str = "") -> rules.RunLine:
+    return rules.RunLine(time=f"{second:05}", pod=pod, container="worker", text=text)
+
+
+def test_the_lines_of_a_deleted_pod_stay_in_the_log():
+    merged = rules.merged_log([line("a", 1), line("gone", 2)], [line("a", 1), line("a", 3)])
+    assert merged == ([line("a", 1), line("gone", 2), line("a", 3)], False)
+
+
+@pytest.mark.parametrize(("length", "kept"), [(1, 2000), (10_000, 50)])
+def test_only_the_end_of_a_long_log_is_kept(length, kept):
+    lines = [line("a", second, "x" * length) for second in range(2001)]
+    assert rules.merged_log([], lines) == (lines[-kept:], True)
