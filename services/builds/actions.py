@@ -2,14 +2,14 @@
 
 from __future__ import annotations
 
-import re
 import secrets
 from collections.abc import Mapping
+from contextlib import suppress
 from datetime import timedelta
 from typing import Any
 
 from django.db import transaction
-from django.db.models import CharField, Max, Sum
+from django.db.models import CharField, Exists, F, Max, OuterRef, Q, Sum
 from django.db.models.fields.json import KT
 from django.db.models.functions import Cast
 from django.utils import timezone
@@ -17,12 +17,13 @@ from django.utils import timezone
 from anywhere.accounts.actions import write_audit
 from anywhere.accounts.models import Organization, User
 from anywhere.lib.errors import UserFault
-from anywhere.operations.models import Operation
+from anywhere.operations.models import Operation, State
 from catalog.rules.values import find
 from services.builds import errors, selectors
 from services.builds.models import Build, BuildSettings, PushTrigger, SourceUpload
+from services.builds.rules.variables import NAME
 from services.core.actions import service_choices, service_requests
-from services.core.models import Service, ServiceState
+from services.core.models import Revision, Service, ServiceState
 
 UPLOAD_MIB, ALL_UPLOADS_MIB = 10, 500
 MAX_VARIABLES = 50
@@ -41,7 +42,7 @@ def save_settings(organization: Organization, user: User, changes: Mapping[str, 
     for name, value in changes.items():
         setattr(row, name, value)
     row.variables = variables = {name: value for name, value in variables.items() if value is not None}
-    if len(variables) > MAX_VARIABLES or not all(re.fullmatch(r"(?a)[A-Za-z_]\w{0,99}", name) for name in variables):
+    if len(variables) > MAX_VARIABLES or not all(NAME.fullmatch(name) for name in variables):
         raise errors.bad_variables(MAX_VARIABLES)
     if bool(row.username) != bool(row.password):
         raise errors.incomplete_login()
@@ -61,19 +62,22 @@ def save_upload(organization: Organization, archive: bytes) -> SourceUpload:
 
 
 def delete_unused_uploads() -> None:
-    """Delete the uploads that are an hour old and the source of no service."""
-    services = Service.objects.exclude(state=ServiceState.UNINSTALLED).filter(values__source__has_key="upload")
-    used = {text for text in services.values_list(KT("values__source__upload"), flat=True) if text}
+    """Delete the uploads that are an hour old, unless a service or one of its last five revisions names them."""
+    services = Service.objects.filter(~Q(state=ServiceState.UNINSTALLED) | Q(restorable_until__gt=timezone.now()))
+    later = Revision.objects.filter(service=OuterRef("service"), number__gte=OuterRef("number") + 5)
+    revisions = Revision.objects.filter(~Exists(later), service__in=services)
+    upload = KT("values__source__upload")
+    used = {text for (text,) in services.values_list(upload).union(revisions.values_list(upload)) if text}
     old = SourceUpload.objects.filter(created_at__lt=timezone.now() - timedelta(hours=1))
     old.alias(text=Cast("pk", CharField())).exclude(text__in=used).only("pk").delete()
 
 
-def add_build(service: Service, operation: Operation, trigger: str) -> Build:
+def add_build(service: Service, operation: Operation, trigger: str, commit: str = "") -> Build:
     """Create the next build of a service, whose row the caller has locked."""
     rows = Build.objects.filter(service=service)
     number = rows.aggregate(last=Max("number", default=0))["last"] + 1
     rows.filter(number=number - KEPT_LOGS).update(log=[f"Only the last {KEPT_LOGS} builds keep their log."])
-    return rows.create(service=service, number=number, operation=operation, trigger=trigger)
+    return rows.create(service=service, number=number, operation=operation, trigger=trigger, commit=commit)
 
 
 def expire_images(service: Service, registry: str) -> list[str]:
@@ -154,3 +158,14 @@ def notice_commit(service: Service, commit: str = "", trigger: str = "") -> Oper
         row.problem = f"The commit {row.commit[:7]} waits. {refusal.detail}"
     row.save()
     return operation
+
+
+def undo_failed_pushes() -> None:
+    """Roll back each service whose last operation built a push and then failed: nobody is there to choose."""
+    last = Build.objects.filter(operation=F("service__operation"), operation__state=State.FAILED)
+    for build in last.filter(trigger__in=("webhook", "poll"), operation__requested_by=None).exclude(built={}):
+        with suppress(UserFault), transaction.atomic():
+            service = service_requests.lock_present(build.service)
+            working = next(iter(selectors.working_revisions(service).values()), None)
+            if working and service.operation_id == build.operation_id:
+                service_requests.request_rollback(service, None, working)

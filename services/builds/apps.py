@@ -12,8 +12,11 @@ class BuildsConfig(AppConfig):
 
     def ready(self) -> None:
         """Add the build to each apply, and the removal of its objects to each uninstall."""
+        from services.builds import selectors
         from services.builds.operations import before_apply, images
+        from services.core.actions import service_requests
         from services.core.operations import desired_release, restoring
 
         desired_release.VALUE_STEPS.append(before_apply.ensure_built)
         restoring.AFTER_UNINSTALL.append(images.delete_objects)
+        service_requests.USERS.append(selectors.users_of_registry)

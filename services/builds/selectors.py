@@ -5,7 +5,7 @@ from __future__ import annotations
 from datetime import timedelta
 from uuid import UUID
 
-from django.db.models import QuerySet
+from django.db.models import OuterRef, QuerySet, Subquery
 from django.utils import timezone
 
 from anywhere.operations.models import ACTIVE, State
@@ -70,3 +70,12 @@ def state_of(build: Build, revisions: dict[str, int]) -> str:
     if state in ACTIVE:
         return "deploying" if build.built else "building" if build.key else "queued"
     return "superseded" if state == State.SUCCEEDED else "cancelled"
+
+
+def users_of_registry(registry: Service) -> list[Service]:
+    """Return the services whose last image is in a registry service."""
+    if registry.version.definition.get("binding", {}).get("type") != "registry":
+        return []
+    last = Build.objects.filter(service=OuterRef("pk")).exclude(built={}).order_by("-number").values("registry")[:1]
+    rows = Service.objects.filter(cluster=registry.cluster_id, state=ServiceState.PRESENT).alias(pulls=Subquery(last))
+    return list(rows.filter(pulls__startswith=str(registry.pk)).order_by("name"))

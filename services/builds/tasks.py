@@ -15,7 +15,8 @@ from services.builds.operations import polling
 
 @shared_task(name="builds.sweep", ignore_result=True, expires=15)
 def sweep_pushes() -> None:
-    """Queue the checks for new commits that are due."""
+    """Queue the checks for new commits that are due, and undo the pushes that did not start."""
+    actions.undo_failed_pushes()
     for ids in polling.claim_due(timezone.now()):
         _queue_check(*map(str, ids))
 

@@ -52,7 +52,8 @@ def staged_copies(change: StagedChange) -> list[Service]:
 
 def differences(service: Service, copy: Service) -> list[dict[str, Any]]:
     """Return in which fields a copy differs from the service; secrets are masked."""
-    return changed_fields(service, Choice(copy.version, copy.plan, copy.values, dict(copy.secrets or {})))
+    fields = changed_fields(service, Choice(copy.version, copy.plan, copy.values, dict(copy.secrets or {})))
+    return [one for one in fields if one["path"] not in ("built.id", "built.image", "built.pullSecret")]  # always own
 
 
 def choice_for(copy: Service, request: dict[str, Any]) -> Choice:

@@ -103,7 +103,18 @@ def assignments(lines: Iterable[str], origin: str) -> dict[str, str]:
 def _secrets(file: str) -> dict[str, str]:
     lines = files.read(file, "The secrets cannot be read").split("\n") if file else []
     variables = assignments(map(str.strip, lines), f"{file}: line")
-    return {name: re.sub(r"""^(["'])(.*)\1$""", r"\2", value.strip()) for name, value in variables.items()}
+    return {name: _unquoted(name, value) for name, value in variables.items()}
+
+
+def _unquoted(name: str, value: str) -> str:
+    """Return a value of a .env file without its quotes and its comment."""
+    if quoted := re.fullmatch(r"""\s*(["'])(.*?)\1\s*(#.*)?""", value):
+        return quoted[2].replace("\\n", "\n").replace('\\"', '"') if quoted[1] == '"' else quoted[2]
+    if value.lstrip().startswith(("'", '"')):
+        raise CliError(
+            "A variable cannot be read", f"Close the quote of {name} on its line; write \\n for a break.", REFUSED
+        )
+    return re.sub(r"\s#.*", "", value).strip()
 
 
 def _given(**options: Any) -> dict[str, Any]:
@@ -126,12 +137,7 @@ def _source(client: Client, service: Any, folder: Path | None, git: str, image: 
     source: dict[str, Any] = {"git": None, "upload": None, "files": None} if service else {}
     if folder:
         return {"source": source | {"upload": client.upload(f"{client.org}uploads/", source_folder.pack(folder))["id"]}}
-    repository: dict[str, Any] = {"url": git}
-    if git and service:
-        former = client.get(f"services/{service['id']}/values/")["values"].get("source", {}).get("git", {})
-        if former.get("url", "").split("/")[:3] != git.split("/")[:3]:  # a login stays with its host
-            repository |= dict.fromkeys(("username", "token", "secret"))
-    return {"source": source | {"git": repository}} if git else {}
+    return {"source": source | {"git": {"url": git}}} if git else {}
 
 
 def image_values(reference: str) -> dict[str, str]:

@@ -10,6 +10,7 @@ from collections.abc import Iterator
 from contextlib import suppress
 from pathlib import Path
 
+from anywhere.cli import output
 from anywhere.cli.errors import REFUSED, CliError
 
 LIMIT_MIB = 10
@@ -50,4 +51,6 @@ def _ignored_by_git(folder: Path) -> set[Path]:
     with suppress(OSError, subprocess.CalledProcessError):  # no git, or no repository
         listed = subprocess.run(command, cwd=folder, capture_output=True, check=True).stdout
         return {folder / os.fsdecode(name) for name in listed.split(b"\0")}
-    return set()
+    if (folder / ".gitignore").exists():
+        output.err.print("Warning: .gitignore is not applied, because git finds no repository here.", style="yellow")
+    return set(folder.rglob(".env.*"))

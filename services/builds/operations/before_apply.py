@@ -14,12 +14,13 @@ from services.builds import selectors
 from services.builds.models import Build
 from services.builds.operations import images, registries
 from services.builds.rules.recipes import Recipe
+from services.builds.rules.registries import ImageRegistry
 from services.core.models import Service
 from services.core.operations import desired_release, recovery
 from services.core.operations.apply_desired_state import ensure_namespace
 
 STEP = "build"
-BUILDING_KINDS = ("install", "change", "retry")
+SCALING_KINDS = ("scale", "autoscale")
 
 
 def ensure_built(run: Run, gateways: Gateways, service: Service) -> bool:
@@ -29,14 +30,14 @@ def ensure_built(run: Run, gateways: Gateways, service: Service) -> bool:
     recipe = selectors.recipe_of(service)
     if recipe is None:
         return _save_values(run, service, {})
-    build = _requested(run, service) or _reusable(run, service, recipe)
-    build = build or images.new_build(run, service, "install" if run.operation.kind == "install" else "change")
+    registry = registries.find(gateways.kubernetes, service)
+    build = _requested(run, service) or _needed(run, service, recipe, registry)
     if build.operation_id == run.operation.pk and not run.is_done(STEP):
         run.insert_steps([(STEP, "Build the image")], before="preflight")
         with run.step(STEP):
             if not build.built:
-                images.build_image(run, gateways, build, recipe, STEP, _inherited_commit(service, build, recipe))
-    elif registry := registries.find(gateways.kubernetes, service):
+                images.build_image(run, gateways, build, recipe, STEP)
+    elif registry:
         ensure_namespace(run, gateways, service.cluster, service.namespace)
         registries.save_pull_secret(gateways.kubernetes, service, registry)
     return _save_values(run, service, build.built)
@@ -49,7 +50,7 @@ def _requested(run: Run, service: Service) -> Build | None:
         return own
     earlier = recovery.operations_on_subject(run).filter(created_at__lt=operation.created_at)
     previous = earlier.order_by("-created_at").first()
-    if previous is None or operation.kind not in BUILDING_KINDS:
+    if previous is None or operation.kind == "rollback":
         return None
     unfinished = builds.filter(operation=previous, built={}).first()
     if unfinished and (operation.kind == "retry" or previous.superseded_by):
@@ -57,20 +58,28 @@ def _requested(run: Run, service: Service) -> Build | None:
     return None
 
 
-def _reusable(run: Run, service: Service, recipe: Recipe) -> Build | None:
-    """Return the build that the values name, or the live one if they were replaced, unless the source has changed."""
+def _needed(run: Run, service: Service, recipe: Recipe, registry: ImageRegistry | None) -> Build:
+    """Return an earlier build whose image is still there, else a new one: of the same commit, for the same source."""
+    kind, built = run.operation.kind, mapping_at(service.values, "built")
+    if earlier := _earlier(service, recipe, kind):
+        is_lost = earlier.is_expired or (registry is not None and registry.identity != earlier.registry)
+        if not is_lost or kind in SCALING_KINDS:
+            return earlier
+        built = earlier.built
+    commit = text_at(built, "commit")[:64] if built.get("key") == recipe.key else ""  # also of a moved service
+    return images.new_build(run, service, "install" if kind == "install" else "change", commit)
+
+
+def _earlier(service: Service, recipe: Recipe, kind: str) -> Build | None:
+    """Return the build of this source that the values name, else the live one."""
     builds = selectors.builds(service).exclude(built={})
-    if run.operation.kind in BUILDING_KINDS:
+    if kind not in (*SCALING_KINDS, "rollback"):
         builds = builds.filter(key=recipe.key)
     named = builds.filter(built__id=text_at(service.values, "built", "id")).first()
-    build = named or builds.filter(built__id=next(iter(selectors.working_revisions(service)), "")).first()
-    return None if build and build.is_expired else build
-
-
-def _inherited_commit(service: Service, build: Build, recipe: Recipe) -> str:
-    """Return the commit that the values name: a move, or a rollback to an expired image, gets the same code."""
-    built = mapping_at(service.values, "built")
-    return text_at(built, "commit") if build.trigger in ("install", "change") and built.get("key") == recipe.key else ""
+    live = builds.filter(built__id=next(iter(selectors.working_revisions(service)), "")).first()
+    if kind == "change" and named and live and named.number < live.number:  # values from a file of last week
+        return live
+    return named or live
 
 
 def _save_values(run: Run, service: Service, built: Mapping[str, Any]) -> bool:

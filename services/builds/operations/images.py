@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import re
 from collections.abc import Mapping
 from contextlib import suppress
 from dataclasses import replace
@@ -26,16 +25,14 @@ from services.builds import actions, selectors
 from services.builds.models import Build, SourceUpload
 from services.builds.operations import failures, registries
 from services.builds.operations.job_run import BuildRun, delete_jobs
-from services.builds.rules import jobs, runtimes
+from services.builds.rules import jobs, runtimes, variables
 from services.builds.rules.recipes import Recipe, archive_of
 from services.builds.rules.registries import ImageRegistry
 from services.builds.rules.reports import BuildReport
 from services.core.models import Service
 from services.core.operations import desired_release
 from services.core.operations.apply_desired_state import ensure_namespace
-from services.core.selectors.effective_values import merged_values
-
-_SECRET_NAME = re.compile(r"(?i)token|secret|pass|auth|key")
+from services.core.selectors.effective_values import masked_merged
 
 
 def build_files(
@@ -61,14 +58,14 @@ def build_files(
     return dict(build.built)
 
 
-def new_build(run: Run, service: Service, trigger: str) -> Build:
+def new_build(run: Run, service: Service, trigger: str, commit: str = "") -> Build:
     """Create a build of this operation."""
     with desired_release.locked(service), run.fenced():
-        return actions.add_build(service, run.operation, trigger)
+        return actions.add_build(service, run.operation, trigger, commit)
 
 
-def build_image(run: Run, gateways: Gateways, build: Build, recipe: Recipe, step: str, commit: str = "") -> None:
-    """Run a build, of `commit` if given, and save how it ended. After a lost worker the same job is followed again."""
+def build_image(run: Run, gateways: Gateways, build: Build, recipe: Recipe, step: str) -> None:
+    """Run a build, of its commit if it has one, and save how it ended. Another attempt follows the same job."""
     service, kubernetes = build.service, gateways.kubernetes
     run.extend_deadline(jobs.JOB_SECONDS, step)
     _save(run, build, key=recipe.key, ref=recipe.ref, log=[])
@@ -76,8 +73,11 @@ def build_image(run: Run, gateways: Gateways, build: Build, recipe: Recipe, step
         registry = registries.find(kubernetes, service)
         if registry is None:
             raise failures.no_registry(service.cluster.name)
-        job = _describe_job(build, replace(recipe, ref=commit or recipe.ref), registry)
-        run.secrets |= _secrets_of(job)
+        job = _describe_job(build, replace(recipe, ref=build.commit or recipe.ref), registry)
+        shared = selectors.settings_of(service.organization_id).variables or {}
+        run.secrets |= variables.secrets_in({**shared, "password": registry.password})
+        if withheld := sorted(shared.keys() - job.variables.keys()):
+            _write_log(run, build, step, [f"This build does not get the secret variables {', '.join(withheld)}."])
         ensure_namespace(run, gateways, service.cluster, service.namespace)
         built = _run_job(run, kubernetes, build, job, step)
     except (OperationFailed, Cancelled, Stopped) as stop:
@@ -90,7 +90,7 @@ def build_image(run: Run, gateways: Gateways, build: Build, recipe: Recipe, step
     registries.save_pull_secret(kubernetes, service, registry)
     built |= {"id": str(build.pk), "key": build.key, "pullSecret": registries.pull_secret(service).name}
     _write_log(run, build, step, [f"Image: {built['image']}"])
-    _save(run, build, built=built, finished_at=timezone.now())
+    _save(run, build, built=built, registry=registry.identity, finished_at=timezone.now())
     delete_jobs(kubernetes, service.namespace, str(service.pk))
     run.detail(step, "")
 
@@ -109,10 +109,12 @@ def _describe_job(build: Build, recipe: Recipe, registry: ImageRegistry) -> jobs
     is_proven = service.cluster.is_practice or selectors.recent_images(service, registry.identity).exists()
     is_pruned = registry.is_pruned and "build" in service.version.definition  # revisions then name the images in use
     runtime = build.runtime or runtimes.guess(recipe, last.runtime if last else "")
+    values = masked_merged(service)
     return jobs.BuildJob(
         name=_job_name(build, runtime), namespace=service.namespace, owner=str(service.pk),
         repository=f"{service.namespace}.{service.name}", recipe=recipe, runtime=runtime, registry=registry,
-        archive=_archive(service, recipe), values=merged_values(service), variables=own.variables or {},
+        archive=_archive(service, recipe), values=values,
+        variables=variables.of_build(recipe, own.variables or {}, values),
         mirror=own.mirror, memory_gib=own.memory_gib, has_probe=not is_proven,
         expired=actions.expire_images(service, registry.identity) if is_pruned else (),
     )  # fmt: skip
@@ -133,11 +135,6 @@ def _archive(service: Service, recipe: Recipe) -> bytes:
         raise failures.upload_gone() from None
 
 
-def _secrets_of(job: jobs.BuildJob) -> set[str]:
-    named = {value for name, value in job.variables.items() if _SECRET_NAME.search(name)}
-    return named.union([job.registry.password], *map(redact.secrets_in, job.variables.values())) - {""}
-
-
 def _run_job(run: Run, kubernetes: KubernetesGateway, build: Build, job: jobs.BuildJob, step: str) -> dict[str, Any]:
     """Return the values of the image. A job for the wrong runtime is replaced once it has seen the source."""
     write, report = partial(_write_log, run, build, step), BuildReport()
@@ -148,7 +145,7 @@ def _run_job(run: Run, kubernetes: KubernetesGateway, build: Build, job: jobs.Bu
     runtime = report.runtime if ended["exitCode"] else job.runtime
     _save(run, build, runtime=runtime, commit=report.commit, message=redact.text(report.message, run.secrets, 200))
     if same := _same_image(build, job):
-        write([f"This commit was built for {same.service.name} in the last day, and is not built again."])
+        write([f"This commit is not built again: {same.service.name} has its image."])
         return dict(same.built)
     if runtime != job.runtime:
         return _run_job(run, kubernetes, build, replace(job, name=_job_name(build, runtime), runtime=runtime), step)
@@ -159,7 +156,7 @@ def _run_job(run: Run, kubernetes: KubernetesGateway, build: Build, job: jobs.Bu
         raise failures.interrupted("Its job reported no image.")
     if job.has_probe:
         running.wait("probe")
-    _save(run, build, registry=job.registry.identity, commit=report.commit)
+    _save(run, build, commit=report.commit)
     return {
         "image": f"{job.registry.pull}/{job.repository}@{report.digest}",
         "commit": report.commit,
@@ -170,8 +167,8 @@ def _run_job(run: Run, kubernetes: KubernetesGateway, build: Build, job: jobs.Bu
 
 
 def _same_image(build: Build, job: jobs.BuildJob) -> Build | None:
-    """Return a recent build of the commit that a new service has just proved it may read."""
-    if build.trigger != "install" or not build.commit or job.values.get("nodeSelector"):
+    """Return a recent build of the commit that a new service has just fetched; only a script reads no `env`."""
+    if build.trigger != "install" or job.runtime != "script" or not build.commit or job.values.get("nodeSelector"):
         return None
     recent = selectors.recent_images(build.service, job.registry.identity)
     return recent.filter(key=build.key, commit=build.commit, is_expired=False).first()

@@ -20,9 +20,15 @@ build_python() {
   elif [ -f pyproject.toml ]; then
     run pip --python $python install .
   fi
-  for file in app.py main.py; do [ ! -f $file ] || start "exec python $file"; done
+  for file in app.py main.py; do [ ! -f $file ] || start "exec python $file \"\$@\""; done
+  if [ ! -f Procfile ] && grep -qsiE '^(flask|fastapi)' requirements.txt; then
+    echo 'Warning: a web app needs a Procfile, such as "web: gunicorn app:app" or "web: uvicorn main:app --host 0.0.0.0 --port $PORT".'
+  fi
   [ -f manage.py ] || return 0
   if grep -rqs --include='*.py' '^STATIC_ROOT' .; then
+    # Settings often insist on these.
+    for name in ${ANYWHERE_SECRET_NAMES:-}; do printenv "$name" >/dev/null || export "$name=not-known-to-builds"; done
+    export DATABASE_URL=sqlite://:memory:
     run $python manage.py collectstatic --noinput || echo "Warning: the static files were not collected."
   fi
   project=$(printf '%s\n' */wsgi.py | sed -nE 's,^(\w+)/wsgi.py$,\1,p' | head -1)
@@ -46,7 +52,7 @@ build_node() {
     run npm install --include=dev
   fi
   if grep -q '"build"' package.json; then run npm run build --if-present; fi
-  start 'exec npm start'
+  start 'exec npm start -- "$@"'
 }
 
 build_go() {
@@ -55,7 +61,7 @@ build_go() {
   set -- /app/bin/*
   [ -f "$1" ] || fail "The module has no main package."
   [ -e bin ] || ln -s /app/bin bin
-  [ $# -gt 1 ] || start 'exec /app/bin/*'
+  [ $# -gt 1 ] || start 'exec /app/bin/* "$@"'
 }
 
 # serve FALLBACK FOLDER…: keeps only the first folder that has an index.html.
@@ -100,5 +106,5 @@ case $1 in
   node) build_node ;;
   go) build_go ;;
   static) serve '=404' . public ;;
-  site) build_node; serve /index.html dist build out _site public ;;
+  site) build_node; serve /index.html dist dist/*/browser build out _site public ;;
 esac

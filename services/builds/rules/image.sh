@@ -51,6 +51,7 @@ push_layers() {
     rm -rf /app/venv
   fi
   tar -C / -cf /tmp/app.tar app
+  [ "$INSECURE_BASE" = false ] || INSECURE=true  # crane has one switch for both registries
   registry mutate "$(cat /meta/base)" "$@" --append /tmp/app.tar -t "$REPOSITORY:$TAG" >/tmp/pushed
 }
 
@@ -67,7 +68,8 @@ push() {
   {
     sed 's/.*@/digest /' /tmp/pushed
     grep -oE '"User":"[0-9]{1,9}[":]' /tmp/config | sed 's/[^0-9]//g; s/^/user /'
-    grep -oE '"[0-9]{1,5}/tcp":' /tmp/config | head -1 | sed 's/[^0-9]//g; s/^/port /'
+    grep -oE '"[0-9]{1,5}/tcp":' /tmp/config | sed 's/[^0-9]//g' | sort -n | sed 's/^/port /; q'
+    grep '^port ' /meta/facts || true  # the Dockerfile's own wins over those of its base
   } >/dev/termination-log
 }
 

@@ -13,6 +13,7 @@ from anywhere.kubernetes.objects import text_at, value_at
 from services.builds.rules import runtimes
 from services.builds.rules.recipes import Recipe
 from services.builds.rules.registries import ImageRegistry
+from services.builds.rules.variables import PROXIES
 
 Object = dict[str, Any]
 LABEL = "anywhere/build"
@@ -20,8 +21,7 @@ LOGINS = ".dockerconfigjson"
 JOB_SECONDS = 3600
 OTHER_RUNTIME = 42  # an exit code of source.sh
 PART_BYTES = 900_000  # a Secret holds 1 MiB
-PROXY_VARIABLES = ("http_proxy", "https_proxy", "no_proxy")
-_KANIKO_CAPABILITIES = ["CHOWN", "DAC_OVERRIDE", "FOWNER", "SETUID", "SETGID"]
+_KANIKO_CAPABILITIES = ["CHOWN", "DAC_OVERRIDE", "FOWNER", "SETUID", "SETGID", "SETFCAP", "FSETID", "KILL"]
 _TMP = "/tmp"  # noqa: S108
 
 
@@ -183,14 +183,17 @@ def _kaniko(build: BuildJob) -> Object:
 
 
 def _container(build: BuildJob, name: str, image: str, command: Sequence[str], folders: Sequence[str]) -> Object:
-    variables = [key for key in build.variables if name == "build" or key.lower() in PROXY_VARIABLES]
+    variables = [key for key in build.variables if name == "build" or key.lower() in PROXIES]
+    limits = {"memory": f"{build.memory_gib}Gi"}
+    if text_at(build.values, "resources", "cpuLimit"):  # a quota may ask for one
+        limits["cpu"] = "1"
     mounts = {f"tmp-{name}": _TMP} | {folder: f"/{folder}" for folder in folders}
     return {
         "name": name,
         "image": runtimes.mirrored(image, text_at(build.values, "global", "imageRegistry")),
         "command": [_literal(word) for word in command],
         "env": _env(HOME=_TMP) + [_from_secret(key, build.name, f"variable.{key}") for key in variables],
-        "resources": {"requests": {"cpu": "250m", "memory": "256Mi"}, "limits": {"memory": f"{build.memory_gib}Gi"}},
+        "resources": {"requests": {"cpu": "250m", "memory": "256Mi"}, "limits": limits},
         "securityContext": {
             "allowPrivilegeEscalation": False,
             "readOnlyRootFilesystem": True,

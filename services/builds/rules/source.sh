@@ -60,12 +60,15 @@ if [ "$builder" = auto ]; then
   elif has ./*.py; then builder=python
   else fail "Nothing to build: the folder has no Dockerfile, requirements.txt, pyproject.toml, go.mod, package.json or index.html."
   fi
-  # Such as a Vite project, which is built and has nothing to start.
-  if [ "$builder" = node ] && has index.html && ! has Procfile server.js && ! text package.json | grep -q '"start"'; then builder=static; fi
+  # A frontend is built, and has nothing to start but a development server.
+  if [ "$builder" = node ] && ! has Procfile server.js && has index.html public/index.html src/index.html astro.config.* &&
+    ! text package.json | grep '"start"' | grep -qvE 'react-scripts|ng serve|vite|astro dev'; then builder=static; fi
 fi
 if [ "$builder" = static ] && text package.json | grep -q '"build"'; then builder=site; fi
 case $builder in
-  dockerfile) has "$DOCKERFILE" || fail "The folder has no file $DOCKERFILE." ;;
+  dockerfile)
+    has "$DOCKERFILE" || fail "The folder has no file $DOCKERFILE."
+    text "$DOCKERFILE" | tac | sed -nE '/^FROM /Iq; s/^EXPOSE +([0-9]+).*/port \1/Ip' | tail -1 >>/meta/facts ;;
   python) version=$({ text .python-version; text runtime.txt; } | sed -nE 's/^(python-)?(3\.[0-9]{1,2}).*/\2/p' | head -1) ;;
   node | site) version=$({ text .nvmrc; text .node-version; } | sed -nE 's/^v?([0-9]{2}).*/\1/p' | head -1) ;;
 esac

@@ -161,6 +161,8 @@ def choice_after_change(service: Service, body: Mapping[str, Any]) -> Choice:
     if "domain" in body:
         values = edits.patched(values, _domain_patch(service, body["domain"]))
     kept = move_secrets(kept, shown, values)
+    if "build" in version.definition and _git_origin(values) != _git_origin(shown):
+        kept.pop("source.git.token", None)  # it is never sent to another host
     values = sizes.with_scaled(values, service.values, service.scaled or (), given)
     scaled = sizes.still_scaled(values, service.values, service.scaled or ())
     if body.get("replicas") is not None:
@@ -172,6 +174,10 @@ def choice_after_change(service: Service, body: Mapping[str, Any]) -> Choice:
         scaled = [path for path in scaled if path not in {one.path for one in against}]
     values = _with_current_volume_sizes(service, version, plan, values, given)
     return replace(validated_choice(version, plan, values, kept), scaled=scaled)
+
+
+def _git_origin(values: Mapping[str, Any]) -> list[str]:
+    return str(find(values, "source.git.url")).split("/")[:3]
 
 
 def _domain_patch(service: Service, requested: Mapping[str, Any] | None) -> dict[str, Any]:

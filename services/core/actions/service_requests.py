@@ -30,6 +30,8 @@ from services.core.rules import names, procedures, suspension, undo
 from services.core.rules.refused_apply import RETRY_OPTIONS
 from services.core.selectors import bindings, effective_values, free_names, service_details
 
+# Features add the services that need a given one without being bound to it.
+USERS: list[Callable[[Service], list[Service]]] = []
 # Features add checks that raise to refuse an operation, given its service, kind and parent.
 CHECKS: list[Callable[[Service, str, Operation | None], None]] = []
 
@@ -138,6 +140,10 @@ def lock_present(service: Service) -> Service:
     ).get(pk=service.pk)  # fmt: skip
     _check_present(row)
     return row
+
+
+def _users_of(service: Service) -> list[Service]:
+    return [*bindings.bound_by(service), *(user for find in USERS for user in find(service))]
 
 
 def _check_present(service: Service) -> None:
@@ -258,7 +264,7 @@ def request_suspend(service: Service, user: User | None, *, force: bool = False)
     row = lock_present(service)
     if not row.is_installed:
         raise errors.service_not_installed(row.name)
-    users = [other.name for other in bindings.bound_by(row) if other.suspension != Suspension.SUSPENDED]
+    users = [other.name for other in _users_of(row) if other.suspension != Suspension.SUSPENDED]
     if users and not force:
         raise errors.service_in_use(row.name, users, "Suspend")
     return _request_suspension(row, user, "suspend", Suspension.SUSPENDED)
@@ -321,7 +327,7 @@ def request_uninstall(
     from the list and its objects stay in the cluster; this is for clusters that are permanently unreachable.
     """
     row = lock_present(service)
-    if not force and (users := [other.name for other in bindings.bound_by(row)]):
+    if not force and (users := [other.name for other in _users_of(row)]):
         raise errors.service_in_use(row.name, users)
     if (delete_data or delete_data_later) and confirm != row.name:
         raise errors.confirmation_missing(row.name)

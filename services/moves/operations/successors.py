@@ -15,6 +15,7 @@ from anywhere.lib.errors import ConflictFault
 from anywhere.operations.models import Operation
 from services.backups import actions as backups
 from services.backups.models import BackupHooks, BackupSchedule, PendingRestore
+from services.builds.models import PushTrigger
 from services.core.actions import service_requests
 from services.core.models import Service, Stack, StackState
 from services.core.rules import undo
@@ -66,6 +67,8 @@ def hand_over(source: Service, successor: Service) -> None:
     for policy in source.policies.filter(is_leaving=False):
         settings = {"spec": policy.spec, "saved_at": now, "next_at": now}
         Policy.objects.update_or_create(service=successor, kind=policy.kind, key=policy.key, defaults=settings)
+    for polling in PushTrigger.objects.filter(service=source).values("poll", "commit"):  # a webhook has a new URL
+        PushTrigger.objects.update_or_create(service=successor, defaults=polling)
     for choice in UpdateChoice.objects.filter(service=source).values("allowed_by_id", "window"):
         UpdateChoice.objects.update_or_create(service=successor, defaults=choice)
     for schedule in BackupSchedule.objects.filter(service=source, enabled=True):

@@ -7,6 +7,7 @@ import json
 import secrets
 import sys
 import threading
+import time
 from collections import Counter
 from collections.abc import Iterator
 from contextlib import contextmanager
@@ -45,7 +46,7 @@ def sources(aw, api, kubectl, tmp_path_factory):
         with serving_sources(tmp_path_factory.mktemp("sources")) as served:
             api.call("PUT", "organizations/home/build-settings/", served.settings)
             yield served
-        done(aw, "services", "uninstall", registry, "--yes")
+        done(aw, "services", "uninstall", registry, "--force")
     finally:
         kubectl("delete", "namespace", registry, "--wait=false", check=False)
 
@@ -124,22 +125,30 @@ def test_django_migrates_follows_pushes_and_outlives_broken_commits(aw, kubectl,
     assert "auth" in kubectl(*psql, "SELECT app FROM django_migrations")
 
     hook = aw.json("deployments", "on-push", name, "--webhook")
-    with app.visited("/admin/login/"):
-        pushed = commit({"shop/settings.py": settings + 'LANGUAGE_CODE = "de"\n'})
-        body = json.dumps({"ref": "refs/heads/main", "after": pushed, "repository": {"default_branch": "main"}})
+
+    def push(files):
+        body = json.dumps({"ref": "refs/heads/main", "after": commit(files), "repository": {"default_branch": "main"}})
         signature = hmac.new(hook["secret"].encode(), body.encode(), "sha256").hexdigest()
-        signed = {"X-Hub-Signature-256": f"sha256={signature}"}
-        aw.run("operations", "watch", httpx.post(hook["webhook_url"], content=body, headers=signed).json()["operation"])
+        receipt = httpx.post(hook["webhook_url"], content=body, headers={"X-Hub-Signature-256": f"sha256={signature}"})
+        return aw.json("operations", "watch", receipt.json()["operation"], code=None)["error"]
+
+    def is_rolled_back():
+        time.sleep(2)
+        operation = aw.json("services", "show", name)["operation"]
+        return (operation["kind"], operation["state"]) == ("rollback", "succeeded")
+
+    with app.visited("/admin/login/"):
+        assert push({"shop/settings.py": settings + 'LANGUAGE_CODE = "de"\n'}) is None
         app.shows("Anmelden", "/admin/login/")
         assert "Restored the cache" in app.log() and "Downloading" not in app.log()
 
         commit({"requirements.txt": "no-such-package"})
         assert app.failure()["detail"] == "ERROR: No matching distribution found for no-such-package"
-        commit({"requirements.txt": requirements, "shop/wsgi.py": "import misspelt"})
-        assert "misspelt" in json.dumps(app.failure())
+        assert "misspelt" in json.dumps(push({"requirements.txt": requirements, "shop/wsgi.py": "import misspelt"}))
+        aw.wait_for(is_rolled_back, 90)
         app.shows("Anmelden", "/admin/login/")
 
-        done(aw, "deployments", "rollback", name, "1")
+        done(aw, "deployments", "rollback", name)
         app.shows("Log in", "/admin/login/")
     assert [one["state"] for one in aw.json("deployments", "list", name)] == ["failed", "failed", "superseded", "live"]
     assert not kubectl("-n", name, "get", "jobs,secrets", "-l", "anywhere/build", "-o", "name")
@@ -179,3 +188,5 @@ def test_an_uploaded_folder_is_served(app, tmp_path, files):
         (tmp_path / path).write_text(text)
     app.deploy(str(tmp_path))
     app.shows("Hello")
+    (registry,) = app.aw.json("deployments", "settings")["services"]
+    assert app.name in app.aw.json("services", "suspend", registry["name"], code=None)["error"]["detail"]

@@ -41,7 +41,8 @@ class BuiltApp:
         owner = organization.memberships.get().user
         version = publish_archive(factories.provider(organization), chart(FILES, "app"))
         version.definition["build"] = {}
-        version.save(update_fields=["definition"])
+        version.secret_paths = ["source.git.token"]
+        version.save(update_fields=["definition", "secret_paths"])
         self.source = {"source": {"git": {"url": url, "token": TOKEN}}}
         place = {"cluster": beside.cluster, "name": "app", "namespace": "default"}
         self.row, _ = request_install(organization, owner, version=version, values=self.source, **place)
@@ -82,7 +83,7 @@ def test_only_a_deployment_or_its_retry_builds(app, practice, monkeypatch):
         return practice.get("/api/v1/namespaces/default/configmaps/app")["data"]["image"]
 
     assert app.work() == ["live"]
-    first = image()
+    first, stale = image(), app.call("get", "values/")["values"]
     assert app.call("get", "deployments/1/log/")["lines"][-1] == f"Image: {first}"
     app.call("post", "change/", {"values": app.source})
     assert (app.work(), image()) == (["live"], first)
@@ -94,6 +95,9 @@ def test_only_a_deployment_or_its_retry_builds(app, practice, monkeypatch):
     practice.configure(fail=None)
     app.call("post", "retry/")
     assert app.work() == ["live", "failed", "superseded"] and image() != first
+
+    app.call("post", "change/", {"values": stale})
+    assert app.work() == ["live", "failed", "superseded"]
 
     app.call("post", "rollback/", {"revision": 1})
     assert (app.work(), image()) == (["superseded", "failed", "live"], first)
@@ -156,3 +160,9 @@ def test_uploads_are_archives_and_stay_while_they_are_used():
     SourceUpload.objects.update(created_at=timezone.now() - timedelta(hours=2))
     actions.delete_unused_uploads()
     assert str(SourceUpload.objects.get().pk) == used
+
+
+def test_a_token_does_not_follow_the_source_to_another_host(app, sources):
+    for url, is_kept in ((sources.url("other"), True), ("https://git.invalid/app", False)):
+        app.call("patch", "", {"values": {"source": {"git": {"url": url}}}})
+        assert (TOKEN in Service.objects.get(pk=app.row.pk).secret_texts) is is_kept

@@ -11,7 +11,7 @@ from importlib.resources import files
 import pytest
 
 from anywhere.cli import source_folder
-from services.builds.rules import jobs, pushes, reports
+from services.builds.rules import jobs, pushes, reports, variables
 from services.builds.rules.recipes import Recipe, archive_of
 from services.builds.rules.registries import ImageRegistry
 from tests.support.build_sources import TOKEN, run, serving_sources
@@ -45,6 +45,8 @@ def fetch(tmp_path):
         ({"train.py": ""}, "python"),
         ({"package.json": "{}", ".nvmrc": "v22.1"}, "node-22"),
         ({"package.json": '{"scripts": {"build": "vite build"}}', "index.html": ""}, "site"),
+        ({"package.json": '{"start": "react-scripts start", "build": "x"}', "public/index.html": ""}, "site"),
+        ({"package.json": '{"start": "node bin/www"}', "public/index.html": ""}, "node"),
         ({"go.mod": ""}, "go"),
         ({"public/index.html": ""}, "static"),
         ({"README": ""}, ""),
@@ -114,3 +116,12 @@ def test_the_code_of_the_source_runs_without_credentials(runtime):
     (build,) = (one for one in job["spec"]["template"]["spec"]["initContainers"] if one["name"] == "build")
     assert {mount["name"] for mount in build["volumeMounts"]} <= {"app", "cache", "tmp-build"}
     assert "secretKeyRef" not in json.dumps(build) and TOKEN not in json.dumps(job)
+
+
+def test_the_port_is_the_first_of_the_last_stage(fetch):
+    assert fetch(archive_of({"Dockerfile": "FROM a\nEXPOSE 1\nFROM b\nEXPOSE 80 443\nEXPOSE 9"}))[0].port == "80"
+
+
+def test_the_repository_of_a_notebook_gets_no_secret_variable():
+    shared = {"NPM_TOKEN": TOKEN, "PIP_INDEX_URL": f"https://ci:{TOKEN}@pypi.example", "PIP_RETRIES": "1"}
+    assert variables.of_build(Recipe(url="https://g.example/a", builder="script"), shared, {}) == {"PIP_RETRIES": "1"}

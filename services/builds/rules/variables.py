@@ -1,0 +1,37 @@
+"""The variables of a build."""
+
+from __future__ import annotations
+
+import json
+import re
+from collections.abc import Mapping
+from typing import Any
+
+from anywhere.kubernetes.objects import mapping_at
+from anywhere.lib import redact
+from services.builds.rules.recipes import Recipe
+
+NAME = re.compile(r"(?a)[A-Za-z_]\w{0,99}")
+PROXIES = ("http_proxy", "https_proxy", "no_proxy")
+_SECRET_NAME = re.compile(r"(?i)token|secret|pass|auth|key")
+
+
+def secrets_in(variables: Mapping[str, str]) -> set[str]:
+    """Return the texts to mask."""
+    named = {value for name, value in variables.items() if _SECRET_NAME.search(name)}
+    return named.union(*map(redact.secrets_in, variables.values())) - {""}
+
+
+def of_build(recipe: Recipe, shared: Mapping[str, str], values: Mapping[str, Any]) -> dict[str, str]:
+    """Return the organization's variables above the service's `env`; of its `secrets`, only the names.
+
+    A package's own script builds anybody's repository, such as that of a launch link, so it gets no secret then.
+    """
+    if recipe.builder == "script":
+        return {name: value for name, value in shared.items() if not (recipe.url and secrets_in({name: value}))}
+    own = {
+        name: value if isinstance(value, str) else json.dumps(value)
+        for name, value in mapping_at(values, "env").items()
+        if NAME.fullmatch(name) and name.lower() not in ("path", "home", *PROXIES)
+    }
+    return {**own, **shared, "ANYWHERE_SECRET_NAMES": " ".join(filter(NAME.fullmatch, mapping_at(values, "secrets")))}
