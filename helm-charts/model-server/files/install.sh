@@ -6,8 +6,11 @@ python -m venv --clear --without-pip "$1"
 python="$(cd "$1" && pwd)/bin/python"
 # Loading a model needs MLflow's client only, a tenth of the whole.
 requirements=$(mktemp)
-sed -E 's/^mlflow([[:space:]]*([=<>~!;]|$))/mlflow-skinny\1/' "$2" >"$requirements"
+model=$(cd "$(dirname "$2")" && pwd)
+sed -E -e "s|^(-[cr] +)([^/:]+)$|\1$model/\2|" -e 's/^mlflow([[:space:]]*([=<>~!;]|$))/mlflow-skinny\1/' "$2" >"$requirements"
 # Two runs, so that the model's versions win: KServe caps pandas and psutil below those that models are trained with.
 python -m pip --python "$python" install --no-compile kserve==0.21.0 'fastapi<=0.168.5'  # KServe uses a class that FastAPI will remove
-cd "$(dirname "$2")"  # a requirement may be a wheel in the model's folder
+cd "$model"  # a requirement may be a wheel in the model's folder
 python -m pip --python "$python" install --no-compile --no-warn-conflicts mlflow-skinny -r "$requirements"
+# Fails here if the versions do not work together, and compiles what each start imports.
+MLFLOW_DISABLE_TELEMETRY=true "$python" -I -c "import kserve, mlflow.pyfunc"

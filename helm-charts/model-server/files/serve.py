@@ -131,7 +131,10 @@ def main() -> None:
     settings = json.loads(os.environ["SETTINGS"])
     model = PyfuncModel(settings["name"], settings["version"], settings["folder"], settings["threads"])
     if (drift := settings["drift"])["enabled"]:
-        model.watch(WindowRule(drift["windowRows"], drift["windowSeconds"], drift["threshold"]))
+        try:
+            model.watch(WindowRule(drift["windowRows"], drift["windowSeconds"], drift["threshold"]))
+        except (ValueError, TypeError, mlflow.MlflowException) as error:
+            print(f"Drift is not measured: the model's input example cannot be used ({type(error).__name__}).")
     app.add_middleware(VersionMiddleware, model=model.name, version=model.version)
     server = kserve.ModelServer(enable_grpc=False, enable_latency_logging=False)
     for per_request in ("uvicorn.access", "kserve.trace"):
