@@ -88,3 +88,12 @@ def test_an_mlflow_model_installs_its_requirements_unless_it_has_an_image(shared
     assert plain["containers"][0]["image"] == "docker.io/library/python:3.12-slim"
     assert ["install.sh" in pod["initContainers"][0]["command"][-1] for pod in (plain, own)] == [True, False]
     assert own["imagePullSecrets"] == [{"name": "registry"}]
+
+
+def test_a_built_image_is_not_mirrored_and_runs_only_the_server(shared: Callable) -> None:
+    image = {"registry": "127.0.0.1:31000", "repository": "built", "tag": "1", "digest": f"sha256:{'0' * 64}"}
+    entry = {"version": "1", "weight": 100, "format": "mlflow", "uri": "s3://models/1/", "image": image}
+    values = {"bindings": {"objectStore": "lake"}, "global": {"imageRegistry": "mirror.test"}}
+    pod = shared(models=[entry], **values)["shop-version-1"]["spec"]
+    assert pod["containers"][0]["image"].startswith("127.0.0.1:31000/built:1@sha256:")
+    assert [one["image"] for one in pod["initContainers"]] == ["mirror.test/library/python:3.13-slim"] * 2

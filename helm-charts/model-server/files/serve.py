@@ -23,6 +23,7 @@ from prometheus_client import REGISTRY, start_http_server
 from request_metrics import VersionMiddleware
 
 INPUT, OUTPUT = "input", "predict"  # for tensors that the signature does not name
+MAX_EXAMPLE_ROWS, EXAMPLE_BATCH = 5000, 64
 
 
 def fields_of(schema: Schema | None, unnamed: str) -> list[SignatureField]:
@@ -57,9 +58,9 @@ def output_of(name: str, tensor: np.ndarray) -> kserve.InferOutput:
 class PyfuncModel(kserve.Model):
     """An MLflow model of any flavour, by its Python function."""
 
-    def __init__(self, name: str, version: str, folder: str, threads: int) -> None:
+    def __init__(self, name: str, version: str, folder: str, threads: int, timeout: float | None) -> None:
         super().__init__(name)
-        self.version = version
+        self.version, self.timeout = version, timeout
         self.model = mlflow.pyfunc.load_model(folder, suppress_warnings=True)
         self.schema = self.model.metadata.get_input_schema()
         if self.schema is None:
@@ -72,14 +73,19 @@ class PyfuncModel(kserve.Model):
     def watch(self, rule: WindowRule) -> None:
         """Count drift against the model's input example, if that is large enough to stand for the training data."""
         example = self.model.input_example
-        tensors = named([] if example is None else example, INPUT)
+        whole = named([] if example is None else example, INPUT)
+        tensors = {name: tensor[:MAX_EXAMPLE_ROWS] for name, tensor in whole.items()}
         rows = min(map(len, tensors.values()), default=0)
         if rows < MIN_ROWS:
             print(f"Drift is not measured: the model's input example has {rows} rows, and needs {MIN_ROWS}.")
             return
         inputs = fitted(tensors, self.inputs)
-        training = {"input": inputs, "prediction": named(self.model.predict(self._argument(inputs)), OUTPUT)}
-        self.monitor = DriftMonitor(self.version, training, rule)
+        results = []
+        for start in range(0, rows, EXAMPLE_BATCH):
+            batch = {name: tensor[start : start + EXAMPLE_BATCH] for name, tensor in inputs.items()}
+            results.append(named(self.model.predict(self._argument(batch)), OUTPUT))
+        outputs = {name: np.concatenate([result[name] for result in results]) for name in results[0]}
+        self.monitor = DriftMonitor(self.version, {"input": inputs, "prediction": outputs}, rule)
         REGISTRY.register(self.monitor)
         print(f"Drift is measured against {rows} rows of training.")
 
@@ -96,7 +102,8 @@ class PyfuncModel(kserve.Model):
         except (ValueError, TypeError, OverflowError) as error:
             raise InvalidInput(f"The request does not fit the model: {error}.") from None
         if self.pool:
-            result = await asyncio.get_running_loop().run_in_executor(self.pool, self.model.predict, argument)
+            running = asyncio.get_running_loop().run_in_executor(self.pool, self.model.predict, argument)
+            result = await asyncio.wait_for(running, self.timeout)  # so that a model that hangs counts as failing
         else:
             result = self.model.predict(argument)
         outputs = named(result, OUTPUT)
@@ -129,11 +136,13 @@ def is_server_fault(record: logging.LogRecord) -> bool:
 def main() -> None:
     """Load the model and serve it until the process is told to stop."""
     settings = json.loads(os.environ["SETTINGS"])
-    model = PyfuncModel(settings["name"], settings["version"], settings["folder"], settings["threads"])
+    model = PyfuncModel(
+        settings["name"], settings["version"], settings["folder"], settings["threads"], settings.get("timeout")
+    )
     if (drift := settings["drift"])["enabled"]:
         try:
             model.watch(WindowRule(drift["windowRows"], drift["windowSeconds"], drift["threshold"]))
-        except (ValueError, TypeError, mlflow.MlflowException) as error:
+        except Exception as error:  # whatever the model raises: it may still answer real requests
             print(f"Drift is not measured: the model's input example cannot be used ({type(error).__name__}).")
     app.add_middleware(VersionMiddleware, model=model.name, version=model.version)
     server = kserve.ModelServer(enable_grpc=False, enable_latency_logging=False)

@@ -27,7 +27,7 @@ def file_digest(file: Path) -> str:
 def folder_digest(folder: Path) -> str:
     """Return the SHA-256 of what `sha256sum` prints for the folder's files, sorted by path."""
     names = sorted(file.relative_to(folder).as_posix() for file in folder.rglob("*") if file.is_file())
-    listing = "".join(f"{file_digest(folder / name)}  {name}\n" for name in names if name != ADDED_BY_DOWNLOAD)
+    listing = "".join(f"{file_digest(folder / name)}  {name}\n" for name in names)
     return hashlib.sha256(listing.encode()).hexdigest()
 
 
@@ -37,6 +37,7 @@ def copy_verified(source: Path, target: Path, expected: str = "") -> str:
         raise ModelRefused("there is no file MLmodel. Name the folder that MLflow saved; its address ends with a slash")
     shutil.rmtree(target, ignore_errors=True)  # left by an attempt that failed
     shutil.copytree(source, target)
+    (target / ADDED_BY_DOWNLOAD).unlink(missing_ok=True)
     digest = folder_digest(target)
     if expected and digest != expected:
         raise ModelRefused(f"its SHA-256 is {digest}, not {expected}")

@@ -1,6 +1,7 @@
 alerts:
+  # Silent for a service that has no version yet.
   - name: ModelDoesNotAnswer
-    expression: absent(up{namespace="$namespace", pod=~"$release-version-.*"} == 1)
+    expression: absent(up{namespace="$namespace", pod=~"$release-version-.*"} == 1) and on () count(last_over_time(up{namespace="$namespace", pod=~"$release-version-.*"}[1d]))
     for: 3m
     severity: critical
     summary: No replica of any version of the model responds.

@@ -37,7 +37,7 @@ volumeMounts:
 
 {{- define "kserve.server" -}}
 {{- $values := .context.Values -}}
-{{- $settings := dict "name" $values.modelName "version" .model.version "folder" "/mnt/work/model" "threads" $values.parallelWorkers "drift" $values.drift "metricsPort" 8082 -}}
+{{- $settings := dict "name" $values.modelName "version" .model.version "folder" "/mnt/work/model" "threads" $values.parallelWorkers "timeout" $values.router.timeoutSeconds "drift" $values.drift "metricsPort" 8082 -}}
 command: [{{ if not .model.image }}/mnt/work/venv/bin/{{ end }}python, -u, /etc/anywhere/serve.py, --enable_docs_url=true]
 terminationMessagePolicy: FallbackToLogsOnError
 env:

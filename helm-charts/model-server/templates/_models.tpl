@@ -139,7 +139,8 @@ http {
 {{- $_ := set $seen .version true -}}
 {{- $sum = add $sum (int .weight) | int -}}
 {{- end -}}
-{{- if not (has $sum (list 0 100)) }}{{ include "models.fail" (printf "The weights of models add up to %d. They are percentages of the requests and must add up to 100." $sum) }}{{ end -}}
+{{- $isIdle := and (eq $sum 0) (or (not $values.models) ($values.promotion).model) -}}
+{{- if and (ne $sum 100) (not $isIdle) }}{{ include "models.fail" (printf "The weights of models add up to %d. They are percentages of the requests and must add up to 100." $sum) }}{{ end -}}
 {{- if and $values.autoscaling.enabled (gt (int $values.autoscaling.minimum) (int $values.autoscaling.maximum)) -}}
 {{- include "models.fail" (printf "autoscaling.minimum is %d and autoscaling.maximum is %d. The minimum must not be above the maximum." (int $values.autoscaling.minimum) (int $values.autoscaling.maximum)) -}}
 {{- end -}}

@@ -8,6 +8,10 @@
 {{- if $isMlflow }}{{ $image = dict "context" $ "image" $.Values.pip.image }}{{ end }}
 {{- with $model.python }}{{ $image = dict "context" $ "image" (merge (dict "tag" (print . "-slim")) (omit $.Values.pip.image "digest")) }}{{ end }}
 {{- with $model.image }}{{ $image = dict "context" $ "image" (merge (dict) . (dict "registry" $.Values.image.registry)) }}{{ end }}
+{{- /* A built image is only in the registry that it was pushed to, not in a mirror. */}}
+{{- if and $isMlflow ($model.image).registry ($model.image).digest }}{{ $_ := set $image "context" (dict "Values" (dict "image" $.Values.image "global" dict)) }}{{ end }}
+{{- /* A model's requirements must not run beside the keys of the store, or check its digest. */}}
+{{- $plain := and $isMlflow $model.image (or $model.uri $model.claim) | empty | ternary $image (dict "context" $ "image" $.Values.pip.image) }}
 ---
 apiVersion: apps/v1
 kind: Deployment
@@ -43,7 +47,7 @@ spec:
       {{- end }}
       {{- if $model.uri }}
         - name: model
-          {{- include "common.containerImage" $image | nindent 10 }}
+          {{- include "common.containerImage" $plain | nindent 10 }}
           {{- include "common.containerSecurity" $ | nindent 10 }}
           command: [python, /etc/anywhere/fetch.py]
           terminationMessagePolicy: FallbackToLogsOnError
@@ -60,7 +64,7 @@ spec:
       {{- end }}
       {{- if $isMlflow }}
         - name: prepare
-          {{- include "common.containerImage" $image | nindent 10 }}
+          {{- include "common.containerImage" $plain | nindent 10 }}
           {{- include "common.containerSecurity" $ | nindent 10 }}
           {{- include "kserve.prepare" $here | nindent 10 }}
           {{- include "common.resources" $part | nindent 10 }}

@@ -21,6 +21,7 @@ refused:
   - {case: a version named as a service of another, values: {models: [{version: 1-headless, weight: 100, claim: c}]}, words: ends with -headless}
   - {case: a version named twice, values: {models: [{version: a, weight: 50, claim: c}, {version: a, weight: 50, claim: c}]}, words: models names the version a twice}
   - {case: weights below 100, values: {models: [{version: a, weight: 50, claim: c}, {version: b, weight: 40, claim: c}]}, words: The weights of models add up to 90}
+  - {case: no weight at all, values: {models: [{version: a, weight: 0, claim: c}]}, words: The weights of models add up to 0}
   - {case: weights above 100, values: {models: [{version: a, weight: 90, claim: c}, {version: b, weight: 20, claim: c}]}, words: The weights of models add up to 110}
   - {case: a weight below nothing, values: {models: [{version: a, weight: -1, claim: c}]}, words: /models/0/weight}
   - {case: a weight in words, values: {models: [{version: a, weight: "100", claim: c}]}, words: 'got string, want integer'}

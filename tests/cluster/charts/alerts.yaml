@@ -89,8 +89,8 @@ model-server:
   ModelDoesNotAnswer:
     after: 3
     series:
-      up{pod="$release-version-1-6d4cf56db6-x7k2p"}: [1, [0, _]]
-      up{pod="$release-version-2-5b8d9f7c4d-q9w8e"}: [0, [0, _]]
+      up{pod="$release-version-1-6d4cf56db6-x7k2p"}: [[1, _], [0, 0 stale _]]
+      up{pod="$release-version-2-5b8d9f7c4d-q9w8e"}: [[0, _], [0, _]]
   ModelCopyIsGone:
     after: 10
     labels: [{pod: $release-version-1-6d4cf56db6-x7k2p}]
