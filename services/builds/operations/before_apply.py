@@ -54,7 +54,8 @@ def _requested(run: Run, service: Service) -> Build | None:
         return None
     unfinished = builds.filter(operation=previous, built={}).first()
     if unfinished and (operation.kind == "retry" or previous.superseded_by):
-        return images.new_build(run, service, unfinished.trigger)
+        is_requested = unfinished.trigger not in ("install", "change")  # those follow from the values
+        return images.new_build(run, service, unfinished.trigger) if is_requested else None
     return None
 
 
@@ -66,7 +67,8 @@ def _needed(run: Run, service: Service, recipe: Recipe, registry: ImageRegistry 
         if not is_lost or kind in SCALING_KINDS:
             return earlier
         built = earlier.built
-    commit = text_at(built, "commit")[:64] if built.get("key") == recipe.key else ""  # also of a moved service
+    # Neither a move nor an update of the base image brings new code.
+    commit = text_at(built, "commit")[:64] if text_at(built, "key").startswith(recipe.source_key) else ""
     return images.new_build(run, service, "install" if kind == "install" else "change", commit)
 
 

@@ -35,9 +35,17 @@ class Recipe:
     @property
     def key(self) -> str:
         """Return a digest of what decides the image, besides the commit. A new login needs no new build."""
-        source = [self.url, self.ref] if self.url else self.upload or dict(self.files)
-        parts = [source, self.folder, self.builder, self.dockerfile, self.base, self.script, dict(self.env)]
-        return hashlib.sha256(json.dumps(parts, sort_keys=True).encode()).hexdigest()[:32]
+        method = [self.folder, self.builder, self.dockerfile, self.base, self.script, dict(self.env)]
+        return self.source_key + _digest(method)
+
+    @property
+    def source_key(self) -> str:
+        """Return the beginning of `key`, which stays the same with another builder or base image."""
+        return _digest([self.url, self.ref] if self.url else self.upload or dict(self.files))
+
+
+def _digest(value: object) -> str:
+    return hashlib.sha256(json.dumps(value, sort_keys=True).encode()).hexdigest()[:16]
 
 
 def of_values(definition: Mapping[str, Any], values: Mapping[str, Any]) -> Recipe | None:
