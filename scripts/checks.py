@@ -38,6 +38,7 @@ LIMITS = {
     "cassandra": 90, "jupyter": 40, "kafka": 90, "model-server": 45, "object-store": 60, "postgresql": 75, "spark": 75,
     "spark-job": 45, "valkey": 75, "plans": 120, "promises": 60,
     "any-uid": 60, "monitoring": 35, "stacks": 60, "life": 30, "job": 30,
+    "webapp": 20, "registry": 10,
 }  # fmt: skip
 CLEANUP = 180  # seconds that a timed-out check gets to exit on its own
 NOTHING_COLLECTED = 5  # pytest's exit code

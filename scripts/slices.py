@@ -146,6 +146,7 @@ SUITES = (
         Slice("monitoring-java", alerts("cassandra", "spark"), "prometheus cassandra spark maven"),
         Slice("monitoring-python", alerts("jupyter", "model-server"), f"prometheus jupyter {MODELS}"),
     ],
+    [Slice("webapp", charts("webapp", "registry"), "python haproxy git golang registry")],
     [Slice("package", ("tests/package/",)), Slice("portal-chart", ("tests/cluster/portal/",))],
     [
         Slice("path-autoscaling", path("autoscaling"), MODELS),

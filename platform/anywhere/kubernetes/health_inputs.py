@@ -12,6 +12,7 @@ from typing import Any
 
 from anywhere.kubernetes.health.jobs import RUN_LABEL
 from anywhere.kubernetes.health.pods import restarted_without_probe
+from anywhere.kubernetes.health.workloads import SLEEP_ANNOTATION
 from anywhere.kubernetes.objects import is_running_and_ready, mapping_at
 from anywhere.lib import pod_resources
 
@@ -47,8 +48,8 @@ def metadata(obj: Mapping[str, Any]) -> Kept:
         few = {key: _intern(labels[key]) for key in _LABELS if key in labels}
         if few:
             kept["labels"] = few
-    if RESUME_ANNOTATION in (meta.get("annotations") or ()):
-        kept["annotations"] = {RESUME_ANNOTATION: ""}
+    if marks := {key: "" for key in (RESUME_ANNOTATION, SLEEP_ANNOTATION) if key in (meta.get("annotations") or ())}:
+        kept["annotations"] = marks
     owners = meta.get("ownerReferences")
     if owners:
         kept["ownerReferences"] = [

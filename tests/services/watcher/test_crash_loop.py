@@ -7,6 +7,7 @@ from uuid import uuid4
 
 import pytest
 
+from anywhere.kubernetes.health.workloads import SLEEP_ANNOTATION
 from anywhere.kubernetes.health_inputs import RESUME_ANNOTATION
 from services.watcher.health_updates import ShownHealth, evaluate
 from services.watcher.object_cache import Manifest, ObjectCache, Reference, WatchedService
@@ -64,3 +65,23 @@ def test_a_workload_without_replicas_is_suspended_only_if_the_portal_stopped_it(
     )
     evaluate(cache, service, shown, NOW, {}, frozenset())
     assert shown.verdict == after
+
+
+@pytest.mark.parametrize(
+    ("marks", "after"),
+    [
+        ([SLEEP_ANNOTATION], ("healthy", "workload.asleep")),
+        ([SLEEP_ANNOTATION, RESUME_ANNOTATION], ("suspended", "service.suspended")),
+    ],
+)
+def test_a_sleeping_app_is_healthy_unless_it_is_suspended(marks, after):
+    service, shown = uuid4(), ShownHealth("healthy", "", "", NOW)
+    cache = ObjectCache()
+    cache.set_services([WatchedService(service, "shop", "web", True)])
+    cache.set_manifest(service, Manifest(1, "1", (Reference("apps/v1", "Deployment", "shop", "web"),)))
+    release = {"labels": {"name": "web", "version": "1", "status": "deployed"}}
+    put(cache, raw("Release", "sh.helm.release.v1.web.v1", metadata=release))
+    metadata = {"annotations": dict.fromkeys(marks, "{}")}
+    put(cache, raw("Deployment", "web", apiVersion="apps/v1", metadata=metadata, spec={"replicas": 0}))
+    evaluate(cache, service, shown, NOW, {}, frozenset())
+    assert (shown.verdict, shown.code) == after

@@ -18,6 +18,9 @@ from anywhere.kubernetes.objects import (
 )
 from anywhere.lib.times import parse_time
 
+SLEEP_ANNOTATION = "anywhere/sleep"  # on a Deployment that is scaled to zero when idle and woken by a request
+ASLEEP = "workload.asleep"
+
 
 @dataclass(frozen=True)
 class ReplicaCounts:
@@ -57,6 +60,8 @@ def deployment(obj: Raw, now: datetime | None = None) -> Health:
     seen = counts(obj)
     if value_at(obj, "spec", "paused") is True:
         return Health(SUSPENDED, "workload.paused", "The rollout is paused.")
+    if seen.desired == 0 and value_at(obj, "metadata", "annotations", SLEEP_ANNOTATION) is not None:
+        return Health(HEALTHY, ASLEEP, "It sleeps until the next request.")
     if has_unobserved_changes(obj):
         return _progressing(seen, "the cluster has not observed the change yet", "workload.not_observed")
     if seen.desired == 0:

@@ -31,6 +31,7 @@ from anywhere.kubernetes.release_health.workload_pods import (
     mounted_claims,
 )
 
+NOTES = ("network.", "cronjob.", workloads.ASLEEP)  # codes of healthy objects whose reason the service shows
 BUDGET_SECONDS = 600.0  # how long a service may stay "progressing"
 GRACE_SECONDS = 20.0  # how long a starting service stays "progressing" despite a possibly transient cause
 
@@ -155,7 +156,7 @@ def _combine(
             return Health(SUSPENDED, first.code, first.reason)
     worst_health = worst(healths[id(obj)] for obj in active)
     if worst_health.verdict == HEALTHY:
-        notes = [healths[id(obj)] for obj in active if healths[id(obj)].code.startswith(("network.", "cronjob."))]
+        notes = [healths[id(obj)] for obj in active if healths[id(obj)].code.startswith(NOTES)]
         return Health(HEALTHY, notes[0].code, notes[0].reason) if notes else _count_ready(controllers)
     source = next(obj for obj in active if healths[id(obj)] is worst_health)
     is_any_ready = any(workloads.counts(obj).ready > 0 for obj in controllers)
