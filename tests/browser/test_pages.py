@@ -41,6 +41,7 @@ PAGES = {
     "catalogue with nothing found": "/o/{org}/catalogue?q=zzzzzz",
     "package": "/o/{org}/catalogue/postgresql",
     "install": "/o/{org}/catalogue/postgresql/install",
+    "install from git": "/o/{org}/catalogue/webapp/install?source=git",
     "package of a stack": "/o/{org}/catalogue/shop-stack",
     "install of a stack": "/o/{org}/catalogue/shop-stack/install",
     "stack": "/o/{org}/stacks/{stack}",

@@ -9,6 +9,10 @@ type Schemas = Parsed<components['schemas']>
 export type Json = string | number | boolean | null | Json[] | { [key: string]: Json }
 export type Values = { [key: string]: Json }
 
+export type BuildSettings = Schemas['BuildSettings']
+export type Deployment = Schemas['Deployment']
+export type DeploymentLog = Schemas['DeploymentLog']
+
 export type Role = Schemas['RoleEnum']
 export type VerdictName = Schemas['VerdictEnum']
 export type OperationState = Schemas['OperationStateEnum']

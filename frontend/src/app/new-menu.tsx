@@ -18,6 +18,20 @@ export function NewMenu({ className }: { className?: string }): ReactElement {
     },
     {
       group: 'Service',
+      label: 'From git',
+      icon: 'link',
+      disabled: forMembers,
+      link: { to: '/o/$org/catalogue/$package/install', params: { ...params, package: 'webapp' }, search: { source: 'git' } },
+    },
+    {
+      group: 'Service',
+      label: 'From an image',
+      icon: 'box',
+      disabled: forMembers,
+      link: { to: '/o/$org/catalogue/$package/install', params: { ...params, package: 'webapp' }, search: { source: 'image' } },
+    },
+    {
+      group: 'Service',
       label: 'From a backup',
       icon: 'shield',
       disabled: forMembers,

@@ -136,7 +136,7 @@ export function settingsSections(org: string): Place[] {
       label: 'Repositories and registries',
       icon: 'box',
       link: { to: '/o/$org/settings/repositories', params },
-      names: ['helm', 'oci', 'charts'],
+      names: ['helm', 'oci', 'charts', 'builds', 'images'],
     },
   ]
 }

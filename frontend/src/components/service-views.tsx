@@ -2,6 +2,7 @@
 import { useQuery } from '@tanstack/react-query'
 import { Link } from '@tanstack/react-router'
 import type { ReactElement, ReactNode } from 'react'
+import { referenceOf } from '../lib/packages'
 import type { ServiceFilters } from '../lib/service-filters'
 import { totalsQuery } from '../lib/services'
 import { PageHead, Tabs } from './page'
@@ -29,8 +30,10 @@ export function ServiceViews({
   acts?: ReactNode
 }): ReactElement {
   const packages = useQuery(totalsQuery(org)).data?.packages ?? []
-  const list = (label: string, search: Pick<ServiceFilters, 'category' | 'state'>) => {
-    const isOpen = filters && filters.category === search.category && filters.state === search.state
+  const jobs = packages.filter((each) => each.is_job).map(referenceOf).join(',')
+  const openJobs = filters?.package === jobs && !filters.category && !filters.state ? jobs : undefined
+  const list = (label: string, search: Pick<ServiceFilters, 'category' | 'state' | 'package'>) => {
+    const isOpen = filters && filters.category === search.category && filters.state === search.state && openJobs === search.package
     return (
       <Link
         key={label}
@@ -50,8 +53,9 @@ export function ServiceViews({
       <Tabs label="Services" wrap>
         {list('All', {})}
         {Object.entries(kinds)
-          .filter(([, categories]) => packages.some(({ category }) => categories.includes(category)))
+          .filter(([, categories]) => packages.some(({ category, is_job }) => !is_job && categories.includes(category)))
           .map(([label, categories]) => list(label, { category: categories.join(',') }))}
+        {jobs && list('Jobs', { package: jobs })}
         <Link to="/o/$org/stacks" params={{ org }}>
           Stacks
         </Link>

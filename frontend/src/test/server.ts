@@ -82,6 +82,7 @@ const always = [
   ),
   http.get('*/api/v1/organizations/tern/services/summaries/', () => HttpResponse.json(page([]))),
   http.get('*/api/v1/organizations/tern/repositories/', () => HttpResponse.json(page([]))),
+  http.get('*/api/v1/organizations/tern/build-settings/', () => HttpResponse.json({ registry: '', services: [] })),
   http.get('*/api/v1/organizations/tern/members/', () => HttpResponse.json(page([]))),
   http.get('*/api/v1/organizations/tern/alerts/', () => HttpResponse.json(page([]))),
   http.get('*/api/v1/organizations/tern/operations/', () => HttpResponse.json(page([]))),

@@ -15,6 +15,7 @@ from anywhere.operations.models import State
 from catalog import references
 from catalog.api.serializers import PackageReferenceField
 from catalog.models import Listing, Package, VersionState
+from catalog.rules.values import find, holds
 from services.core.api.domains import DomainIn, DomainOut
 from services.core.api.values import ValuesField
 from services.core.models import Service, ServiceState, Verdict
@@ -175,6 +176,7 @@ class ServiceOut(Out):
     data_kept = KeptClaimOut(many=True)
     deletion_protection = serializers.BooleanField(required=False)
     restorable_until = serializers.SerializerMethodField()
+    has_deployments = serializers.SerializerMethodField()
     delete_data_at = serializers.DateTimeField(allow_null=True, help_text="When the data that it kept is deleted.")
     stack = StackRefOut(allow_null=True)
     bound_to = serializers.SerializerMethodField()
@@ -206,6 +208,12 @@ class ServiceOut(Out):
     def get_restorable_until(self, service: Service) -> datetime | None:
         """Return the time until which its uninstall can be undone; null when it cannot."""
         return service_details.restorable_until(service)
+
+    def get_has_deployments(self, service: Service) -> bool:
+        """Return whether it is built from source."""
+        build = service.version.definition.get("build")
+        has_source = any(find(service.values, f"source.{path}") for path in ("git.url", "upload", "files"))
+        return build is not None and has_source and holds(build, effective_values.merged_values(service))
 
     @extend_schema_field(DesiredOut)
     def get_desired(self, service: Service) -> dict[str, Any]:

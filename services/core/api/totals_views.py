@@ -42,6 +42,7 @@ class PackageTotalOut(Out):
     title = serializers.CharField()
     icon_url = serializers.CharField()
     category = serializers.CharField()
+    is_job = serializers.BooleanField()
     counts = VerdictCountsOut()
 
 

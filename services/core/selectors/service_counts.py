@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections import Counter
+from collections import Count, Qer
 from collections.abc import Iterable, Mapping
 from typing import Any
 
@@ -39,8 +39,10 @@ def totals(organization: Organization) -> dict[str, list[dict[str, Any]]]:
         ],
         "packages": [
             references.short(row.provider.slug, row.name, row.title)
-            | {"category": row.category, "counts": of_package[row.pk]}
-            for row in packages.only("name", "title", "category", "provider__slug")[:MAX_ROWS]
+            | {"category": row.category, "is_job": bool(row.is_job), "counts": of_package[row.pk]}
+            for row in packages.only("name", "title", "category", "provider__slug").annotate(
+                is_job=Q(latest__definition__has_key="runs")
+            )[:MAX_ROWS]
         ],
         "namespaces": [{"name": row["namespace"], "services": row["n"]} for row in namespaces],
         "labels": [

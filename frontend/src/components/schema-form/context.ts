@@ -1,6 +1,6 @@
 /** The context shared by all parts of the schema form. */
 import { createContext, type ReactNode, useContext } from 'react'
-import type { Bindable, ClusterOptions, Json } from '../../api/types'
+import type { Bindable, ClusterOptions, Json, Values } from '../../api/types'
 import type { FormField } from '../../lib/form/fields'
 import type { ReportParseError } from '../../lib/form/parse-errors'
 import type { SecretValues } from '../../lib/form/secrets'
@@ -20,6 +20,8 @@ export interface SchemaFormState {
   /** Whether the form was derived from a third-party chart, which does not declare what it requires. */
   isDerived: boolean
   secrets: SecretValues
+  /** The service's current values, with a mask for each secret. */
+  stored: Values
   isChanged: (path: string) => boolean
   baseOf: (path: string) => Json | undefined
   onChange: (path: string, value: Json | undefined) => void

@@ -10,6 +10,7 @@ import { ProgramControl, SettingsControl } from './code'
 import { useSchemaForm } from './context'
 import type { ControlProps } from './control-props'
 import { RowsControl } from './rows'
+import { VariablesControl } from './variables'
 import {
   FreeControl,
   ListControl,
@@ -144,6 +145,8 @@ export function Control(props: ControlProps): ReactElement {
       return <BindingControl {...props} />
     case 'namespace':
       return <NamespaceControl {...props} />
+    case 'variables':
+      return <VariablesControl {...props} />
     case 'code':
       return <CodeControl {...props} />
     default:

@@ -24,11 +24,15 @@ function lacksPassword(field: FormField, form: SchemaFormState): boolean {
   return form.mode === 'install' && form.isDerived && isAsked && !form.secrets[field.path] && !form.baseOf(field.path)
 }
 
+/** A rarely used binding is offered only where the cluster has such a service. */
+const hasNothingToBind = ({ form: { accepts, level } }: FormField, { bindable, tools }: SchemaFormState): boolean =>
+  accepts !== undefined && level === 'advanced' && !tools && !bindable?.some(({ type }) => type === accepts)
+
 export function SchemaField({ name, formData }: Pick<FieldProps, 'name' | 'formData'>): ReactElement | null {
   const form = useSchemaForm()
   const path = pathOf(name)
   const field = form.fields.get(path)
-  if (!field) return null
+  if (!field || (!formData && hasNothingToBind(field, form))) return null
   const id = `value-${name}`
   const errors = errorsAt(form.errors, path)
   const locked = form.isInstalled && field.form.immutable
@@ -62,7 +66,7 @@ export function SchemaField({ name, formData }: Pick<FieldProps, 'name' | 'formD
             <VerdictIcon verdict="degraded" label="Warning" /> {formTexts.emptyPassword}
           </>
         )}
-        {changed && !field.secret && (
+        {changed && !field.secret && field.form.widget !== 'variables' && (
           <>
             {' '}
             The default is {before(form.baseOf(path), field)}.{' '}

@@ -29,6 +29,7 @@ export interface SchemaFormProps {
   /** The user's overrides of the base, without secrets. */
   values: Values
   secrets: SecretValues
+  stored?: Values
   errors?: FieldErrors
   options?: ClusterOptions | null
   bindable?: Bindable[] | null
@@ -230,6 +231,7 @@ export function SchemaForm(props: SchemaFormProps): ReactElement {
     isInstalled,
     isDerived: schema['x-all-values'] === true,
     secrets,
+    stored: props.stored ?? {},
     isChanged: (path) => getPath(values, path) !== undefined,
     baseOf: (path) => getPath(base, path),
     onChange: (path, value) => onChange(changeValue(base, values, path, value)),

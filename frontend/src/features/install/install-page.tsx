@@ -25,10 +25,12 @@ import { HooksSection } from './components/hooks-section'
 import { MembersBlock } from './components/members-block'
 import { NameBlock } from './components/name-block'
 import { PlanBlock } from './components/plan-block'
+import { SourceBlock } from './components/source-block'
 import { chosenServerVersion } from './rules/choice'
 import { installTexts } from './rules/texts'
 import { useDraft } from './use-draft'
 import { useInstallForm } from './use-install-form'
+import { useSource } from './use-source'
 
 const SchemaForm = lazy(() =>
   import('../../components/schema-form/schema-form').then((module) => ({ default: module.SchemaForm })),
@@ -83,7 +85,7 @@ function WithForm({
   item: Package
   former: ServiceValues | undefined
 }): ReactElement {
-  const { from, ...chosen } = useSearch({ from: '/app/o/$org/catalogue/$package/install' })
+  const { from, source: _, ...chosen } = useSearch({ from: '/app/o/$org/catalogue/$package/install' })
   const id = [org, referenceOf(item), ...(from ? [from] : [])].join(':')
   const [draft, setDraft] = useDraft(
     id,
@@ -108,6 +110,7 @@ function Ready(props: Parameters<typeof useInstallForm>[0]): ReactElement {
   const mayChange = useMayChange()
   const state = useInstallForm(props)
   const prices = useQuery(pricesQuery(item.provider.slug, item.name)).data ?? []
+  const source = useSource(state)
   const { plan, checked, takes } = state
   return (
     <>
@@ -117,7 +120,7 @@ function Ready(props: Parameters<typeof useInstallForm>[0]): ReactElement {
           item.kind === 'stack'
             ? `One click installs ${count(item.members.length, 'service')}, ` +
               'each bound to the others it needs. They are checked together first.'
-            : 'Choose a name, a cluster and a plan. Everything else has a default.'
+            : `Choose ${source ? 'a source, ' : ''}a name, a cluster and a plan. Everything else has a default.`
         }
         tile={<Tile name={item.name} title={item.title} iconUrl={item.icon_url} category={item.category} />}
         crumbs={[
@@ -154,6 +157,7 @@ function Ready(props: Parameters<typeof useInstallForm>[0]): ReactElement {
       >
         <div className="card">
           <div className="pad form-pad">
+            {source && <SourceBlock org={org} kind={source.kind} state={state} onKind={source.setKind} />}
             <NameBlock
               item={item}
               name={state.name}
@@ -211,6 +215,7 @@ function Ready(props: Parameters<typeof useInstallForm>[0]): ReactElement {
                     errors={state.fieldErrors}
                     options={state.options}
                     bindable={state.bindable}
+ hiddenPaths={source?.hiddenPaths}
                     clusterName={checked?.cluster.name ?? null}
                     onChange={(values) => state.setValues(values, state.secrets)}
                     onSecrets={(secrets) => state.setValues(state.values, secrets)}

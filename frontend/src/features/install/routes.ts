@@ -10,9 +10,11 @@ export interface InstallSearch {
   namespace?: string
   /** The uninstalled service or stack to reinstall; its values are reused. */
   from?: string
+  /** For a package that runs the user's code: git or image. */
+  source?: string
 }
 
-const keys = ['plan', 'version', 'cluster', 'name', 'namespace', 'from'] as const
+const keys = ['plan', 'version', 'cluster', 'name', 'namespace', 'from', 'source'] as const
 
 export const installRoute = createRoute({
   getParentRoute: () => orgRoute,

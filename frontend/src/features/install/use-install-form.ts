@@ -31,6 +31,7 @@ import { canInstallOn, chooseCluster, choosePlan, clusterRefusal, pickedCluster 
 import { type InstallDraft, serverErrors } from './rules/draft'
 import { withPlaceholders } from './rules/placeholders'
 import { refusalAtField } from './rules/refusal'
+import { hasSource, needsSource, withPlaceholderImage } from './rules/source'
 import { installTexts } from './rules/texts'
 import { clearDraft } from './use-draft'
 
@@ -142,6 +143,7 @@ export function useInstallForm({
   const namespace = draft.namespace ?? names.data?.namespace.suggested ?? ''
   const isKeptElsewhere = names.data?.kept?.namespace === namespace && namespace !== name
 
+  const lacksSource = needsSource(base) && !hasSource(values)
   const checkedValues = useMemo(
     () => withPlaceholders(form.schema, base, values, secrets),
     [form, base, values, secrets],
@@ -150,7 +152,7 @@ export function useInstallForm({
     package: referenceOf(item),
     version,
     plan: plan?.name,
-    values: checkedValues,
+    values: lacksSource ? withPlaceholderImage(checkedValues) : checkedValues,
     name,
     namespace: draft.namespace || (isKeptElsewhere ? namespace : undefined),
     ...(without.length ? { without } : {}),
@@ -192,6 +194,7 @@ export function useInstallForm({
 
   const blocked = ((): string | null => {
     if (unreadable) return unreadable
+    if (lacksSource) return 'Enter a repository or an image.'
     if (!valid) return installTexts.invalidValues
     if (hookTimeoutError(draft.hookTimeout)) return 'The hook timeout is invalid. Correct it first.'
     if (name === '') return draft.name === '' || names.isError ? 'Enter a name.' : 'A name is being suggested…'

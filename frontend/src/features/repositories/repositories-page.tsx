@@ -10,6 +10,7 @@ import { SectionHead } from '../../components/page'
 import { Empty, QueryView, SkeletonCard } from '../../components/states'
 import { useOrg, useRole } from '../../lib/session'
 import { repositoriesQuery } from './api/repositories'
+import { BuildsCard } from './components/builds-card'
 import { RepositoryDialog } from './components/repository-dialog'
 import { RepositoryTable } from './components/repository-table'
 import { SuggestionsCard } from './components/suggestions-card'
@@ -39,7 +40,7 @@ export function RepositoriesPage(): ReactElement {
     <>
       <SectionHead
         title="Repositories and registries"
-        lead="Helm repositories and OCI registries whose charts appear in your catalogue."
+        lead="Helm repositories and OCI registries whose charts appear in your catalogue, and where built images go."
         acts={
           isOwner ? (
             (query.data?.length ?? 0) > 0 && addButton
@@ -64,6 +65,7 @@ export function RepositoriesPage(): ReactElement {
         {(rows) => <RepositoryTable org={org} rows={rows} onEdit={setEdited} />}
       </QueryView>
       {isOwner && query.data && <SuggestionsCard org={org} rows={query.data} />}
+      <BuildsCard org={org} isOwner={isOwner} />
       {isOwner && (add || edited) && (
         <RepositoryDialog
           org={org}

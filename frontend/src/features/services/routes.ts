@@ -54,6 +54,12 @@ const consoleRoute = createRoute({
   validateSearch: readConsoleTarget,
   component: lazyRouteComponent(() => import('./console/console-page'), 'ConsolePage'),
 })
+const deploymentsRoute = createRoute({
+  getParentRoute: () => serviceRoute,
+  path: '/deployments',
+  validateSearch: ({ number }): { number?: number } => (typeof number === 'number' ? { number } : {}),
+  component: lazyRouteComponent(() => import('./deployments/deployments-page'), 'DeploymentsPage'),
+})
 const metricsRoute = createRoute({
   getParentRoute: () => serviceRoute,
   path: '/metrics',
@@ -111,6 +117,7 @@ export const serviceRoutes = [
     logsRoute,
     runsRoute,
     consoleRoute,
+    deploymentsRoute,
     backupsRoute,
     activityRoute,
     settingsRoute.addChildren([

@@ -14,6 +14,7 @@ export type Widget =
   | 'namespace'
   | 'secretRef'
   | 'bindingRef'
+  | 'variables'
   | 'code'
 /** A test of another value: it is `above` a number, is `not` a value, or else `equals` one (of several). */
 interface Condition {

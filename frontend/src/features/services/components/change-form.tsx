@@ -111,6 +111,7 @@ function Fields({
   service,
   org,
   form,
+  stored,
   draft,
   errors,
   onChange,
@@ -119,6 +120,7 @@ function Fields({
   service: Service
   org: string
   form: PackageForm
+  stored: ServiceValues['values']
   draft: ChangeDraft
   errors: FieldErrors
   onChange: (draft: ChangeDraft) => void
@@ -146,6 +148,7 @@ function Fields({
             base={base}
             values={draft.values}
             secrets={draft.secrets}
+            stored={stored}
             errors={errors}
             options={options ?? null}
             bindable={bindable}
@@ -244,6 +247,7 @@ export function ChangeForm({
             service={service}
             org={org}
             form={ready}
+ stored={seen.values}
             draft={draft}
             errors={{ ...errors, ...refused }}
             onChange={update}

@@ -8,13 +8,10 @@ import { Empty, QueryView, SkeletonCard } from '../../../components/states'
 import { TableHead } from '../../../components/table-head'
 import { TimeAgo } from '../../../components/time'
 import { Verdict } from '../../../components/verdict'
-import { useBaseGeneration } from '../../../lib/base-generation'
-import { useFollow } from '../../../lib/follow'
 import { kindLabel } from '../../../lib/operations'
 import { useMayChange } from '../../../lib/session'
 import { historyQuery } from '../api/get-history'
-import { useRollbackService } from '../api/rollback-service'
-import { PlanDialog } from './plan-dialog'
+import { RollbackDialog } from './rollback-dialog'
 
 const newest = 4
 
@@ -88,10 +85,7 @@ export function RevisionsCard({ service, org }: { service: Service; org: string 
   const [isWhole, setWhole] = useState(false)
   const query = useQuery(historyQuery(id))
   const mayChange = useMayChange()
-  const follow = useFollow(org)
-  const rollback = useRollbackService(id)
   const [chosen, setChosen] = useState<number | null>(null)
-  const [seen, setSeen] = useBaseGeneration(chosen !== null, service.desired.generation)
   return (
     <>
       <section className="card" aria-labelledby="revisions">
@@ -129,24 +123,7 @@ export function RevisionsCard({ service, org }: { service: Service; org: string 
           )}
         </QueryView>
       </section>
-      <PlanDialog
-        title={`Roll back to revision ${chosen ?? ''}`}
-        service={id}
-        verb="Roll back"
-        request={chosen === null ? null : { revision: chosen }}
-        seen={seen}
-        onTop={(generation) => {
-          rollback.reset()
-          setSeen(generation)
-        }}
-        busy={rollback.isPending}
-        problem={rollback.error}
-        onClose={() => {
-          setChosen(null)
-          rollback.reset()
-        }}
-        onApply={() => chosen !== null && follow(rollback.mutateAsync({ revision: chosen, seen }))}
-      />
+      <RollbackDialog service={service} org={org} revision={chosen} onClose={() => setChosen(null)} />
     </>
   )
 }

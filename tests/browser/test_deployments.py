@@ -1,0 +1,120 @@
+"""An app goes from New to its deployments, with variables and secrets, in the browser."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from typing import Any
+
+import pytest
+from playwright.sync_api import Page, expect
+
+from tests.support.browser import Seat, open_tab
+
+SECRET = "canary-of-the-form"
+
+
+@pytest.fixture(scope="module")
+def org(api: Any) -> str:
+    """Return an organization with a practice cluster."""
+    slug: str = api.organization("apps")
+    api.practice(slug, "playground")
+    return slug
+
+
+def new(page: Page, item: str) -> None:
+    """Choose an item of the menu New."""
+    page.get_by_role("button", name="New", exact=True).click()
+    page.get_by_role("menuitem", name=item).click()
+
+
+def succeeded(page: Page, api: Any) -> str:
+    """Wait for the operation that the page has started; return its service."""
+    page.wait_for_url("**/operations/*")
+    operation = api.finished({"id": page.url.rpartition("/")[2], "kind": "the operation"})
+    assert operation["state"] == "succeeded", operation["error"]
+    return str(operation["subject"]["id"])
+
+
+def assert_accessible(seat: Seat) -> None:
+    """Check the page in both schemes, and on a phone."""
+    seat.settle()
+    assert seat.violations("light") == seat.violations("dark") == []
+    seat.page.set_viewport_size({"width": 360, "height": 740})
+    assert seat.overflow() <= 0
+    seat.page.set_viewport_size({"width": 1280, "height": 900})
+
+
+def test_an_app_from_git_is_deployed_again_and_rolled_back(sit: Callable[..., Seat], api: Any, org: str) -> None:
+    seat = sit()
+    new(page := seat.open(f"/o/{org}"), "From git")
+    expect(page.get_by_text("Enter a repository or an image.")).to_be_visible()
+    assert_accessible(seat)
+    page.get_by_label("Repository URL").fill("https://git.test/acme/shop.git")
+    page.get_by_role("button", name="Install", exact=True).click()
+    service = succeeded(page, api)
+
+    open_tab(seat.open(f"/o/{org}/services/{service}"), "Deployments")
+    page.get_by_role("button", name="Deploy the latest commit").click()
+    expect(page.get_by_role("row").filter(has_text="#2")).to_contain_text("Live")
+    lines = api.call("GET", f"services/{service}/deployments/2/log/")["lines"]
+    expect(page.get_by_role("log")).to_have_text("\n".join(lines))
+    page.get_by_label("Accept a webhook").click()
+    page.get_by_role("button", name="Show the secret").click()
+    expect(page.get_by_text(api.call("POST", f"services/{service}/deploy-on-push/secret/", {})["secret"])).to_be_visible()
+    assert_accessible(seat)
+
+    page.get_by_role("button", name="Roll back to deployment 1").click()
+    page.get_by_role("dialog").get_by_role("button", name="Roll back").click()
+    succeeded(page, api)
+    page.go_back()
+    expect(page.get_by_role("row").filter(has_text="#1")).to_contain_text("Live")
+    assert seat.faults() == []
+
+
+def test_secrets_of_an_app_from_an_image_are_added_kept_and_removed(sit: Callable[..., Seat], api: Any, org: str) -> None:
+    def add(field: str, text: str) -> None:
+        page.get_by_label(field, exact=True).fill(text)
+        page.keyboard.press("Enter")
+
+    seat = sit()
+    new(page := seat.open(f"/o/{org}"), "From git")
+    page.get_by_label("Repository URL").fill("https://git.test/acme/other.git")
+    new(page, "From an image")
+    page.get_by_label("Image reference").press_sequentially("images.test/acme/shop:1.4")
+    add("Variables", "DEBUG=no")
+    add("Variables", f"SMTP_PASSWORD={SECRET}")
+    for name in ("KEPT", "REMOVED"):
+        add("Secrets", f"{name}={SECRET}-{name}")
+    assert f"{SECRET}-" not in page.inner_text("body") + page.evaluate("JSON.stringify(sessionStorage)")
+    page.get_by_role("button", name="Install", exact=True).click()
+    service = succeeded(page, api)
+
+    seat.open(f"/o/{org}/services/{service}/settings/configuration?do=change")
+    page.get_by_role("button", name="Remove REMOVED").click()
+    page.get_by_role("button", name="Remove SMTP_PASSWORD").click()
+    add("Secrets", "ADDED")
+    page.get_by_label("ADDED", exact=True).fill(SECRET)
+    assert_accessible(seat)
+    page.get_by_role("button", name="Review").click()
+    page.get_by_role("dialog").get_by_role("button", name="Apply").click()
+    succeeded(page, api)
+    shown = api.call("GET", f"services/{service}/values/")
+    assert SECRET not in str(shown) and "source" not in shown["values"]
+    assert shown["values"]["image"] == {"registry": "images.test", "repository": "acme/shop", "tag": "1.4"}
+    assert (shown["effective"]["env"], shown["effective"]["secrets"].keys()) == ({"DEBUG": "no"}, {"KEPT", "ADDED"})
+    assert seat.faults() == []
+
+
+def test_the_registry_is_set_and_its_password_is_kept(sit: Callable[..., Seat], api: Any) -> None:
+    org, seat = api.organization("own-registry"), sit()
+    page = seat.open(f"/o/{org}/settings/repositories")
+    first = {"User": "ci", "Password or token": SECRET, "Variables of every build": "A=1\nB=2"}
+    for registry, fields in (("images.test/a", first), ("images.test/b", {"Variables of every build": "B"})):
+        page.get_by_role("button", name="Build settings").click()
+        for label, text in {"Registry": registry, **fields}.items():
+            page.get_by_label(label, exact=True).fill(text)
+        assert_accessible(seat)
+        page.get_by_role("button", name="Save").click()
+        expect(page.get_by_text(f"Built images go to {registry}.")).to_be_visible()
+    saved = api.call("GET", f"organizations/{org}/build-settings/")
+    assert (saved["has_password"], saved["variable_names"]) == (True, ["B"])
