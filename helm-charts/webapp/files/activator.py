@@ -135,6 +135,7 @@ class Activator:
         )
         self.requests, self.active_at, self.expects_change_until = 0, time.monotonic(), 0.0
         self.template: Object = {}
+        self.applied: Object = {}
 
     def addresses(self, service: str) -> set[str]:
         """Return HOST:PORT of the ready endpoints of a Service."""
@@ -170,7 +171,14 @@ class Activator:
         if time.monotonic() - self.active_at >= sleep["idleSeconds"]:
             if all(idle_seconds_of(router) >= sleep["idleSeconds"] for router in self.addresses(self.routers)):
                 return 0
-        return current if sleep["autoscaled"] else sleep["replicas"]
+        if sleep["autoscaled"] or sleep == self.applied:
+            self.applied = sleep
+            return current
+        # A new number is set once, so that the activator never fights an autoscaler that is not the chart's.
+        wanted = sleep["replicas"] if self.applied else max(current, sleep["replicas"])
+        if wanted == current:
+            self.applied = sleep
+        return wanted
 
     def reconcile(self) -> None:
         """Update the servers and the number of pods."""

@@ -85,3 +85,13 @@ def test_a_broken_version_that_is_deployed_during_sleep_leaves_the_old_one_servi
     app.bring_up(version("two", SLEEPY), seconds=120)
     wait_until_asleep(app)
     assert ask(address(app)) == "two"
+
+
+def test_the_number_of_replicas_is_followed_and_sleep_can_be_turned_off(app: Release) -> None:
+    fixed = {"autoscaling": {"enabled": False}, "sleep": {"idleSeconds": 600}}
+    for number in (2, 1):
+        assert app.apply(version("two", SLEEPY, fixed, {"replicas": number})).returncode == 0
+        eventually(lambda number=number: replicas(app) == number, f"{number} replicas", 30)
+    app.bring_up(version("three"), seconds=120)
+    eventually(lambda: not app.pods("router"), "the routers are gone", 60)
+    assert ask(address(app)) == "three"
