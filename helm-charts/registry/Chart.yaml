@@ -1,6 +1,6 @@
 apiVersion: v2
 name: registry
-description: A container image registry with a login, from which the nodes of its cluster can pull.
+description: A container image registry with a login, from which the nodes of the cluster can pull.
 type: application
 version: 1.0.0
 appVersion: "3.1.2"

@@ -38,13 +38,13 @@ properties:
   ingress:
     use: ingress
     properties:
-      host: {description: "Such as images.example.org. With a certificate, nodes pull from this name."}
+      host: {description: "Such as images.example.org. With a certificate, the nodes of the cluster pull from this name."}
       path: null
   metrics: {use: metrics}
   networkPolicy:
     use: networkPolicy
     properties:
-      clients: {description: "Nodes reach the node port only with anywhere. cluster: every pod. namespace: pods of this namespace and of those listed below."}
+      clients: {description: "The nodes of the cluster reach the node port only with anywhere. cluster: every pod. namespace: pods of this namespace and of those listed below."}
   image: {use: image}
   pythonImage: {use: otherImage, title: Python image}
   nodeSelector: {use: nodeSelector}

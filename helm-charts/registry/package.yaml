@@ -1,6 +1,6 @@
 apiVersion: anywhere/v1
 title: Image registry
-summary: Keeps the container images that are built on a cluster, where its nodes can pull them.
+summary: Keeps the container images that are built on a cluster, where the cluster can pull them.
 category: developer-tools
 keywords: [registry, docker, oci, container, images, distribution, builds]
 license: Apache-2.0
@@ -16,7 +16,7 @@ requires: {kubernetes: ">=1.29.0-0", storage: true}
 creates:
   - 1 StatefulSet with one pod
   - 1 volume with the images, which is kept when the service is uninstalled
-  - 2 Services, one with a port on every node and a headless one
+  - 2 Services, one with a node port and a headless one
   - 2 Secrets, one with the password and one for builds to bind to
   - 1 ConfigMap, 1 PodDisruptionBudget, 1 NetworkPolicy and, if enabled, 1 Ingress
 guards:
@@ -46,7 +46,7 @@ procedures:
 volumeBackups:
   - count: {unit: images, command: [sh, -c, "find /var/lib/registry -path '*/_manifests/revisions/*' -name link | wc -l"]}
 failover:
-  - {mode: none, summary: One server. Running apps do not need it; a pod on a node without its image does.}
+  - {mode: none, summary: One server. Running apps do not need it; a new pod may.}
 monitoring: {alerts: monitoring/alerts.yaml, dashboard: monitoring/dashboard.yaml}
 binding: {secret: "{fullname}-binding", type: registry}
 fullname: "{release}"

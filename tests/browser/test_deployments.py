@@ -60,7 +60,9 @@ def test_an_app_from_git_is_deployed_again_and_rolled_back(sit: Callable[..., Se
     expect(page.get_by_role("log")).to_have_text("\n".join(lines))
     page.get_by_label("Accept a webhook").click()
     page.get_by_role("button", name="Show the secret").click()
-    expect(page.get_by_text(api.call("POST", f"services/{service}/deploy-on-push/secret/", {})["secret"])).to_be_visible()
+    expect(
+        page.get_by_text(api.call("POST", f"services/{service}/deploy-on-push/secret/", {})["secret"])
+    ).to_be_visible()
     assert_accessible(seat)
 
     page.get_by_role("button", name="Roll back to deployment 1").click()
@@ -71,7 +73,9 @@ def test_an_app_from_git_is_deployed_again_and_rolled_back(sit: Callable[..., Se
     assert seat.faults() == []
 
 
-def test_secrets_of_an_app_from_an_image_are_added_kept_and_removed(sit: Callable[..., Seat], api: Any, org: str) -> None:
+def test_secrets_of_an_app_from_an_image_are_added_kept_and_removed(
+    sit: Callable[..., Seat], api: Any, org: str
+) -> None:
     def add(field: str, text: str) -> None:
         page.get_by_label(field, exact=True).fill(text)
         page.keyboard.press("Enter")

@@ -21,14 +21,22 @@ export function NewMenu({ className }: { className?: string }): ReactElement {
       label: 'From git',
       icon: 'link',
       disabled: forMembers,
-      link: { to: '/o/$org/catalogue/$package/install', params: { ...params, package: 'webapp' }, search: { source: 'git' } },
+      link: {
+        to: '/o/$org/catalogue/$package/install',
+        params: { ...params, package: 'webapp' },
+        search: { source: 'git' },
+      },
     },
     {
       group: 'Service',
       label: 'From an image',
       icon: 'box',
       disabled: forMembers,
-      link: { to: '/o/$org/catalogue/$package/install', params: { ...params, package: 'webapp' }, search: { source: 'image' } },
+      link: {
+        to: '/o/$org/catalogue/$package/install',
+        params: { ...params, package: 'webapp' },
+        search: { source: 'image' },
+      },
     },
     {
       group: 'Service',

@@ -30,10 +30,14 @@ export function ServiceViews({
   acts?: ReactNode
 }): ReactElement {
   const packages = useQuery(totalsQuery(org)).data?.packages ?? []
-  const jobs = packages.filter((each) => each.is_job).map(referenceOf).join(',')
+  const jobs = packages
+    .filter((each) => each.is_job)
+    .map(referenceOf)
+    .join(',')
   const openJobs = filters?.package === jobs && !filters.category && !filters.state ? jobs : undefined
   const list = (label: string, search: Pick<ServiceFilters, 'category' | 'state' | 'package'>) => {
-    const isOpen = filters && filters.category === search.category && filters.state === search.state && openJobs === search.package
+    const isOpen =
+      filters && filters.category === search.category && filters.state === search.state && openJobs === search.package
     return (
       <Link
         key={label}

@@ -54,7 +54,7 @@ def haproxy(command: str) -> str:
             return output.read()
 
 
-class Watched:
+class Informer:
     """Objects by name, kept current; the last known ones while the API server is away."""
 
     def __init__(self, path: str, changed: threading.Event, **selector: str) -> None:
@@ -127,8 +127,8 @@ class Activator:
         self.app, self.pods, self.routers = app, pods, routers
         self.path = f"/apis/apps/v1/namespaces/{namespace}/deployments"
         self.changed, self.stopping, self.lock = threading.Event(), threading.Event(), threading.Lock()
-        self.deployments = Watched(self.path, self.changed, fieldSelector=f"metadata.name={app}")
-        self.slices = Watched(
+        self.deployments = Informer(self.path, self.changed, fieldSelector=f"metadata.name={app}")
+        self.slices = Informer(
             f"/apis/discovery.k8s.io/v1/namespaces/{namespace}/endpointslices",
             self.changed,
             labelSelector=f"kubernetes.io/service-name in ({pods},{routers})",

@@ -40,7 +40,11 @@ export function VariablesControl(props: ControlProps): ReactElement {
     if (typeof parsed === 'number')
       return setError(`Line ${parsed} is not NAME=value. A name has letters, digits and underscores.`)
     const added = parsed.filter(([name, value]) => value !== '' || !names.includes(name))
-    onChange(path, { ...Object.fromEntries(removed.map((name) => [name, null])), ...given, ...Object.fromEntries(added) })
+    onChange(path, {
+      ...Object.fromEntries(removed.map((name) => [name, null])),
+      ...given,
+      ...Object.fromEntries(added),
+    })
     setTyped('')
     setError('')
     if (parsed[0]?.[1] === '') focus(`${props.id}-${parsed[0][0]}`)
@@ -53,7 +57,9 @@ export function VariablesControl(props: ControlProps): ReactElement {
         const Input = text.includes('\n') && !isSecret && !isKept ? 'textarea' : 'input'
         return (
           <div key={name} className="variable">
-            <label className="mono break" htmlFor={`${props.id}-${name}`}>{name}</label>
+            <label className="mono break" htmlFor={`${props.id}-${name}`}>
+              {name}
+            </label>
             <Input
               id={`${props.id}-${name}`}
               className={Input === 'input' ? 'in mono' : 'in mono area'}
@@ -64,7 +70,14 @@ export function VariablesControl(props: ControlProps): ReactElement {
               onChange={({ target }) => set(name, isKept && target.value === '' ? undefined : target.value)}
               onPaste={Input === 'input' ? onLines((lines) => set(name, lines)) : undefined}
             />
-            <Button small aria-label={`Remove ${name}`} onClick={() => { set(name, isKept ? null : undefined); focus(props.id) }}>
+            <Button
+              small
+              aria-label={`Remove ${name}`}
+              onClick={() => {
+                set(name, isKept ? null : undefined)
+                focus(props.id)
+              }}
+            >
               Remove
             </Button>
           </div>
@@ -78,7 +91,10 @@ export function VariablesControl(props: ControlProps): ReactElement {
           spellCheck={false}
           placeholder="NAME, or paste a .env file"
           value={typed}
-          onChange={(event) => { setTyped(event.target.value); setError('') }}
+          onChange={(event) => {
+            setTyped(event.target.value)
+            setError('')
+          }}
           onPaste={onLines(add)}
           onKeyDown={(event) => {
             if (event.key !== 'Enter') return
@@ -87,9 +103,15 @@ export function VariablesControl(props: ControlProps): ReactElement {
           }}
           {...aria({ ...props, invalid: props.invalid || error !== '' })}
         />
-        <Button small aria-label={`Add to ${title}`} onClick={() => (typed.trim() ? add(typed) : focus(props.id))}>Add</Button>
+        <Button small aria-label={`Add to ${title}`} onClick={() => (typed.trim() ? add(typed) : focus(props.id))}>
+          Add
+        </Button>
       </span>
-      {error && <span className="help danger-text" role="alert">{error}</span>}
+      {error && (
+        <span className="help danger-text" role="alert">
+          {error}
+        </span>
+      )}
     </div>
   )
 }

@@ -215,7 +215,7 @@ function Ready(props: Parameters<typeof useInstallForm>[0]): ReactElement {
                     errors={state.fieldErrors}
                     options={state.options}
                     bindable={state.bindable}
- hiddenPaths={source?.hiddenPaths}
+                    hiddenPaths={source?.hiddenPaths}
                     clusterName={checked?.cluster.name ?? null}
                     onChange={(values) => state.setValues(values, state.secrets)}
                     onSecrets={(secrets) => state.setValues(state.values, secrets)}

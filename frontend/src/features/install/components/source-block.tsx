@@ -14,28 +14,46 @@ function GitFields({ org, state }: { org: string; state: InstallFormState }): Re
   const cluster = state.checked?.cluster
   const lacksRegistry = settings?.registry === '' && !settings.services.some((one) => one.cluster === cluster?.name)
   const field = (path: string, label: string, help: string) => (
-    <Field label={label} help={help} errors={fieldErrors[path]} spellCheck={false} autoComplete="off"
+    <Field
+      label={label}
+      help={help}
+      errors={fieldErrors[path]}
+      spellCheck={false}
+      autoComplete="off"
       value={String(getPath(values, path) ?? '')}
-      onChange={(event) => setValues(setPath(values, path, event.target.value.trim()), secrets)} />
+      onChange={(event) => setValues(setPath(values, path, event.target.value.trim()), secrets)}
+    />
   )
   return (
     <>
       {field('source.git.url', 'Repository URL', 'With a Dockerfile, or in Python, Node.js or Go, or a static site.')}
       <div className="fields">
         {field('source.git.ref', 'Branch', 'Empty: the default branch.')}
-        <Field label="Access token" help="Only for a private repository." type="password" autoComplete="new-password"
+        <Field
+          label="Access token"
+          help="Only for a private repository."
+          type="password"
+          autoComplete="new-password"
           errors={fieldErrors['source.git.token']}
           value={secrets['source.git.token'] ?? ''}
-          onChange={(event) => setValues(values, { ...secrets, 'source.git.token': event.target.value.trim() })} />
+          onChange={(event) => setValues(values, { ...secrets, 'source.git.token': event.target.value.trim() })}
+        />
       </div>
       {lacksRegistry && cluster && !cluster.is_practice && (
         <div className="note v-degraded" role="status">
           <p className="grow">{cluster.name} has no registry for the built image.</p>
           <div className="row">
-            <ButtonLink small to="/o/$org/catalogue/$package/install" params={{ org, package: 'registry' }} search={{ cluster: cluster.id }}>
+            <ButtonLink
+              small
+              to="/o/$org/catalogue/$package/install"
+              params={{ org, package: 'registry' }}
+              search={{ cluster: cluster.id }}
+            >
               Install one
             </ButtonLink>
-            <ButtonLink small to="/o/$org/settings/repositories" params={{ org }}>Use your own</ButtonLink>
+            <ButtonLink small to="/o/$org/settings/repositories" params={{ org }}>
+              Use your own
+            </ButtonLink>
           </div>
         </div>
       )}
@@ -47,24 +65,35 @@ function ImageField({ state: { values, secrets, fieldErrors, setValues } }: { st
   const image = isTree(values.image) ? values.image : {}
   const [typed, setTyped] = useState('')
   return (
-    <Field label="Image reference" help="With a version or a digest, such as ghcr.io/acme/shop:1.4." spellCheck={false}
+    <Field
+      label="Image reference"
+      help="With a version or a digest, such as ghcr.io/acme/shop:1.4."
+      spellCheck={false}
       errors={imagePaths.flatMap((path) => fieldErrors[path] ?? [])}
       value={imageText(parseImage(typed)) === imageText(image) ? typed : imageText(image)}
       onChange={({ target }) => {
         setTyped(target.value)
         setValues({ ...values, image: { ...image, ...parseImage(target.value) } }, secrets)
-      }} />
+      }}
+    />
   )
 }
 
-export function SourceBlock({ org, kind, state, onKind }: {
+export function SourceBlock({
+  org,
+  kind,
+  state,
+  onKind,
+}: {
   org: string
   kind: SourceKind
   state: InstallFormState
   onKind: (kind: SourceKind) => void
 }): ReactElement {
   const choice = (next: SourceKind, label: string) => (
-    <button type="button" className="chip" aria-pressed={kind === next} onClick={() => onKind(next)}>{label}</button>
+    <button type="button" className="chip" aria-pressed={kind === next} onClick={() => onKind(next)}>
+      {label}
+    </button>
   )
   return (
     <fieldset className="block">

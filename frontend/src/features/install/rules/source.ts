@@ -6,7 +6,13 @@ export type SourceKind = 'git' | 'image'
 
 export const gitPaths = ['source.git.url', 'source.git.ref', 'source.git.token']
 export const imagePaths = ['image.registry', 'image.repository', 'image.tag', 'image.digest']
-export const buildPaths = ['source.folder', 'source.builder', 'source.dockerfile', 'source.git.username', 'source.git.secret']
+export const buildPaths = [
+  'source.folder',
+  'source.builder',
+  'source.dockerfile',
+  'source.git.username',
+  'source.git.secret',
+]
 
 /** Whether a package with these defaults has no image until the user gives it one, or a source to build. */
 export const needsSource = (defaults: Values): boolean =>

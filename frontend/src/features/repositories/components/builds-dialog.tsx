@@ -10,7 +10,15 @@ import { buildSettingsQuery } from '../../../lib/build-settings'
 import { parseDotenv } from '../../../lib/form/dotenv'
 import { saveForm } from '../../../lib/save-form'
 
-export function BuildsDialog({ org, settings, onClose }: { org: string; settings: BuildSettings; onClose: () => void }): ReactElement {
+export function BuildsDialog({
+  org,
+  settings,
+  onClose,
+}: {
+  org: string
+  settings: BuildSettings
+  onClose: () => void
+}): ReactElement {
   const id = useId()
   const queryClient = useQueryClient()
   const [opened] = useState(settings)
@@ -26,7 +34,10 @@ export function BuildsDialog({ org, settings, onClose }: { org: string; settings
         insecure: form.has('insecure'),
         mirror: text('mirror'),
         memory_gib: Number(text('memory_gib')),
-        variables: Object.fromEntries([...removed.map((name) => [name, null]), ...variables.filter(([, value]) => value)]),
+        variables: Object.fromEntries([
+          ...removed.map((name) => [name, null]),
+          ...variables.filter(([, value]) => value),
+        ]),
       }
       return saveForm('put', '/organizations/{org}/build-settings/', { path: { org }, opened, body })
     },
@@ -43,14 +54,30 @@ export function BuildsDialog({ org, settings, onClose }: { org: string; settings
     setBadLine(typeof variables === 'number' ? variables : 0)
     if (typeof variables !== 'number') save.mutate({ form, variables })
   }
-  const field = (name: 'registry' | 'username' | 'mirror' | 'memory_gib') => ({ name, defaultValue: opened[name], errors: problem?.fields[name], autoComplete: 'off' })
+  const field = (name: 'registry' | 'username' | 'mirror' | 'memory_gib') => ({
+    name,
+    defaultValue: opened[name],
+    errors: problem?.fields[name],
+    autoComplete: 'off',
+  })
   return (
     <Dialog title="Build settings" opened onClose={onClose} size="36rem">
       <form className="stack" onSubmit={submit}>
-        <Field label="Registry" help="Such as ghcr.io/acme. Empty: the registry installed on each cluster." {...field('registry')} />
+        <Field
+          label="Registry"
+          help="Such as ghcr.io/acme. Empty: the registry installed on each cluster."
+          {...field('registry')}
+        />
         <div className="fields">
           <Field label="User" {...field('username')} />
-          <Field label="Password or token" name="password" type="password" autoComplete="new-password" placeholder={opened.has_password ? 'Unchanged' : ''} errors={problem?.fields.password} />
+          <Field
+            label="Password or token"
+            name="password"
+            type="password"
+            autoComplete="new-password"
+            placeholder={opened.has_password ? 'Unchanged' : ''}
+            errors={problem?.fields.password}
+          />
         </div>
         <label className="row nowrap-row">
           <input type="checkbox" name="insecure" defaultChecked={opened.insecure} />
@@ -62,14 +89,26 @@ export function BuildsDialog({ org, settings, onClose }: { org: string; settings
         </div>
         <div className={badLine ? 'field err' : 'field'}>
           <label htmlFor={id}>Variables of every build</label>
-          <textarea id={id} name="variables" className="in area mono" rows={3} spellCheck={false} defaultValue={opened.variable_names.join('\n')}
-            aria-invalid={badLine > 0} aria-describedby={`${id}-help`} />
+          <textarea
+            id={id}
+            name="variables"
+            className="in area mono"
+            rows={3}
+            spellCheck={false}
+            defaultValue={opened.variable_names.join('\n')}
+            aria-invalid={badLine > 0}
+            aria-describedby={`${id}-help`}
+          />
           <span className="help" id={`${id}-help`}>
-            {badLine ? `Line ${badLine} is not NAME=value.` : 'NAME=value on each line, such as PIP_INDEX_URL. A name alone keeps its stored value.'}
+            {badLine
+              ? `Line ${badLine} is not NAME=value.`
+              : 'NAME=value on each line, such as PIP_INDEX_URL. A name alone keeps its stored value.'}
           </span>
         </div>
         {problem && <ProblemPanel problem={problem} alert />}
-        <FormFooter busy={save.isPending} onCancel={onClose}>Save</FormFooter>
+        <FormFooter busy={save.isPending} onCancel={onClose}>
+          Save
+        </FormFooter>
       </form>
     </Dialog>
   )

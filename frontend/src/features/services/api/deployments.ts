@@ -47,13 +47,15 @@ export const deployOnPushQuery = (id: string) =>
 export function useSetDeployOnPush(id: string) {
   const queryClient = useQueryClient()
   return useMutation({
-    mutationFn: (body: { webhook?: boolean; poll?: boolean }) => api.put('/services/{id}/deploy-on-push/', { path: { id }, body }),
+    mutationFn: (body: { webhook?: boolean; poll?: boolean }) =>
+      api.put('/services/{id}/deploy-on-push/', { path: { id }, body }),
     onSuccess: (saved) => queryClient.setQueryData(deployOnPushQuery(id).queryKey, saved),
   })
 }
 
 export const useWebhookSecret = (id: string) =>
   useMutation({
-    mutationFn: (renew: boolean) => api.post('/services/{id}/deploy-on-push/secret/', { path: { id }, body: { renew } }),
+    mutationFn: (renew: boolean) =>
+      api.post('/services/{id}/deploy-on-push/secret/', { path: { id }, body: { renew } }),
     gcTime: 0,
   })

@@ -247,7 +247,7 @@ export function ChangeForm({
             service={service}
             org={org}
             form={ready}
- stored={seen.values}
+            stored={seen.values}
             draft={draft}
             errors={{ ...errors, ...refused }}
             onChange={update}

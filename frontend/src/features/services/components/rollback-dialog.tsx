@@ -6,7 +6,12 @@ import { useFollow } from '../../../lib/follow'
 import { useRollbackService } from '../api/rollback-service'
 import { PlanDialog } from './plan-dialog'
 
-export function RollbackDialog({ service, org, revision, onClose }: {
+export function RollbackDialog({
+  service,
+  org,
+  revision,
+  onClose,
+}: {
   service: Service
   org: string
   revision: number | null
@@ -16,22 +21,23 @@ export function RollbackDialog({ service, org, revision, onClose }: {
   const rollback = useRollbackService(service.id)
   const [seen, setSeen] = useBaseGeneration(revision !== null, service.desired.generation)
   return (
-      <PlanDialog
-        title={`Roll back to revision ${revision ?? ''}`}
-        service={service.id}
-        verb="Roll back"
-        request={revision === null ? null : { revision }}
-        seen={seen}
-        onTop={(generation) => {
-          rollback.reset()
-          setSeen(generation)
-        }}
-        busy={rollback.isPending}
-        problem={rollback.error}
-        onClose={() => {
-          onClose()
-          rollback.reset()
-        }}
-        onApply={() => revision !== null && follow(rollback.mutateAsync({ revision, seen }))}
-      />
-)}
+    <PlanDialog
+      title={`Roll back to revision ${revision ?? ''}`}
+      service={service.id}
+      verb="Roll back"
+      request={revision === null ? null : { revision }}
+      seen={seen}
+      onTop={(generation) => {
+        rollback.reset()
+        setSeen(generation)
+      }}
+      busy={rollback.isPending}
+      problem={rollback.error}
+      onClose={() => {
+        onClose()
+        rollback.reset()
+      }}
+      onApply={() => revision !== null && follow(rollback.mutateAsync({ revision, seen }))}
+    />
+  )
+}

@@ -35,12 +35,16 @@ function Row({ deployment, children }: { deployment: Deployment; children: React
     <tr>
       <td>
         <div className="wrap break">
-          <b>#{number} {message}</b>
+          <b>
+            #{number} {message}
+          </b>
           <span className="small dim block-line">{[commit.slice(0, 7), ref, builder].filter(Boolean).join(' · ')}</span>
           {problem && <span className="small danger-text block-line">{problem}</span>}
         </div>
       </td>
-      <td><Verdict verdict={verdict}>{word}</Verdict></td>
+      <td>
+        <Verdict verdict={verdict}>{word}</Verdict>
+      </td>
       <td data-l="Started">
         <span className="break">
           <TimeAgo at={deployment.created_at} />
@@ -81,14 +85,25 @@ export function DeploymentsPage(): ReactElement {
           {!mayChange && <span className="small dim">Owners and members can deploy and roll back.</span>}
           {isPresent && service.has_deployments && (
             <span className="end">
-              <Button small disabled={!mayChange} busy={deploy.isPending} onClick={() => deploy.mutate(undefined, { onSuccess: () => void open() })}>
+              <Button
+                small
+                disabled={!mayChange}
+                busy={deploy.isPending}
+                onClick={() => deploy.mutate(undefined, { onSuccess: () => void open() })}
+              >
                 {repository ? 'Deploy the latest commit' : 'Build again'}
               </Button>
             </span>
           )}
         </header>
-        <QueryView query={query} what="the deployments" skeleton={<SkeletonCard lines={3} />} isEmpty={() => rows.length === 0}
-          empty={<Empty title="No deployment yet">Each build of the service's source appears here, with its log.</Empty>}
+        <QueryView
+          query={query}
+          what="the deployments"
+          skeleton={<SkeletonCard lines={3} />}
+          isEmpty={() => rows.length === 0}
+          empty={
+            <Empty title="No deployment yet">Each build of the service's source appears here, with its log.</Empty>
+          }
         >
           {() => (
             <table className="flat">
@@ -97,11 +112,22 @@ export function DeploymentsPage(): ReactElement {
                 {rows.map((row) => (
                   <Row key={row.id} deployment={row}>
                     {canRollBack(row) && (
-                      <Button small disabled={!mayChange} aria-label={`Roll back to deployment ${row.number}`} onClick={() => setRevision(row.revision)}>
+                      <Button
+                        small
+                        disabled={!mayChange}
+                        aria-label={`Roll back to deployment ${row.number}`}
+                        onClick={() => setRevision(row.revision)}
+                      >
                         Roll back
                       </Button>
                     )}{' '}
-                    <Button small aria-label={`Log of deployment ${row.number}`} onClick={() => void open(row.number).then(focusLog)}>Log</Button>
+                    <Button
+                      small
+                      aria-label={`Log of deployment ${row.number}`}
+                      onClick={() => void open(row.number).then(focusLog)}
+                    >
+                      Log
+                    </Button>
                   </Row>
                 ))}
               </tbody>

@@ -20,14 +20,24 @@ function WebhookSecret({ service }: { service: string }): ReactElement {
         <Button small busy={secret.isPending} onClick={() => (secret.data ? secret.reset() : secret.mutate(false))}>
           {secret.data ? 'Hide the secret' : 'Show the secret'}
         </Button>
-        <Button small onClick={() => setRenewing(true)}>Replace the secret</Button>
+        <Button small onClick={() => setRenewing(true)}>
+          Replace the secret
+        </Button>
       </div>
       {secret.data && <CodeBlock text={secret.data.secret} label="the webhook secret" />}
       {secret.error ? <ProblemPanel problem={secret.error} alert /> : null}
       <Dialog title="Replace the webhook secret" opened={isRenewing} onClose={close}>
-        <form className="stack" onSubmit={(event) => { event.preventDefault(); secret.mutate(true, { onSettled: close }) }}>
+        <form
+          className="stack"
+          onSubmit={(event) => {
+            event.preventDefault()
+            secret.mutate(true, { onSettled: close })
+          }}
+        >
           <p>The webhook is refused until your git host has the new secret.</p>
-          <FormFooter busy={secret.isPending} onCancel={close}>Replace</FormFooter>
+          <FormFooter busy={secret.isPending} onCancel={close}>
+            Replace
+          </FormFooter>
         </form>
       </Dialog>
     </>
@@ -41,20 +51,35 @@ export function PushCard({ service }: { service: string }): ReactElement {
   const shown = { ...query.data, ...(save.isPending && save.variables) }
   const option = (key: 'poll' | 'webhook', label: string) => (
     <label className="row nowrap-row">
-      <input type="checkbox" checked={shown[key]} disabled={!mayChange} onChange={(event) => save.mutate({ [key]: event.target.checked })} />
+      <input
+        type="checkbox"
+        checked={shown[key]}
+        disabled={!mayChange}
+        onChange={(event) => save.mutate({ [key]: event.target.checked })}
+      />
       <span>{label}</span>
     </label>
   )
   return (
     <section className="card" aria-labelledby="on-push">
-      <header><h2 id="on-push">Deploy on push</h2></header>
+      <header>
+        <h2 id="on-push">Deploy on push</h2>
+      </header>
       <div className="pad stack">
         <QueryView query={query} what="the settings" skeleton={<Skeleton height="4rem" />}>
           {(push) => (
             <>
               {option('poll', 'Check the repository every minute')}
-              {push.poll && push.polled_at && <p className="small dim">Last checked <TimeAgo at={push.polled_at} />.</p>}
-              {push.problem && <p className="danger-text break" role="status">{push.problem}</p>}
+              {push.poll && push.polled_at && (
+                <p className="small dim">
+                  Last checked <TimeAgo at={push.polled_at} />.
+                </p>
+              )}
+              {push.problem && (
+                <p className="danger-text break" role="status">
+                  {push.problem}
+                </p>
+              )}
               {option('webhook', 'Accept a webhook from GitHub, GitLab or Gitea')}
               {push.webhook && (
                 <>
