@@ -288,7 +288,7 @@ env:
 secrets:
   use: env
   title: Secrets
-  description: Environment variables that are stored encrypted and not shown again.
+  description: Stored encrypted, never shown again, and masked in logs. Put plain settings into Variables.
   additionalProperties: {writeOnly: true}
 
 appBindings:

@@ -14375,6 +14375,10 @@ components:
           description: Return the time until which its uninstall can be undone; null
             when it cannot.
           readOnly: true
+        has_deployments:
+          type: boolean
+          description: Return whether it is built from source.
+          readOnly: true
         delete_data_at:
           type: string
           format: date-time
@@ -14421,6 +14425,7 @@ components:
       - delete_data_at
       - desired
       - differences
+      - has_deployments
       - has_runs
       - health
       - id
@@ -18603,12 +18608,15 @@ components:
           type: string
         category:
           type: string
+        is_job:
+          type: boolean
         counts:
           $ref: '#/components/schemas/VerdictCounts'
       required:
       - category
       - counts
       - icon_url
+      - is_job
       - name
       - provider
       - title
@@ -21275,6 +21283,10 @@ components:
           description: Return the time until which its uninstall can be undone; null
             when it cannot.
           readOnly: true
+        has_deployments:
+          type: boolean
+          description: Return whether it is built from source.
+          readOnly: true
         delete_data_at:
           type: string
           format: date-time
@@ -21315,6 +21327,7 @@ components:
       - data_kept
       - delete_data_at
       - desired
+      - has_deployments
       - has_runs
       - health
       - id

@@ -11,7 +11,7 @@ properties:
     title: Access
     properties:
       username: {use: username, description: "It may push, pull and delete."}
-      password: {use: password}
+      password: {use: password, description: "Generated if empty. After a change, deploy each app again: its new pods cannot pull until then."}
       seed: {use: seed}
   garbageCollection:
     type: object
@@ -34,7 +34,8 @@ properties:
   service:
     use: service
     properties:
-      nodePort: {description: "It is part of the names of images. 0: one from 30000 to 30085, derived from the name."}
+      type: {description: "NodePort: plain HTTP with the login, on a port of every node. ClusterIP needs a domain. After a change, deploy each app again."}
+      nodePort: {description: "After a change, deploy each app again: it is part of the names of images. 0: one from 30000 to 30085, derived from the name."}
   ingress:
     use: ingress
     properties:

@@ -107,7 +107,7 @@ properties:
   user:
     type: integer
     title: User ID
-    description: "0: the numeric USER of the Dockerfile that was built, else 1000."
+    description: "0: that of the Dockerfile that was built, even root; else 1000."
     minimum: 0
     maximum: 2147483647
     form: {group: Security, level: advanced, showIf: {path: allowRoot, equals: false}}

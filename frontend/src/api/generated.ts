@@ -4572,6 +4572,8 @@ export interface components {
              * @description Return the time until which its uninstall can be undone; null when it cannot.
              */
             readonly restorable_until: string | null;
+            /** @description Return whether it is built from source. */
+            readonly has_deployments: boolean;
             /**
              * Format: date-time
              * @description When the data that it kept is deleted.
@@ -6192,6 +6194,7 @@ export interface components {
             title: string;
             icon_url: string;
             category: string;
+            is_job: boolean;
             counts: components["schemas"]["VerdictCounts"];
         };
         /** @description A web page of a service. */
@@ -7293,6 +7296,8 @@ export interface components {
              * @description Return the time until which its uninstall can be undone; null when it cannot.
              */
             readonly restorable_until: string | null;
+            /** @description Return whether it is built from source. */
+            readonly has_deployments: boolean;
             /**
              * Format: date-time
              * @description When the data that it kept is deleted.

@@ -110,7 +110,9 @@ checksum/secrets: {{ include "common.checksum" (toJson .Values.secrets) }}
 {{- if hasKey $known $name -}}
 {{- $_ := set $types $name (get $known $name).type -}}
 {{- else if $secret -}}
-{{- $_ := set $types $name (lookup "v1" "Secret" $.Release.Namespace $secret | default dict | dig "type" "" | trimPrefix "servicebinding.io/") -}}
+{{- $type := lookup "v1" "Secret" $.Release.Namespace $secret | default dict | dig "type" "servicebinding.io/" -}}
+{{- if not (hasPrefix "servicebinding.io/" $type) }}{{ fail (printf "\n\nbindings.%s names the Secret %s, which is not a binding. Name one whose type begins with servicebinding.io/.\n" $name $secret) }}{{ end -}}
+{{- $_ := set $types $name (trimPrefix "servicebinding.io/" $type) -}}
 {{- end -}}
 {{- end -}}
 {{- include "common.refuseBindings" (dict "context" . "types" $types) -}}

@@ -28,6 +28,15 @@
 {{- default "" .command | trim | default (dig "processes" .name "" .context.Values.built) | replace "\r\n" "\n" -}}
 {{- end }}
 
+{{/* A shell passes on no SIGTERM. So a single program replaces it, and for other commands it signals their process group. Takes the text. */}}
+{{- define "webapp.shell" -}}
+{{- if and (regexMatch "^[A-Za-z0-9_./-]+( [^;&|\n]*)?$" .) (not (regexMatch "^(exec|exit|eval|cd|[.])( |$)" .)) -}}
+[/bin/sh, -c, {{ include "common.verbatim" (print "exec " .) }}]
+{{- else -}}
+[/bin/sh, -c, {{ quote `/bin/sh -c "trap exit TERM; $1" & trap 'trap "" TERM; kill -TERM 0; wait' TERM; wait $!` }}, sh, {{ include "common.verbatim" . }}]
+{{- end -}}
+{{- end }}
+
 {{/*
 The pod spec of a process. It ends inside its container, to which the caller may add. Takes (dict "context" $ "name" "web" "command" …),
 and "secret" for another Secret than NAME-env.
@@ -37,13 +46,13 @@ and "secret" for another Secret than NAME-env.
 {{- $values := $root.Values -}}
 {{- $part := dict "context" $root -}}
 {{- $port := include "webapp.port" $root -}}
+{{- /* A Dockerfile without a numeric USER expects its own user, and its build has needed the same Pod Security level. */ -}}
+{{- $allowRoot := or $values.allowRoot (and (eq (default "" $values.built.builder) "dockerfile") (not (or $values.user $values.built.user $values.global.openshift))) -}}
 {{- $sysctls := ternary (dict "net.ipv4.ip_unprivileged_port_start" "0") dict (lt (int $port) 1024) -}}
 {{- $pod := include "common.pod" (dict "context" $root "uid" ($values.user | default $values.built.user | default 1000 | int) "sysctls" $sysctls) | fromYaml -}}
-{{- if $values.allowRoot }}{{ $_ := set $pod "securityContext" (omit $pod.securityContext "runAsNonRoot" "runAsUser" "runAsGroup") }}{{ end -}}
-{{- $defaults := ternary dict (dict "HOME" "/tmp") (or $values.allowRoot (hasKey $values.built "user")) -}}
+{{- if $allowRoot }}{{ $_ := set $pod "securityContext" (omit $pod.securityContext "runAsNonRoot" "runAsUser" "runAsGroup") }}{{ end -}}
+{{- $defaults := ternary dict (dict "HOME" "/tmp") (or $allowRoot (hasKey $values.built "user")) -}}
 {{- $command := include "webapp.command" . -}}
-{{- /* A single program replaces the shell, which would not pass on the signal to stop. */ -}}
-{{- if and (regexMatch "^[A-Za-z0-9_./-]+( [^;&|\n]*)?$" $command) (not (regexMatch "^(exec|exit|eval|cd|[.])( |$)" $command)) }}{{ $command = printf "exec %s" $command }}{{ end -}}
 {{- if include "webapp.awaitsBuild" $root }}{{ $command = "echo 'Only the portal builds a source. With Helm alone, set image instead.'; exit 1" }}{{ end -}}
 {{ toYaml $pod }}
 terminationGracePeriodSeconds: {{ $values.terminationGracePeriodSeconds }}
@@ -55,13 +64,13 @@ containers:
     image: {{ include "webapp.image" $root | quote }}
     imagePullPolicy: {{ $values.image.pullPolicy }}
     {{- with $command }}
-    command: [/bin/sh, -c, {{ include "common.verbatim" . }}]
+    command: {{ include "webapp.shell" . }}
     {{- end }}
     securityContext:
       allowPrivilegeEscalation: false
       capabilities:
         drop: [ALL]
-        {{- if $values.allowRoot }}
+        {{- if $allowRoot }}
         add: [CHOWN, DAC_OVERRIDE, FOWNER, KILL, NET_BIND_SERVICE, SETGID, SETUID]
         {{- end }}
     {{- include "common.environment" (dict "context" $root "name" .secret "defaults" (merge $defaults (dict "PORT" $port "PYTHONUNBUFFERED" "1"))) | nindent 4 }}

@@ -1,7 +1,7 @@
 {{- $part := dict "context" . -}}
-{{- /* The routers have the entry label, or else the web pods; so the Service stays the same when a router is added. */ -}}
-{{- $service := include "common.clientService" (dict "context" . "name" "http" "port" 80 "selector" (dict "anywhere/entry" "true")) | fromYaml -}}
-{{- $_ := unset $service.spec.selector "app.kubernetes.io/component" -}}
+{{- $service := include "common.clientService" (dict "context" . "name" "http" "port" 80) | fromYaml -}}
+{{- /* Routers have the entry label, and so have web pods from before the routers, which serve while these start. */ -}}
+{{- if include "webapp.hasRouter" . }}{{ $_ := set (unset $service.spec.selector "app.kubernetes.io/component") "anywhere/entry" "true" }}{{ end -}}
 {{ toYaml $service }}
 ---
 {{- /* The routers find the pods by it, also while they are being removed. */}}

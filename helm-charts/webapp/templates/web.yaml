@@ -9,7 +9,7 @@
 {{- $started = $check -}}
 {{- else if eq (default "" .Values.built.builder) "python" -}}
 {{- /* Gunicorn opens its port before it imports the app: wait for a response, of any status. */ -}}
-{{- $ask := `exec 3<>/dev/tcp/127.0.0.1/$PORT && printf 'HEAD / HTTP/1.0\r\nHost: localhost\r\n\r\n' >&3 && read -rt 4 <&3` -}}
+{{- $ask := `(exec 3<>/dev/tcp/$HOSTNAME/$PORT && printf 'HEAD /favicon.ico HTTP/1.0\r\nHost: localhost\r\n\r\n' >&3 && read -rt 4 <&3) 2>&- || { echo "The app does not answer on 0.0.0.0:$PORT."; exit 1; }` -}}
 {{- $started = dict "exec" (dict "command" (list "bash" "-c" $ask)) -}}
 {{- end -}}
 apiVersion: apps/v1

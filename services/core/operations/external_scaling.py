@@ -14,7 +14,9 @@ from anywhere.clusters.gateways import Gateways
 from anywhere.kubernetes import kinds
 from anywhere.kubernetes.errors import Conflict, Forbidden, NotFound
 from anywhere.kubernetes.gateway import MANAGER, Object, Ref
+from anywhere.kubernetes.health.workloads import SLEEP_ANNOTATION
 from anywhere.kubernetes.kinds import SCALABLE
+from anywhere.kubernetes.objects import mapping_at
 from anywhere.operations.run import Run
 from services.core.models import Revision, Service
 from services.core.operations import desired_release
@@ -56,6 +58,7 @@ def find_externally_scaled(
     if not workloads:
         return {}
     scaled = _autoscaled_workloads(gateways, service.namespace, rendered, former)
+    scaled |= {key for key, obj in workloads.items() if SLEEP_ANNOTATION in mapping_at(obj, "metadata", "annotations")}
     previously_requested = cache(
         lambda: _previous_replicas(gateways, service)
     )  # rendered once, and only after manual scaling

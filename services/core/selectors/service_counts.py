@@ -2,11 +2,11 @@
 
 from __future__ import annotations
 
-from collections import Count, Qer
+from collections import Counter
 from collections.abc import Iterable, Mapping
 from typing import Any
 
-from django.db.models import Count
+from django.db.models import Count, Q
 
 from anywhere.accounts.models import Organization
 from anywhere.clusters.models import Cluster

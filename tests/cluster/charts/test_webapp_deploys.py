@@ -44,6 +44,7 @@ def test_every_process_gets_variables_secrets_and_bindings(release: Callable[[st
         "env": {"TEXT": text},
         "secrets": {"KEY": text},
         "bindings": {"database": "orders"},
+        "terminationGracePeriodSeconds": 600,
         "release": {"command": f'{check} && [ "$VERSION" = one ]'},
         "workers": [{"name": "mail", "replicas": 1, "command": f"{check} && sleep 600"}],
         "cron": [{"name": "tick", "schedule": "* * * * *", "command": check}],
@@ -52,6 +53,7 @@ def test_every_process_gets_variables_secrets_and_bindings(release: Callable[[st
     assert [ask(address(app), f"/{name}") for name in ("TEXT", "KEY", "DATABASE_URL")] == [text, text, uri]
     assert "checked" in app.api.read_namespaced_pod_log(app.pods("worker-mail")[0].metadata.name, app.namespace)
     app.test()
+    assert "is not a binding" in app.refused(version("one", {"bindings": {"other": "processes-env"}}))
 
     assert "processes-release" in app.apply(version("two", more)).stderr
     assert (len(app.pods()), ask(address(app))) == (1, "one")
@@ -59,3 +61,4 @@ def test_every_process_gets_variables_secrets_and_bindings(release: Callable[[st
     app.bring_up(version("one", more, {"replicas": 2}), seconds=120)
     assert "processes-release" not in app.run(app.helm, "get", "hooks", app.name, "-n", app.namespace).stdout
     eventually(lambda: any(pod.status.phase == "Succeeded" for pod in app.pods("cron-tick")), "a scheduled run")
+    app.uninstall()  # within the grace period only if every process gets SIGTERM

@@ -92,6 +92,8 @@ def test_the_number_of_replicas_is_followed_and_sleep_can_be_turned_off(app: Rel
     for number in (2, 1):
         assert app.apply(version("two", SLEEPY, fixed, {"replicas": number})).returncode == 0
         eventually(lambda number=number: replicas(app) == number, f"{number} replicas", 30)
-    app.bring_up(version("three"), seconds=120)
-    eventually(lambda: not app.pods("router"), "the routers are gone", 60)
-    assert ask(address(app)) == "three"
+    app.wait_for_all()
+    with traffic(address(app), keep_alive=False) as answers:
+        assert app.apply(version("broken")).returncode == 0
+        eventually(lambda: not app.pods("router"), "the routers are gone", 60)
+    assert answers.keys() == {"two"}

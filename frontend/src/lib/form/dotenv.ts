@@ -1,7 +1,7 @@
 /** Reads variables from the text of a .env file. */
 
-const entry =
-  /^(?:export[ \t]+)?([A-Za-z_]\w*)[ \t]*(?:=[ \t]*(?:"((?:[^"\\]|\\.)*)"|'([^']*)'|([^"'\s].*)?))?(?:[ \t]+#.*)?[ \t]*(?:\n|$)/
+const value = /"((?:[^"\\]|\\.)*)"|'([^']*)'|([^"'\s].*)/.source
+const entry = new RegExp(`^(?:export +)?([A-Za-z_]\\w*)[ \t]*(?:=[ \t]*(?:${value})?)?(?:[ \t]+#.*)?[ \t]*(?:\n|$)`)
 const ignored = /^(?:\s|#.*)*/
 
 /** The variables, of which a bare name is empty; or the number of the first line that is not NAME=value. */

@@ -55,6 +55,13 @@ def _awaited(seen: ReplicaCounts) -> str:
     return "waiting for it" if seen.desired == 1 else "waiting for them"
 
 
+def _scaled_to_zero(obj: Raw) -> Health:
+    left = number_at(obj, "status", "replicas")
+    if left:
+        return Health(PROGRESSING, "workload.scaling_down", f"{plural(left, 'pod')} still to stop.")
+    return Health(SUSPENDED, "workload.no_replicas", "It is scaled to 0.")
+
+
 def deployment(obj: Raw, now: datetime | None = None) -> Health:
     """Return the health of a Deployment."""
     seen = counts(obj)
@@ -65,10 +72,7 @@ def deployment(obj: Raw, now: datetime | None = None) -> Health:
     if has_unobserved_changes(obj):
         return _progressing(seen, "the cluster has not observed the change yet", "workload.not_observed")
     if seen.desired == 0:
-        left = number_at(obj, "status", "replicas")
-        if left:
-            return Health(PROGRESSING, "workload.scaling_down", f"{plural(left, 'pod')} still to stop.")
-        return Health(SUSPENDED, "workload.no_replicas", "It is scaled to 0.")
+        return _scaled_to_zero(obj)
     stuck = condition(obj, "Progressing")
     if stuck.get("reason") == "ProgressDeadlineExceeded":
         since = parse_time(stuck.get("lastUpdateTime"))
@@ -96,10 +100,7 @@ def stateful_set(obj: Raw, now: datetime | None = None) -> Health:
     if number_at(obj, "status", "observedGeneration") == 0 or has_unobserved_changes(obj):
         return _progressing(seen, "the cluster has not observed the change yet", "workload.not_observed")
     if seen.desired == 0:
-        left = number_at(obj, "status", "replicas")
-        if left:
-            return Health(PROGRESSING, "workload.scaling_down", f"{plural(left, 'pod')} still to stop.")
-        return Health(SUSPENDED, "workload.no_replicas", "It is scaled to 0.")
+        return _scaled_to_zero(obj)
     if seen.ready < seen.desired:
         return _progressing(seen, _awaited(seen))
     if number_at(obj, "status", "replicas") > seen.desired:

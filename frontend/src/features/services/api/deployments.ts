@@ -48,7 +48,7 @@ export function useSetDeployOnPush(id: string) {
   const queryClient = useQueryClient()
   return useMutation({
     mutationFn: (body: { webhook?: boolean; poll?: boolean }) =>
-      api.put('/services/{id}/deploy-on-push/', { path: { id }, body }),
+      api.put('/services/{id}/deploy-on-push/', { path: { id }, body, tag: undefined }),
     onSuccess: (saved) => queryClient.setQueryData(deployOnPushQuery(id).queryKey, saved),
   })
 }

@@ -2,14 +2,14 @@
 import { useInfiniteQuery, useQuery } from '@tanstack/react-query'
 import { useNavigate, useSearch } from '@tanstack/react-router'
 import { type ReactElement, type ReactNode, useState } from 'react'
-import type { Deployment } from '../../../api/types'
-import { Button } from '../../../components/button'
+import type { Deployment, Values } from '../../../api/types'
+import { Button, ButtonLink } from '../../../components/button'
 import { ProblemPanel } from '../../../components/problem-panel'
 import { Empty, QueryView, ShowMore, SkeletonCard } from '../../../components/states'
 import { TableHead } from '../../../components/table-head'
 import { TimeAgo } from '../../../components/time'
 import { Verdict } from '../../../components/verdict'
-import { getPath } from '../../../lib/form/values'
+import { getPath, isTree } from '../../../lib/form/values'
 import { serviceValuesQuery } from '../../../lib/service-values'
 import { useMayChange } from '../../../lib/session'
 import { deploymentsQuery, useDeploy } from '../api/deployments'
@@ -27,6 +27,15 @@ const states = {
   failed: ['failed', 'Failed'],
   cancelled: ['suspended', 'Cancelled'],
 } as const
+
+/** The lines of the Procfile that no worker or scheduled command runs. */
+function unusedProcesses(values: Values): string[] {
+  const processes = getPath(values, 'built.processes')
+  const used = ['web', 'release', ...[values.workers, values.cron].flat().map((each) => isTree(each) && each.name)]
+  return isTree(processes) && Array.isArray(values.workers)
+    ? Object.keys(processes).filter((name) => !used.includes(name))
+    : []
+}
 
 function Row({ deployment, children }: { deployment: Deployment; children: ReactNode }): ReactElement {
   const { number, message, commit, ref, builder, problem, trigger } = deployment
@@ -63,7 +72,9 @@ export function DeploymentsPage(): ReactElement {
   const { number } = useSearch({ from: '/app/o/$org/services/$id/deployments' })
   const navigate = useNavigate({ from: '/o/$org/services/$id/deployments' })
   const query = useInfiniteQuery(deploymentsQuery(service.id))
-  const repository = getPath(useQuery(serviceValuesQuery(service.id)).data?.values ?? {}, 'source.git.url')
+  const values = useQuery(serviceValuesQuery(service.id)).data?.effective ?? {}
+  const unused = unusedProcesses(values)
+  const repository = getPath(values, 'source.git.url')
   const deploy = useDeploy(service.id)
   const mayChange = useMayChange()
   const isPresent = service.state === 'present'
@@ -78,6 +89,19 @@ export function DeploymentsPage(): ReactElement {
   return (
     <>
       {deploy.error ? <ProblemPanel problem={deploy.error} alert /> : null}
+      {unused.length > 0 && isPresent && (
+        <section className="note">
+          <p className="grow break">In the Procfile, but not running: {unused.join(', ')}.</p>
+          <ButtonLink
+            small
+            to="/o/$org/services/$id/settings/configuration"
+            params={{ org, id: service.id }}
+            search={{ do: 'change' }}
+          >
+            Add a worker
+          </ButtonLink>
+        </section>
+      )}
       <section className="card" aria-labelledby="deployments">
         <header>
           <h2 id="deployments">Deployments</h2>
