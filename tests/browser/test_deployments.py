@@ -105,7 +105,7 @@ def test_secrets_of_an_app_from_an_image_are_added_kept_and_removed(
     shown = api.call("GET", f"services/{service}/values/")
     assert SECRET not in str(shown) and "source" not in shown["values"]
     assert shown["values"]["image"] == {"registry": "images.test", "repository": "acme/shop", "tag": "1.4"}
-    assert (shown["effective"]["env"], shown["effective"]["secrets"].keys()) == ({"DEBUG": "no"}, {"KEPT", "ADDED"})
+    assert (shown["values"]["env"], shown["values"]["secrets"].keys()) == ({"DEBUG": "no"}, {"KEPT", "ADDED"})
     assert seat.faults() == []
 
 

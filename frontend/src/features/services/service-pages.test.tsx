@@ -22,6 +22,7 @@ const service: Service = {
   server_version: '4.3.1',
   installed: true,
   has_runs: false,
+  has_deployments: false,
   stack: null,
   bound_to: [],
   availability: null,

@@ -32,9 +32,7 @@ const states = {
 function unusedProcesses(values: Values): string[] {
   const processes = getPath(values, 'built.processes')
   const used = ['web', 'release', ...[values.workers, values.cron].flat().map((each) => isTree(each) && each.name)]
-  return isTree(processes) && Array.isArray(values.workers)
-    ? Object.keys(processes).filter((name) => !used.includes(name))
-    : []
+  return isTree(processes) ? Object.keys(processes).filter((name) => !used.includes(name)) : []
 }
 
 function Row({ deployment, children }: { deployment: Deployment; children: ReactNode }): ReactElement {
@@ -72,8 +70,8 @@ export function DeploymentsPage(): ReactElement {
   const { number } = useSearch({ from: '/app/o/$org/services/$id/deployments' })
   const navigate = useNavigate({ from: '/o/$org/services/$id/deployments' })
   const query = useInfiniteQuery(deploymentsQuery(service.id))
-  const values = useQuery(serviceValuesQuery(service.id)).data?.effective ?? {}
-  const unused = unusedProcesses(values)
+  const values = useQuery(serviceValuesQuery(service.id)).data?.values ?? {}
+  const unused = service.has_runs ? [] : unusedProcesses(values)
   const repository = getPath(values, 'source.git.url')
   const deploy = useDeploy(service.id)
   const mayChange = useMayChange()
