@@ -8,12 +8,12 @@ properties:
       repository:
         description: Instead of a repository to build. Its path in the registry, without the tag.
         pattern: ^$|^[a-z0-9][a-z0-9./_-]*$
-      tag: {description: A version of the image.}
+      tag: {title: Image tag, description: A version of the image., form: {group: Basics, showIf: {path: image.repository, not: ""}}}
   port:
     type: integer
     title: Port
-    description: "Where the app listens; it gets this as PORT. 0: the one that its Dockerfile exposes, else 8080."
-    minimum: 0
+    description: "Where the app listens; it gets this as PORT. Empty: the one that its Dockerfile exposes, else 8080."
+    minimum: 1
     maximum: 65535
     form: {group: Basics}
   command:
@@ -107,8 +107,8 @@ properties:
   user:
     type: integer
     title: User ID
-    description: "0: that of the Dockerfile that was built, even root; else 1000."
-    minimum: 0
+    description: "Empty: that of the Dockerfile that was built, even root; else 1000."
+    minimum: 1
     maximum: 2147483647
     form: {group: Security, level: advanced, showIf: {path: allowRoot, equals: false}}
   replicas:
@@ -180,7 +180,7 @@ properties:
   ingress:
     use: ingress
     properties:
-      host: {description: Such as shop.example.org. It must resolve to the ingress controller.}
+      host: {title: Domain, description: Such as shop.example.org. It must resolve to the ingress controller.}
       path: {description: "The app gets the requests below this path, with the path unchanged."}
   metrics:
     use: metrics

@@ -1,4 +1,4 @@
-# Web app: every value, with its default. The defaults are those of the small plan.
+# Web app: every value that has a default. The defaults are those of the small plan.
 
 source:                        # what the portal builds; with Helm alone, set image
   git: {url: "", ref: "", username: "", token: "", secret: ""}
@@ -16,7 +16,6 @@ image:
   digest: ""
   pullPolicy: IfNotPresent
 
-port: 0                        # 0: the one that the Dockerfile exposes, else 8080
 command: ""                    # empty: web of the Procfile, else the image's own
 release:
   command: ""                  # empty: release of the Procfile
@@ -32,7 +31,6 @@ health:
   path: ""
   startSeconds: 120
 
-user: 0                        # 0: the Dockerfile's, else 1000
 allowRoot: false
 
 replicas: 1

@@ -6,6 +6,7 @@ from collections.abc import Callable
 from typing import Any
 
 import pytest
+import yaml
 from playwright.sync_api import Page, expect
 
 from tests.support.browser import Seat, open_tab
@@ -105,7 +106,8 @@ def test_secrets_of_an_app_from_an_image_are_added_kept_and_removed(
     shown = api.call("GET", f"services/{service}/values/")
     assert SECRET not in str(shown) and "source" not in shown["values"]
     assert shown["values"]["image"] == {"registry": "images.test", "repository": "acme/shop", "tag": "1.4"}
-    assert (shown["values"]["env"], shown["values"]["secrets"].keys()) == ({"DEBUG": "no"}, {"KEPT", "ADDED"})
+    merged = yaml.safe_load(shown["merged_yaml"])
+    assert (merged["env"], merged["secrets"].keys()) == ({"DEBUG": "no"}, {"KEPT", "ADDED"})
     assert seat.faults() == []
 
 

@@ -21,3 +21,14 @@ test('only categories with services have a view, and it filters on the server', 
   await waitFor(() => expect(calls.at(-1)?.url.searchParams.getAll('category')).toContain('streaming'))
   expect(views.getByRole('link', { current: 'page' })).toHaveTextContent('Data')
 })
+
+test('jobs have a view of their own', async () => {
+  const packages = [{ name: 'job', provider: 'anywhere', title: 'Job', category: 'compute', is_job: true, counts: {} }]
+  answer('get', 'organizations/tern/services/totals/', { clusters: [], packages, namespaces: [], labels: [] })
+  const calls = answer('get', 'organizations/tern/services/summaries/', listOf([]))
+  const { user } = renderAt('/o/tern/services')
+  const views = within(await screen.findByRole('navigation', { name: 'Services' }))
+  await user.click(await views.findByRole('link', { name: 'Jobs' }))
+  await waitFor(() => expect(calls.at(-1)?.url.searchParams.getAll('package')).toEqual(['job']))
+  expect(views.getByRole('link', { current: 'page' })).toHaveTextContent('Jobs')
+})

@@ -64,8 +64,8 @@ export function RepositoriesPage(): ReactElement {
       >
         {(rows) => <RepositoryTable org={org} rows={rows} onEdit={setEdited} />}
       </QueryView>
+      {!query.isPending && <BuildsCard org={org} isOwner={isOwner} />}
       {isOwner && query.data && <SuggestionsCard org={org} rows={query.data} />}
-      <BuildsCard org={org} isOwner={isOwner} />
       {isOwner && (add || edited) && (
         <RepositoryDialog
           org={org}

@@ -41,7 +41,7 @@ function Row({ deployment, children }: { deployment: Deployment; children: React
   return (
     <tr>
       <td>
-        <div className="wrap break">
+        <div className="wrap break" style={{ maxWidth: '30rem' }}>
           <b>
             #{number} {message}
           </b>
