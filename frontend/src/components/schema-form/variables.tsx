@@ -54,6 +54,7 @@ export function VariablesControl(props: ControlProps): ReactElement {
       {names.map((name) => {
         const isKept = kept.includes(name)
         const text = given[name] === '••••' ? '' : String(given[name] ?? '')
+        const unchanged = getPath(stored, `${path}.${name}`) === '••••' ? '••••' : undefined
         const Input = text.includes('\n') && !isSecret && !isKept ? 'textarea' : 'input'
         return (
           <div key={name} className="variable">
@@ -67,7 +68,7 @@ export function VariablesControl(props: ControlProps): ReactElement {
               spellCheck={false}
               placeholder={isKept ? 'Unchanged' : ''}
               value={text}
-              onChange={({ target }) => set(name, isKept && target.value === '' ? undefined : target.value)}
+              onChange={({ target }) => set(name, isKept && target.value === '' ? unchanged : target.value)}
               onPaste={Input === 'input' ? onLines((lines) => set(name, lines)) : undefined}
             />
             <Button

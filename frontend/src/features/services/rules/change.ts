@@ -1,6 +1,6 @@
 /** Builds a change request: only what differs from the baseline; omitted secrets are kept. */
 import type { DomainRequest, Json, Values } from '../../../api/types'
-import { withoutMasks } from '../../../lib/form/masks'
+import { isMask, withoutMasks } from '../../../lib/form/masks'
 import { type SecretValues, withSecrets } from '../../../lib/form/secrets'
 import { isTree, sameJson } from '../../../lib/form/values'
 
@@ -47,7 +47,8 @@ export function patchOf(before: Values, after: Values): Values {
 function setsNull(before: Json | undefined, after: Json | undefined): boolean {
   if (isTree(after))
     return Object.entries(after).some(([key, will]) => setsNull(isTree(before) ? before[key] : undefined, will))
-  return after === null && before !== null
+  // Over a secret, null removes it, which only a merge patch does.
+  return after === null && before !== null && !isMask(before) && before !== '••••'
 }
 
 /** Applies the edit from `before` to `after` to `newer`. */
@@ -76,7 +77,7 @@ export function changeRequest(seen: RequestedChange, draft: ChangeDraft): Change
   const before = withoutMasks(seen.values)
   const request: ChangeRequest = {}
   if (typed.length > 0 || !sameJson(before, draft.values)) {
-    const whole = setsNull(before, draft.values) || typed.some((path) => /\.\d+(\.|$)/.test(path))
+    const whole = setsNull(seen.values, draft.values) || typed.some((path) => /\.\d+(\.|$)/.test(path))
     request.values = withSecrets(whole ? draft.values : patchOf(before, draft.values), draft.secrets)
     if (!whole) request.merge = true
   } else request.merge = true
