@@ -1,0 +1,7 @@
+auth: {password: A-password-of-my-own}
+resources: {cpuLimit: "2"}
+ingress: {enabled: true, host: mlflow.example.org, className: nginx, tls: mlflow-tls}
+metrics: {operator: true}
+networkPolicy: {clients: namespace, namespaces: [training]}
+nodeSelector: {pool: tools}
+global: {imageRegistry: mirror.example.org, imagePullSecrets: [mirror]}

@@ -1,0 +1,4 @@
+service: {type: LoadBalancer}
+networkPolicy: {enabled: false}
+metrics: {enabled: false}
+fullnameOverride: tracking

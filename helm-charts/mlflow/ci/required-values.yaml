@@ -1,0 +1,1 @@
+bindings: {database: runs-binding, objectStore: artifacts-binding}

@@ -1,0 +1,2 @@
+# For trying things out.
+resources: {cpu: 100m, memory: 768Mi}

@@ -1,0 +1,14 @@
+# fixed: values that leave nothing to chance. restarts: changes that pods must restart for. quiet: changes they must not.
+# refused: values that are refused, and words of the refusal.
+fixed: {auth: {password: The-same-every-time}}
+restarts:
+  - {auth: {password: Another-password-0001}}
+  - {bindings: {database: restored-binding}}
+quiet:
+  - {networkPolicy: {clients: anywhere}}
+  - {ingress: {enabled: true, host: mlflow.example.org}}
+refused:
+  - {case: no database, values: {bindings: {database: ""}}, words: bindings.database is empty}
+  - {case: no object store, values: {bindings: {objectStore: ""}}, words: bindings.objectStore is empty}
+  - {case: a short password, values: {auth: {password: too-short}}, words: /auth/password}
+  - {case: too little memory, values: {resources: {memory: 256Mi}}, words: needs at least 512Mi}
