@@ -184,6 +184,13 @@ images:
     dockerfile: https://github.com/osscontainertools/kaniko/blob/main/deploy/Dockerfile
     architectures: [amd64, arm64]
     license: Apache-2.0
+  - image: ghcr.io/mlflow/mlflow
+    tags: ["v3.17.2-full"]
+    used_by: [mlflow]
+    published: https://github.com/mlflow/mlflow/blob/master/.github/workflows/push-images.yml
+    dockerfile: https://github.com/mlflow/mlflow/blob/master/docker/Dockerfile.full
+    architectures: [amd64, arm64]
+    license: Apache-2.0
   - image: docker.io/restic/restic
     tags: ["0.18.0"]
     used_by: [backups]

@@ -20,7 +20,7 @@ from typing import Any
 import yaml
 
 CHARTS = Path(__file__).resolve().parents[1] / "helm-charts"
-GROUPS = ("Basics", "Size", "Storage", "Security", "Network", "Monitoring", "Advanced")
+GROUPS = ("Basics", "Size", "Storage", "Security", "Network", "Monitoring", "Advanced", "Promotion")
 BEGIN, END = "<!-- values -->", "<!-- /values -->"
 OPEN = object()
 

@@ -136,6 +136,8 @@ SUITES = (
     ],
     [
         Slice("model-server-failures", charts("model_server_survives"), f"{MODELS} mlserver-earlier"),
+        Slice("mlflow", charts("mlflow"), "mlflow"),
+        Slice("model-promotion", path("promotion"), "mlflow prometheus registry git crane"),
         Slice("model-server-others", (*charts("model_server"), *plans("model-server")), f"{MODELS} mlserver-runtimes"),
     ],
     [

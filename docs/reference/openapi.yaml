@@ -2544,8 +2544,8 @@ paths:
           description: A refusal, with a stable code.
     patch:
       operationId: organizations_change
-      description: Change the organization's name, or who may open consoles of its
-        services.
+      description: Change the organization's name, who may open consoles, or whether
+        an approval takes two people.
       parameters:
       - in: header
         name: If-Match
@@ -3907,12 +3907,14 @@ paths:
           - adopt
           - autoscale
           - back_up
+          - build_model
           - change
           - change_copies
           - change_stack
           - delete_volume
           - drill
           - finish
+          - freeze_model
           - heal
           - install
           - install_stack
@@ -4016,12 +4018,14 @@ paths:
           - adopt
           - autoscale
           - back_up
+          - build_model
           - change
           - change_copies
           - change_stack
           - delete_volume
           - drill
           - finish
+          - freeze_model
           - heal
           - install
           - install_stack
@@ -9544,6 +9548,222 @@ paths:
               schema:
                 $ref: '#/components/schemas/Problem'
           description: A refusal, with a stable code.
+  /api/v1/services/{id}/model-drift/:
+    get:
+      operationId: models_drift
+      description: Return the distributions of its inputs and predictions, beside
+        those of its training.
+      parameters:
+      - in: path
+        name: id
+        schema:
+          type: string
+          format: uuid
+        required: true
+      - in: query
+        name: version
+        schema:
+          type: string
+        description: By default the one with the most traffic.
+      tags:
+      - promotions
+      security:
+      - token: []
+      - cookieAuth: []
+      responses:
+        '200':
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/ModelDrift'
+          description: ''
+        default:
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+          description: A refusal, with a stable code.
+  /api/v1/services/{id}/model-versions/:
+    get:
+      operationId: models_list
+      description: Return the versions at its gate, the traffic, and recent retraining.
+      parameters:
+      - in: path
+        name: id
+        schema:
+          type: string
+          format: uuid
+        required: true
+      tags:
+      - promotions
+      security:
+      - token: []
+      - cookieAuth: []
+      responses:
+        '200':
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/ModelVersions'
+          description: ''
+        default:
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+          description: A refusal, with a stable code.
+  /api/v1/services/{id}/model-versions/approve/:
+    post:
+      operationId: models_approve
+      description: Approve a version. With enough approvals it is built, and gets
+        traffic as a canary.
+      parameters:
+      - in: header
+        name: Idempotency-Key
+        schema:
+          type: string
+          minLength: 1
+          maxLength: 200
+          pattern: ^[ -~]+$
+        description: The same key with the same body replays the first response, for
+          24 hours.
+      - in: header
+        name: If-Match
+        schema:
+          type: string
+        description: The ETag of this resource or, for an action, of its parent resource.
+          If the ETag has changed, the response is 412.
+      - in: path
+        name: id
+        schema:
+          type: string
+          format: uuid
+        required: true
+      tags:
+      - promotions
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: '#/components/schemas/ApproveModelRequest'
+        required: true
+      security:
+      - token: []
+      - cookieAuth: []
+      responses:
+        '200':
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/ModelVersions'
+          description: ''
+        default:
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+          description: A refusal, with a stable code.
+  /api/v1/services/{id}/model-versions/promote/:
+    post:
+      operationId: models_promote
+      description: End a canary early, return to a version that has been live, or
+        send any other through the gate again.
+      parameters:
+      - in: header
+        name: Idempotency-Key
+        schema:
+          type: string
+          minLength: 1
+          maxLength: 200
+          pattern: ^[ -~]+$
+        description: The same key with the same body replays the first response, for
+          24 hours.
+      - in: header
+        name: If-Match
+        schema:
+          type: string
+        description: The ETag of this resource or, for an action, of its parent resource.
+          If the ETag has changed, the response is 412.
+      - in: path
+        name: id
+        schema:
+          type: string
+          format: uuid
+        required: true
+      tags:
+      - promotions
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: '#/components/schemas/PromoteModelRequest'
+        required: true
+      security:
+      - token: []
+      - cookieAuth: []
+      responses:
+        '200':
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/ModelVersions'
+          description: ''
+        default:
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+          description: A refusal, with a stable code.
+  /api/v1/services/{id}/model-versions/reject/:
+    post:
+      operationId: models_reject
+      description: Reject a version that is not live yet. A canary loses its traffic.
+      parameters:
+      - in: header
+        name: Idempotency-Key
+        schema:
+          type: string
+          minLength: 1
+          maxLength: 200
+          pattern: ^[ -~]+$
+        description: The same key with the same body replays the first response, for
+          24 hours.
+      - in: header
+        name: If-Match
+        schema:
+          type: string
+        description: The ETag of this resource or, for an action, of its parent resource.
+          If the ETag has changed, the response is 412.
+      - in: path
+        name: id
+        schema:
+          type: string
+          format: uuid
+        required: true
+      tags:
+      - promotions
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: '#/components/schemas/RejectModelRequest'
+        required: true
+      security:
+      - token: []
+      - cookieAuth: []
+      responses:
+        '200':
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/ModelVersions'
+          description: ''
+        default:
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+          description: A refusal, with a stable code.
   /api/v1/services/{id}/move/:
     post:
       operationId: services_move
@@ -12651,6 +12871,26 @@ components:
       - limit
       - requested
       - used
+    ApproveModelRequest:
+      type: object
+      description: A version, and the content that was reviewed.
+      properties:
+        version:
+          type: integer
+          maximum: 2147483647
+          minimum: 1
+          description: Its number in the registry.
+        comment:
+          type: string
+          maxLength: 300
+        digest:
+          type: string
+          description: As the list of versions shows it.
+          maxLength: 64
+      required:
+      - digest
+      - version
+      additionalProperties: false
     AskSupportRequest:
       type: object
       description: What is wrong, and what the provider may see for how long.
@@ -13430,7 +13670,8 @@ components:
       additionalProperties: false
     ChangeOrganizationRequest:
       type: object
-      description: A new name, or who may open consoles of services.
+      description: A new name, who may open consoles of services, or whether an approval
+        takes two people.
       properties:
         name:
           type: string
@@ -13438,6 +13679,8 @@ components:
           maxLength: 80
         consoles:
           $ref: '#/components/schemas/ConsolesEnum'
+        needs_second_person:
+          type: boolean
       minProperties: 1
       additionalProperties: false
     ChangePolicyRequest:
@@ -14362,6 +14605,10 @@ components:
           type: boolean
           description: Return whether it is a job, with a run history.
           readOnly: true
+        has_model_versions:
+          type: boolean
+          description: Return whether it serves versions of a model.
+          readOnly: true
         data_kept:
           type: array
           items:
@@ -14426,6 +14673,7 @@ components:
       - desired
       - differences
       - has_deployments
+      - has_model_versions
       - has_runs
       - health
       - id
@@ -15318,6 +15566,24 @@ components:
       - examples
       - last_at
       - title
+    FeatureBin:
+      type: object
+      description: The share of the values in one range, from 0 to 1.
+      properties:
+        range:
+          type: string
+        training:
+          type: number
+          format: double
+        current:
+          type: number
+          format: double
+          nullable: true
+          description: In the last window; null until one is full.
+      required:
+      - current
+      - range
+      - training
     Features:
       type: object
       description: What this portal allows.
@@ -16918,6 +17184,17 @@ components:
       - member
       - invited
       type: string
+    MetricCheck:
+      type: object
+      description: A comparison of a metric with its threshold or with the live version.
+      properties:
+        is_passed:
+          type: boolean
+        text:
+          type: string
+      required:
+      - is_passed
+      - text
     Metrics:
       type: object
       description: Plots on a shared time axis, and current usage, which needs no
@@ -16998,6 +17275,178 @@ components:
       - cluster
       - namespace
       type: string
+    ModelDrift:
+      type: object
+      description: The distributions of one version.
+      properties:
+        version:
+          type: string
+        features:
+          type: array
+          items:
+            $ref: '#/components/schemas/ModelFeature'
+        problem:
+          type: string
+          description: Why there are none.
+      required:
+      - features
+      - problem
+      - version
+    ModelFeature:
+      type: object
+      description: The distribution of an input or a prediction.
+      properties:
+        kind:
+          type: string
+          description: input or prediction.
+        name:
+          type: string
+        psi:
+          type: number
+          format: double
+          nullable: true
+          description: The population stability index of the last window.
+        has_drifted:
+          type: boolean
+        bins:
+          type: array
+          items:
+            $ref: '#/components/schemas/FeatureBin'
+      required:
+      - bins
+      - has_drifted
+      - kind
+      - name
+      - psi
+    ModelStageEnum:
+      enum:
+      - checking
+      - waiting
+      - building
+      - starting
+      - canary
+      - promoting
+      - live
+      - retired
+      - rejected
+      - rolled_back
+      - failed
+      - superseded
+      type: string
+    ModelTraffic:
+      type: object
+      description: A running version and its percentage of the requests.
+      properties:
+        version:
+          type: string
+        weight:
+          type: integer
+      required:
+      - version
+      - weight
+    ModelVersion:
+      type: object
+      description: A version of a registered model at the gate.
+      properties:
+        id:
+          type: string
+          format: uuid
+        model:
+          type: string
+        number:
+          type: integer
+        stage:
+          $ref: '#/components/schemas/ModelStageEnum'
+        since:
+          type: string
+          format: date-time
+        reason:
+          type: string
+        digest:
+          type: string
+          description: Of its files; empty until they are copied.
+        metrics:
+          type: object
+          additionalProperties:
+            type: number
+            format: double
+        checks:
+          type: array
+          items:
+            $ref: '#/components/schemas/MetricCheck'
+        approvals:
+          type: array
+          items:
+            $ref: '#/components/schemas/SignOff'
+          readOnly: true
+        approvals_missing:
+          type: integer
+          description: Return how many people must still approve it.
+          readOnly: true
+        was_live:
+          type: boolean
+        operation:
+          type: string
+          format: uuid
+          nullable: true
+          description: That of its stage.
+      required:
+      - approvals
+      - approvals_missing
+      - checks
+      - digest
+      - id
+      - metrics
+      - model
+      - number
+      - operation
+      - reason
+      - since
+      - stage
+      - was_live
+    ModelVersions:
+      type: object
+      description: The gate of a service.
+      properties:
+        is_offered:
+          type: boolean
+          description: Whether its package serves models.
+        model:
+          type: string
+          description: Its name in the registry; empty without a gate.
+        approvals_needed:
+          type: integer
+        problem:
+          type: string
+          description: What keeps versions from arriving or advancing.
+        traffic:
+          type: array
+          items:
+            $ref: '#/components/schemas/ModelTraffic'
+        results:
+          type: array
+          items:
+            $ref: '#/components/schemas/ModelVersion'
+          description: The newest 50, and those in use.
+        retraining_job:
+          type: string
+        retraining_note:
+          type: string
+          description: What holds a retraining back.
+        retrainings:
+          type: array
+          items:
+            $ref: '#/components/schemas/Retraining'
+      required:
+      - approvals_needed
+      - is_offered
+      - model
+      - problem
+      - results
+      - retraining_job
+      - retraining_note
+      - retrainings
+      - traffic
     Money:
       type: object
       description: An amount of money.
@@ -18067,6 +18516,9 @@ components:
           readOnly: true
         consoles:
           $ref: '#/components/schemas/ConsolesEnum'
+        needs_second_person:
+          type: boolean
+          description: Whether an approval takes two people.
         created_at:
           type: string
           format: date-time
@@ -18075,6 +18527,7 @@ components:
       - created_at
       - id
       - name
+      - needs_second_person
       - role
       - slug
     OrganizationName:
@@ -19365,6 +19818,18 @@ components:
       - port
       - service
       additionalProperties: false
+    PromoteModelRequest:
+      type: object
+      description: A version.
+      properties:
+        version:
+          type: integer
+          maximum: 2147483647
+          minimum: 1
+          description: Its number in the registry.
+      required:
+      - version
+      additionalProperties: false
     PromoteStandbyRequest:
       type: object
       description: How a standby is promoted.
@@ -20058,6 +20523,21 @@ components:
       - cluster
       - id
       - name
+    RejectModelRequest:
+      type: object
+      description: A version, and a comment for the audit trail.
+      properties:
+        version:
+          type: integer
+          maximum: 2147483647
+          minimum: 1
+          description: Its number in the registry.
+        comment:
+          type: string
+          maxLength: 300
+      required:
+      - version
+      additionalProperties: false
     ReleaseChannel:
       type: object
       description: A name that points to a version.
@@ -20651,6 +21131,28 @@ components:
       required:
       - name
       additionalProperties: false
+    Retraining:
+      type: object
+      description: A run that drift has started.
+      properties:
+        job_id:
+          type: string
+          format: uuid
+        job:
+          type: string
+        run:
+          type: integer
+        at:
+          type: string
+          format: date-time
+        reason:
+          type: string
+      required:
+      - at
+      - job
+      - job_id
+      - reason
+      - run
     RetryRequest:
       type: object
       description: 'Options of a retry beyond applying the same state again: the actions
@@ -21270,6 +21772,10 @@ components:
           type: boolean
           description: Return whether it is a job, with a run history.
           readOnly: true
+        has_model_versions:
+          type: boolean
+          description: Return whether it serves versions of a model.
+          readOnly: true
         data_kept:
           type: array
           items:
@@ -21328,6 +21834,7 @@ components:
       - delete_data_at
       - desired
       - has_deployments
+      - has_model_versions
       - has_runs
       - health
       - id
@@ -21926,6 +22433,21 @@ components:
       - email
       - password
       additionalProperties: false
+    SignOff:
+      type: object
+      description: One person's approval.
+      properties:
+        email:
+          type: string
+        comment:
+          type: string
+        created_at:
+          type: string
+          format: date-time
+      required:
+      - comment
+      - created_at
+      - email
     Size:
       type: object
       description: 'A size in the service''s custom values that overrides a plan:
@@ -22551,6 +23073,7 @@ components:
       - standby
       - move
       - runs
+      - model
       - none
       type: string
     Suggestion:

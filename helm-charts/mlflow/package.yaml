@@ -51,7 +51,7 @@ credentials: [uri, username, password, basic-token]
 endpoints:
   - {name: tracking, service: "{fullname}", port: 5000, scope: inside, protocol: http}
 pages:
-  - {name: mlflow, title: MLflow, endpoint: tracking, signIn: {header: Authorization, value: "Basic {basic_token}"}}
+  - {name: mlflow, title: MLflow, endpoint: tracking, signIn: {header: Authorization, value: "Basic {basic-token}"}}
 domain: {host: ingress.host, enabled: ingress.enabled, tls: ingress.tls, annotations: ingress.annotations, gateway: ingress.gateway}
 clients:
   - name: mlflow

@@ -119,6 +119,95 @@ properties:
         title: Object store
         description: The binding Secret of an object store, for addresses that begin with s3://.
         form: {accepts: s3}
+      mlflow:
+        use: binding
+        title: Model registry
+        description: The MLflow service that versions come from. Bind the object store that it uses, too.
+        form: {accepts: mlflow, group: Promotion}
+  promotion:
+    type: object
+    title: Promotion
+    properties:
+      model:
+        type: string
+        title: Registered model
+        description: Its name in MLflow. From then on only the gate sets the versions, and it cannot be turned off once one has arrived.
+        pattern: ^$|^[A-Za-z0-9_][A-Za-z0-9_. -]{0,99}$
+        words: a name of at most 100 letters, digits, spaces, dots, hyphens and underscores
+        form: {group: Promotion}
+      thresholds:
+        type: array
+        title: Thresholds
+        description: A version must meet each, and must not be worse in it than the live version.
+        examples: [[{metric: rmse, atMost: 0.9}]]
+        maxItems: 20
+        items:
+          type: object
+          additionalProperties: false
+          required: [metric]
+          if: {not: {required: [atLeast]}}
+          then: {required: [atMost]}
+          properties:
+            metric: {type: string, title: Metric, minLength: 1, maxLength: 250}
+            atMost: {type: number, title: At most}
+            atLeast: {type: number, title: At least}
+            worseByPercent: {type: number, title: Tolerance, description: The percentage by which it may be worse than the live version., minimum: 0}
+        form: {group: Promotion, widget: list, showIf: &gated {path: promotion.model, not: ""}}
+      signOff:
+        type: boolean
+        title: Require sign-off
+        description: A member approves each version. Where the organization requires a second person, two always do.
+        form: {group: Promotion, showIf: *gated}
+      canary:
+        type: object
+        title: Canary
+        properties:
+          percent:
+            type: integer
+            title: Canary share
+            description: "The percentage of the requests that a new version gets at first. 0: no canary."
+            minimum: 0
+            maximum: 50
+            form: {group: Promotion, showIf: *gated}
+          minutes:
+            type: integer
+            title: Canary duration
+            description: The shortest time that it runs.
+            minimum: 0
+            maximum: 10080
+            form: {group: Promotion, unit: minutes, showIf: *gated}
+          requests:
+            type: integer
+            title: Canary requests
+            description: It must answer this many. Counting them needs monitoring on the cluster.
+            minimum: 0
+            maximum: 100000000
+            form: {group: Promotion, showIf: *gated}
+      retraining:
+        type: object
+        title: Retraining
+        properties:
+          job:
+            type: string
+            title: Retraining job
+            description: The name of a job on this cluster, or of a member of the same stack. It runs when the inputs drift.
+            pattern: ^$|^[a-z]([a-z0-9-]{0,51}[a-z0-9])?$
+            words: the name of a service, such as train
+            form: {group: Promotion, showIf: *gated}
+          cooldownHours:
+            type: integer
+            title: Retraining cooldown
+            description: The shortest time between two such runs.
+            minimum: 0
+            maximum: 8760
+            form: {group: Promotion, unit: hours, showIf: &retrains {path: promotion.retraining.job, not: ""}}
+          perDay:
+            type: integer
+            title: Retraining limit
+            description: The most such runs in 24 hours.
+            minimum: 1
+            maximum: 24
+            form: {group: Promotion, showIf: *retrains}
   replicas:
     type: integer
     title: Replicas per version

@@ -63,6 +63,18 @@ costs:
   - {unit: cpu, path: router.resources.cpu, times: router.replicas}
   - {unit: memory, path: router.resources.memory, times: router.replicas}
 monitoring: {alerts: monitoring/alerts.yaml, dashboard: monitoring/dashboard.yaml}
+promotion:
+  pods: $release-version-$version-[a-z0-9]+-[a-z0-9]+
+  protected: [image, pip, router.image, global.imageRegistry]
+  build: {image: "docker.io/library/python:{python}-slim", script: files/install.sh}
+  series:
+    requests: rest_server_requests_total{$pods, method="POST"}
+    failures: rest_server_requests_total{$pods, method="POST", status_code!~"2.."}
+    seconds: rest_server_request_duration_seconds_sum{$pods, method="POST"}
+    training: avg by (kind, feature, bin, range) (model_training_share{$pods})
+    current: avg by (kind, feature, bin) (model_window_share{$pods})
+    score: max by (kind, feature) (model_drift_psi{$pods})
+    drifting: max by (kind, feature) (model_drift_windows{$pods}) >= 2 and on () sum(rate(model_rows_total{$pods}[15m])) > 0
 binding: {secret: "{fullname}-binding", type: model}
 fullname: "{release}"
 credentials: [uri, host, port, protocol, model-name]

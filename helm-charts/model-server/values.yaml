@@ -43,6 +43,20 @@ drift:                         # of MLflow models, against their input example
 
 bindings:
   objectStore: ""              # the binding Secret for s3:// URIs
+  mlflow: ""                   # the registry from which the portal promotes versions; no pod uses it
+
+promotion:                     # the portal's gate, which then sets models; Helm alone ignores it
+  model: ""                    # the name of the registered model; empty: no gate
+  thresholds: []               # such as {metric: rmse, atMost: 0.9}
+  signOff: true
+  canary:
+    percent: 10                # 0: no canary
+    minutes: 10
+    requests: 100
+  retraining:
+    job: ""                    # a service, or a member of the same stack, that runs when the inputs drift
+    cooldownHours: 6
+    perDay: 2
 
 example: {}                    # a request that helm test sends, such as {inputs: [{name: x, shape: [1, 2], datatype: FP64, data: [1, 2]}]}
 

@@ -24,6 +24,7 @@ from services.core.errors import service_suspended
 from services.core.models import Service, ServiceState
 from services.core.operations.desired_release import generate_missing
 from services.core.selectors import bindings
+from services.promotions import errors as promotions
 
 STAGE: tuple[rules.Part, ...] = ("change", "watch")
 
@@ -44,6 +45,8 @@ def request_copy(service: Service, user: User, cluster: Cluster) -> Operation:
     _lock_idle(source)
     if refusal := selectors.refusal(source):
         raise errors.CannotCopy(refusal)
+    if source.model_versions.exists():
+        raise errors.CannotCopy(promotions.STAYS)
     if source.applied_generation < source.generation or not source.objects_seen:
         raise errors.not_running(source.name)
     _check_bindings(source, cluster)

@@ -18,6 +18,7 @@ from services.core.selectors import bindings, free_names, major_upgrades
 from services.core.selectors.effective_values import is_standby
 from services.moves import errors, rules
 from services.policies.selectors import operations
+from services.promotions import errors as promotions
 from services.standbys import selectors as standbys
 
 MAX_SERVICES = 20
@@ -127,6 +128,8 @@ def _refusal(moved: MovedService, cluster: Cluster) -> str:
         return errors.BEING_MOVED
     if service.suspension:
         return errors.SUSPENDED
+    if service.model_versions.exists():
+        return promotions.STAYS
     if service.applied_generation < service.generation or not service.objects_seen:
         return errors.NOT_RUNNING
     if moved.method != "install" and (refusal := _data_refusal(service, cluster)):

@@ -61,7 +61,13 @@ def address(method, path):
 def test_no_measured_run_lost_anything():
     text = (REFERENCE / "measurements.md").read_text()
     titles = {yaml.safe_load(path.read_text())["title"] for path in (ROOT / "helm-charts").glob("*/package.yaml")}
-    assert titles - set(re.findall(r"^## (.+)$", text, re.M)) == {"Spark job", "Job", "Monitoring", "Image registry"}
+    assert titles - set(re.findall(r"^## (.+)$", text, re.M)) == {
+        "Spark job",
+        "Job",
+        "Monitoring",
+        "Image registry",
+        "MLflow",
+    }
     lost = []
     for table_of_runs in re.findall(r"(?:^\|.*\n)+", text, re.M):
         head, _, *rows = [[cell.strip() for cell in line.split("|")] for line in table_of_runs.splitlines()]

@@ -800,7 +800,7 @@ export interface paths {
         delete?: never;
         options?: never;
         head?: never;
-        /** @description Change the organization's name, or who may open consoles of its services. */
+        /** @description Change the organization's name, who may open consoles, or whether an approval takes two people. */
         patch: operations["organizations_change"];
         trace?: never;
     };
@@ -2864,6 +2864,91 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/services/{id}/model-drift/": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** @description Return the distributions of its inputs and predictions, beside those of its training. */
+        get: operations["models_drift"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/services/{id}/model-versions/": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** @description Return the versions at its gate, the traffic, and recent retraining. */
+        get: operations["models_list"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/services/{id}/model-versions/approve/": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** @description Approve a version. With enough approvals it is built, and gets traffic as a canary. */
+        post: operations["models_approve"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/services/{id}/model-versions/promote/": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** @description End a canary early, return to a version that has been live, or send any other through the gate again. */
+        post: operations["models_promote"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/services/{id}/model-versions/reject/": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** @description Reject a version that is not live yet. A canary loses its traffic. */
+        post: operations["models_reject"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/services/{id}/move/": {
         parameters: {
             query?: never;
@@ -3903,6 +3988,14 @@ export interface components {
             /** Format: double */
             limit: number | null;
         };
+        /** @description A version, and the content that was reviewed. */
+        ApproveModelRequest: {
+            /** @description Its number in the registry. */
+            version: number;
+            comment?: string;
+            /** @description As the list of versions shows it. */
+            digest: string;
+        };
         /** @description What is wrong, and what the provider may see for how long. */
         AskSupportRequest: {
             text: string;
@@ -4223,10 +4316,11 @@ export interface components {
              */
             watch_seconds?: number;
         };
-        /** @description A new name, or who may open consoles of services. */
+        /** @description A new name, who may open consoles of services, or whether an approval takes two people. */
         ChangeOrganizationRequest: {
             name?: string;
             consoles?: components["schemas"]["ConsolesEnum"];
+            needs_second_person?: boolean;
         };
         /** @description The whole new spec of a policy. */
         ChangePolicyRequest: {
@@ -4565,6 +4659,8 @@ export interface components {
             installed: boolean;
             /** @description Return whether it is a job, with a run history. */
             readonly has_runs: boolean;
+            /** @description Return whether it serves versions of a model. */
+            readonly has_model_versions: boolean;
             data_kept: components["schemas"]["KeptClaim"][];
             deletion_protection?: boolean;
             /**
@@ -4935,6 +5031,17 @@ export interface components {
             count: number;
             before: number;
             examples: string[];
+        };
+        /** @description The share of the values in one range, from 0 to 1. */
+        FeatureBin: {
+            range: string;
+            /** Format: double */
+            training: number;
+            /**
+             * Format: double
+             * @description In the last window; null until one is full.
+             */
+            current: number | null;
         };
         /** @description What this portal allows. */
         Features: {
@@ -5558,6 +5665,11 @@ export interface components {
         };
         /** @enum {string} */
         MemberStateEnum: "member" | "invited";
+        /** @description A comparison of a metric with its threshold or with the live version. */
+        MetricCheck: {
+            is_passed: boolean;
+            text: string;
+        };
         /** @description Plots on a shared time axis, and current usage, which needs no monitoring in the cluster. */
         Metrics: {
             state: components["schemas"]["MetricsStateEnum"];
@@ -5588,6 +5700,76 @@ export interface components {
         MetricsStateEnum: "ready" | "no_data" | "unreachable" | "not_installed" | "simulated";
         /** @enum {string} */
         ModeEnum: "cluster" | "namespace";
+        /** @description The distributions of one version. */
+        ModelDrift: {
+            version: string;
+            features: components["schemas"]["ModelFeature"][];
+            /** @description Why there are none. */
+            problem: string;
+        };
+        /** @description The distribution of an input or a prediction. */
+        ModelFeature: {
+            /** @description input or prediction. */
+            kind: string;
+            name: string;
+            /**
+             * Format: double
+             * @description The population stability index of the last window.
+             */
+            psi: number | null;
+            has_drifted: boolean;
+            bins: components["schemas"]["FeatureBin"][];
+        };
+        /** @enum {string} */
+        ModelStageEnum: "checking" | "waiting" | "building" | "starting" | "canary" | "promoting" | "live" | "retired" | "rejected" | "rolled_back" | "failed" | "superseded";
+        /** @description A running version and its percentage of the requests. */
+        ModelTraffic: {
+            version: string;
+            weight: number;
+        };
+        /** @description A version of a registered model at the gate. */
+        ModelVersion: {
+            /** Format: uuid */
+            id: string;
+            model: string;
+            number: number;
+            stage: components["schemas"]["ModelStageEnum"];
+            /** Format: date-time */
+            since: string;
+            reason: string;
+            /** @description Of its files; empty until they are copied. */
+            digest: string;
+            metrics: {
+                [key: string]: number;
+            };
+            checks: components["schemas"]["MetricCheck"][];
+            readonly approvals: components["schemas"]["SignOff"][];
+            /** @description Return how many people must still approve it. */
+            readonly approvals_missing: number;
+            was_live: boolean;
+            /**
+             * Format: uuid
+             * @description That of its stage.
+             */
+            operation: string | null;
+        };
+        /** @description The gate of a service. */
+        ModelVersions: {
+            /** @description Whether its package serves models. */
+            is_offered: boolean;
+            /** @description Its name in the registry; empty without a gate. */
+            model: string;
+            approvals_needed: number;
+            /** @description What keeps versions from arriving or advancing. */
+            problem: string;
+            traffic: components["schemas"]["ModelTraffic"][];
+            /** @description The newest 50, and those in use. */
+            results: components["schemas"]["ModelVersion"][];
+            retraining_job: string;
+            /** @description What holds a retraining back. */
+            retraining_note: string;
+            retrainings: components["schemas"]["Retraining"][];
+        };
         /** @description An amount of money. */
         Money: {
             currency: string;
@@ -6005,6 +6187,8 @@ export interface components {
             /** @description Return the current user's role. */
             readonly role: string;
             consoles: components["schemas"]["ConsolesEnum"];
+            /** @description Whether an approval takes two people. */
+            needs_second_person: boolean;
             /** Format: date-time */
             created_at: string;
         };
@@ -6506,6 +6690,11 @@ export interface components {
             service: string;
             port: number;
         };
+        /** @description A version. */
+        PromoteModelRequest: {
+            /** @description Its number in the registry. */
+            version: number;
+        };
         /** @description How a standby is promoted. */
         PromoteStandbyRequest: {
             /**
@@ -6801,6 +6990,12 @@ export interface components {
             name: string;
             cluster: string;
         };
+        /** @description A version, and a comment for the audit trail. */
+        RejectModelRequest: {
+            /** @description Its number in the registry. */
+            version: number;
+            comment?: string;
+        };
         /** @description A name that points to a version. */
         ReleaseChannel: {
             name: string;
@@ -7061,6 +7256,16 @@ export interface components {
              */
             at?: string;
         };
+        /** @description A run that drift has started. */
+        Retraining: {
+            /** Format: uuid */
+            job_id: string;
+            job: string;
+            run: number;
+            /** Format: date-time */
+            at: string;
+            reason: string;
+        };
         /** @description Options of a retry beyond applying the same state again: the actions that an error's `next` offers. */
         RetryRequest: {
             ways?: components["schemas"]["WaysEnum"][];
@@ -7289,6 +7494,8 @@ export interface components {
             installed: boolean;
             /** @description Return whether it is a job, with a run history. */
             readonly has_runs: boolean;
+            /** @description Return whether it serves versions of a model. */
+            readonly has_model_versions: boolean;
             data_kept: components["schemas"]["KeptClaim"][];
             deletion_protection?: boolean;
             /**
@@ -7530,6 +7737,13 @@ export interface components {
             name?: string;
             /** @default 90 */
             expires_in_days?: number | null;
+        };
+        /** @description One person's approval. */
+        SignOff: {
+            email: string;
+            comment: string;
+            /** Format: date-time */
+            created_at: string;
         };
         /** @description A size in the service's custom values that overrides a plan: `now` is the current size, `plan` the plan's. */
         Size: {
@@ -7789,7 +8003,7 @@ export interface components {
             name: string;
         };
         /** @enum {string} */
-        SubjectTypeEnum: "service" | "cluster" | "stack" | "volume" | "repository" | "backups" | "copies" | "standby" | "move" | "runs" | "none";
+        SubjectTypeEnum: "service" | "cluster" | "stack" | "volume" | "repository" | "backups" | "copies" | "standby" | "move" | "runs" | "model" | "none";
         /** @description A well-known repository. */
         Suggestion: {
             name: string;
@@ -11744,7 +11958,7 @@ export interface operations {
                 cluster?: string;
                 /** @description `next` or `previous` of a page, or the cursor in it. */
                 cursor?: string;
-                kind?: "adopt" | "autoscale" | "back_up" | "change" | "change_copies" | "change_stack" | "delete_volume" | "drill" | "finish" | "heal" | "install" | "install_stack" | "move" | "procedure" | "promote_standby" | "publish" | "refresh" | "refresh_repository" | "register" | "remove" | "reopen_source" | "replace_credential" | "restart" | "resume" | "retry" | "rollback" | "scale" | "start_run" | "stop_run" | "suspend" | "undo_copies" | "uninstall" | "uninstall_stack";
+                kind?: "adopt" | "autoscale" | "back_up" | "build_model" | "change" | "change_copies" | "change_stack" | "delete_volume" | "drill" | "finish" | "freeze_model" | "heal" | "install" | "install_stack" | "move" | "procedure" | "promote_standby" | "publish" | "refresh" | "refresh_repository" | "register" | "remove" | "reopen_source" | "replace_credential" | "restart" | "resume" | "retry" | "rollback" | "scale" | "start_run" | "stop_run" | "suspend" | "undo_copies" | "uninstall" | "uninstall_stack";
                 /** @description Rows per page, 50 by default. More than 200 means 200; `limit` of the page is the value used. */
                 limit?: number;
                 /** @description An id or a name. */
@@ -11788,7 +12002,7 @@ export interface operations {
                 cluster?: string;
                 /** @description `next` or `previous` of a page, or the cursor in it. */
                 cursor?: string;
-                kind?: "adopt" | "autoscale" | "back_up" | "change" | "change_copies" | "change_stack" | "delete_volume" | "drill" | "finish" | "heal" | "install" | "install_stack" | "move" | "procedure" | "promote_standby" | "publish" | "refresh" | "refresh_repository" | "register" | "remove" | "reopen_source" | "replace_credential" | "restart" | "resume" | "retry" | "rollback" | "scale" | "start_run" | "stop_run" | "suspend" | "undo_copies" | "uninstall" | "uninstall_stack";
+                kind?: "adopt" | "autoscale" | "back_up" | "build_model" | "change" | "change_copies" | "change_stack" | "delete_volume" | "drill" | "finish" | "freeze_model" | "heal" | "install" | "install_stack" | "move" | "procedure" | "promote_standby" | "publish" | "refresh" | "refresh_repository" | "register" | "remove" | "reopen_source" | "replace_credential" | "restart" | "resume" | "retry" | "rollback" | "scale" | "start_run" | "stop_run" | "suspend" | "undo_copies" | "uninstall" | "uninstall_stack";
                 /** @description Rows per page, 50 by default. More than 200 means 200; `limit` of the page is the value used. */
                 limit?: number;
                 /** @description An id or a name. */
@@ -16291,6 +16505,186 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["Metrics"];
+                };
+            };
+            /** @description A refusal, with a stable code. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    models_drift: {
+        parameters: {
+            query?: {
+                /** @description By default the one with the most traffic. */
+                version?: string;
+            };
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["ModelDrift"];
+                };
+            };
+            /** @description A refusal, with a stable code. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    models_list: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["ModelVersions"];
+                };
+            };
+            /** @description A refusal, with a stable code. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    models_approve: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description The same key with the same body replays the first response, for 24 hours. */
+                "Idempotency-Key"?: string;
+                /** @description The ETag of this resource or, for an action, of its parent resource. If the ETag has changed, the response is 412. */
+                "If-Match"?: string;
+            };
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["ApproveModelRequest"];
+            };
+        };
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["ModelVersions"];
+                };
+            };
+            /** @description A refusal, with a stable code. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    models_promote: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description The same key with the same body replays the first response, for 24 hours. */
+                "Idempotency-Key"?: string;
+                /** @description The ETag of this resource or, for an action, of its parent resource. If the ETag has changed, the response is 412. */
+                "If-Match"?: string;
+            };
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["PromoteModelRequest"];
+            };
+        };
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["ModelVersions"];
+                };
+            };
+            /** @description A refusal, with a stable code. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    models_reject: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description The same key with the same body replays the first response, for 24 hours. */
+                "Idempotency-Key"?: string;
+                /** @description The ETag of this resource or, for an action, of its parent resource. If the ETag has changed, the response is 412. */
+                "If-Match"?: string;
+            };
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["RejectModelRequest"];
+            };
+        };
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["ModelVersions"];
                 };
             };
             /** @description A refusal, with a stable code. */

@@ -51,6 +51,18 @@ export const operationVerbs = {
   scale: { doing: 'Scaling', done: 'is scaled', undone: 'was not scaled', noun: 'Scale' },
   install_stack: { doing: 'Installing', done: 'is installed', undone: 'was not installed', noun: 'Install' },
   promote_standby: { doing: 'Promoting', done: 'is promoted', undone: 'was not promoted', noun: 'Promotion' },
+  freeze_model: {
+    doing: 'Copying a version for',
+    done: 'has a copy of the version',
+    undone: 'got no copy of the version',
+    noun: 'Model copy',
+  },
+  build_model: {
+    doing: 'Building a version for',
+    done: 'can start the version',
+    undone: 'got no image for the version',
+    noun: 'Model build',
+  },
   reopen_source: { doing: 'Reopening', done: 'admits clients again', undone: 'was not reopened', noun: 'Reopening' },
   change_stack: { doing: 'Changing', done: 'is changed', undone: 'was not changed', noun: 'Change' },
   move: { doing: 'Moving', done: 'has moved', undone: 'did not finish its move', noun: 'Move' },

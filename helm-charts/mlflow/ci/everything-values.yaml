@@ -4,4 +4,4 @@ ingress: {enabled: true, host: mlflow.example.org, className: nginx, tls: mlflow
 metrics: {operator: true}
 networkPolicy: {clients: namespace, namespaces: [training]}
 nodeSelector: {pool: tools}
-global: {imageRegistry: mirror.example.org, imagePullSecrets: [mirror]}
+global: {imagePullSecrets: [mirror]}

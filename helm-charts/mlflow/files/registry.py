@@ -4,9 +4,9 @@ It uses the REST API, since importing MLflow takes seconds, and never loads a mo
 """
 
 import base64
+import functools
 import hashlib
 import json
-import math
 import re
 import sys
 import time
@@ -20,6 +20,7 @@ import bound
 FROZEN = "mlflow/promoted"  # beside the artifacts, where no client of MLflow can write
 OPEN_RUN_SECONDS = 600  # how long a version waits for its run to end, which may still log metrics
 MAX_FILES, MAX_METRICS = 10_000, 200
+INFINITE = 1e308  # MLflow stores infinity as the largest float
 MAX_TEXTS = {"MLmodel": 4 << 20, "requirements.txt": 20_000}  # bytes
 
 
@@ -42,6 +43,7 @@ def call(path: str, body: Any = None, **query: Any) -> dict[str, Any]:
         sys.exit(f"MLflow does not answer: {error}.")
 
 
+@functools.cache
 def run_of(run_id: str | None) -> dict[str, Any]:
     """Return a run, {} when there is none."""
     return call("runs/get", run_id=run_id).get("run", {}) if run_id else {}
@@ -64,15 +66,25 @@ def metrics_of(version: dict[str, Any], run: dict[str, Any]) -> dict[str, float]
     """Return the last value of each metric of the run. Those logged for the model itself take precedence."""
     logged = re.fullmatch(r"models:/(m-\w+)", version["source"])
     model = call(f"logged-models/{logged[1]}").get("model", {}) if logged else {}
-    metrics = {}
-    for owner in (run, model):
-        rows = sorted(owner.get("data", {}).get("metrics", []), key=lambda row: (row.get("step", 0), row["timestamp"]))
-        metrics |= {row["key"]: float(row["value"]) for row in rows}
-    return dict([(name, value) for name, value in metrics.items() if math.isfinite(value)][:MAX_METRICS])
+    metrics = {name: float(row["value"]) for name, row in last_metrics(run).items()}
+    for name, row in last_metrics(model).items():
+        # A model's metric that is NaN reads as 0, the best loss there is. Only its run has the true value.
+        exact = row if row["value"] else last_metrics(run_of(row.get("run_id"))).get(name, row)
+        metrics[name] = float(exact["value"])
+    return dict([(name, value) for name, value in metrics.items() if abs(value) < INFINITE][:MAX_METRICS])
+
+
+def last_metrics(owner: dict[str, Any]) -> dict[str, Any]:
+    """Return the last row of each metric of a run or a model."""
+    rows = sorted(owner.get("data", {}).get("metrics", []), key=lambda row: (row.get("step", 0), row["timestamp"]))
+    return {row["key"]: row for row in rows}
 
 
 def folder_of(model: str, number: str) -> str:
-    """Return the prefix of a version's files in the bucket."""
+    """Return the prefix of a version's files in the bucket; exit when they are not to be served."""
+    version = call("model-versions/get", name=model, version=number).get("model_version", {})
+    if run_of(version.get("run_id")).get("info", {}).get("status") in ("FAILED", "KILLED"):
+        sys.exit("The run that registered it has failed or was killed.")
     uri = call("model-versions/get-download-uri", name=model, version=number).get("artifact_uri")
     if uri is None:
         sys.exit(f"MLflow has no version {number} of {model}.")
@@ -98,10 +110,11 @@ def freeze(model: str, number: str) -> dict[str, Any]:
     paths = sorted({key.removeprefix(folder) for key in keys} - {"registered_model_meta"})
     if len(paths) > MAX_FILES:
         sys.exit(f"It has {len(paths)} files, and the limit is {MAX_FILES}.")
-    whole, texts = hashlib.sha256(), {}
+    whole, texts, etags = hashlib.sha256(), {}, {}
     for path in paths:
-        digest = hashlib.sha256()
-        for block in store.get_object(Bucket=bucket, Key=folder + path)["Body"].iter_chunks(1 << 20):
+        digest, file = hashlib.sha256(), store.get_object(Bucket=bucket, Key=folder + path)
+        etags[path] = file["ETag"]
+        for block in file["Body"].iter_chunks(1 << 20):
             digest.update(block)
             if path in MAX_TEXTS:
                 texts[path] = texts.get(path, b"") + block
@@ -111,7 +124,8 @@ def freeze(model: str, number: str) -> dict[str, Any]:
     environment, target = environment_of(texts), f"{FROZEN}/{whole.hexdigest()}/"
     at_once = boto3.s3.transfer.TransferConfig(multipart_threshold=1 << 30, multipart_chunksize=1 << 28)
     for path in paths:
-        store.copy({"Bucket": bucket, "Key": folder + path}, bucket, target + path, Config=at_once)
+        unchanged = {"CopySourceIfMatch": etags[path]}
+        store.copy({"Bucket": bucket, "Key": folder + path}, bucket, target + path, unchanged, Config=at_once)
     return {"digest": whole.hexdigest(), "uri": f"s3://{bucket}/{target}", **environment}
 
 

@@ -145,6 +145,7 @@ http {
 {{- include "models.fail" (printf "autoscaling.minimum is %d and autoscaling.maximum is %d. The minimum must not be above the maximum." (int $values.autoscaling.minimum) (int $values.autoscaling.maximum)) -}}
 {{- end -}}
 {{- if and $values.ingress.enabled (not $values.ingress.host) }}{{ include "models.fail" "ingress.enabled needs ingress.host, the host name that clients send requests to." }}{{ end -}}
+{{- if and (dig "promotion" "model" "" $values.AsMap) (not (and $values.bindings.mlflow $values.bindings.objectStore)) }}{{ include "models.fail" "promotion.model needs bindings.mlflow, and in bindings.objectStore the store that this MLflow uses." }}{{ end -}}
 {{- include "common.refuseBindings" (dict "context" . "types" (dict "objectStore" "s3" "mlflow" "mlflow")) -}}
 {{- include "models.refuseLive" (dict "context" . "now" $seen) -}}
 {{- end }}

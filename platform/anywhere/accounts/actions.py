@@ -145,8 +145,8 @@ def create_organization(user: User, name: str, slug: str = "") -> Organization:
     return organization
 
 
-def change_organization(organization: Organization, actor: User, **changes: str) -> Organization:
-    """Change the organization's name or console policy and return it; the slug stays, because URLs contain it."""
+def change_organization(organization: Organization, actor: User, **changes: str | bool) -> Organization:
+    """Change the organization's name or rules and return it; the slug stays, because URLs contain it."""
     before = {field: getattr(organization, field) for field in changes}
     for field, value in changes.items():
         setattr(organization, field, value)
@@ -157,6 +157,9 @@ def change_organization(organization: Organization, actor: User, **changes: str)
         if "consoles" in changes:
             detail = {"before": before["consoles"], "after": changes["consoles"]}
             write_audit(organization, actor, "organization.allow_consoles", organization, detail)
+        if "needs_second_person" in changes:
+            detail = {"is_required": changes["needs_second_person"]}
+            write_audit(organization, actor, "organization.require_second_person", organization, detail)
     return organization
 
 

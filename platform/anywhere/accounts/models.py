@@ -70,6 +70,7 @@ class Organization(Row):
     consoles = models.CharField(
         max_length=10, choices=ConsoleUsers.choices, default=ConsoleUsers.MEMBERS, db_default=ConsoleUsers.MEMBERS
     )
+    needs_second_person = models.BooleanField(default=False, db_default=False)  # for each approval
 
     def __str__(self) -> str:
         return self.slug

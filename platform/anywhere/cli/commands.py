@@ -45,6 +45,7 @@ COMMANDS = {
     "policies": "policies.app",
     "healing": "healing.app",
     "runs": "runs.app",
+    "models": "model_versions.app",
     "backups": "backups.app",
     "backups storage": "backups.storage_app",
     "stacks": "stacks.app",

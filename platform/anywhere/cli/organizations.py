@@ -27,6 +27,16 @@ def create(name: str) -> None:
     output.result(made, f"Created {made['slug']}. Work in it: anywhere --org {made['slug']} …")
 
 
+@app.command("approvals")
+def approvals(
+    second_person: Annotated[bool, typer.Option("--second-person/--one-person", help="How many must approve.")],
+) -> None:
+    """Set whether an approval, such as that of a model, takes two people."""
+    client = connected()
+    changed = client.save("PATCH", client.org, {"needs_second_person": second_person})
+    output.result(changed, f"An approval takes {'two people' if second_person else 'one person'}.")
+
+
 @app.command("people")
 def people() -> None:
     """List the people of the organization, and who is invited."""

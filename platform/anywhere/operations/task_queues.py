@@ -47,6 +47,7 @@ OF_TASK = {
     "policies.sweep_cluster": OUTBOUND,
     "builds.check": OUTBOUND,
     "runs.record": OUTBOUND,
+    "promotions.look": OUTBOUND,
     "backups.sync": OUTBOUND,
     "standbys.measure": OUTBOUND,
     "services.refresh_bindings": OUTBOUND,

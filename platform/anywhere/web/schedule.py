@@ -33,6 +33,7 @@ BEAT_SCHEDULE = {
     "advance-rollouts": {"task": "rollouts.advance", "schedule": Every(5.0)},
     "sweep-policies": {"task": "policies.sweep", "schedule": Every(15.0)},
     "sweep-runs": {"task": "runs.sweep", "schedule": Every(15.0)},
+    "sweep-model-gates": {"task": "promotions.sweep", "schedule": Every(5.0)},
     "add-and-wake-healing": {"task": "healing.add_and_wake", "schedule": Every(30.0)},
     "sweep-pushes": {"task": "builds.sweep", "schedule": Every(15.0)},
     "delete-unused-uploads": {"task": "builds.delete_unused_uploads", "schedule": Every(600.0)},

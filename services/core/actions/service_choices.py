@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Callable, Iterable, Mapping, Sequence
 from dataclasses import dataclass, replace
 from typing import Any
 
@@ -19,6 +19,7 @@ from services.core import errors
 from services.core.models import ReleaseState, Revision, Service, ServiceState
 from services.core.rules import conditions, domains, edits, found_secrets, refusals, sizes
 from services.core.rules.edits import Intent
+from services.core.rules.guards import GuardRefusal
 from services.core.selectors import effective_values, service_details
 
 PLACEHOLDER = "a-secret-that-is-kept-or-will-be-made"  # replaces a secret during validation; never stored
@@ -36,6 +37,12 @@ class Choice:
     values: Mapping[str, Any]
     secrets: dict[str, str]
     scaled: Sequence[str] = ()
+
+
+# Features keep values of their own through an edit or a rollback, given the new values and those that a person gave.
+KEPT_VALUES: list[Callable[[Service, Mapping[str, Any], Mapping[str, Any] | None], Mapping[str, Any]]] = []
+# Features add guards to those of the package.
+GUARDS: list[Callable[[Service, Choice], Iterable[GuardRefusal]]] = []
 
 
 def validated_choice(
@@ -135,6 +142,7 @@ def guard_problems(service: Service, choice: Choice) -> list[dict[str, str]]:
     if versions.key(choice.version.version) < versions.key(service.version.version):
         definition = refusals.for_downgrade(definition, before, new)
     found = refusals.all_refusals(definition, before, old, new, ran)
+    found += [refusal for guard in GUARDS for refusal in guard(service, choice)]
     return [{"code": r.code, "path": r.path, "detail": r.detail, "way": r.way} for r in found]
 
 
@@ -146,7 +154,7 @@ def choice_after_change(service: Service, body: Mapping[str, Any]) -> Choice:
     """
     if (number := body.get("revision")) is not None:
         revision = _get_revision(service, number)
-        values = _with_current_volume_sizes(service, revision.version, revision.plan, revision.values, None)
+        values = _with_kept_values(service, revision.version, revision.plan, revision.values, None)
         secrets = dict(revision.secrets or {})
         return Choice(revision.version, revision.plan, values, secrets, revision.scaled or ())
     version = body.get("version") or service.version
@@ -172,7 +180,7 @@ def choice_after_change(service: Service, body: Mapping[str, Any]) -> Choice:
         against = sizes_overriding_plan(service, version, plan, values)
         values = sizes.without(values, against)
         scaled = [path for path in scaled if path not in {one.path for one in against}]
-    values = _with_current_volume_sizes(service, version, plan, values, given)
+    values = _with_kept_values(service, version, plan, values, given)
     return replace(validated_choice(version, plan, values, kept), scaled=scaled)
 
 
@@ -209,10 +217,12 @@ def _secrets_after_patch(version: Version, kept: Mapping[str, str], patch: Mappi
     return {path: secret for path, secret in kept.items() if path in made or not edits.is_removed(patch, path)}
 
 
-def _with_current_volume_sizes(
+def _with_kept_values(
     service: Service, version: Version, plan: str, values: Mapping[str, Any], given: Mapping[str, Any] | None
 ) -> Mapping[str, Any]:
-    """Return the values with each volume at least as large as it is now: volumes grow and never shrink."""
+    """Return the values with what features keep, and each volume at least as large as it is now."""
+    for keep in KEPT_VALUES:
+        values = keep(service, values, given)
     now, after = effective_values.applied_values(service), effective_values.merged(version, plan, values)
     return sizes.with_grown(version.definition, values, now, after, given)
 

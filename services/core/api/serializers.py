@@ -173,6 +173,7 @@ class ServiceOut(Out):
     state = serializers.ChoiceField(choices=ServiceState.choices)
     installed = serializers.BooleanField(source="is_installed")
     has_runs = serializers.SerializerMethodField()
+    has_model_versions = serializers.SerializerMethodField()
     data_kept = KeptClaimOut(many=True)
     deletion_protection = serializers.BooleanField(required=False)
     restorable_until = serializers.SerializerMethodField()
@@ -200,6 +201,10 @@ class ServiceOut(Out):
     def get_server_version(self, service: Service) -> str:
         """Return the version of the server itself; `version` is that of its package. Empty when it is not known."""
         return effective_values.server_version(service.version, service.plan, service.values)
+
+    def get_has_model_versions(self, service: Service) -> bool:
+        """Return whether it serves versions of a model."""
+        return "promotion" in service.version.definition
 
     def get_has_runs(self, service: Service) -> bool:
         """Return whether it is a job, with a run history."""

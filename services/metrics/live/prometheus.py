@@ -67,11 +67,11 @@ class Source:
         except (promql.ExpressionRefused, GatewayError, KeyError, TypeError, ValueError):
             return None
 
-    def ask(self, query: Query, of_package: bool, grid: Grid) -> QueryResult:
+    def ask(self, query: Query, of_package: bool, grid: Grid, limit: int = MOST_SERIES) -> QueryResult:
         """Return the series of a query on the grid; a package's query is validated before it is sent."""
         try:
             self._check(query, of_package)
-            return _answered(self._send(query.expression, grid, QUERY_SECONDS, MOST_SERIES), grid)
+            return _answered(self._send(query.expression, grid, QUERY_SECONDS, limit), grid, limit)
         except promql.ExpressionRefused as refusal:
             return QueryResult(problem=f"This query is not sent: {refusal}")
         except (Invalid, TooLarge) as error:
@@ -108,6 +108,6 @@ def _union(parts: Sequence[str]) -> str:
     return f"({_union(parts[:half])} or on({LABEL}) {_union(parts[half:])})" if half else parts[0]
 
 
-def _answered(rows: Rows, grid: Grid) -> QueryResult:
-    found = tuple((row["metric"], grid.align(row["values"])) for row in rows[:MOST_SERIES])
-    return QueryResult(found, problem=f"Only {MOST_SERIES} series are shown." if len(rows) > MOST_SERIES else "")
+def _answered(rows: Rows, grid: Grid, limit: int = MOST_SERIES) -> QueryResult:
+    found = tuple((row["metric"], grid.align(row["values"])) for row in rows[:limit])
+    return QueryResult(found, problem=f"Only {limit} series are shown." if len(rows) > limit else "")

@@ -52,6 +52,12 @@ commands:
   operations show: [operations_show]
   operations watch: [operations_events]
   organizations accept: [invitations_accept]
+  models approve: [models_approve]
+  models drift: [models_drift]
+  models list: [models_list]
+  models promote: [models_promote]
+  models reject: [models_reject]
+  organizations approvals: [organizations_change]
   organizations create: [organizations_create]
   organizations decline: [invitations_decline]
   organizations invitations: [invitations_list]
@@ -169,7 +175,7 @@ exceptions:
     clusters_inspect, services_consoles]
   other programs call it: [alerts_receive, builds_webhook, providers_chart, providers_chart_index]
   '`services change` sends a patch instead': [services_change]
-  '`anywhere api` is the way': [account_change_password, organizations_change, clusters_replace_credential,
+  '`anywhere api` is the way': [account_change_password, clusters_replace_credential,
     packages_remove_channel, packages_shares, services_alert_rules,
     providers_adoption, providers_publishers,
     providers_installs, providers_export, providers_packages, providers_versions,

@@ -309,7 +309,7 @@ WORDS = {
     "notebook": {"jupyter", "notebook-stack"},
     "ml": {"model-server", "jupyter", "notebook-stack"},
     "ai": {"model-server", "jupyter", "notebook-stack"},
-    "mlflow": {"model-server"},
+    "mlflow": {"mlflow", "model-server"},
     "pyspark": {"spark", "spark-job", "jupyter", "notebook-stack"},
     "spark job": {"spark-job"},
     "prometheus": {"monitoring"},

@@ -17,6 +17,8 @@ quiet:
   - {example: {inputs: []}}
 refused:
   - {case: a Python for MLServer, values: {models: [{version: a, weight: 100, claim: c, python: "3.12"}]}, words: applies only to the format mlflow}
+  - {case: a gate without a registry, values: {promotion: {model: iris}}, words: promotion.model needs bindings.mlflow}
+  - {case: a threshold without a limit, values: {promotion: {thresholds: [{metric: rmse}]}}, words: atMost}
   - {case: a window so small that chance alerts, values: {drift: {windowRows: 50}}, words: /drift/windowRows}
   - {case: a version named as a service of another, values: {models: [{version: 1-headless, weight: 100, claim: c}]}, words: ends with -headless}
   - {case: a version named twice, values: {models: [{version: a, weight: 50, claim: c}, {version: a, weight: 50, claim: c}]}, words: models names the version a twice}

@@ -85,6 +85,17 @@ kafka:
       kubelet_volume_stats_available_bytes{persistentvolumeclaim="data-$release-controller-0"}: [32, [32, 28]]
       kubelet_volume_stats_capacity_bytes{persistentvolumeclaim="data-$release-controller-0"}: 200
 
+mlflow:
+  MlflowDown:
+    after: 5
+    series:
+      up{pod="$release-6d4cf56db6-x7k2p"}: [1, 0]
+  MlflowRequestsFail:
+    after: 6
+    series:
+      mlflow_request_duration_seconds_count{pod="$release-6d4cf56db6-x7k2p", status="2xx"}: 0+100
+      mlflow_request_duration_seconds_count{pod="$release-6d4cf56db6-x7k2p", status="5xx"}: [0+5, 0+6]
+
 model-server:
   ModelDoesNotAnswer:
     after: 3

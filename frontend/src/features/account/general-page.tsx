@@ -1,10 +1,11 @@
-/** The general settings of an organization: its name, who may open consoles, and whether policies act. */
+/** The general settings of an organization: its name, who may open consoles, approvals, and whether policies act. */
 import { useQuery } from '@tanstack/react-query'
 import type { ReactElement } from 'react'
 import { AutomationSwitchCard } from '../../components/automation-switch'
 import { QueryView } from '../../components/states'
 import { useOrg } from '../../lib/session'
 import { organizationQuery } from './api/organizations'
+import { ApprovalsCard } from './components/approvals-card'
 import { ConsolesCard } from './components/consoles-card'
 import { NameCard } from './components/name-card'
 
@@ -16,6 +17,7 @@ export function GeneralPage(): ReactElement {
         <>
           <NameCard key={org} organization={organization} />
           <ConsolesCard org={org} />
+          <ApprovalsCard organization={organization} />
           <AutomationSwitchCard org={org} />
         </>
       )}

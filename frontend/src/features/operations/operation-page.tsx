@@ -85,6 +85,12 @@ function SubjectLink({ operation, org }: { operation: Operation; org: string }):
         {name}
       </Link>
     )
+  if (type === 'model')
+    return (
+      <Link to="/o/$org/services/$id/versions" params={{ org, id }}>
+        {name}
+      </Link>
+    )
   if (type === 'volume')
     return (
       <Link to="/o/$org/volumes" params={{ org }}>

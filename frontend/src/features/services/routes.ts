@@ -71,6 +71,11 @@ const backupsRoute = createRoute({
   path: '/backups',
   component: lazyRouteComponent(() => import('./backups/backups-page'), 'BackupsPage'),
 })
+const versionsRoute = createRoute({
+  getParentRoute: () => serviceRoute,
+  path: '/versions',
+  component: lazyRouteComponent(() => import('./versions/versions-page'), 'VersionsPage'),
+})
 const activityRoute = createRoute({
   getParentRoute: () => serviceRoute,
   path: '/activity',
@@ -119,6 +124,7 @@ export const serviceRoutes = [
     consoleRoute,
     deploymentsRoute,
     backupsRoute,
+    versionsRoute,
     activityRoute,
     settingsRoute.addChildren([
       section(

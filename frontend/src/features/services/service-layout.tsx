@@ -43,6 +43,7 @@ const tabs = [
   { to: '/o/$org/services/$id/connect', label: 'Connect' },
   { to: '/o/$org/services/$id/runs', label: 'Runs' },
   { to: '/o/$org/services/$id/deployments', label: 'Deployments' },
+  { to: '/o/$org/services/$id/versions', label: 'Versions' },
   { to: '/o/$org/services/$id/metrics', label: 'Metrics' },
   { to: '/o/$org/services/$id/logs', label: 'Logs' },
   { to: '/o/$org/services/$id/console', label: 'Console' },
@@ -65,6 +66,7 @@ function useOptionalTabs(id: string, service: Service | undefined): OptionalTabs
   return {
     Connect: isPresent && !hasNoAddress,
     Runs: service?.has_runs === true,
+    Versions: service?.has_model_versions === true,
     Console: isPresent,
     Deployments: service?.has_deployments === true,
     Backups: Boolean(

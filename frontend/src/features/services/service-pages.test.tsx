@@ -23,6 +23,7 @@ const service: Service = {
   installed: true,
   has_runs: false,
   has_deployments: false,
+  has_model_versions: false,
   stack: null,
   bound_to: [],
   availability: null,

@@ -52,7 +52,7 @@ export interface FormField {
   secret: boolean
 }
 
-const groupOrder = ['Basics', 'Size', 'Storage', 'Security', 'Network', 'Monitoring', 'Advanced']
+const groupOrder = ['Basics', 'Promotion', 'Size', 'Storage', 'Security', 'Network', 'Monitoring', 'Advanced']
 const isSchema = (value: unknown): value is Schema =>
   typeof value === 'object' && value !== null && !Array.isArray(value)
 

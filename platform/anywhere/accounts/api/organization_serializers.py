@@ -22,6 +22,7 @@ class OrganizationOut(Out):
     name = serializers.CharField()
     role = serializers.SerializerMethodField()
     consoles = serializers.ChoiceField(choices=ConsoleUsers.choices)
+    needs_second_person = serializers.BooleanField(help_text="Whether an approval takes two people.")
     created_at = serializers.DateTimeField()
 
     def get_role(self, organization: Organization) -> str:
@@ -40,10 +41,11 @@ class OrganizationIn(In):
 
 
 class ChangeOrganizationIn(PartialIn):
-    """A new name, or who may open consoles of services."""
+    """A new name, who may open consoles of services, or whether an approval takes two people."""
 
     name = serializers.CharField(max_length=80, required=False)
     consoles = serializers.ChoiceField(choices=ConsoleUsers.choices, required=False)
+    needs_second_person = serializers.BooleanField(required=False)
 
 
 class MemberOut(Out):

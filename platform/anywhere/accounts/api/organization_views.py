@@ -50,7 +50,7 @@ class OneOrganization(ApiView):
         operation_id="organizations_change", request=shapes.ChangeOrganizationIn, responses=shapes.OrganizationOut
     )
     def patch(self, request: ApiRequest, org: str) -> Response:
-        """Change the organization's name, or who may open consoles of its services."""
+        """Change the organization's name, who may open consoles, or whether an approval takes two people."""
         organization: Organization = access.get_organization(request.user, org, to="own")
         body = self.read(shapes.ChangeOrganizationIn)
         return self.show(shapes.OrganizationOut, actions.change_organization(organization, request.user, **body))

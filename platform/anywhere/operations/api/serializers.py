@@ -27,6 +27,7 @@ class SubjectOut(Out):
             "standby",
             "move",
             "runs",
+            "model",
             "none",
         ]
     )

@@ -11,8 +11,10 @@ export const organizationQuery = (org: string) =>
     queryFn: ({ signal }) => api.get('/organizations/{org}/', { path: { org }, signal }),
   })
 
-export const changeOrganization = (opened: Organization, body: Partial<Pick<Organization, 'name' | 'consoles'>>) =>
-  saveForm('patch', '/organizations/{org}/', { path: { org: opened.slug }, opened, body })
+export const changeOrganization = (
+  opened: Organization,
+  body: Partial<Pick<Organization, 'name' | 'consoles' | 'needs_second_person'>>,
+) => saveForm('patch', '/organizations/{org}/', { path: { org: opened.slug }, opened, body })
 
 export function useCreateOrganization() {
   const queryClient = useQueryClient()

@@ -23,6 +23,22 @@ const stopReasons: Record<string, string> = {
   failures: ' because upgrades failed',
   withdrawn: ' because the version was withdrawn',
 }
+const model = (d: Detail) =>
+  `${part('version ', d.version, ' of ')}${it}${part(' (', String(d.digest ?? '').slice(0, 12), ')')}`
+const modelMoves: Record<string, string> = {
+  checking: 'Started checking',
+  waiting: 'Proposed',
+  building: 'Started building',
+  starting: 'Started loading',
+  canary: 'Started a canary of',
+  promoting: 'Started promoting',
+  live: 'Promoted',
+  retired: 'Retired',
+  rejected: 'Rejected',
+  rolled_back: 'Rolled back',
+  failed: 'Could not promote',
+  superseded: 'Skipped',
+}
 
 const isRestore = (d: Detail) => String(d.summary).startsWith('Restore')
 const install = (d: Detail) =>
@@ -74,6 +90,9 @@ const sentences: Record<string, (detail: Detail) => string> = {
   'service.change_policy': (d) => `Changed a policy of ${it}${part(': ', d.summary)}`,
   'service.continue_policy': (d) => `Continued a policy of ${it}${part(': ', d.summary)}`,
   'service.remove_policy': (d) => `Removed a policy of ${it}${part(': ', d.summary)}`,
+  'service.approve_model': (d) => `Approved ${model(d)}${part(': ', d.comment)}`,
+  'service.move_model': (d) => `${modelMoves[String(d.stage)] ?? 'Moved'} ${model(d)}${part(': ', d.reason)}`,
+  'service.retrain_model': (d) => `Started retraining ${it}${part(' with ', d.job)} because its inputs drifted`,
   'automation.pause': () => `Paused all policies of ${it}`,
   'automation.continue': () => `Continued all policies of ${it}`,
   'service.automatic_update': (d) => `Started an automatic update of ${it}${part(' to ', d.version)}`,
@@ -131,6 +150,8 @@ const sentences: Record<string, (detail: Detail) => string> = {
   'organization.reveal_recovery_key': () => `Revealed the recovery key of the backups of ${it}`,
   'organization.rename': (d) => `Renamed the organization${part(' ', d.before)} to ${it}`,
   'organization.allow_consoles': (d) => `Allowed ${consoleUsers[String(d.after)]} to open consoles in ${it}`,
+  'organization.require_second_person': (d) =>
+    `${d.is_required ? 'Required' : 'Stopped requiring'} a second person for approvals in ${it}`,
   'member.invite': (d) => `Invited ${it}${part(' as ', d.role)}`,
   'member.add': (d) => `Added ${it}${part(' as ', d.role)}`,
   'member.join': (d) => `Accepted the invitation for ${it}${part(' as ', d.role)}`,

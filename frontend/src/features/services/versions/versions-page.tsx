@@ -1,0 +1,147 @@
+/** Versions: the traffic of a model server, its gate, drift and retraining. */
+import { useQuery } from '@tanstack/react-query'
+import { Link } from '@tanstack/react-router'
+import type { ReactElement } from 'react'
+import type { ModelVersions } from '../../../api/types'
+import { ButtonLink } from '../../../components/button'
+import { Meter } from '../../../components/meter'
+import { Empty, QueryView, SkeletonCard } from '../../../components/states'
+import { TableHead } from '../../../components/table-head'
+import { TimeAgo } from '../../../components/time'
+import { Verdict } from '../../../components/verdict'
+import { useMayChange } from '../../../lib/session'
+import { modelVersionsQuery } from '../api/model-versions'
+import { useService } from '../use-service'
+import { DriftCard } from './drift-card'
+import { VersionRow } from './version-row'
+import './versions.css'
+
+const signOffs = ['no sign-off', 'sign-off by one person', 'sign-off by two people']
+
+function Configure({ children }: { children: string }): ReactElement | null {
+  const { service, org } = useService()
+  if (!useMayChange() || service.state !== 'present') return null
+  return (
+    <span className="end">
+      <ButtonLink
+        small
+        to="/o/$org/services/$id/settings/configuration"
+        params={{ org, id: service.id }}
+        search={{ do: 'change' }}
+      >
+        {children}
+      </ButtonLink>
+    </span>
+  )
+}
+
+function TrafficCard({ traffic }: Pick<ModelVersions, 'traffic'>): ReactElement {
+  return (
+    <section className="card" aria-labelledby="traffic">
+      <header>
+        <h2 id="traffic">Traffic</h2>
+      </header>
+      <div className="pad stack">
+        {traffic.length === 0 && <p className="dim">No version is running, so requests get the status 503.</p>}
+        {traffic.map(({ version, weight }) => (
+          <Meter
+            key={version}
+            label={`Version ${version}`}
+            text={`${weight} %`}
+            part={weight}
+            of={100}
+            warnAt={Infinity}
+          />
+        ))}
+      </div>
+    </section>
+  )
+}
+
+function GateCard({ gate: { model, problem, results, approvals_needed } }: { gate: ModelVersions }): ReactElement {
+  return (
+    <section className="card" aria-labelledby="gate">
+      <header>
+        <h2 id="gate">Promotion</h2>
+        {model && (
+          <span className="faint small break">
+            of {model}, with {signOffs[approvals_needed]}
+          </span>
+        )}
+        <Configure>{model ? 'Change the gate' : 'Set up a gate'}</Configure>
+      </header>
+      {problem && (
+        <p className="pad break" role="status">
+          <Verdict verdict="degraded">On hold</Verdict> {problem}
+        </p>
+      )}
+      {results.length > 0 ? (
+        <table className="flat">
+          <TableHead columns={['Version', 'Stage', 'Metrics', 'Approved by']} />
+          <tbody>
+            {results.map((version) => (
+              <VersionRow key={version.id} version={version} />
+            ))}
+          </tbody>
+        </table>
+      ) : (
+        <p className="pad dim break">
+          {model
+            ? `No version yet. Add one to the model ${model} in MLflow: it appears here within a minute after its run has ended.`
+            : 'Versions are set by hand. With a gate they come from MLflow, and get traffic only after thresholds, sign-off and a canary.'}
+        </p>
+      )}
+    </section>
+  )
+}
+
+function RetrainingCard({
+  gate: { retraining_job: job, retraining_note: note, retrainings },
+}: {
+  gate: ModelVersions
+}): ReactElement {
+  const { org } = useService()
+  return (
+    <section className="card" aria-labelledby="retraining">
+      <header>
+        <h2 id="retraining">Retraining</h2>
+        {!job && <Configure>Choose a job</Configure>}
+      </header>
+      <div className="pad stack break">
+        <p className="dim">
+          {job ? note || `The job ${job} runs when the inputs drift.` : 'Drift raises an alert, but starts no job.'}
+        </p>
+        {retrainings.map((one) => (
+          <p key={one.at}>
+            <Link to="/o/$org/services/$id/runs" params={{ org, id: one.job_id }}>
+              Run {one.run} of {one.job}
+            </Link>
+            , <TimeAgo at={one.at} />. {one.reason}
+          </p>
+        ))}
+      </div>
+    </section>
+  )
+}
+
+export function VersionsPage(): ReactElement {
+  const { service } = useService()
+  return (
+    <QueryView
+      query={useQuery(modelVersionsQuery(service.id))}
+      what="the versions"
+      skeleton={<SkeletonCard lines={6} />}
+      isEmpty={(gate) => !gate.is_offered}
+      empty={<Empty title="This service has no model versions" />}
+    >
+      {(gate) => (
+        <>
+          <TrafficCard traffic={gate.traffic} />
+          <GateCard gate={gate} />
+          {gate.traffic.length > 0 && <DriftCard traffic={gate.traffic} />}
+          {gate.model && <RetrainingCard gate={gate} />}
+        </>
+      )}
+    </QueryView>
+  )
+}

@@ -1,0 +1,10 @@
+"""The approvals app."""
+
+from django.apps import AppConfig
+
+
+class ApprovalsConfig(AppConfig):
+    """Configuration of the approvals app."""
+
+    name = "services.approvals"
+    label = "approvals"

@@ -1,0 +1,61 @@
+"""Whether a canary is worse than the versions that have served beside it."""
+
+from __future__ import annotations
+
+import math
+from dataclasses import dataclass
+from datetime import timedelta
+
+EXTRA_FAILURES = 0.01  # the share of requests that may fail beyond that of the others
+MIN_FAILURES = 3
+SLOWER_TIMES, SLOWER_SECONDS = 2, 0.05
+MIN_TIMED = 50  # requests; the first ones of a pod are slow
+MIN_MISSED, SILENCE = 30, timedelta(minutes=6)  # longer than any scrape interval
+
+
+@dataclass(frozen=True)
+class ServedRequests:
+    """What pods have answered since a canary began."""
+
+    requests: float = 0
+    failures: float = 0
+    seconds: float = 0
+    has_drifted: bool | None = None  # their predictions; None when these are not measured
+
+    @property
+    def failure_share(self) -> float:
+        """Return the share of the requests that failed."""
+        return self.failures / self.requests if self.requests else 0
+
+    @property
+    def mean_seconds(self) -> float:
+        """Return the mean duration of a request."""
+        return self.seconds / self.requests if self.requests else 0
+
+
+def why_worse(canary: ServedRequests, stable: ServedRequests) -> str:
+    """Return how the canary is worse, "" if it is not.
+
+    Clients send bad requests to both, so failures count only three standard deviations above the expected number.
+    """
+    share = min(stable.failure_share + EXTRA_FAILURES, 1)
+    expected = canary.requests * share
+    if canary.failures >= MIN_FAILURES and canary.failures > expected + 3 * math.sqrt(expected * (1 - share)):
+        return (
+            f"{canary.failures:.0f} of its {canary.requests:.0f} requests failed, "
+            f"against {stable.failures:.0f} of {stable.requests:.0f} of the live version."
+        )
+    slowest = max(stable.mean_seconds * SLOWER_TIMES, stable.mean_seconds + SLOWER_SECONDS)
+    if min(canary.requests, stable.requests) >= MIN_TIMED and canary.mean_seconds > slowest:
+        return (
+            f"It took {canary.mean_seconds * 1000:.0f} ms for a request, "
+            f"against {stable.mean_seconds * 1000:.0f} ms of the live version."
+        )
+    if canary.has_drifted and stable.has_drifted is False:
+        return "Its predictions differ from those of its training, and those of the live version do not."
+    return ""
+
+
+def is_silent(canary: ServedRequests, stable: ServedRequests, percent: int, age: timedelta) -> bool:
+    """Return whether the canary has answered none of its share: a model that hangs counts no failures."""
+    return age > SILENCE and not canary.requests and stable.requests * percent / 100 >= MIN_MISSED
