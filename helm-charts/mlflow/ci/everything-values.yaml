@@ -4,4 +4,5 @@ ingress: {enabled: true, host: mlflow.example.org, className: nginx, tls: mlflow
 metrics: {operator: true}
 networkPolicy: {clients: namespace, namespaces: [training]}
 nodeSelector: {pool: tools}
-global: {imagePullSecrets: [mirror]}
+image: {digest: "sha256:0123456789abcdef0123456789abcdef0123456789abcdef0123456789abcdef"}
+global: {imageRegistry: registry.test/mirror, imagePullSecrets: [mirror]}

@@ -158,11 +158,12 @@ def test_the_loop_from_training_to_retraining(
     client = PriceClient(f"http://{node}:{get('service/prices', '{.spec.ports[0].nodePort}')}/v2/models/model/infer")
     first = reached(1, "waiting")
     assert (first["metrics"], client.ask()) == ({"rmse": 0.8}, "503")
+    aw.run("runs", "start", "train")
     aw.run("models", "approve", "prices", "1", "--digest", first["digest"][:12], "--wait", seconds=600)
     reached(1, "live")
     assert "@sha256:" in get("deployment/prices-version-1", "{.spec.template.spec.containers[0].image}")
 
-    aw.run("runs", "start", "train")
+    aw.run("models", "approve", "prices", "2", code=None)  # refused if it came after 1 went live
     assert reached(2, "rejected")["reason"] == "rmse 0.85 is worse than the live 0.8."
     with client.asking():
         reached(3, "waiting")
