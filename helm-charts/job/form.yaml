@@ -99,8 +99,8 @@ properties:
   user:
     type: integer
     title: User ID
-    description: The program never runs as root. The USER of a Dockerfile that the portal builds takes precedence.
-    minimum: 1
+    description: "0: that of the Dockerfile that was built, else 1000. The program never runs as root."
+    minimum: 0
     maximum: 2147483647
     form: {group: Security, level: advanced}
   networkPolicy:

@@ -45,7 +45,7 @@ scratch: 10Gi                  # /tmp
 volume:
   claim: ""                    # an existing PersistentVolumeClaim, mounted at /data
 
-user: 1000
+user: 0                        # 0: the Dockerfile's, else 1000
 
 networkPolicy:
   enabled: true

@@ -27,8 +27,7 @@ def request_run(service: Service, user: User | None, reason: str = "") -> JobRun
         raise service_not_installed(row.name)
     if row.suspension:
         raise service_suspended(row.name)
-    if other := selectors.unfinished(row).first():
-        raise errors.in_progress(other.number)
+    check_at_rest(row)
     number = selectors.next_number(row)
     return JobRun.objects.create(
         service=row, number=number, trigger=rules.REQUEST, reason=reason[:200], requested_by=user,
@@ -43,6 +42,12 @@ def request_stop(service: Service, user: User, number: int) -> Operation:
     if selectors.get_run(row, number).state not in rules.UNFINISHED:
         raise errors.ended(number)
     return _request(row, user, "stop_run", f"Stop run {number}", number)
+
+
+def check_at_rest(service: Service) -> None:
+    """Raise RunInProgress while the service has an unfinished run."""
+    if other := selectors.unfinished(service).first():
+        raise errors.in_progress(other.number)
 
 
 def _request(service: Service, user: User | None, kind: str, summary: str, number: int) -> Operation:

@@ -38,7 +38,7 @@ def record_runs(organization: str, cluster: str) -> None:
     """Save the runs and logs of a cluster's jobs; in random order, since the time may not suffice for all."""
     again, ends = partial(_enqueue, organization, cluster), time.monotonic() + CLUSTER_SECONDS
     with shares.thread_of(OUTBOUND, UUID(organization), f"runs:{cluster}", again) as is_allowed:
-        for service in selectors.jobs().filter(cluster=cluster).prefetch_related("cluster").order_by("?"):
+        for service in selectors.jobs().filter(cluster=UUID(cluster)).prefetch_related("cluster").order_by("?"):
             if not is_allowed or time.monotonic() > ends:
                 return
             try:

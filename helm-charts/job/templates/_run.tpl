@@ -10,11 +10,22 @@ imagePullPolicy: {{ .Values.image.pullPolicy }}
 echo "Only the portal builds a source. With Helm alone, set image instead." >&2; exit 1
 {{- else if trim .Values.command -}}
 {{- .Values.command | trimPrefix "\ufeff" | replace "\r\n" "\n" -}}
+{{- else if dig "processes" "job" "" .Values.built -}}
+{{- .Values.built.processes.job -}}
+{{- else if has .Values.built.builder (list "dockerfile" "go") -}}
 {{- else if .Values.built.image -}}
-{{- dig "processes" "job" "" .Values.built -}}
+echo "There is nothing to run. Set command, or add a line job: COMMAND to the Procfile." >&2; exit 1
 {{- else if and (eq .Values.image.repository "library/python") (not .Values.arguments) -}}
 echo "This job has nothing to do yet. Set its command, and its image or repository."
 {{- end -}}
+{{- end }}
+
+{{/* Runs the script in $1. A plain shell would die of SIGTERM at once; this one passes it on and waits for the program. */}}
+{{- define "job.shell" -}}
+script=$1; shift
+trap 'trap "" TERM; kill 0; wait; exit 143' TERM
+/bin/sh -ec "trap 'exit 143' TERM; $script" job "$@" &
+wait $!
 {{- end }}
 
 {{/* How workers find each other: the variables of torch.distributed, of torchrun (PET_) and of TensorFlow. */}}
@@ -69,7 +80,8 @@ template:
 
 {{- define "job.pod" -}}
 {{- $gpu := .Values.gpu -}}
-{{- $pod := include "common.pod" (dict "context" . "uid" (int (default .Values.user .Values.built.user)) "stays" true) | fromYaml -}}
+{{- $user := .Values.user | default .Values.built.user -}}
+{{- $pod := include "common.pod" (dict "context" . "uid" (int (default 1000 $user)) "stays" true) | fromYaml -}}
 {{- $size := include "common.resources" (dict "context" .) | fromYaml -}}
 {{- $security := include "common.containerSecurity" . | fromYaml -}}
 {{- $_ := set $security.securityContext "readOnlyRootFilesystem" false -}}
@@ -79,7 +91,8 @@ template:
 {{- with $gpu.runtimeClass }}{{ $_ := set $pod "runtimeClassName" . }}{{ end -}}
 {{- end -}}
 {{- /* PyTorch asks for the user's name, which an image does not have for every ID. */ -}}
-{{- $defaults := dict "HOME" "/tmp" "USER" "job" "PYTHONUNBUFFERED" "1" "PET_NPROC_PER_NODE" (max 1 $gpu.count) -}}
+{{- $defaults := dict "USER" "job" "PYTHONUNBUFFERED" "1" "PET_NPROC_PER_NODE" (max 1 $gpu.count) -}}
+{{- if not $user }}{{ $_ := set $defaults "HOME" "/tmp" }}{{ end -}}
 {{ toYaml $pod }}
 restartPolicy: Never
 subdomain: {{ include "common.fullname" . }}
@@ -90,7 +103,7 @@ containers:
   - name: worker
     {{- include "job.image" . | nindent 4 }}
     {{- with include "job.script" . }}
-    command: [/bin/sh, -ec, {{ include "common.verbatim" . }}{{ if $.Values.arguments }}, job{{ end }}]
+    command: [/bin/sh, -c, {{ include "common.verbatim" (include "job.shell" $) }}, job, {{ include "common.verbatim" . }}]
     {{- end }}
     {{- with .Values.arguments }}
     args:

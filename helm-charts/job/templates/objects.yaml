@@ -1,7 +1,9 @@
 {{- include "job.refuse" . -}}
 {{- $part := dict "context" . "component" "worker" -}}
 {{- $spec := include "job.run" . -}}
-{{ include "common.runs" (dict "context" . "component" "worker" "spec" $spec "what" (fromYaml $spec | toJson)) }}
+{{- /* These two can change in a running Job. */ -}}
+{{- $what := omit (fromYaml $spec) "activeDeadlineSeconds" "backoffLimit" | toJson -}}
+{{ include "common.runs" (dict "context" . "component" "worker" "spec" $spec "what" $what) }}
 ---
 {{ include "common.environmentSecret" (dict "context" .) }}
 ---

@@ -9,7 +9,9 @@ from typing import Any
 from anywhere.kubernetes import kinds
 from anywhere.kubernetes.errors import Forbidden, NotFound
 from anywhere.kubernetes.gateway import KubernetesGateway, Object, Ref
+from anywhere.kubernetes.health.jobs import RUN_LABEL
 from anywhere.kubernetes.kinds import POD_KINDS
+from anywhere.kubernetes.objects import mapping_at
 from anywhere.kubernetes.release_health.workload_pods import mounted_claims
 
 
@@ -63,11 +65,11 @@ def read_live_objects(
 def _is_awaited(obj: Mapping[str, Any]) -> bool:
     """Return whether an object's status counts toward its release's health; other objects only need to be applied.
 
-    Objects of operators and LoadBalancer Services are awaited too.
+    Objects of operators and LoadBalancer Services are awaited too, and a job's CronJob, which knows of later runs.
     """
     row = kinds.find(str(obj.get("apiVersion")), str(obj.get("kind")))
     is_load_balancer = obj.get("kind") == "Service" and (obj.get("spec") or {}).get("type") == "LoadBalancer"
-    return row is None or row.awaited or is_load_balancer
+    return row is None or row.awaited or is_load_balancer or RUN_LABEL in mapping_at(obj, "metadata", "labels")
 
 
 def claim_names(pods: Sequence[Mapping[str, Any]]) -> set[str]:

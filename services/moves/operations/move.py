@@ -28,6 +28,7 @@ from services.core.models import Service, ServiceState, Suspension
 from services.core.operations import children, restoring
 from services.moves import errors, rules
 from services.moves.operations import check, failures, successors, volumes
+from services.runs.actions import check_at_rest
 from services.standbys import actions as standbys
 from services.standbys.selectors import takeover
 
@@ -184,7 +185,13 @@ def _prepare(member: MovingService) -> None:
 
 
 def _stop(member: MovingService) -> None:
-    member.delegate("stop", lambda: service_requests.request_suspend(_unchanged(member), member.user, force=True))
+
+    def suspend() -> Operation:
+        source = _unchanged(member)
+        check_at_rest(source)  # a job's run would go on writing to data that is being copied
+        return service_requests.request_suspend(source, member.user, force=True)
+
+    member.delegate("stop", suspend)
 
 
 def _copy(member: MovingService) -> None:

@@ -70,19 +70,23 @@ def stop_run(run: Run) -> None:
 
 
 def save_before_apply(run: Run, gateways: Gateways, service: Service) -> None:
-    """Save the runs of a job with their logs; a log that cannot be read holds up no change."""
-    if selectors.has_runs(service) and service.is_installed:
+    """Save the runs of a job with their logs, once for each apply; a log that cannot be read holds up no change."""
+    if selectors.has_runs(service) and service.is_installed and not run.checkpoint.get("runs_saved"):
+        history.update(gateways, service)
         with suppress(GatewayError):
-            history.update(gateways, service)
             logs.save_all(gateways.kubernetes, service)
-            _delete_outdated_failures(gateways, service)
+        _delete_failed_jobs(gateways, service)
+        run.save_checkpoint(runs_saved=True)
 
 
-def _delete_outdated_failures(gateways: Gateways, service: Service) -> None:
-    """Delete the failed Jobs before the last success: they would count for health again if the apply removes that."""
+def _delete_failed_jobs(gateways: Gateways, service: Service) -> None:
+    """Delete the release's own failed Job unless a later run has succeeded, so that the apply runs it again.
+
+    Other failed Jobs are deleted if one has: they would count for health again when the apply removes that success.
+    """
     runs = selectors.runs_of(service)
-    if success := runs.filter(state=rules.SUCCEEDED).first():
-        outdated = runs.filter(state=rules.FAILED, number__lt=success.number).exclude(trigger=rules.CHANGE)
-        for job in history.labelled(gateways.kubernetes, service, "Job"):
-            if outdated.filter(uid=job["metadata"]["uid"]).exists():
-                ownership.delete_exactly(gateways.kubernetes, Ref.of(job), job["metadata"]["uid"])
+    for job in history.labelled(gateways.kubernetes, service, "Job"):
+        if failed := runs.filter(uid=job["metadata"]["uid"], state=rules.FAILED).first():
+            is_made_up_for = runs.filter(state=rules.SUCCEEDED, number__gt=failed.number).exists()
+            if is_made_up_for != (failed.trigger == rules.CHANGE):
+                ownership.delete_exactly(gateways.kubernetes, Ref.of(job), failed.uid)

@@ -15,7 +15,6 @@ refused:
   - {case: a schedule with seconds, values: {schedule: {cron: "0 0 3 * * *"}}, words: five cron fields}
   - {case: an offset for a time zone, values: {schedule: {timeZone: "+02:00"}}, words: Europe/Berlin}
   - {case: no worker, values: {workers: 0}, words: 'minimum: got 0, want 1'}
-  - {case: root, values: {user: 0}, words: 'minimum: got 0, want 1'}
   - {case: arguments as text, values: {arguments: --day today}, words: 'got string, want array'}
   - {case: a GPU that is no extended resource, values: {gpu: {resource: memory}}, words: /gpu/resource}
   - {case: a variable of the chart, values: {env: {RANK: 1}}, words: The chart sets RANK}

@@ -11,7 +11,15 @@ from kubernetes import client
 from tests.cluster.charts.release import Release, eventually
 
 pytestmark = [pytest.mark.cluster, pytest.mark.slow]
-LAUNCHERS = {"pytorch": "torchrun", "tensorflow": "python"}
+# Debian builds PyTorch without libuv, and its torchrun has no option to do without.
+TORCHRUN = """cat >/tmp/sitecustomize.py <<'END'
+from torch.distributed import TCPStore
+init = TCPStore.__init__
+TCPStore.__init__ = lambda *arguments, **options: init(*arguments, **options | {"use_libuv": False})
+END
+PYTHONPATH=/tmp torchrun"""
+LAUNCHERS = {"pytorch": TORCHRUN, "tensorflow": "python"}
+SAVING = """[ -f /data/saved ] || sh -c 'trap "sleep 3; touch /data/saved" TERM; echo working; sleep 600'"""
 
 
 @pytest.fixture(scope="module")
@@ -34,7 +42,7 @@ def test_training_survives_a_killed_worker(
     program = (Path(__file__).parent / f"training/with_{framework}.py").read_text()
     job = release(f"{framework}{rank}", "job")
     values = {
-        "command": f"cat >/tmp/train.py <<'END'\n{program}END\nexec {LAUNCHERS[framework]} /tmp/train.py",
+        "command": f"cat >/tmp/train.py <<'END'\n{program}END\n{LAUNCHERS[framework]} /tmp/train.py",
         "image": {"tag": f"3.13-{framework}"}, "workers": 2, "volume": {"claim": claim}, "resources": {"memory": "1Gi"},
     }  # fmt: skip
     answer = job.apply(values)
@@ -53,3 +61,17 @@ def test_training_survives_a_killed_worker(
         assert int(re.findall(r"starting at (\d+)", log)[0]) >= 3
         assert "weights 2.00 -3.00" in log
     job.wait_for_all()
+
+
+def test_a_program_gets_time_to_save_its_work_and_a_new_time_limit_does_not_restart_it(
+    release: Callable[[str, str], Release], claim: str
+) -> None:
+    job = release("saving", "job")
+    values = {"command": SAVING, "volume": {"claim": claim}}
+    assert job.apply(values).returncode == 0
+    [pod] = eventually(lambda: [name for name, log in logs(job, "Running").items() if "working" in log], "it works")
+    assert job.apply({**values, "timeoutSeconds": 999, "retries": 9}).returncode == 0
+    assert list(logs(job, "Running")) == [pod]
+    job.api.delete_namespaced_pod(pod, job.namespace)
+    eventually(lambda: logs(job, "Succeeded"), "the next pod finds what was saved")
+    job.test()

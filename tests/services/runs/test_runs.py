@@ -4,40 +4,35 @@ from __future__ import annotations
 
 import tarfile
 from dataclasses import dataclass
-from pathlib import Path
 from typing import Any
 
 import pytest
 
-from anywhere.clusters.connection import access_of
-from anywhere.clusters.gateways import open_cluster
-from anywhere.helm.gateway import ReleaseRequest
 from anywhere.kubernetes.release_health import service_health
 from anywhere.operations import runner
+from catalog.publishing.actions import publish_archive
+from services.core.actions.service_requests import request_retry
 from services.core.models import Service
 from services.runs import rules
 from services.runs.models import JobRun
-from services.runs.operations.handlers import save_before_apply
 from tests.charts.chart import ROOT
 from tests.practice.session import Session
+from tests.services.core.operations.conftest import work
 from tests.support import factories
 from tests.support.waiting import wait_for
 
 BATCH = "/apis/batch/v1/namespaces/default"
-NO_ROOM = {"memory": "900Gi"}
 
 
 @dataclass
 class PracticeJob:
     service: Service
     practice: Session
-    chart: Path
     client: Any
 
-    def apply(self, **values: Any) -> None:
-        request = ReleaseRequest("web", "default", self.chart, values, owner=str(self.service.pk))
-        with open_cluster(access_of(self.service.cluster)) as gateways:
-            gateways.helm.install_or_upgrade(request)
+    def apply(self, **values: Any) -> str:
+        Service.objects.update(values=values)
+        return work(request_retry(self.service, None))
 
     def get(self, path: str = "") -> Any:
         return self.client.get(f"/api/v1/services/{self.service.pk}/runs/{path}").json()
@@ -62,14 +57,13 @@ class PracticeJob:
 @pytest.fixture
 def job(transactional_db, _database, service, practice, tmp_path):
     practice.configure(ready_seconds=0)
-    service.version.definition = {"runs": {"cron": "cron", "timeZone": "zone"}}
-    service.version.save(update_fields=["definition"])
-    chart = tmp_path / "charts/job.tgz"
-    chart.parent.mkdir(exist_ok=True)
+    chart = tmp_path / "job.tgz"
     with tarfile.open(chart, "w:gz") as archive:
         archive.add(ROOT / "job", "job")
         archive.add(ROOT / "common", "job/charts/common")
-    return PracticeJob(service, practice, chart, factories.client(service.organization.memberships.get().user))
+    version = publish_archive(factories.provider(service.organization), chart.read_bytes())
+    Service.objects.update(package=version.package, version=version)
+    return PracticeJob(service, practice, factories.client(service.organization.memberships.get().user))
 
 
 def test_a_requested_run_makes_up_for_a_failed_one_and_logs_outlive_their_pods(job):
@@ -82,25 +76,26 @@ def test_a_requested_run_makes_up_for_a_failed_one_and_logs_outlive_their_pods(j
     assert job.do() == "succeeded"
     second = job.ended(2)
     assert (second["state"], second["requested_by"], job.verdict()) == ("succeeded", "alice@example.com", "healthy")
+    assert (job.apply(retries=1, timeoutSeconds=99), len(job.get()["runs"])) == ("succeeded", 2)
     job.apply(runOnChange="never")
     assert job.get("1/") == first
 
 
-def test_a_failure_that_a_change_has_fixed_does_not_return_with_the_next_change(job):
-    job.apply(command="exit 1", retries=0, runOnChange="never")
+def test_a_retry_runs_it_again_and_old_failures_do_not_return_with_the_next_change(job):
+    job.practice.configure(fail="crash_loop")
+    assert job.apply(retries=0) == "failed"
     job.do()
-    assert job.ended(1)["state"] == "failed"
-    job.apply()
-    wait_for(lambda: job.verdict() == "healthy")
-    with open_cluster(access_of(job.service.cluster)) as gateways:
-        save_before_apply(None, gateways, job.service)
+    job.ended(2)
+    job.practice.configure(fail=None)
+    assert job.apply(retries=0) == "succeeded"
     job.apply(runOnChange="never")
-    assert (job.verdict(), [run["state"] for run in job.get()["runs"]]) == ("healthy", ["succeeded", "failed"])
+    assert [run["state"] for run in job.get()["runs"]] == ["succeeded", "failed", "failed"]
+    assert job.verdict() == "healthy"
 
 
 def test_a_run_that_cannot_start_says_why_holds_up_the_next_and_can_be_stopped(job):
-    job.apply(resources=NO_ROOM)
-    wait_for(lambda: "memory" in job.get("1/")["message"])
+    job.apply(image={"tag": "missing"})
+    wait_for(lambda: "missing" in job.get("1/")["message"])
     assert job.post()["code"] == "runs.in_progress"
     assert [job.do("1/stop/"), job.do(), job.do("2/stop/")] == ["succeeded"] * 3
     assert [run["message"] for run in job.get()["runs"]] == ["Stopped by alice@example.com."] * 2
@@ -127,7 +122,7 @@ def test_a_run_without_a_template_fails_and_the_oldest_are_forgotten(job):
 
 
 def test_the_schedule_is_told_in_its_time_zone_and_a_suspended_job_does_not_run(job):
-    Service.objects.update(values={"cron": "0 3 * * *", "zone": "Asia/Kolkata"})
+    Service.objects.update(values={"schedule": {"cron": "0 3 * * *", "timeZone": "Asia/Kolkata"}})
     assert job.get()["schedule"]["next_at"].endswith("T21:30:00Z")
     Service.objects.update(suspension="suspended")
     assert (job.get()["schedule"]["next_at"], job.post()["code"]) == (None, "service.suspended")

@@ -96,7 +96,7 @@ def cron_job(obj: Raw, now: datetime | None = None) -> Health:
     if value_at(obj, "spec", "suspend") is True:
         return Health(HEALTHY, "cronjob.suspended", "Its schedule is suspended.")
     last, success = text_at(obj, "status", "lastScheduleTime"), text_at(obj, "status", "lastSuccessfulTime")
-    if not last or mappings_at(obj, "status", "active"):
+    if not last or mappings_at(obj, "status", "active") or _runs_of(obj):  # failed runs count themselves, stopped not
         return Health(HEALTHY)
     scheduled, succeeded = parse_time(last), parse_time(success)
     if succeeded is None:
