@@ -148,7 +148,10 @@ SUITES = (
         Slice("monitoring-java", alerts("cassandra", "spark"), "prometheus cassandra spark maven"),
         Slice("monitoring-python", alerts("jupyter", "model-server"), f"prometheus jupyter {MODELS}"),
     ],
-    [Slice("webapp", charts("webapp", "registry"), "python haproxy git golang registry")],
+    [
+        Slice("webapp", charts("webapp"), "python haproxy"),
+        Slice("registry", (*charts("registry"), *path("webapp")), "python haproxy restic git golang registry"),
+    ],
     [Slice("package", ("tests/package/",)), Slice("portal-chart", ("tests/cluster/portal/",))],
     [
         Slice("path-autoscaling", path("autoscaling"), MODELS),

@@ -50,6 +50,7 @@ def test_every_process_gets_variables_secrets_and_bindings(release: Callable[[st
         "cron": [{"name": "tick", "schedule": "* * * * *", "command": check}],
     }
     app.bring_up(version("one", more), seconds=120)
+    eventually(lambda: ask(address(app)) == "one", "the node port is open", 30)
     assert [ask(address(app), f"/{name}") for name in ("TEXT", "KEY", "DATABASE_URL")] == [text, text, uri]
     assert "checked" in app.api.read_namespaced_pod_log(app.pods("worker-mail")[0].metadata.name, app.namespace)
     app.test()
