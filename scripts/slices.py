@@ -150,7 +150,7 @@ SUITES = (
     ],
     [
         Slice("webapp", charts("webapp"), "python haproxy"),
-        Slice("registry", (*charts("registry"), *path("webapp")), "python haproxy restic git golang registry"),
+        Slice("registry", (*charts("registry"), *path("webapp")), "python haproxy restic registry"),
     ],
     [Slice("package", ("tests/package/",)), Slice("portal-chart", ("tests/cluster/portal/",))],
     [
