@@ -46,7 +46,7 @@ router:                        # runs only with sleep.enabled or metrics.enabled
   replicas: 1
   queue: 500
   waitSeconds: 60
-  resources: {cpu: 20m, cpuLimit: "", memory: 128Mi}
+  resources: {cpu: 100m, cpuLimit: "", memory: 128Mi}
   image: {registry: docker.io, repository: library/haproxy, tag: 3.0.26, digest: ""}
 activator:                     # beside each router
   resources: {cpu: 10m, cpuLimit: "", memory: 48Mi}

@@ -1,6 +1,6 @@
 """A web app that scales to zero, beside its own pod: the time to wake, and the requests per second when it is awake.
 
-On the cluster of $KUBECONFIG. The app is Python's http.server and does no work, which favours the peer.
+On the cluster of $KUBECONFIG. The app is Python's http.server.
 """
 
 from __future__ import annotations
@@ -25,7 +25,6 @@ from tests.cluster.charts.release import Release, eventually
 from tests.cluster.charts.webapp_client import address, ask, version
 
 ROUNDS, CONNECTIONS, SECONDS = 5, 8, 2
-REQUEST = b"GET / HTTP/1.1\r\nHost: shop\r\n\r\n"
 
 
 def measure() -> Iterator[Result]:
@@ -46,9 +45,11 @@ def measure() -> Iterator[Result]:
 
         sleepy.bring_up(version("one", {"sleep": {"enabled": True}}))
         places = (plain.staying()[0].status.pod_ip, 8080), address(plain), address(sleepy)
-        bare, *rates = map(median, zip(*([_rate(where) for where in places] for _ in range(ROUNDS)), strict=True))
-        for name, rate in zip(("warm app", "warm app behind its router"), rates, strict=True):
-            yield Result(name, rate, bare, "per s", "ratio ≥ 0.9", rate >= 0.9 * bare, "peer: the bare pod")
+        for path, work in (("/work", "1 ms a request"), ("/", "no work")):
+            rounds = [[_rate(where, path) for where in places] for _ in range(ROUNDS)]
+            bare, *rates = map(median, zip(*rounds, strict=True))
+            for name, rate in zip((f"warm app, {work}", f"warm app behind a router, {work}"), rates, strict=True):
+                yield Result(name, rate, bare, "per s", "ratio ≥ 0.9", rate >= 0.9 * bare, "peer: the bare pod")
 
 
 def _start(app: Release, other: Release) -> float:
@@ -70,14 +71,14 @@ def _wake(app: Release) -> float:
     return time.monotonic() - started
 
 
-def _rate(where: tuple[str, int]) -> float:
+def _rate(where: tuple[str, int], path: str) -> float:
     """Return the answers per second. Plain sockets, since an HTTP library would take more CPU than the app."""
     with ExitStack() as stack:
         idle = connections = [stack.enter_context(socket.create_connection(where, 30)) for _ in range(CONNECTIONS)]
         answers, end = 0, time.monotonic() + SECONDS
         while time.monotonic() < end:
             for connection in idle:
-                connection.sendall(REQUEST)
+                connection.sendall(f"GET {path} HTTP/1.1\r\nHost: shop\r\n\r\n".encode())
             idle = select.select(connections, [], [], 30)[0]
             assert all(connection.recv(4096).endswith(b"\r\n\r\none") for connection in idle)
             answers += len(idle)

@@ -2,4 +2,4 @@
 autoscaling: {enabled: true, minimum: 3, maximum: 10}
 resources: {cpu: "1", memory: 2Gi}
 metrics: {enabled: true}
-router: {replicas: 2, resources: {cpu: 250m}}
+router: {replicas: 2, resources: {cpu: 500m}}

@@ -2,4 +2,4 @@
 replicas: 2
 resources: {cpu: 500m, memory: 1Gi}
 metrics: {enabled: true}
-router: {replicas: 2}
+router: {replicas: 2, resources: {cpu: 200m}}

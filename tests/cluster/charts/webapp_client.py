@@ -11,7 +11,8 @@ from kubernetes import client
 from catalog.rules.values import overlay
 from tests.cluster.charts.release import Release, eventually
 
-# It answers /NAME with that variable, and /SECONDS after that time. It ends at once on SIGTERM, without draining.
+# It answers /NAME with that variable, /SECONDS after that time, and /work after 1 ms of computing.
+# It ends at once on SIGTERM, without draining.
 PROGRAM = """
 import os, signal, time
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
@@ -22,6 +23,9 @@ class Handler(BaseHTTPRequestHandler):
     def do_GET(self):
         if self.path[1:].isdigit():
             time.sleep(int(self.path[1:]))
+        end = self.path == "/work" and time.thread_time() + 0.001
+        while end and time.thread_time() < end:
+            pass
         body = os.environ.get(self.path[1:], os.environ["VERSION"]).encode()
         self.send_response(200)
         self.send_header("Content-Length", str(len(body)))
