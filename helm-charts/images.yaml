@@ -78,6 +78,21 @@ images:
     architectures: [amd64, arm64]
     user: 1000
     license: BSD-3-Clause
+  - image: ghcr.io/ggml-org/llama.cpp
+    tags: ["server-b9935"]
+    used_by: [llm-server]
+    published: https://github.com/ggml-org/llama.cpp/blob/master/docs/docker.md
+    dockerfile: https://github.com/ggml-org/llama.cpp/blob/master/.devops/cpu.Dockerfile
+    architectures: [amd64, arm64]
+    license: MIT
+  - image: docker.io/vllm/vllm-openai
+    tags: ["v0.28.0"]
+    used_by: [llm-server]
+    published: https://github.com/vllm-project/vllm/blob/main/docs/deployment/docker.md
+    dockerfile: https://github.com/vllm-project/vllm/blob/main/docker/Dockerfile
+    architectures: [amd64, arm64]
+    user: 2000
+    license: Apache-2.0
   - image: docker.io/seldonio/mlserver
     tags: ["1.7.1", "1.7.0"]
     used_by: [model-server]
@@ -104,7 +119,7 @@ images:
     license: BSD-3-Clause
   - image: docker.io/curlimages/curl
     tags: ["8.22.0"]
-    used_by: [builds, cassandra, kafka, object-store, postgresql]
+    used_by: [builds, cassandra, kafka, llm-server, object-store, postgresql]
     published: https://github.com/curl/curl-container/blob/main/CHANGELOG.md
     dockerfile: https://github.com/curl/curl-container/blob/main/create_base_image.sh
     architectures: [amd64, arm64]
@@ -120,7 +135,7 @@ images:
     license: GPL-2.0-or-later
   - image: docker.io/nginxinc/nginx-unprivileged
     tags: ["1.30.6"]
-    used_by: [builds, model-server]
+    used_by: [builds, llm-server, model-server]
     published: https://github.com/nginx/docker-nginx-unprivileged/blob/main/README.md
     dockerfile: https://github.com/nginx/docker-nginx-unprivileged/blob/main/stable/debian/Dockerfile
     architectures: [amd64, arm64]

@@ -36,7 +36,7 @@ FAULTS = ("tests/cluster/path", "tests/cluster/test_stacks.py", "tests/cluster/t
 # Time limit of each chart's suite in minutes, with three nodes on two cores.
 LIMITS = {
     "cassandra": 90, "jupyter": 40, "kafka": 90, "model-server": 45, "object-store": 60, "postgresql": 75, "spark": 75,
-    "spark-job": 45, "valkey": 75, "mlflow": 15, "plans": 120, "promises": 60,
+    "llm-server": 20, "spark-job": 45, "valkey": 75, "mlflow": 15, "plans": 120, "promises": 60,
     "any-uid": 60, "monitoring": 35, "stacks": 60, "life": 30, "job": 30,
     "webapp": 20, "registry": 10,
 }  # fmt: skip

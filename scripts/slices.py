@@ -135,6 +135,8 @@ SUITES = (
         Slice("jupyter-others", charts("jupyter"), "jupyter spark jupyter-pyspark"),
     ],
     [
+        Slice("model-server-mlflow", charts("model_server_mlflow"), "prometheus model-runtime tensorflow"),
+        Slice("llm-server", charts("llm_server"), "llama-cpp llm-weights"),
         Slice("model-server-failures", charts("model_server_survives"), f"{MODELS} mlserver-earlier"),
         Slice("mlflow", charts("mlflow"), "mlflow"),
         Slice("model-promotion", path("promotion"), "mlflow prometheus registry git crane"),

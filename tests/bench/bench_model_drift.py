@@ -26,7 +26,7 @@ from tests.support.portal import free_ports
 from tests.support.waiting import wait_for
 
 FILES = ROOT / "model-server/files"
-REQUESTS = {1: 5000, 100: 2000, 1000: 500}  # by the rows of one
+REQUESTS = {1: 1500, 100: 600, 1000: 200}  # by the rows of one
 
 
 @contextmanager

@@ -96,6 +96,17 @@ mlflow:
       mlflow_request_duration_seconds_count{pod="$release-6d4cf56db6-x7k2p", status="2xx"}: 0+100
       mlflow_request_duration_seconds_count{pod="$release-6d4cf56db6-x7k2p", status="5xx"}: [0+5, 0+6]
 
+llm-server:
+  LanguageModelDown:
+    after: 5
+    series:
+      up{pod="$release-0"}: [1, [0, _]]
+  LanguageModelRequestsWait:
+    after: 10
+    series:
+      llamacpp:requests_deferred{pod="$release-0"}: [0, [1, _]]
+      vllm:num_requests_waiting{pod="$release-1"}: [0, [_, 1]]
+
 model-server:
   ModelDoesNotAnswer:
     after: 3

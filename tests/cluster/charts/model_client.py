@@ -60,28 +60,40 @@ def train(release: Release, image: str, more: str = "") -> dict[str, bytes]:
 
     `more` is a program that adds files to the claim, mounted at /claim.
     """
+    create_claim(release)
+    logs = run_on_claim(release, "train", image, TRAIN + more)
+    return {version: base64.b64decode(text) for version, text in (line.split() for line in logs.splitlines())}
+
+
+def create_claim(release: Release) -> None:
+    """Create the claim "trained"."""
     claim = {
         "metadata": {"name": "trained"},
         "spec": {"accessModes": ["ReadWriteOnce"], "resources": {"requests": {"storage": "16Mi"}}},
     }
+    release.api.create_namespaced_persistent_volume_claim(release.namespace, claim)
+
+
+def run_on_claim(release: Release, name: str, image: str, *program: str) -> str:
+    """Run a Python program with its arguments in a pod that has the claim at /claim, and return its output."""
     ids = {"runAsNonRoot": True, "runAsUser": 1000, "fsGroup": 1000, "seccompProfile": {"type": "RuntimeDefault"}}
     container = {
-        "name": "train", "image": image, "command": ["python", "-c", TRAIN + more],
+        "name": "train", "image": image, "command": ["python", "-c", *program],
+        "env": [{"name": "MLFLOW_DISABLE_TELEMETRY", "value": "true"}, {"name": "HOME", "value": "/tmp"}],
         "securityContext": {"allowPrivilegeEscalation": False, "capabilities": {"drop": ["ALL"]}},
         "volumeMounts": [{"name": "claim", "mountPath": "/claim"}],
     }  # fmt: skip
     volumes = [{"name": "claim", "persistentVolumeClaim": {"claimName": "trained"}}]
     pod = {
-        "metadata": {"name": "train"},
+        "metadata": {"name": name},
         "spec": {"restartPolicy": "Never", "securityContext": ids, "containers": [container], "volumes": volumes},
     }
-    release.api.create_namespaced_persistent_volume_claim(release.namespace, claim)
     release.api.create_namespaced_pod(release.namespace, pod)
-    read = lambda: release.api.read_namespaced_pod("train", release.namespace)  # noqa: E731
+    read = lambda: release.api.read_namespaced_pod(name, release.namespace)  # noqa: E731
     eventually(lambda: read().status.phase in ("Succeeded", "Failed"), "the models are trained", 300)
-    logs = release.api.read_namespaced_pod_log("train", release.namespace)
+    logs = release.api.read_namespaced_pod_log(name, release.namespace)
     assert read().status.phase == "Succeeded", logs
-    return {version: base64.b64decode(text) for version, text in (line.split() for line in logs.splitlines())}
+    return logs
 
 
 def address(release: Release, node: str = "") -> str:
