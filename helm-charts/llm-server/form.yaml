@@ -123,7 +123,7 @@ properties:
       resource:
         type: string
         title: GPU resource
-        description: The name under which the nodes offer their GPUs.
+        description: The name under which the cluster offers its GPUs.
         pattern: ^[a-z0-9][a-z0-9.-]*/[A-Za-z0-9][A-Za-z0-9._-]*$
         words: the name of an extended resource, such as nvidia.com/gpu
         form: {group: Size, level: advanced, showIf: *vllm}
