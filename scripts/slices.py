@@ -139,7 +139,7 @@ SUITES = (
         Slice("llm-server", charts("llm_server"), "llama-cpp llm-weights"),
         Slice("model-server-failures", charts("model_server_survives"), f"{MODELS} mlserver-earlier"),
         Slice("mlflow", charts("mlflow"), "mlflow"),
-        Slice("model-promotion", path("promotion"), "mlflow prometheus registry git crane"),
+        Slice("model-promotion", path("promotion"), "mlflow prometheus registry git crane nginx nginx-later"),
         Slice("model-server-others", (*charts("model_server"), *plans("model-server")), f"{MODELS} mlserver-runtimes"),
     ],
     [

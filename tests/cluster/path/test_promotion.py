@@ -120,7 +120,7 @@ def prices(aw: CommandLine, api: Api, name: str, kubectl: Callable[..., str], tm
     )
     try:
         with serving_sources(tmp_path) as sources:
-            sources.add_wheels("kserve==0.21.0", "mlflow-skinny==3.17.2", "humanize")
+            sources.add_wheels("kserve==0.21.0", "fastapi<=0.168.5", "mlflow-skinny==3.17.2", "humanize")
             api.call("PUT", "organizations/home/build-settings/", sources.settings)
             finish(*stores)
             finish(
@@ -158,6 +158,7 @@ def test_the_loop_from_training_to_retraining(
     client = PriceClient(f"http://{node}:{get('service/prices', '{.spec.ports[0].nodePort}')}/v2/models/model/infer")
     first = reached(1, "waiting")
     assert (first["metrics"], client.ask()) == ({"rmse": 0.8}, "503")
+    assert "succeeded" in aw.run("runs", "list", "train").lower()
     aw.run("runs", "start", "train")
     aw.run("models", "approve", "prices", "1", "--digest", first["digest"][:12], "--wait", seconds=600)
     reached(1, "live")
