@@ -87,8 +87,8 @@ function GateCard({ gate: { model, problem, results, approvals_needed } }: { gat
       ) : (
         <p className="pad dim break">
           {model
-            ? `No version yet. Add one to the model ${model} in MLflow: it appears here within a minute after its run has ended.`
-            : 'Versions are set by hand. With a gate they come from MLflow, and get traffic only after thresholds, sign-off and a canary.'}
+            ? `No version yet. Add one to the model ${model} in MLflow: it appears here soon after its run ends.`
+            : 'Versions are set by hand. A gate takes them from MLflow through thresholds, sign-off and a canary.'}
         </p>
       )}
     </section>
