@@ -41,7 +41,7 @@ def list_runs(name: ServiceName, cluster: ClusterOfService = "", namespace: Name
 def start(
     name: ServiceName,
     reason: Annotated[str, typer.Option(help="A note for the run history.")] = "",
-    wait: Annotated[bool, typer.Option("--wait", help="Print its log until it ends; fail if it fails.")] = False,
+    wait: Annotated[bool, output.wait_option("Print its log until it ends; fail if it fails.")] = False,
     timeout: Annotated[int | None, typer.Option(min=1, help="Seconds to wait; the run goes on afterwards.")] = None,
     cluster: ClusterOfService = "",
     namespace: Namespace = "",
