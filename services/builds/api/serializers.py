@@ -9,6 +9,7 @@ from rest_framework import serializers
 from anywhere.lib.api.serializers import In, Out
 from services.builds import selectors
 from services.builds.models import Build, PushTrigger
+from services.builds.rules import reports
 from services.core.api.values import ValuesField
 
 # A first part without a dot or a port would name a user of Docker Hub.
@@ -111,7 +112,10 @@ class DeploymentOut(Out):
     def get_problem(self, build: Build) -> str:
         """Return the line at which the build failed, or why its image did not start."""
         error = build.operation.error if build.operation and self.get_state(build) == "failed" else None
-        return build.problem or str((error or {}).get("detail", ""))
+        if build.problem or not error:
+            return build.problem
+        line = reports.failing_line((error.get("cause") or {}).get("log_tail") or [])
+        return f"{error['title']}: {line or error['detail']}"
 
     def get_revision(self, build: Build) -> int | None:
         """Return the revision to roll back to: the last one that worked with this image."""

@@ -9,6 +9,7 @@ from anywhere.operations.errors import OperationFailed
 from services.builds.rules import jobs, reports
 from services.core.operations.failures import ACTIONS
 
+NEEDS_BASELINE = "build.needs_baseline"
 _TITLES = {
     "source": "The source cannot be used",
     "restore": "The base image cannot be read",
@@ -62,7 +63,7 @@ def needs_baseline(namespace: str) -> OperationFailed:
         f"A Dockerfile is built as root, which the Pod Security level of {namespace} forbids. Choose the builder "
         "python, node, go or static, use a namespace with the level baseline, or deploy an image built elsewhere."
     )
-    return _failure("build.needs_baseline", "A Dockerfile cannot be built in this namespace", detail)
+    return _failure(NEEDS_BASELINE, "A Dockerfile cannot be built in this namespace", detail)
 
 
 def not_pullable(registry: str, why: str) -> OperationFailed:

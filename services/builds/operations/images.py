@@ -137,10 +137,19 @@ def _archive(service: Service, recipe: Recipe) -> bytes:
 
 def _run_job(run: Run, kubernetes: KubernetesGateway, build: Build, job: jobs.BuildJob, step: str) -> dict[str, Any]:
     """Return the values of the image. A job for the wrong runtime is replaced once it has seen the source."""
+
+    def again(runtime: str) -> dict[str, Any]:
+        return _run_job(run, kubernetes, build, replace(job, name=_job_name(build, runtime), runtime=runtime), step)
+
     write, report = partial(_write_log, run, build, step), BuildReport()
     running = BuildRun(run, step, kubernetes, job, write)
     running.start()
-    ended = running.wait("source")
+    try:
+        ended = running.wait("source")
+    except OperationFailed as failure:
+        if failure.code != failures.NEEDS_BASELINE or build.runtime:
+            raise
+        return again(runtimes.FIRST_GUESS)  # the source may no longer have a Dockerfile
     report.read(text_at(ended, "message"))
     runtime = report.runtime if ended["exitCode"] else job.runtime
     _save(run, build, runtime=runtime, commit=report.commit, message=redact.text(report.message, run.secrets, 200))
@@ -148,7 +157,7 @@ def _run_job(run: Run, kubernetes: KubernetesGateway, build: Build, job: jobs.Bu
         write([f"This commit is not built again: {same.service.name} has its image."])
         return dict(same.built)
     if runtime != job.runtime:
-        return _run_job(run, kubernetes, build, replace(job, name=_job_name(build, runtime), runtime=runtime), step)
+        return again(runtime)
     running.wait("restore")
     running.wait("build")
     report.read(text_at(running.wait("push"), "message"))

@@ -96,7 +96,7 @@ class BuildRun:
         lines = self._copy_log(container)
         if self._is_cut:
             lines = reports.readable(self._log(container, TAIL_LINES))
-            self.write([f"The log is too long. Its last {TAIL_LINES} lines follow.", *lines])
+            self.write(lines)
         if ended["exitCode"]:
             raise failures.step_failed(self._pod, container, text_at(ended, "reason"), lines)
         return ended
@@ -105,6 +105,7 @@ class BuildRun:
         lines = [] if self._is_cut else self._log(container, HEAD_LINES)
         if len(lines) >= HEAD_LINES or sum(len(line.encode()) for line in lines) > HEAD_BYTES:
             self._is_cut = True
+            self.write([f"The log is too long. Its last {TAIL_LINES} lines follow when this step ends."])
         elif len(lines) > self._shown:
             self.write(reports.readable(lines[self._shown :]))
             self._shown = len(lines)

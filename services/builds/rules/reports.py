@@ -15,7 +15,10 @@ _FACTS = {
     "port": r"[1-9][0-9]{0,4}",
 }
 _KANIKO_LINE = re.compile(r'time="[^"]*" level=\w+ msg="?(.*?)"?')
-_BLOB_LINE = re.compile(r"[\d/]+ [\d:]+ (existing|pushed|mounted) blob: .*")
+_CHATTER = re.compile(
+    r"[\d/]+ [\d:]+ (\w+ blob|\S+ digest): "
+    r'|time="[^"]*" level=info msg="(?![A-Z]{3,} |Building stage|Using caching)'
+)
 _ERROR = re.compile(r"(?i)(error|exception|fatal)(:| TS\d)|^error |\.go:\d+:\d+: |^E: |: not found$")
 _NPM_ERROR = re.compile(r"npm error (?!code |errno |syscall |path |A complete log)\S+ \S")
 _SUMMARY = re.compile(r"error building image|subprocess-exited-with-error|error during build")
@@ -44,9 +47,9 @@ class BuildReport:
 
 
 def readable(lines: Iterable[str]) -> list[str]:
-    """Return a log without the tools' prefixes and their line for each blob."""
-    kept = (line for line in lines if not _BLOB_LINE.fullmatch(line))
-    return [match[1] if (match := _KANIKO_LINE.fullmatch(line)) else line for line in kept]
+    """Return a log without what crane and kaniko say about their own workings."""
+    kept = (line for line in lines if not _CHATTER.match(line))
+    return [match[1].replace('\\"', '"') if (match := _KANIKO_LINE.fullmatch(line)) else line for line in kept]
 
 
 def failing_line(lines: Sequence[str]) -> str:

@@ -9,6 +9,7 @@ CRANE = "gcr.io/go-containerregistry/crane:debug"
 KANIKO = "ghcr.io/osscontainertools/kaniko:v1.29.0"
 _PYTHON, _NODE = "docker.io/library/python:{}-slim", "docker.io/library/node:{}-slim"
 _NGINX = "docker.io/nginxinc/nginx-unprivileged:1.30.6"
+FIRST_GUESS = "python"
 _VERSIONS = {"python": "3.13", "node": "24", "site": "24"}
 BUILDERS = {
     "dockerfile": (KANIKO, ""),
@@ -30,10 +31,10 @@ def builder_of(runtime: str) -> str:
 def guess(recipe: Recipe, last: str) -> str:
     """Return the runtime to start with, given that of the last build. Only the cluster sees the source."""
     if recipe.builder == "auto":
-        return last if builder_of(last) in BUILDERS else "python"
+        return last if builder_of(last) in BUILDERS else FIRST_GUESS
     if recipe.builder == builder_of(last):
         return last
-    return recipe.builder if recipe.builder in (*BUILDERS, "script") else "python"
+    return recipe.builder if recipe.builder in (*BUILDERS, "script") else FIRST_GUESS
 
 
 def names_of(runtime: str) -> list[str]:

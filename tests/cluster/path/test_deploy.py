@@ -146,6 +146,7 @@ def test_django_migrates_follows_pushes_and_outlives_broken_commits(aw, kubectl,
         assert app.failure()["detail"] == "ERROR: No matching distribution found for no-such-package"
         assert "misspelt" in json.dumps(push({"requirements.txt": requirements, "shop/wsgi.py": "import misspelt"}))
         aw.wait_for(is_rolled_back, 90)
+        assert "No module named 'misspelt'" in aw.json("deployments", "list", name)[0]["problem"]
         app.shows("Anmelden", "/admin/login/")
 
         done(aw, "deployments", "rollback", name)
@@ -176,6 +177,11 @@ def test_a_dockerfile_needs_baseline_and_caches_its_layers(app, sources):
     assert "Using caching version" in app.log()
     sources.commit("docker", {"Dockerfile": DOCKERFILE + "RUN misspelt\n"})
     assert "misspelt: not found" in app.failure()["detail"]
+    app.enforce("restricted")
+    (sources.folder("docker") / "Dockerfile").unlink()
+    sources.commit("docker", {"index.html": "No Dockerfile"})
+    app.deploy()
+    app.shows("No Dockerfile")
 
 
 @pytest.mark.parametrize(

@@ -125,3 +125,10 @@ def test_the_port_is_the_first_of_the_last_stage(fetch):
 def test_the_repository_of_a_notebook_gets_no_secret_variable():
     shared = {"NPM_TOKEN": TOKEN, "PIP_INDEX_URL": f"https://ci:{TOKEN}@pypi.example", "PIP_RETRIES": "1"}
     assert variables.of_build(Recipe(url="https://g.example/a", builder="script"), shared, {}) == {"PIP_RETRIES": "1"}
+
+
+def test_the_log_of_a_dockerfile_has_its_instructions_and_their_output():
+    log = [f'time="now" level=info msg={json.dumps(text)}' for text in ('RUN x "y"', "Cmd: /bin/sh")]
+    log += ["/bin/sh: x: not found", "error building image: failed to execute command: exit status 127"]
+    assert reports.readable(log) == ['RUN x "y"', *log[2:]]
+    assert reports.failing_line(reports.readable(log)) == 'RUN x "y": /bin/sh: x: not found'
