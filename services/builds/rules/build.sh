@@ -27,7 +27,7 @@ build_python() {
   [ -f manage.py ] || return 0
   if grep -rqs --include='*.py' '^STATIC_ROOT' .; then
     # Settings often insist on these.
-    for name in ${ANYWHERE_SECRET_NAMES:-}; do printenv "$name" >/dev/null || export "$name=not-known-to-builds"; done
+    for name in ${APP_SECRET_NAMES:-}; do printenv "$name" >/dev/null || export "$name=not-known-to-builds"; done
     export DATABASE_URL=sqlite://:memory:
     run $python manage.py collectstatic --noinput || echo "Warning: the static files were not collected."
   fi

@@ -34,4 +34,4 @@ def of_build(recipe: Recipe, shared: Mapping[str, str], values: Mapping[str, Any
         for name, value in mapping_at(values, "env").items()
         if NAME.fullmatch(name) and name.lower() not in ("path", "home", *PROXIES)
     }
-    return {**own, **shared, "ANYWHERE_SECRET_NAMES": " ".join(filter(NAME.fullmatch, mapping_at(values, "secrets")))}
+    return {**own, **shared, "APP_SECRET_NAMES": " ".join(filter(NAME.fullmatch, mapping_at(values, "secrets")))}

@@ -166,3 +166,12 @@ def test_a_token_does_not_follow_the_source_to_another_host(app, sources):
     for url, is_kept in ((sources.url("other"), True), ("https://git.invalid/app", False)):
         app.call("patch", "", {"values": {"source": {"git": {"url": url}}}})
         assert (TOKEN in Service.objects.get(pk=app.row.pk).secret_texts) is is_kept
+
+
+def test_a_former_dockerfile_is_no_reason_to_refuse_a_restricted_namespace(app, practice):
+    app.work()
+    app.row.builds.update(runtime="dockerfile")
+    labels = {"metadata": {"labels": {"pod-security.kubernetes.io/enforce": "restricted"}}}
+    practice.call("PATCH", "/api/v1/namespaces/default", labels, "application/merge-patch+json")
+    app.call("post", "deployments/")
+    assert app.work() == ["live", "superseded"] and app.row.builds.get(number=2).runtime == "python"
