@@ -6,10 +6,18 @@
 #   architectures   of amd64 and arm64
 #   user            the ID of the user that it is meant to run as, unless any will do
 images:
+  - image: docker.io/extenddb/extenddb-postgres
+    tags: ["1.0.0"]
+    used_by: [table-store]
+    published: https://github.com/ExtendDB/extenddb/blob/main/docker/dockerhub-overview.md
+    dockerfile: https://github.com/ExtendDB/extenddb/blob/main/Dockerfile
+    architectures: [amd64, arm64]
+    user: 10001
+    license: Apache-2.0
   - &postgres
     image: docker.io/library/postgres
     tags: ["18.6", "17.12"]
-    used_by: [postgresql]
+    used_by: [postgresql, table-store]
     published: https://github.com/docker-library/official-images/blob/master/library/postgres
     dockerfile: https://github.com/docker-library/postgres/blob/master/Dockerfile-debian.template
     architectures: [amd64, arm64]
@@ -119,7 +127,7 @@ images:
     license: BSD-3-Clause
   - image: docker.io/curlimages/curl
     tags: ["8.22.0"]
-    used_by: [builds, cassandra, kafka, llm-server, object-store, postgresql]
+    used_by: [builds, cassandra, kafka, llm-server, object-store, postgresql, table-store]
     published: https://github.com/curl/curl-container/blob/main/CHANGELOG.md
     dockerfile: https://github.com/curl/curl-container/blob/main/create_base_image.sh
     architectures: [amd64, arm64]
@@ -159,7 +167,7 @@ images:
     license: MIT
   - image: docker.io/library/python
     tags: ["3.13-slim"]
-    used_by: [builds, agent, Dockerfile, job, postgresql, backups, model-server, registry, webapp]
+    used_by: [builds, agent, Dockerfile, job, postgresql, backups, model-server, registry, webapp, table-store]
     published: https://github.com/docker-library/official-images/blob/master/library/python
     dockerfile: https://github.com/docker-library/python/blob/master/Dockerfile-linux.template
     architectures: [amd64, arm64]

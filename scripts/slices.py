@@ -101,7 +101,7 @@ SUITES = (
     [
         Slice("postgresql-failures", charts("postgresql_survives"), "postgres-earlier"),
         Slice("postgresql-failover", charts("postgresql_power", "postgresql_move", "one_namespace")),
-        Slice("postgresql-others", (*charts("postgresql"), *plans("postgresql")), "postgres-exporter"),
+        Slice("postgresql-others", (*charts("postgresql", "table_store"), *plans("postgresql")), "postgres-exporter"),
         Slice("postgresql-major", path("major_upgrade")),
     ],
     [

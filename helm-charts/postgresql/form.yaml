@@ -91,6 +91,11 @@ properties:
           - const: postgres
           - const: replicator
           - pattern: ^pg_
+      createDatabases:
+        type: boolean
+        title: User may create databases
+        description: A table store needs it. Turning it off again revokes nothing.
+        form: {group: Security}
       password:
         use: password
       adminPassword:

@@ -19,6 +19,7 @@ patroni:                       # runs the servers when there are several
 auth:
   database: app                # created at the first start, owned by username
   username: app                # has all permissions on its database; not a superuser
+  createDatabases: false       # grants CREATEDB to username; turning it off revokes nothing
   password: ""                 # empty: generated, and kept when the release is uninstalled
   adminPassword: ""            # of the superuser postgres; empty: generated and kept
   replicationPassword: ""      # for replication between the servers; empty: generated and kept

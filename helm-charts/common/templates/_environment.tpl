@@ -53,6 +53,7 @@ and "more", a list of entries. The user's variables win over those of bindings a
 {{- range $name, $text := .defaults }}{{ $_ := set $entries $name (printf "value: %s" (include "common.verbatim" (toString $text))) }}{{ end -}}
 {{- range $binding := include "common.boundNames" . | fromJsonArray | reverse -}}
 {{- $_ := set $entries "SERVICE_BINDING_ROOT" "value: /bindings" -}}
+{{- if eq $binding "tableStore" }}{{ $_ := set $entries "AWS_CA_BUNDLE" "value: /bindings/table-store/ca.crt" }}{{ end -}}
 {{- range $name, $key := dig $binding "variables" (dict (printf "%s_URL" (snakecase $binding | upper)) "uri") $known -}}
 {{- $_ := set $entries $name (printf "valueFrom: {secretKeyRef: {name: %q, key: %s, optional: true}}" (get $values.bindings $binding) $key) -}}
 {{- end -}}

@@ -117,7 +117,7 @@ role() {
 prepare() {
   local stale database
   stale=$({
-    role "$APP_USER" password ""
+    role "$APP_USER" password "${APP_RIGHTS:-}"
     role postgres admin-password ""
     role replicator replication-password REPLICATION
     # The privileges it needs to monitor the others and run pg_rewind.

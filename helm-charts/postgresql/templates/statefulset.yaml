@@ -63,6 +63,9 @@ spec:
             {{- with include "postgresql.previousMajor" . }}
             - {name: UPGRADE_FROM, value: {{ quote . }}}
             {{- end }}
+            {{- if .Values.auth.createDatabases }}
+            - {name: APP_RIGHTS, value: CREATEDB}
+            {{- end }}
             - {name: APP_USER, value: {{ .Values.auth.username | quote }}}
             - {name: APP_DATABASE, value: {{ .Values.auth.database | quote }}}
             {{- include "postgresql.storeEnv" . | nindent 12 }}

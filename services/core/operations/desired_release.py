@@ -12,6 +12,7 @@ from pathlib import Path
 from typing import Any
 
 from django.db import transaction
+from django.utils import timezone
 
 from anywhere.clusters.gateways import Gateways
 from anywhere.helm.gateway import ReleaseRequest
@@ -22,6 +23,7 @@ from catalog.rules.schema import generated_secrets
 from catalog.rules.values import find, insert_secrets, overlay
 from services.core.models import Service
 from services.core.rules import found_secrets
+from services.core.rules.authority import new_authority
 from services.core.selectors import effective_values
 
 _ALPHABET = string.ascii_letters + string.digits
@@ -119,9 +121,11 @@ def generate_missing(
 
 
 def make_secret(kind: str) -> str:
-    """Return a new random secret: a uuid, a seed, or a password for every other kind."""
+    """Return a new random secret: a uuid, a seed, an authority, or a password for every other kind."""
     if kind == "uuid":
         return str(uuid.uuid4())
+    if kind == "authority":
+        return new_authority(timezone.now())
     length = SEED_LENGTH if kind == "seed" else PASSWORD_LENGTH
     return "".join(randomness.choice(_ALPHABET) for _ in range(length))
 

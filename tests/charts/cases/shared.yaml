@@ -12,7 +12,7 @@ refused:
 
         or more'}}, words: /auth/password}
   - {case: a user that is no name, values: {auth: {username: Robert'); --}}, words: /auth/username}
-  - {case: a version that was never tested, values: {serverVersion: 1.0.0}, words: /serverVersion}
+  - {case: a version that was never tested, values: {serverVersion: 0.0.1}, words: /serverVersion}
   - {case: a digest that is none, values: {image: {digest: latest}}, words: /image/digest}
   - {case: a storage class that is no name, values: {persistence: {storageClass: Fast Disk}}, words: /persistence/storageClass}
   - {case: an unknown kind of client, values: {networkPolicy: {clients: friends}}, words: must be one of}

@@ -301,6 +301,21 @@ spark-job:
     series:
       metrics_job_driver_jvm_heap_usage_Value{pod="$release-0a1b2c3d4e-x7k2p", type="gauges"}: [0.94, 0.96]
 
+table-store:
+  TableStoreIsDown:
+    after: 2
+    series:
+      extenddb_up{pod="$release-6d4cf56db6-x7k2p"}: [1, [0, _]]
+  TableStoreRequestsFail:
+    after: 5
+    series:
+      extenddb_requests_per_second{pod="$release-6d4cf56db6-x7k2p"}: 100
+      extenddb_system_errors_per_second{pod="$release-6d4cf56db6-x7k2p"}: [4, 6]
+  TableStoreIsSlow:
+    after: 10
+    series:
+      extenddb_mean_latency_seconds{pod="$release-6d4cf56db6-x7k2p"}: [0.5, 2]
+
 valkey:
   ValkeyDown:
     after: 2

@@ -1,0 +1,3 @@
+metrics: {enabled: false}
+networkPolicy: {enabled: false}
+service: {type: LoadBalancer}

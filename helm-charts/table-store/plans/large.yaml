@@ -1,0 +1,2 @@
+resources: {cpu: "4", memory: 4Gi}
+poolSize: 28

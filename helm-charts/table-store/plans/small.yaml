@@ -1,0 +1,1 @@
+resources: {cpu: 100m, memory: 256Mi}

@@ -1,0 +1,1 @@
+resources: {cpu: 500m, memory: 1Gi}
