@@ -133,6 +133,7 @@ SUITES = (
     [
         Slice("jupyter-failures", (*charts("jupyter_survives"), *plans("jupyter")), "jupyter jupyter-earlier"),
         Slice("jupyter-others", charts("jupyter"), "jupyter spark jupyter-pyspark"),
+        Slice("jupyter-launch", path("launch"), "jupyter git crane registry"),
     ],
     [
         Slice("model-server-mlflow", charts("model_server_mlflow"), "prometheus model-runtime tensorflow"),

@@ -147,6 +147,8 @@ def inconsistencies(
         for key, path in (definition.get("runs") or {}).items()
         if not has_value(path, values, schema)
     ]
+    if (idle := definition.get("idle")) and not has_value(idle["minutes"], values, schema):
+        found.append(f"idle names {idle['minutes']}, which the chart's values do not have.")
     if (standby := definition.get("standby")) and not has_value(standby["enabled"], values, schema):
         found.append(f"standby names {standby['enabled']}, which the chart's values do not have.")
     if "build" in definition:

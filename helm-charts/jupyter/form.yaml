@@ -67,6 +67,11 @@ properties:
             pattern: ^$|^[a-z0-9]([a-z0-9.-]{0,251}[a-z0-9])?$
             words: "a Kubernetes object name: lowercase letters, digits, hyphens and dots, such as my-object"
             form: {group: Basics, widget: secretRef, level: advanced, showIf: {path: source.git.url, not: ""}, keepIfSet: true}
+      build:
+        type: boolean
+        title: Build its environment
+        description: From requirements.txt, environment.yml, runtime.txt, apt.txt and postBuild, as on Binder. Needs a registry.
+        form: {group: Basics, showIf: {path: source.git.url, not: ""}}
       archive:
         type: object
         title: Archive
@@ -85,6 +90,15 @@ properties:
             minimum: 1
             maximum: 100000
             form: {group: Basics, level: advanced, unit: MB, showIf: {path: source.archive.url, not: ""}}
+  built: {use: built}
+  startPage:
+    type: string
+    title: Start page
+    description: What Open shows, such as lab/tree/project/report.ipynb.
+    pattern: ^[a-z][A-Za-z0-9._~%/()!*'-]*$
+    words: the path of a URL without its first slash, such as lab/tree/project/my%20report.ipynb
+    maxLength: 1000
+    form: {group: Basics, level: advanced}
   bindings:
     type: object
     title: Bound services
@@ -133,6 +147,13 @@ properties:
     type: object
     title: Idle timeouts
     properties:
+      serverMinutes:
+        type: integer
+        title: Suspend the idle server
+        description: "After this long without use. Files stay, and Resume starts it again. 0: never."
+        minimum: 0
+        maximum: 43200
+        form: {group: Size, unit: minutes}
       kernelSeconds:
         type: integer
         title: Stop idle kernels

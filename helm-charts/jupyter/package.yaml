@@ -2,7 +2,7 @@ apiVersion: anywhere/v1
 title: JupyterLab
 summary: Single-user notebooks in the browser, with persistent files, optionally from a git repository or an archive.
 category: compute
-keywords: [jupyter, notebook, python, pyspark, lab, data science, machine learning, ml, ai]
+keywords: [jupyter, notebook, binder, python, pyspark, lab, data science, machine learning, ml, ai]
 license: BSD-3-Clause
 links:
   - {title: Website, url: "https://jupyter.org"}
@@ -82,6 +82,60 @@ backups:
   list: {title: List the backups, pods: one, component: server, container: jupyter, command: [python, /etc/anywhere/backup.py, list]}
 failover:
   - {mode: none, summary: A notebook server is one pod with one volume.}
+idle: {minutes: idle.serverMinutes, command: [python, /etc/anywhere/role.py, seconds]}
+build:
+  when: {path: source.build, equals: true}
+  image: image
+  env: {JUPYTER_PATH: /app/env/share/jupyter}
+  script: |
+    # Reads the configuration files of repo2docker.
+    app=$(dirname "$PWD") files=.
+    for folder in .binder binder; do [ ! -d $folder ] || files=$folder; done
+    has() { [ -f "$files/$1" ]; }
+    text() { ! has "$1" || tr -d '\r' <"$files/$1" | sed '1s/^\xef\xbb\xbf//'; }
+    for name in Dockerfile Pipfile Project.toml install.R default.nix start; do
+      ! has $name || echo "Warning: $name is not supported, and is ignored."
+    done
+
+    packages=$(text apt.txt | sed 's/#.*//' | tr '\n' ' ')
+    if [ -n "$(echo $packages)" ]; then
+      # Without root, packages can only be unpacked.
+      mkdir -p "$HOME/apt/lists/partial" "$HOME/apt/archives/partial"
+      apt() { apt-get -q -o Debug::NoLocking=1 -o "Dir::Cache=$HOME/apt" -o "Dir::State::Lists=$HOME/apt/lists" "$@"; }
+      apt update
+      apt install -y --download-only --no-install-recommends -- $packages
+      for file in "$HOME"/apt/archives/*.deb; do [ ! -f "$file" ] || dpkg -x "$file" "$app/apt"; done
+      export PATH="$PATH:$app/apt/usr/bin" LD_LIBRARY_PATH="$app/apt/usr/lib:$app/apt/usr/lib/$(uname -m)-linux-gnu"
+    fi
+
+    export CONDA_PKGS_DIRS="$HOME/conda" PIP_NO_CACHE_DIR=1 PIP_DISABLE_PIP_VERSION_CHECK=1
+    own=$(python -c 'import sys; print("%d.%d" % sys.version_info[:2])')
+    wanted=$(text runtime.txt | sed -nE 's/^python-(3\.[0-9]+).*/\1/p')
+    if has environment.yml; then
+      mamba env create -y -p "$app/env" -f "$files/environment.yml"
+      mamba install -y -p "$app/env" ipykernel pip
+    elif has runtime.txt && [ -z "$wanted" ]; then
+      echo "error: runtime.txt must name a version of Python 3, such as python-$own." >&2
+      exit 1
+    elif [ "${wanted:-$own}" != "$own" ]; then
+      mamba create -y -p "$app/env" "python=$wanted" ipykernel pip
+    else
+      # The image's packages stay visible, behind those of the repository.
+      python -m venv --system-site-packages "$app/env"
+      python -c 'import site; print(site.getsitepackages()[0])' >"$app/env/lib/python$own/site-packages/image.pth"
+    fi
+    export PATH="$app/env/bin:$PATH"
+    if has requirements.txt && ! has environment.yml; then python -m pip install -r "$files/requirements.txt"; fi
+    if [ $files = . ] && has setup.py; then python -m pip install .; fi
+    python -m ipykernel install --sys-prefix
+
+    if has postBuild; then
+      script=$files/.postBuild
+      { text postBuild | head -1 | grep -q '^#!' || echo '#!/bin/bash'; text postBuild; } >$script
+      chmod +x $script
+      $script
+      rm $script
+    fi
 monitoring: {alerts: monitoring/alerts.yaml, dashboard: monitoring/dashboard.yaml}
 binding: {secret: "{fullname}-binding", type: jupyter}
 fullname: "{release}"
@@ -92,13 +146,13 @@ pages:
   - name: lab
     title: JupyterLab
     endpoint: notebook
-    path: /lab
+    path: "/{values.startPage}"
     signIn: {header: Authorization, value: "token {token}"}
     showIf: {path: ingress.enabled, equals: false}
   - name: lab
     title: JupyterLab
     endpoint: notebook
-    path: "{values.ingress.path}/lab"
+    path: "{values.ingress.path}/{values.startPage}"
     signIn: {header: Authorization, value: "token {token}"}
     showIf: {path: ingress.enabled, equals: true}
 domain: {host: ingress.host, enabled: ingress.enabled, tls: ingress.tls, annotations: ingress.annotations, gateway: ingress.gateway}
@@ -126,4 +180,4 @@ snippets:
       boto3.client("s3").upload_file("report.csv", os.environ["S3_BUCKET"], "report.csv")
 notes: >-
   A single-user server: anyone with the token can run any code in the pod. An idle kernel is stopped to free its memory; the pod
-  itself runs until replicas is set to 0.
+  itself is suspended when idle if idle.serverMinutes is set.

@@ -17,6 +17,10 @@ source:                        # initial content of the home folder; existing fi
   archive:
     url: ""                    # https://….zip or .tar.gz
     maxMegabytes: 200
+  build: false                 # the portal builds an image from the repository's environment files
+built: {}                      # written by the portal
+
+startPage: lab                 # such as lab/tree/project/report.ipynb
 
 bindings:
   spark: ""                    # SPARK_REMOTE of every kernel
@@ -29,6 +33,7 @@ backup:
   keep: 7                      # copies
 
 idle:
+  serverMinutes: 0             # the portal suspends a server that is not used for this long; 0: never
   kernelSeconds: 3600          # a kernel that is idle this long is stopped; 0: never
   connected: true              # also while its notebook is open in a browser
   terminalSeconds: 3600

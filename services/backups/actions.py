@@ -4,8 +4,9 @@ from __future__ import annotations
 
 import re
 import secrets
-from collections.abc import Mapping
+from collections.abc import Callable, Mapping
 from datetime import datetime
+from functools import partial
 from typing import Any
 
 from django.db import transaction
@@ -140,6 +141,12 @@ def request_backup(service: Service, user: User | None) -> Operation:
     write_audit(service.organization, user, "service.back_up", service)
     awaited = _automatic(service).filter(kind="back_up", parent__isnull=False).first() if user else None
     return awaited or _request(service, user, "back_up", "Take a backup")
+
+
+def backup_if_scheduled(service: Service) -> Callable[[Service], Operation] | None:
+    """Return the request for a backup; None while scheduled backups are off."""
+    is_on = BackupSchedule.objects.filter(service=service, enabled=True).exists()
+    return partial(request_backup, user=None) if is_on else None
 
 
 def _check_archive_on(service: Service) -> None:

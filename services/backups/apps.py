@@ -12,9 +12,10 @@ class BackupsConfig(AppConfig):
 
     def ready(self) -> None:
         """Register the alert source, the operations, and their steps in installs, upgrades and uninstalls."""
-        from services.backups import observations  # noqa: F401
+        from services.backups import actions, observations  # noqa: F401
         from services.backups.operations import archiving, back_up, before_changes, import_export, restore  # noqa: F401
         from services.core.operations import desired_release, restoring
+        from services.policies.kinds import idle
 
         restoring.BEFORE_APPLY.append(restore.fill_volumes)
         restoring.BEFORE_APPLY.append(before_changes.before_upgrade)
@@ -23,3 +24,4 @@ class BackupsConfig(AppConfig):
         desired_release.ADDED_VALUES.append(archiving.added_values)
         restoring.BEFORE_DELETION.append(before_changes.before_deletion)
         restoring.AFTER_SETTLE.append(import_export.import_export)
+        idle.LAST_BACKUP.append(actions.backup_if_scheduled)

@@ -71,6 +71,11 @@ def page_of_uninstalled(service: str) -> PageClosed:
     return PageClosed(f"The service {service} is uninstalled.")
 
 
+def page_of_suspended(service: str) -> PageClosed:
+    """Return the error of a service that is suspended."""
+    return PageClosed(f"{service} is suspended; its data is kept. To start it: anywhere services resume {service}")
+
+
 def page_unreachable(service: str, port: int) -> PageClosed:
     """Return the error for a pod that is ready but does not accept connections."""
     return PageClosed(f"Nothing answers on port {port} of {service}. Its logs show whether it is still starting.")

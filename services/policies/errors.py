@@ -91,3 +91,8 @@ def unknown_volume(service: str, known: Iterable[str]) -> InvalidPolicy:
 def limit_too_low(size: str) -> InvalidPolicy:
     """Return the error for a limit that leaves no room."""
     return invalid("limit", f"The limit must be above the present size, {size}.")
+
+
+def no_idle_limit() -> InvalidPolicy:
+    """Return the error for adding the policy `idle` by hand."""
+    return InvalidPolicy("This policy follows the service's values. Set the idle limit there, if its package has one.")

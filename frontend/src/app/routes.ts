@@ -7,7 +7,7 @@ import { authRoutes } from '../features/auth/routes'
 import { catalogRoutes } from '../features/catalog/routes'
 import { clusterRoutes } from '../features/clusters/routes'
 import { homeRoutes } from '../features/home/routes'
-import { installRoutes } from '../features/install/routes'
+import { installRoutes, launchRoute } from '../features/install/routes'
 import { operationRoutes } from '../features/operations/routes'
 import { packageRoutes } from '../features/package/routes'
 import { approvalsRoute, newProviderRoute, providerRoutes } from '../features/providers/routes'
@@ -43,6 +43,7 @@ const administrationRoute = createRoute({
 
 export const routeTree = rootRoute.addChildren([
   ...authRoutes,
+  launchRoute,
   appRoute.addChildren([
     startRoute,
     ...organizationsRoutes,

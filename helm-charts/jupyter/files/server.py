@@ -33,6 +33,12 @@ c.MappingKernelManager.cull_busy = False
 c.TerminalManager.cull_inactive_timeout = settings["terminalSeconds"]
 c.TerminalManager.cull_interval = settings["checkSeconds"]
 
+# The environment that was built from the repository, for kernels and terminals. The image's entrypoint would hide it.
+if Path("/app/env").is_dir():
+    os.environ["PATH"] = f"/app/env/bin:{os.environ['PATH']}:/app/apt/usr/bin"
+if Path("/app/apt").is_dir():
+    os.environ["LD_LIBRARY_PATH"] = f"/app/apt/usr/lib:/app/apt/usr/lib/{os.uname().machine}-linux-gnu"
+
 # A separate port that serves only metrics. Jupyter may read this file more than once.
 if settings["metrics"]:
     with contextlib.suppress(OSError):

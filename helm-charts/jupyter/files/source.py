@@ -27,6 +27,8 @@ def main() -> None:
     shutil.rmtree(part, ignore_errors=True)
     target.parent.mkdir(parents=True, exist_ok=True)
     clone(part) if SETTINGS["git"]["url"] else unpack(part)
+    if Path("/app/env").is_dir():  # what postBuild has made of the repository's files
+        subprocess.run(["cp", "-RPf", "/app/src/.", part], check=True)
     if target.is_dir():
         target.rmdir()
     part.rename(target)

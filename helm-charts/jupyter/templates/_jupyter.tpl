@@ -7,6 +7,11 @@
 {{- if .Values.ingress.enabled }}{{ printf "%s/" (trimSuffix "/" .Values.ingress.path) }}{{ else }}/{{ end -}}
 {{- end }}
 
+{{- define "jupyter.image" -}}
+image: {{ .Values.built.image | default (include "common.image" (dict "context" .)) }}
+imagePullPolicy: {{ .Values.image.pullPolicy }}
+{{- end }}
+
 {{- define "jupyter.hasSource" -}}
 {{- if or .Values.source.git.url .Values.source.archive.url }}true{{ end -}}
 {{- end }}
@@ -25,8 +30,11 @@
 
 {{/* Settings for the init container. They matter only at the first start, so a change restarts nothing. */}}
 {{- define "jupyter.source" -}}
+{{- $ref := .Values.source.git.ref -}}
+{{- /* An abbreviated commit cannot be fetched. */ -}}
+{{- if and (ge (len $ref) 7) (hasPrefix $ref (default "" .Values.built.commit)) }}{{ $ref = .Values.built.commit }}{{ end -}}
 {{- dict "directory" .Values.source.directory
-  "git" (dict "url" .Values.source.git.url "ref" .Values.source.git.ref "depth" (int .Values.source.git.depth))
+  "git" (dict "url" .Values.source.git.url "ref" $ref "depth" (int .Values.source.git.depth))
   "archive" (dict "url" .Values.source.archive.url "maxMegabytes" (int .Values.source.archive.maxMegabytes)) | toJson -}}
 {{- end }}
 

@@ -27,7 +27,7 @@ spec:
       {{- if include "jupyter.hasSource" . }}
       initContainers:
         - name: notebooks
-          {{- include "common.containerImage" (dict "context" .) | nindent 10 }}
+          {{- include "jupyter.image" . | nindent 10 }}
           {{- include "common.containerSecurity" . | nindent 10 }}
           command: [python, /etc/anywhere/source.py]
           terminationMessagePolicy: FallbackToLogsOnError
@@ -46,7 +46,7 @@ spec:
       {{- end }}
       containers:
         - name: jupyter
-          {{- include "common.containerImage" (dict "context" .) | nindent 10 }}
+          {{- include "jupyter.image" . | nindent 10 }}
           {{- include "common.containerSecurity" . | nindent 10 }}
           command: [tini, --, python, /etc/anywhere/start.py]
           env:

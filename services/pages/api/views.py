@@ -69,6 +69,8 @@ class ServicePageOpen(ApiView):
         selectors.check_available()
         if service.state != ServiceState.PRESENT:
             raise errors.page_of_uninstalled(service.name)
+        if service.suspension:
+            raise errors.page_of_suspended(service.name)
         target = target_of(service, name)
         asyncio.run(_check(target))
         [found] = selectors.document([target.page], actions.pages_of(service, [name]))

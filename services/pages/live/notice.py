@@ -7,6 +7,7 @@ from django.conf import settings
 
 from anywhere.lib.errors import AppError
 from services.core.models import Service
+from services.pages import errors
 from services.pages.rules.page_text import page_text
 
 HEADERS = {
@@ -17,10 +18,11 @@ HEADERS = {
 
 def notice(request: web.Request, error: AppError, service: Service | None = None) -> web.Response:
     """Return the response that says what is wrong: a page for people, a line of text for programs."""
+    link = f"/o/{service.organization.slug}/services/{service.pk}" if service else "/"
+    label = "To the service" if service else "To Anywhere"
+    if service and service.suspension:
+        error, link, label = errors.page_of_suspended(service.name), f"{link}?do=resume", "Resume it"
     if "text/html" not in request.headers.get("Accept", ""):
         return web.Response(status=error.http_status, text=f"{error.title}. {error.detail}\n", headers=HEADERS)
-    link = f"/o/{service.organization.slug}/services/{service.pk}" if service else "/"
-    text = page_text(
-        error.title, error.detail, settings.PUBLIC_URL + link, "To the service" if service else "To Anywhere"
-    )
+    text = page_text(error.title, error.detail, settings.PUBLIC_URL + link, label)
     return web.Response(status=error.http_status, text=text, content_type="text/html", headers=HEADERS)

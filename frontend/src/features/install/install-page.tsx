@@ -27,6 +27,7 @@ import { NameBlock } from './components/name-block'
 import { PlanBlock } from './components/plan-block'
 import { SourceBlock } from './components/source-block'
 import { chosenServerVersion } from './rules/choice'
+import { launchValues } from './rules/launch'
 import { installTexts } from './rules/texts'
 import { useDraft } from './use-draft'
 import { useInstallForm } from './use-install-form'
@@ -85,11 +86,15 @@ function WithForm({
   item: Package
   former: ServiceValues | undefined
 }): ReactElement {
-  const { from, source: _, ...chosen } = useSearch({ from: '/app/o/$org/catalogue/$package/install' })
-  const id = [org, referenceOf(item), ...(from ? [from] : [])].join(':')
+  const { from, source: _, repo, ref, path, ...chosen } = useSearch({ from: '/app/o/$org/catalogue/$package/install' })
+  const id = [org, referenceOf(item), from, repo, ref, path].filter(Boolean).join(':')
   const [draft, setDraft] = useDraft(
     id,
-    { ...chosen, ...(former && { version: former.version, values: withoutMasks(former.values) }) },
+    {
+      ...chosen,
+      ...(repo && { values: launchValues({ repo, ref, path }) }),
+      ...(former && { version: former.version, values: withoutMasks(former.values) }),
+    },
     from ? {} : chosen,
   )
   const version = item.versions.some((each) => each.version === draft.version)
@@ -108,6 +113,7 @@ function WithForm({
 function Ready(props: Parameters<typeof useInstallForm>[0]): ReactElement {
   const { org, item, form, version } = props
   const mayChange = useMayChange()
+  const { repo } = useSearch({ from: '/app/o/$org/catalogue/$package/install' })
   const state = useInstallForm(props)
   const prices = useQuery(pricesQuery(item.provider.slug, item.name)).data ?? []
   const source = useSource(state)
@@ -144,6 +150,14 @@ function Ready(props: Parameters<typeof useInstallForm>[0]): ReactElement {
           </p>
         )}
       </PageHead>
+      {repo && (
+        <div className="note v-degraded">
+          <p className="grow break">
+            This link launches the notebooks of <b>{repo}</b>. Their code runs in your cluster and can read your
+            organization’s build variables and reach its network, so install them only if you trust their authors.
+          </p>
+        </div>
+      )}
       {state.problem ? <ProblemPanel problem={state.problem} alert /> : null}
       <form
         id="install"

@@ -132,10 +132,28 @@ function Installed({ service, org }: { service: string; org: string }): ReactEle
   )
 }
 
+/** A service that runs again: its web page, if any, and the service itself. */
+function Resumed({ service, org }: { service: string; org: string }): ReactElement {
+  const { data: pages } = useQuery(pagesQuery(service))
+  return (
+    <>
+      {pages && <OpenButton pages={pages} />}
+      <ButtonLink
+        variant={pages?.results.length ? 'plain' : 'main'}
+        to="/o/$org/services/$id"
+        params={{ org, id: service }}
+      >
+        Open the service
+      </ButtonLink>
+    </>
+  )
+}
+
 function Done({ operation, org }: { operation: Operation; org: string }): ReactElement | null {
   const { type, id } = subjectOf(operation)
   if (operation.state !== 'succeeded' || id === null) return null
   if (type === 'service' && operation.kind === 'install') return <Installed service={id} org={org} />
+  if (type === 'service' && operation.kind === 'resume') return <Resumed service={id} org={org} />
   if (type === 'service' && operation.kind === 'uninstall')
     return (
       <ButtonLink to="/o/$org/services" params={{ org }}>
