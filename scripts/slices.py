@@ -137,6 +137,7 @@ SUITES = (
     ],
     [
         Slice("model-server-mlflow", charts("model_server_mlflow"), "prometheus model-runtime tensorflow"),
+        Slice("recommender", path("recommender"), "git crane registry mlflow"),
         Slice("llm-server", charts("llm_server"), "llama-cpp llm-weights"),
         Slice("model-server-failures", charts("model_server_survives"), f"{MODELS} mlserver-earlier"),
         Slice("mlflow", charts("mlflow"), "mlflow"),

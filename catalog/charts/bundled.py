@@ -6,11 +6,15 @@ import re
 from collections.abc import Mapping
 from pathlib import Path
 
+import yaml
+
+from catalog.charts.reading import read_stack
 from catalog.errors import InvalidPackage
 from catalog.rules import documents
 from catalog.rules.archive import REQUIRED_VALUES
 from catalog.rules.faults import ArchiveRefused
 from catalog.rules.packing import digest, pack
+from catalog.rules.values import put
 
 EXCLUDED = {"ci", "charts", "tests"}
 LOCAL_REPOSITORY = "file://../"
@@ -24,6 +28,18 @@ def folders(root: Path) -> list[Path]:
 def stacks(root: Path) -> list[Path]:
     """Return the files that hold a stack, by name."""
     return sorted((root / "stacks").glob("*.yaml"))
+
+
+def pack_stack(file: Path) -> bytes:
+    """Return a stack file with the files of each folder STACK/MEMBER beside it as that member's source."""
+    if not (folder := file.with_suffix("")).is_dir():
+        return file.read_bytes()
+    stack = read_stack(file.read_bytes(), file.name)
+    for member in stack["members"]:
+        files = _files(folder / member["name"])
+        if code := {path: data.decode() for path, data in files.items() if "__pycache__" not in path}:
+            member["values"] = put(member.get("values", {}), "source.files", code)
+    return yaml.safe_dump(stack, sort_keys=False).encode()
 
 
 def pack_folder(folder: Path) -> bytes:

@@ -209,7 +209,7 @@ def publish_bundled_stacks(root: Path) -> list[Version]:
     found = []
     for path in bundled.stacks(root):
         try:
-            found.append(publish_stack(provider, path.read_bytes(), path.name))
+            found.append(publish_stack(provider, bundled.pack_stack(path), path.name))
         except (InvalidPackage, PackageNameTaken) as refusal:
             logger.warning("stack.not_offered", extra={"stack": path.stem, "reason": refusal.detail})
     return found

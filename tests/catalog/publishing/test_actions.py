@@ -312,6 +312,8 @@ WORDS = {
     "mlflow": {"mlflow", "model-server"},
     "pyspark": {"spark", "spark-job", "jupyter", "notebook-stack"},
     "spark job": {"spark-job"},
+    "recommender": {"recommender-stack"},
+    "openai": {"llm-server"},
     "prometheus": {"monitoring"},
     "big data": {"spark", "spark-job", "data-stack"},
 }
