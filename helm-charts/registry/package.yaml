@@ -44,7 +44,7 @@ procedures:
     steps:
       - {title: Collect garbage, pods: one, component: server, container: registry, command: [sh, /etc/anywhere/collect.sh], timeoutSeconds: 7200}
 volumeBackups:
-  - count: {unit: images, command: [sh, -c, "find /var/lib/registry -path '*/_manifests/revisions/*' -name link | wc -l"]}
+  - count: {unit: images, command: [sh, -c, "find /data -path '*/_manifests/revisions/*' -name link | wc -l"]}
 failover:
   - {mode: none, summary: One server. Running apps do not need it; a new pod may.}
 monitoring: {alerts: monitoring/alerts.yaml, dashboard: monitoring/dashboard.yaml}

@@ -56,7 +56,7 @@ def _finds_the_package_despite_a_typing_error(page: Page, org: str) -> None:
     page.get_by_label("Search the catalogue").fill("postgrse")
     expect(page.get_by_role("main").locator("em", has_text="postgrse")).to_be_visible(timeout=PATIENT)
     assert page.url.endswith(f"/o/{org}/catalogue?q=postgrse")
-    page.get_by_role("main").get_by_role("link", name=re.compile("PostgreSQL")).click()
+    page.get_by_role("main").get_by_role("link", name=re.compile("^PostgreSQL")).click()
     expect(page.get_by_role("heading", level=1)).to_have_text(re.compile(r"^PostgreSQL 18\.\d+$"), timeout=PATIENT)
     expect(page.get_by_text(f"practice {area_text('package', 'packageTexts.fits')}")).to_be_visible(timeout=PATIENT)
     page.get_by_role("link", name="Install PostgreSQL").click()

@@ -386,7 +386,9 @@ def test_images_are_in_the_list_of_images_and_never_the_latest(chart: Chart) -> 
     server = _images(chart)[0]
     versions = chart.property("serverVersion")["examples"]
     assert len(versions) == len(server["tags"])
-    assert all(re.match(rf"v?{re.escape(version)}(-|$)", tag) for tag, version in zip(server["tags"], versions, strict=True))
+    assert all(
+        re.match(rf"v?{re.escape(version)}(-|$)", tag) for tag, version in zip(server["tags"], versions, strict=True)
+    )
 
 
 def _images(chart: Chart) -> list[dict]:

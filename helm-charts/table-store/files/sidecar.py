@@ -67,7 +67,7 @@ def measure() -> dict[str, float]:
     return {"up": 1, "mean_latency_seconds": microseconds / 1e6, **rates}
 
 
-class Report(BaseHTTPRequestHandler):
+class GaugePage(BaseHTTPRequestHandler):
     """The last measurement, at /metrics and as the status of /ready."""
 
     gauges: dict[str, float]
@@ -86,18 +86,18 @@ class Report(BaseHTTPRequestHandler):
 def main() -> None:
     """Measure until the pod ends."""
     signal.signal(signal.SIGTERM, lambda *_: sys.exit())
-    Report.gauges, is_registered = {"up": 0}, False
-    threading.Thread(target=ThreadingHTTPServer(("", 9100), Report).serve_forever, daemon=True).start()
+    GaugePage.gauges, is_registered = {"up": 0}, False
+    threading.Thread(target=ThreadingHTTPServer(("", 9100), GaugePage).serve_forever, daemon=True).start()
     while True:
         try:
             if not is_registered:
                 register()
                 is_registered = True
-            Report.gauges = measure()
+            GaugePage.gauges = measure()
         except (OSError, HTTPException) as error:
             print(f"The server or its database is not available: {error}", flush=True)
-            Report.gauges = {"up": 0}
-        time.sleep(15 if Report.gauges["up"] else 2)
+            GaugePage.gauges = {"up": 0}
+        time.sleep(15 if GaugePage.gauges["up"] else 2)
 
 
 if __name__ == "__main__":

@@ -16,7 +16,7 @@ from anywhere.cli.install import Timeout
 app = typer.Typer(no_args_is_help=True, help="Approve and promote the versions of a model, and see their drift.")
 Number = Annotated[int, typer.Argument(help="Its number in the registry.")]
 Comment = Annotated[str, typer.Option(help="For the audit trail.")]
-WaitForLive = Annotated[bool, typer.Option("--wait", help="Wait until it is live; fail if it is stopped.")]
+WaitForLive = Annotated[bool, output.wait_option("Wait until it is live; fail if it is stopped.")]
 UNDER_WAY = ("checking", "waiting", "building", "starting", "canary", "promoting")
 
 

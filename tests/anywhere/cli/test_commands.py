@@ -22,7 +22,7 @@ def test_a_wrong_password_is_refused(aw: CommandLine):
 
 
 def test_the_catalogue_forgives_typing_errors(aw: CommandLine):
-    assert [p["name"] for p in aw.json("catalog", "search", "postgrse")] == ["postgresql"]
+    assert [p["name"] for p in aw.json("catalog", "search", "postgrse")][0] == "postgresql"
     shown = aw.json("catalog", "show", "kafka")
     assert {p["name"] for p in shown["plans"]} == {"small", "standard", "large"}
     assert "PLAN" in aw.run("catalog", "show", "kafka")

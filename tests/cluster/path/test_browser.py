@@ -54,7 +54,7 @@ def _register(page: Page, kubeconfig: str, name: str) -> None:
 
 def _install(page: Page, name: str) -> None:
     page.get_by_role("link", name="Install here").click()
-    page.get_by_role("main").get_by_role("link", name=re.compile("PostgreSQL")).click()
+    page.get_by_role("main").get_by_role("link", name=re.compile("^PostgreSQL")).click()
     page.get_by_role("link", name="Install PostgreSQL").click()
     page.get_by_label("Service name").fill(name)
     page.get_by_role("radio", name=re.compile("^Small")).check()
