@@ -54,6 +54,17 @@ def write_audit(
     )
 
 
+def write_account_audit(
+    user: User, action: str, subject: Any = None, detail: dict[str, Any] | None = None, *, actor: User | None = None
+) -> None:
+    """Record an event of an account in the portal's trail and in that of each of its organizations.
+
+    The subject and the actor are the account's own person by default.
+    """
+    for organization in (None, *Organization.objects.filter(memberships__user=user)):
+        write_audit(organization, actor or user, action, subject or ("user", user.pk, user.email), detail)
+
+
 def ensure_first_administrator(email: str, password: str) -> tuple[User, bool]:
     """Create the first administrator as owner of the first organization; return (administrator, whether created).
 
@@ -93,14 +104,14 @@ def create_token(user: User, name: str, expires_in_days: int | None) -> tuple[Ap
             digest=digest(token),
             expires_at=timezone.now() + timedelta(days=expires_in_days) if expires_in_days else None,
         )
-        write_audit(None, user, "token.create", row, {"prefix": row.prefix})
+        write_account_audit(user, "token.create", row, {"prefix": row.prefix})
     return row, token
 
 
 def delete_token(user: User, row: ApiToken) -> None:
     """Delete the token; it stops working at once."""
     with transaction.atomic():
-        write_audit(None, user, "token.delete", row, {"prefix": row.prefix})
+        write_account_audit(user, "token.delete", row, {"prefix": row.prefix})
         row.delete()
 
 
@@ -116,7 +127,7 @@ def change_password(user: User, current: str, new: str) -> None:
         user.set_password(new)
         user.save(update_fields=["password"])
         ended, _ = ApiToken.objects.filter(user=user).delete()
-        write_audit(None, user, "account.change_password", user, {"tokens_ended": ended})
+        write_account_audit(user, "account.change_password", detail={"tokens_ended": ended})
 
 
 def change_account(user: User, **changes: str) -> User:
@@ -170,36 +181,6 @@ def new_person(email: str, name: str, password: str) -> User:
     except ValidationError as exc:
         raise errors.WeakPassword(exc.messages[0], fields={"password": exc.messages}) from None
     return User.objects.create_user(email, password, name=name)
-
-
-def _check_other_owner(membership: Membership) -> None:
-    """Lock the organization's owners; raise LastOwner if this member is the only owner."""
-    owners = Membership.objects.select_for_update().filter(organization=membership.organization_id, role=Role.OWNER)
-    if [owner.pk for owner in owners] == [membership.pk]:
-        raise errors.last_owner()
-
-
-def change_role(membership: Membership, actor: User, role: Role) -> Membership:
-    """Change the member's role and return the membership; the last owner cannot be demoted."""
-    with transaction.atomic():
-        if role != Role.OWNER:
-            _check_other_owner(membership)
-        before, membership.role = Role(membership.role).label, role
-        membership.save(update_fields=["role"])
-        subject = ("member", membership.pk, membership.user.email)
-        write_audit(
-            membership.organization, actor, "member.change_role", subject, {"before": before, "role": role.label}
-        )
-    return membership
-
-
-def remove_member(membership: Membership, actor: User) -> None:
-    """Remove the person from the organization; the last owner cannot be removed."""
-    with transaction.atomic():
-        _check_other_owner(membership)
-        subject = ("member", membership.pk, membership.user.email)
-        write_audit(membership.organization, actor, "member.remove", subject)
-        membership.delete()
 
 
 def delete_old_records() -> int:

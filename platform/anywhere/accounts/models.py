@@ -8,7 +8,10 @@ from django.contrib.auth.models import AbstractBaseUser, BaseUserManager, Permis
 from django.db import models
 from django.db.models.functions import Lower
 
+from anywhere.lib.encryption import Sealed, SealedField
 from anywhere.lib.models import Row
+
+DIRECT = "direct"  # the source of a role that an owner gave to the person
 
 
 class UserManager(BaseUserManager["User"]):
@@ -32,6 +35,9 @@ class User(Row, AbstractBaseUser, PermissionsMixin):
     email = models.EmailField(unique=True)
     name = models.CharField(max_length=120, blank=True)
     time_zone = models.CharField(max_length=60, blank=True, db_default="")  # an IANA time zone name
+    # False if only an organization vouches for the address: the account may belong to somebody else.
+    is_address_confirmed = models.BooleanField(default=True, db_default=True)
+    last_disabled_at = models.DateTimeField(null=True, blank=True)
     is_active = models.BooleanField(default=True)
     is_staff = models.BooleanField(default=False)
 
@@ -44,6 +50,11 @@ class User(Row, AbstractBaseUser, PermissionsMixin):
 
     def __str__(self) -> str:
         return self.email
+
+    def get_session_auth_hash(self) -> str:
+        """Return what a session must hold to be valid; enabling a person again does not revive their sessions."""
+        suffix = f":{self.last_disabled_at.timestamp()}" if self.last_disabled_at else ""
+        return super().get_session_auth_hash() + suffix
 
 
 class Role(models.IntegerChoices):
@@ -77,11 +88,12 @@ class Organization(Row):
 
 
 class Membership(Row):
-    """A person's role in an organization."""
+    """A person's role in an organization: the highest of those that its sources and its teams give."""
 
     organization = models.ForeignKey(Organization, on_delete=models.CASCADE, related_name="memberships")
     user = models.ForeignKey(User, on_delete=models.CASCADE, related_name="memberships")
     role = models.PositiveSmallIntegerField(choices=Role.choices, default=Role.MEMBER)
+    sources = models.JSONField(default=dict, db_default={})  # read it through `granted`
     used_at = models.DateTimeField(null=True, blank=True)  # last use, accurate to a few minutes
 
     class Meta:
@@ -90,9 +102,41 @@ class Membership(Row):
     def __str__(self) -> str:
         return f"{self.user_id} in {self.organization_id}"
 
+    @property
+    def granted(self) -> dict[str, int]:
+        """Return the role that each source gives, without teams; a row that names no source is a direct member."""
+        return self.sources or {DIRECT: self.role}
+
+
+class Team(Row):
+    """A named group of an organization's members, who have at least its role."""
+
+    organization = models.ForeignKey(Organization, on_delete=models.CASCADE, related_name="teams")
+    name = models.CharField(max_length=80)
+    role = models.PositiveSmallIntegerField()  # a Role
+    members = models.ManyToManyField(Membership, related_name="teams")
+
+    class Meta:
+        constraints = [models.UniqueConstraint("organization", Lower("name"), name="team_name_once")]
+
+    def __str__(self) -> str:
+        return self.name
+
+
+class MailState(models.TextChoices):
+    """What became of an invitation's mail."""
+
+    NONE = "none"
+    SENDING = "sending"
+    SENT = "sent"
+    FAILED = "failed"
+
 
 class Invitation(Row):
-    """An offer of a role in an organization, which only the account with this address can accept, once it exists.
+    """An offer of a role in an organization, to the person with this address.
+
+    It has two one-time links, stored as digests: the inviter sees one, and the other is only mailed, so that using it
+    proves the address.
 
     The resulting membership has the same id. An invitation that was declined or withdrawn is deleted.
     """
@@ -101,6 +145,11 @@ class Invitation(Row):
     email = models.EmailField(db_default="", db_index=True)
     role = models.PositiveSmallIntegerField(choices=Role.choices, default=Role.MEMBER)
     invited_by = models.ForeignKey(User, null=True, on_delete=models.SET_NULL, related_name="+")
+    shown_digest = models.CharField(max_length=64, default="", db_default="", db_index=True)
+    mailed_digest = models.CharField(max_length=64, default="", db_default="", db_index=True)
+    link_expires_at = models.DateTimeField(null=True, blank=True)
+    mail_state = models.CharField(max_length=10, choices=MailState.choices, default="none", db_default="none")
+    mail_error = models.TextField(default="", db_default="")
 
     class Meta:
         constraints = [models.UniqueConstraint(fields=["organization", "email"], name="invitation_address_once")]
@@ -139,6 +188,29 @@ class AuditEntry(Row):
 
     def __str__(self) -> str:
         return self.action
+
+
+class MailSecurity(models.TextChoices):
+    """How the connection to a mail server is encrypted."""
+
+    STARTTLS = "starttls"
+    TLS = "tls"
+    OFF = "off"
+
+
+class MailSettings(Row):
+    """The mail server that an administrator set. There is at most one row."""
+
+    host = models.CharField(max_length=253)
+    port = models.PositiveIntegerField()
+    security = models.CharField(max_length=10, choices=MailSecurity.choices)
+    username = models.CharField(max_length=254, blank=True)
+    password_blob = SealedField()
+    password = Sealed("password_blob")
+    sender = models.CharField(max_length=254)
+
+    def __str__(self) -> str:
+        return self.host
 
 
 class IdempotencyRecord(Row):

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from django.db.models import F, QuerySet
 
-from anywhere.accounts.models import Invitation, Membership, Organization, User
+from anywhere.accounts.models import Invitation, Membership, Organization, Role, User
 
 
 def organizations_of(user: User) -> QuerySet[Organization]:
@@ -26,3 +26,8 @@ def invitations_for(user: User) -> QuerySet[Invitation]:
 def invitations_of(organization: Organization) -> QuerySet[Invitation]:
     """Return the open invitations of an organization."""
     return Invitation.objects.filter(organization=organization).select_related("organization", "invited_by")
+
+
+def active_owners() -> QuerySet[Membership]:
+    """Return the memberships of all owners who are not disabled."""
+    return Membership.objects.filter(role=Role.OWNER, user__is_active=True)

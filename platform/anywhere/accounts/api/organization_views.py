@@ -7,7 +7,7 @@ from uuid import UUID
 from drf_spectacular.utils import OpenApiParameter, extend_schema
 from rest_framework.response import Response
 
-from anywhere.accounts import access, actions, audit_log, invitations
+from anywhere.accounts import access, actions, audit_log, invitations, memberships
 from anywhere.accounts.api import organization_serializers as shapes
 from anywhere.accounts.api.serializers import OwnOrganizationOut
 from anywhere.accounts.models import Invitation, Membership, Organization
@@ -97,7 +97,7 @@ class Member(ApiView):
         role = self.read(shapes.RoleIn)["role"]
         if isinstance(member, Invitation):
             return self.show(shapes.MemberOut, invitations.change_offered_role(member, request.user, role))
-        return self.show(shapes.MemberOut, actions.change_role(member, request.user, role))
+        return self.show(shapes.MemberOut, memberships.change_role(member, request.user, role))
 
     @extend_schema(operation_id="members_remove", responses={204: None})
     def delete(self, request: ApiRequest, org: str, id: UUID) -> Response:
@@ -108,7 +108,7 @@ class Member(ApiView):
         if isinstance(member, Invitation):
             invitations.withdraw(member, request.user)
         else:
-            actions.remove_member(member, request.user)
+            memberships.remove_member(member, request.user)
         return Response(status=204)
 
 
