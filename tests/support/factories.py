@@ -10,7 +10,7 @@ from django.contrib.auth.hashers import make_password
 from django.utils import timezone
 from rest_framework.test import APIClient
 
-from anywhere.accounts import actions
+from anywhere.accounts import tokens
 from anywhere.accounts.models import Membership, Organization, Role, User
 from anywhere.alerts.models import Alert, Channel, Mute
 from anywhere.clusters.models import Cluster, ClusterState
@@ -48,7 +48,8 @@ def client(person: User | None = None) -> APIClient:
     """Return an API client with the person's token, or an anonymous client."""
     made = APIClient()
     if person is not None:
-        _, token = actions.create_token(person, "test", None)
+        token = tokens.new_token()  # not by the action, which would add to the audit trails
+        person.api_tokens.create(name="test", prefix=token[: tokens.PREFIX_LENGTH], digest=tokens.digest(token))
         made.credentials(HTTP_AUTHORIZATION=f"Bearer {token}")
     return made
 
