@@ -41,7 +41,7 @@ def get_provider(user: User | None, slug: str, *, to: access.To = "view") -> Pro
     if provider is None:
         own = rows.order_by("slug").values_list("slug", flat=True)
         raise errors.provider_not_found(slug, list(own[:MAX_VERSIONS_NAMED]))
-    access.check(access.role_of(user, provider.organization), to)
+    access.require(user, provider.organization, to)
     return provider
 
 
@@ -110,7 +110,7 @@ def get_own_package(user: User | None, reference: str, *, to: access.To) -> Pack
         package = _only(rows, reference)
     except NotFoundFault:
         package = access.found(rows.none())
-    access.check(access.role_of(user, package.provider.organization), to)
+    access.require(user, package.provider.organization, to)
     return package
 
 

@@ -94,7 +94,7 @@ class Fetch(ApiView):
     @extend_schema(operation_id="packages_fetch", request=shapes.FetchIn, responses={202: OperationOut})
     def post(self, request: ApiRequest, org: str) -> Response:
         """Fetch the chart of a version that a repository lists, and return the operation that checks and reads it."""
-        organization = organizations.get_organization(request.user, org)
+        organization = organizations.get_organization(request.user, org, applies_limit=True)
         body = self.read(shapes.FetchIn)
         package = access.get_package(request.user, body["package"])
         operation = actions.request_fetch(organization, request.user, package, body["version"])

@@ -12,8 +12,8 @@ from services.core.models import Service
 
 
 def get_service_for_console(user: User | None, service_id: Any) -> Service:
-    """Return the service if the user may open its consoles: needs `change`, unless the owners restrict it further."""
-    service = get_service(user, service_id, to="change")
+    """Return the service if the user may open its consoles: needs `reveal`, unless the owners restrict it further."""
+    service = get_service(user, service_id, to="reveal")
     allowed = service.organization.consoles
     if allowed == ConsoleUsers.NOBODY:
         raise errors.consoles_off()

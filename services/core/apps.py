@@ -12,7 +12,9 @@ class ServicesConfig(AppConfig):
 
     def ready(self) -> None:
         """Register the operation handlers, and tell the catalogue about installs."""
+        from anywhere.operations.access import PLACED_SUBJECTS
         from catalog import installs
+        from services.core.models import Service, Stack
         from services.core.operations import (  # noqa: F401
             apply_desired_state,
             finish,
@@ -29,3 +31,4 @@ class ServicesConfig(AppConfig):
         from services.core.selectors.package_installs import ServicesAndStacks
 
         installs.register(ServicesAndStacks())
+        PLACED_SUBJECTS.update(service=Service.objects.all(), stack=Stack.objects.all())

@@ -7,7 +7,7 @@ from collections.abc import Mapping, Sequence
 from typing import Any
 
 from anywhere.kubernetes.health.sentences import join_names
-from anywhere.lib.errors import ConflictFault, UserFault
+from anywhere.lib.errors import ConflictFault, ForbiddenFault, UserFault
 
 _RELEASE_OF_OTHERS = "Another organization has a release of this name in this namespace."
 
@@ -536,3 +536,13 @@ class ServiceInstalled(ConflictFault):
 def service_not_uninstalled(name: str) -> ServiceInstalled:
     """Return the error of deleting the data of a service that is there."""
     return ServiceInstalled(f"{name} is not uninstalled. Uninstall it to delete its data.")
+
+
+def preview_of_templates() -> ForbiddenFault:
+    """Return the error for values with templates from somebody who may not change services."""
+    return ForbiddenFault("Only members and owners can preview values with {{ … }}: a template can read secrets.")
+
+
+def preview_of_package(name: str) -> ForbiddenFault:
+    """Return the error for a preview of another organization's chart by somebody who may not install it."""
+    return ForbiddenFault(f"Only members and owners can preview {name}: another organization's chart can read secrets.")

@@ -89,6 +89,8 @@ class Stack(Row):
     requested_by = models.ForeignKey("accounts.User", null=True, on_delete=models.SET_NULL, related_name="+")
     operation = models.ForeignKey(Operation, null=True, on_delete=models.SET_NULL, related_name="+")
 
+    PLACE = ("cluster", "namespace")  # for tokens with a limit
+
     class Meta:
         constraints = [
             models.UniqueConstraint(
@@ -161,6 +163,8 @@ class Service(Row):
     secrets = Sealed("secrets_blob")
     rendered_secrets = Sealed("rendered_secrets_blob")
     kept_secrets = Sealed("kept_secrets_blob")
+
+    PLACE = ("cluster", "namespace")  # for tokens with a limit
 
     class Meta:
         constraints = [

@@ -50,7 +50,7 @@ def page_for(user: User | None, label: str) -> ServicePage:
     page = ServicePage.objects.filter(label=label).first()
     if page is None:
         raise errors.page_not_found()
-    page.service = access.get_service(user, page.service_id, to="change")
+    page.service = access.get_service(user, page.service_id, to="reveal")
     if page.service.state != ServiceState.PRESENT:
         raise errors.page_of_uninstalled(page.service.name)
     return page

@@ -32,6 +32,8 @@ class Policy(Row):
     failures = models.PositiveSmallIntegerField(default=0)  # in a row
     stopped_at = models.DateTimeField(null=True, blank=True)
 
+    PLACE = ("service__cluster", "service__namespace")  # for tokens with a limit
+
     class Meta:
         constraints = [models.UniqueConstraint(fields=["service", "kind", "key"], name="policy_once")]
         indexes = [models.Index(fields=["stopped_at"], condition=Q(stopped_at__isnull=False), name="policy_stopped")]

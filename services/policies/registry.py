@@ -12,6 +12,7 @@ from dataclasses import dataclass, field
 from datetime import UTC, datetime, timedelta
 from typing import Any, ClassVar, Literal, TypeVar
 
+from anywhere.accounts.access import To
 from anywhere.clusters.gateways import Gateways
 from anywhere.lib.api.serializers import In
 from anywhere.operations.models import Operation
@@ -76,6 +77,7 @@ class PolicyKind(ABC):
 
     name: ClassVar[str]
     title: ClassVar[str]
+    needs: ClassVar[To] = "operate"  # to add, change or continue a policy
     spec: ClassVar[type[In]]
     acts_in_cluster: ClassVar[bool] = False
 

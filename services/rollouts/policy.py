@@ -23,6 +23,7 @@ class Updates(PolicyKind):
     """Installs the newest patch or minor version of the package and of its server."""
 
     name, title, spec = POLICY_KIND, "Updates", UpdatePolicyIn
+    needs = "change"  # a new version is new code beside the credentials
 
     def describe(self, service: Service, spec: Spec) -> str:
         """Return, for example, "Install patch updates on sat, sun 02:00-05:00 (Europe/Berlin)"."""

@@ -209,8 +209,7 @@ def _update_choice(service: Service) -> dict[str, Any]:
 
 def may_change(user: User | None, organization: UUID) -> bool:
     """Return whether the person may still change services of the organization."""
-    role = access.role_of(user, organization)
-    return role is not None and role >= access.NEEDS["change"]
+    return access.may(user, organization, "change")
 
 
 def _last_update(service: Service) -> dict[str, Any] | None:

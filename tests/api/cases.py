@@ -13,6 +13,7 @@ from tests.catalog import archives
 from tests.support import factories
 
 PUBLIC, SIGNED_IN, VIEW, CHANGE, OWN = "public", "signed in", "viewer", "member", "owner"
+OPERATE, REVEAL = "operator", "member (credentials)"
 ADMINISTRATOR, INVITED = "administrator of the portal", "the invited person"
 
 CASES: dict[tuple[str, str], str] = {
@@ -74,17 +75,17 @@ CASES: dict[tuple[str, str], str] = {
     ("organizations/<slug:org>/operations/summaries/", "get"): VIEW,
     ("organizations/<slug:org>/events/", "get"): VIEW,
     ("operations/<uuid:operation>/", "get"): VIEW,
-    ("operations/<uuid:operation>/cancel/", "post"): CHANGE,
+    ("operations/<uuid:operation>/cancel/", "post"): OPERATE,
     ("operations/<uuid:operation>/events/", "get"): VIEW,
     # alerts
     ("organizations/<slug:org>/alerts/", "get"): VIEW,
-    ("organizations/<slug:org>/alerts/received/", "post"): CHANGE,
+    ("organizations/<slug:org>/alerts/received/", "post"): OPERATE,
     ("alerts/<uuid:alert>/", "get"): VIEW,
-    ("alerts/<uuid:alert>/acknowledge/", "post"): CHANGE,
+    ("alerts/<uuid:alert>/acknowledge/", "post"): OPERATE,
     ("organizations/<slug:org>/mutes/", "get"): VIEW,
-    ("organizations/<slug:org>/mutes/", "post"): CHANGE,
+    ("organizations/<slug:org>/mutes/", "post"): OPERATE,
     ("mutes/<uuid:mute>/", "get"): VIEW,
-    ("mutes/<uuid:mute>/", "delete"): CHANGE,
+    ("mutes/<uuid:mute>/", "delete"): OPERATE,
     ("organizations/<slug:org>/channel-kinds/", "get"): OWN,
     ("organizations/<slug:org>/channels/", "get"): OWN,
     ("organizations/<slug:org>/channels/", "post"): OWN,
@@ -199,24 +200,24 @@ CASES: dict[tuple[str, str], str] = {
     ("services/<uuid:service>/updates/", "get"): VIEW,
     ("services/<uuid:service>/updates/", "post"): CHANGE,
     ("services/<uuid:service>/healing/", "get"): VIEW,
-    ("services/<uuid:service>/healing/revert/", "post"): CHANGE,
-    ("services/<uuid:service>/healing/accept/", "post"): CHANGE,
-    ("services/<uuid:service>/healing/repair/", "post"): CHANGE,
+    ("services/<uuid:service>/healing/revert/", "post"): OPERATE,
+    ("services/<uuid:service>/healing/accept/", "post"): OPERATE,
+    ("services/<uuid:service>/healing/repair/", "post"): OPERATE,
     ("services/<uuid:service>/runs/", "get"): VIEW,
-    ("services/<uuid:service>/runs/", "post"): CHANGE,
+    ("services/<uuid:service>/runs/", "post"): OPERATE,
     ("services/<uuid:service>/runs/<int:run>/", "get"): VIEW,
-    ("services/<uuid:service>/runs/<int:run>/stop/", "post"): CHANGE,
+    ("services/<uuid:service>/runs/<int:run>/stop/", "post"): OPERATE,
     ("services/<uuid:service>/policies/", "get"): VIEW,
-    ("services/<uuid:service>/policies/", "post"): CHANGE,
+    ("services/<uuid:service>/policies/", "post"): OPERATE,
     ("services/<uuid:service>/policies/preview/", "post"): VIEW,
     ("policies/<uuid:policy>/", "get"): VIEW,
-    ("policies/<uuid:policy>/", "patch"): CHANGE,
-    ("policies/<uuid:policy>/", "delete"): CHANGE,
-    ("policies/<uuid:policy>/continue/", "post"): CHANGE,
+    ("policies/<uuid:policy>/", "patch"): OPERATE,
+    ("policies/<uuid:policy>/", "delete"): OPERATE,
+    ("policies/<uuid:policy>/continue/", "post"): OPERATE,
     ("organizations/<slug:org>/automation/", "get"): VIEW,
-    ("organizations/<slug:org>/automation/", "post"): CHANGE,
+    ("organizations/<slug:org>/automation/", "post"): OPERATE,
     ("clusters/<uuid:cluster>/automation/", "get"): VIEW,
-    ("clusters/<uuid:cluster>/automation/", "post"): CHANGE,
+    ("clusters/<uuid:cluster>/automation/", "post"): OPERATE,
     ("services/<uuid:service>/plan/", "post"): VIEW,
     ("services/<uuid:service>/change/", "post"): CHANGE,
     ("services/<uuid:service>/rollback/", "post"): CHANGE,
@@ -225,29 +226,29 @@ CASES: dict[tuple[str, str], str] = {
     ("services/<uuid:service>/major-upgrade/check/", "post"): CHANGE,
     ("services/<uuid:service>/major-upgrade/rollback/", "post"): CHANGE,
     ("services/<uuid:service>/major-upgrade/finish/", "post"): CHANGE,
-    ("services/<uuid:service>/scale/", "post"): CHANGE,
-    ("services/<uuid:service>/retry/", "post"): CHANGE,
-    ("services/<uuid:service>/restart/", "post"): CHANGE,
-    ("services/<uuid:service>/suspend/", "post"): CHANGE,
-    ("services/<uuid:service>/resume/", "post"): CHANGE,
+    ("services/<uuid:service>/scale/", "post"): OPERATE,
+    ("services/<uuid:service>/retry/", "post"): OPERATE,
+    ("services/<uuid:service>/restart/", "post"): OPERATE,
+    ("services/<uuid:service>/suspend/", "post"): OPERATE,
+    ("services/<uuid:service>/resume/", "post"): OPERATE,
     ("services/<uuid:service>/uninstall/", "get"): VIEW,
     ("services/<uuid:service>/uninstall/", "post"): CHANGE,
     ("services/<uuid:service>/restore/", "post"): CHANGE,
     ("services/<uuid:service>/delete-data/", "post"): CHANGE,
     ("services/<uuid:service>/deletion-protection/", "post"): CHANGE,
     ("services/<uuid:service>/procedures/", "get"): VIEW,
-    ("services/<uuid:service>/procedures/<slug:procedure>/", "post"): CHANGE,
+    ("services/<uuid:service>/procedures/<slug:procedure>/", "post"): OPERATE,
     ("services/<uuid:service>/nodes/", "get"): VIEW,
     ("services/<uuid:service>/protection/", "get"): VIEW,
     ("organizations/<slug:org>/backups/", "get"): VIEW,
     ("services/<uuid:service>/backups/", "get"): VIEW,
     ("services/<uuid:service>/volume-backups/", "get"): VIEW,
-    ("services/<uuid:service>/volume-backups/", "post"): CHANGE,
-    ("services/<uuid:service>/volume-backups/schedule/", "post"): CHANGE,
-    ("services/<uuid:service>/volume-backups/hooks/", "get"): CHANGE,
-    ("services/<uuid:service>/volume-backups/hooks/", "post"): CHANGE,
-    ("services/<uuid:service>/volume-backups/hooks/", "delete"): CHANGE,
-    ("services/<uuid:service>/volume-backups/drill/", "post"): CHANGE,
+    ("services/<uuid:service>/volume-backups/", "post"): OPERATE,
+    ("services/<uuid:service>/volume-backups/schedule/", "post"): OPERATE,
+    ("services/<uuid:service>/volume-backups/hooks/", "get"): REVEAL,
+    ("services/<uuid:service>/volume-backups/hooks/", "post"): REVEAL,
+    ("services/<uuid:service>/volume-backups/hooks/", "delete"): REVEAL,
+    ("services/<uuid:service>/volume-backups/drill/", "post"): OPERATE,
     ("services/<uuid:service>/volume-backups/restore/", "post"): CHANGE,
     ("organizations/<slug:org>/build-settings/", "get"): VIEW,
     ("organizations/<slug:org>/build-settings/", "put"): OWN,
@@ -264,8 +265,8 @@ CASES: dict[tuple[str, str], str] = {
     ("organizations/<slug:org>/backup-storage/recovery-key/", "post"): OWN,
     ("services/<uuid:service>/values/", "get"): VIEW,
     ("services/<uuid:service>/connect/", "get"): VIEW,
-    ("services/<uuid:service>/connect/reveal/", "post"): CHANGE,
-    ("services/<uuid:service>/forward/", "get"): CHANGE,
+    ("services/<uuid:service>/connect/reveal/", "post"): REVEAL,
+    ("services/<uuid:service>/forward/", "get"): REVEAL,
     ("services/<uuid:service>/logs/", "get"): VIEW,
     ("services/<uuid:service>/alert-rules/", "get"): VIEW,
     ("services/<uuid:service>/consoles/", "get"): VIEW,
@@ -273,7 +274,7 @@ CASES: dict[tuple[str, str], str] = {
     ("services/<uuid:service>/export/", "get"): VIEW,
     ("services/<uuid:service>/issuers/", "get"): VIEW,
     ("services/<uuid:service>/gateways/", "get"): VIEW,
-    ("services/<uuid:service>/pages/<slug:page>/open/", "post"): CHANGE,
+    ("services/<uuid:service>/pages/<slug:page>/open/", "post"): REVEAL,
     ("services/<uuid:service>/metrics/", "get"): VIEW,
     ("services/<uuid:service>/right-sizing/", "get"): VIEW,
     ("services/<uuid:service>/model-versions/", "get"): VIEW,
@@ -297,6 +298,8 @@ CASES: dict[tuple[str, str], str] = {
     ("services/<uuid:service>/history/", "get"): VIEW,
     ("services/<uuid:service>/objects/", "get"): VIEW,
 }
+# What a role allows and no scope does.
+PEOPLE_ONLY: set[tuple[str, str]] = set()
 BY_NAME, BY_PROVIDER = "catalog/packages/<slug:package>/", "providers/<slug:provider>/packages/<slug:package>/"
 # The same views also serve the URLs that include the provider.
 EVERY = CASES | {(path.replace(BY_NAME, BY_PROVIDER), how): who for (path, how), who in CASES.items()}
@@ -312,7 +315,7 @@ class World:
 
 def build() -> World:
     """Return a new world."""
-    people = {role: factories.user(f"{role}@example.com") for role in ("owner", "member", "viewer")}
+    people = {role: factories.user(f"{role}@example.com") for role in ("owner", "member", "operator", "viewer")}
     acme = factories.organization("acme", **people)
     people["stranger"] = factories.user("stranger@example.com")
     people["administrator"] = factories.user("administrator@example.com", is_staff=True)

@@ -9,14 +9,15 @@ from typing import Any
 import pytest
 from django.urls import URLPattern, get_resolver
 
-from tests.api.cases import ADMINISTRATOR, CHANGE, EVERY, INVITED, OWN, PUBLIC, SIGNED_IN, VIEW
+from anywhere.accounts.models import Role
+from tests.api.cases import ADMINISTRATOR, CHANGE, EVERY, INVITED, OPERATE, OWN, PUBLIC, REVEAL, SIGNED_IN, VIEW
 from tests.support import factories
 
 pytestmark = pytest.mark.django_db
 METHODS = ("get", "post", "put", "patch", "delete")
-ALLOWED = {VIEW: ("viewer", "member", "owner"), CHANGE: ("member", "owner"), OWN: ("owner",)}
+ROLES = [role.label for role in Role]
+LOWEST = {VIEW: "viewer", OPERATE: "operator", CHANGE: "member", REVEAL: "member", OWN: "owner"}
 NOWHERE = "00000000-0000-4000-8000-000000000000"
-REFUSED = {CHANGE: ("viewer",), OWN: ("viewer", "member")}
 
 
 def routes(patterns: Any = None, prefix: str = "") -> Iterator[tuple[str, Any]]:
@@ -76,13 +77,13 @@ def test_every_address_has_a_case():
     assert declared() == {(nameless(path), method) for path, method in EVERY}
 
 
-@pytest.mark.parametrize(("path", "method"), pick(SIGNED_IN, VIEW, CHANGE, OWN, INVITED, ADMINISTRATOR))
+@pytest.mark.parametrize(("path", "method"), pick(SIGNED_IN, *LOWEST, INVITED, ADMINISTRATOR))
 def test_an_anonymous_request_gets_401(world, path, method):
     answer = ask(None, method, path, world.names)
     assert (answer.status_code, code_of(answer)) == (401, "auth.sign_in_needed")
 
 
-@pytest.mark.parametrize(("path", "method"), pick(VIEW, CHANGE, OWN, INVITED))
+@pytest.mark.parametrize(("path", "method"), pick(*LOWEST, INVITED))
 def test_a_non_member_gets_404_whether_or_not_the_resource_exists(world, path, method):
     there = ask(world.people["stranger"], method, path, world.names)
     numbers = dict.fromkeys(re.findall(r"<int:(\w+)>", path), "987654")
@@ -93,19 +94,18 @@ def test_a_non_member_gets_404_whether_or_not_the_resource_exists(world, path, m
     assert without(there, named) == without(not_there, [NOWHERE])
 
 
-@pytest.mark.parametrize(("path", "method"), pick(CHANGE, OWN))
+@pytest.mark.parametrize(("path", "method"), pick(OPERATE, CHANGE, REVEAL, OWN))
 def test_an_insufficient_role_gets_403_with_an_explanation(world, path, method):
-    for role in REFUSED[EVERY[path, method]]:
+    for role in ROLES[: ROLES.index(LOWEST[EVERY[path, method]])]:
         answer = ask(world.people[role], method, path, world.names)
         assert (answer.status_code, code_of(answer)) == (403, "forbidden"), role
         assert role in answer.json()["detail"]
 
 
-@pytest.mark.parametrize(("path", "method"), pick(VIEW, CHANGE, OWN))
+@pytest.mark.parametrize(("path", "method"), pick(*LOWEST))
 def test_a_sufficient_role_is_allowed(world, path, method):
-    for role in ALLOWED[EVERY[path, method]][:1]:
-        answer = ask(world.people[role], method, path, world.names)
-        assert answer.status_code not in (401, 403, 404, 405, 500), (role, getattr(answer, "content", b"")[:500])
+    answer = ask(world.people[LOWEST[EVERY[path, method]]], method, path, world.names)
+    assert answer.status_code not in (401, 403, 404, 405, 500), getattr(answer, "content", b"")[:500]
 
 
 @pytest.mark.parametrize(("path", "method"), pick(SIGNED_IN))

@@ -6,7 +6,7 @@ import re
 import yaml
 
 from anywhere.cli import reference as commands
-from tests.api.cases import ADMINISTRATOR, CASES, CHANGE, OWN
+from tests.api.cases import ADMINISTRATOR, CASES, CHANGE, OPERATE, OWN, REVEAL
 from tests.docs.pages import ROOT
 
 REFERENCE = ROOT / "docs" / "reference"
@@ -77,13 +77,15 @@ def test_no_measured_run_lost_anything():
 
 def test_roles_are_those_that_the_api_asks_for():
     needs = {address(method, path): role for (path, method), role in CASES.items()}
-    rows = [line.split("|")[1:4:2] for line in ROLES.splitlines() if line.startswith(("| member", "| owner"))]
+    rows = [
+        line.split("|")[1:4:2] for line in ROLES.splitlines() if line.startswith(("| operator", "| member", "| owner"))
+    ]
     documented = {
         address(method, path): role.strip()
         for role, cell in rows
         for method, path in re.findall(r"`([A-Z]+) ([^`]+)`", cell)
     }
-    assert documented == {key: role for key, role in needs.items() if role in (CHANGE, OWN)}
+    assert documented == {key: role for key, role in needs.items() if role in (OPERATE, CHANGE, REVEAL, OWN)}
     others = {address(*found) for found in re.findall(r"`([A-Z]+) ([^`]+)`", ROLES)} - set(documented)
     assert others == {key for key, role in needs.items() if role == ADMINISTRATOR}
 

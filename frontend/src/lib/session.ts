@@ -50,8 +50,14 @@ export function useRole(): Role | null {
   return useMe().organizations.find((each) => each.slug === org)?.role ?? null
 }
 
-/** True when the role may make changes; viewers are read-only. */
+/** True when the role may install, change values and reach credentials. */
 export function useMayChange(): boolean {
   const role = useRole()
   return role === 'owner' || role === 'member'
+}
+
+/** True when the role may keep services running: scale, restart, back up. That includes operators. */
+export function useMayOperate(): boolean {
+  const role = useRole()
+  return role !== null && role !== 'viewer'
 }

@@ -11,12 +11,23 @@ from django.db.models import Model, QuerySet, Subquery
 from django.utils import timezone
 
 from anywhere.accounts import errors
-from anywhere.accounts.models import Membership, Organization, Role, User
+from anywhere.accounts.models import ApiToken, Membership, Organization, Role, TokenScope, User
 from anywhere.lib.api.faults import SignInNeeded
+from anywhere.lib.errors import UserFault
 
-To = Literal["view", "change", "own"]
-NEEDS: dict[str, Role] = {"view": Role.VIEWER, "change": Role.MEMBER, "own": Role.OWNER}
-NOUNS = {"change": "a member or an owner", "own": "an owner"}
+To = Literal["view", "operate", "change", "reveal", "own"]
+NEEDS: dict[To, tuple[Role, tuple[TokenScope, ...]]] = {  # the lowest role; for a service account, any of the scopes
+    "view": (Role.VIEWER, tuple(TokenScope)),
+    "operate": (Role.OPERATOR, (TokenScope.OPERATE, TokenScope.DEPLOY)),
+    "change": (Role.MEMBER, (TokenScope.DEPLOY,)),
+    "reveal": (Role.MEMBER, (TokenScope.CREDENTIALS,)),
+    "own": (Role.OWNER, ()),
+}
+NOUNS = {
+    Role.OPERATOR: "an operator, a member or an owner",
+    Role.MEMBER: "a member or an owner",
+    Role.OWNER: "an owner",
+}
 Row = TypeVar("Row", bound=Model)
 USE_INTERVAL = timedelta(minutes=5)
 SWITCH_INTERVAL = timedelta(seconds=30)  # keeps open pages of two organizations from writing on each request
@@ -30,13 +41,66 @@ def role_of(user: User | None, organization: Organization | UUID) -> Role | None
     return None if role is None else Role(role)
 
 
-def check(role: Role | None, to: To) -> Role:
-    """Return the role when it allows `to`; raise NotFoundFault without a role, ForbiddenFault when it is too low."""
-    if role is None:
-        raise errors.not_found()
-    if role < NEEDS[to]:
-        raise errors.role_too_low(NOUNS[to], role.label)
-    return role
+def _refusal(user: User | None, role: Role | None, to: To) -> UserFault | None:
+    if user is None or role is None:
+        return errors.not_found()
+    lowest, scopes = NEEDS[to]
+    if user.is_service_account:
+        if not scopes:
+            return errors.people_only()
+        if user.token and not set(scopes) & set(user.token.scopes):
+            return errors.scope_missing(scopes[0], user.token.scopes)
+    return errors.role_too_low(NOUNS[lowest], role.label) if role < lowest else None
+
+
+def may(user: User | None, organization: Organization | UUID, to: To) -> bool:
+    """Return whether the user's role in the organization and the scopes of their token allow `to`."""
+    return _refusal(user, role_of(user, organization), to) is None
+
+
+def require(user: User | None, organization: Organization | UUID, to: To) -> None:
+    """Raise NotFoundFault for a user outside the organization, ForbiddenFault unless role and scopes allow `to`."""
+    if refusal := _refusal(user, role_of(user, organization), to):
+        raise refusal
+
+
+def check_person(user: User) -> None:
+    """Raise TokenNotAllowed for a service account."""
+    if user.is_service_account:
+        raise errors.people_only()
+
+
+def limit_of(user: User | None) -> ApiToken | None:
+    """Return the request's token if it is limited to a cluster or a namespace."""
+    token = user.token if user else None
+    return token if token and (token.cluster_id or token.namespace) else None
+
+
+def check_place(user: User | None, cluster_id: UUID | None, namespace: str) -> None:
+    """Raise TokenNotAllowed if the request's token is limited to another cluster or namespace."""
+    limit = limit_of(user)
+    if limit and (limit.cluster_id not in (None, cluster_id) or limit.namespace not in ("", namespace)):
+        raise errors.beyond_limit(limit.cluster_id is not None, limit.namespace)
+
+
+def check_unlimited(user: User | None) -> None:
+    """Raise TokenNotAllowed if the request's token is limited to any cluster or namespace."""
+    check_place(user, None, "")
+
+
+def within_limit(rows: QuerySet[Row], user: User | None) -> QuerySet[Row]:
+    """Return the rows in the token's cluster and namespace; a model's `PLACE` has the paths to them.
+
+    A limited token gets no rows of a model without `PLACE`.
+    """
+    limit = limit_of(user)
+    if limit is None:
+        return rows
+    paths = getattr(rows.model, "PLACE", None)
+    if paths is None:
+        return rows.none()
+    pairs = zip(paths, (limit.cluster_id, limit.namespace), strict=True)
+    return rows.filter(**{path: value for path, value in pairs if path and value})
 
 
 def check_administrator(user: User) -> None:
@@ -45,17 +109,24 @@ def check_administrator(user: User) -> None:
         raise errors.administrators_only()
 
 
-def get_organization(user: User | None, slug: str, *, to: To = "view", is_used: bool = True) -> Organization:
+def get_organization(
+    user: User | None, slug: str, *, to: To = "view", is_used: bool = True, applies_limit: bool = False
+) -> Organization:
     """Return the organization when the person's role in it allows `to`, with its `role`.
 
     Record it as the person's current organization, except for background requests of an open page (`is_used=False`).
+    A token with a limit is refused, unless the caller applies that limit with `check_place` or `within_limit`.
     """
     own = Membership.objects.filter(user=_signed_in(user))
     newest = own.filter(used_at__isnull=False).order_by("-used_at").values("used_at")[:1]
     rows = own.select_related("organization").annotate(newest_use=Subquery(newest))
     membership = found(rows.filter(organization__slug=slug))
     organization: Organization = membership.organization
-    organization.role = check(Role(membership.role), to)  # type: ignore[attr-defined]
+    if refusal := _refusal(user, Role(membership.role), to):
+        raise refusal
+    if not applies_limit:
+        check_unlimited(user)
+    organization.role = Role(membership.role)  # type: ignore[attr-defined]
     if is_used:
         _record_use(membership)
     return organization
@@ -83,26 +154,37 @@ def found(rows: QuerySet[Row]) -> Row:
     return row
 
 
-def visible_to(rows: QuerySet[Row], user: User | None, through: str = "organization") -> QuerySet[Row]:
+def visible_to(
+    rows: QuerySet[Row], user: User | None, through: str = "organization", *, applies_limit: bool = False
+) -> QuerySet[Row]:
     """Return the rows of the person's organizations; `through` is the path from a row to its organization."""
     if user is None:
         return rows.none()
+    rows = rows if applies_limit else within_limit(rows, user)
     return rows.filter(**{f"{through}__in": Membership.objects.filter(user=user).values("organization")})
 
 
-def get_row(rows: QuerySet[Row], user: User | None, id: Any, *, to: To = "view", through: str = "organization") -> Row:
+def get_row(
+    rows: QuerySet[Row],
+    user: User | None,
+    id: Any,
+    *,
+    to: To = "view",
+    through: str = "organization",
+    applies_limit: bool = False,
+) -> Row:
     """Return the row with this id when the person's role in its organization allows `to`.
 
     It takes one query, or two when `to` is more than "view".
     """
     _signed_in(user)
     try:
-        row = found(visible_to(rows, user, through).filter(pk=id))
+        row = found(visible_to(rows, user, through, applies_limit=applies_limit).filter(pk=id))
     except ValidationError:  # not a UUID
         raise errors.not_found() from None
     if to != "view":
         owner: Any = row
         for part in through.split("__"):
             owner = getattr(owner, part)
-        check(role_of(user, owner), to)
+        require(user, owner, to)
     return row

@@ -13,5 +13,6 @@ class AccountsConfig(AppConfig):
     default_auto_field = "django.db.models.BigAutoField"
 
     def ready(self) -> None:
-        """Register the OpenAPI extension that describes bearer tokens."""
+        """Register the OpenAPI extension that describes bearer tokens, and the signals that announce revocations."""
         import_module("anywhere.accounts.api.schema")
+        import_module("anywhere.accounts.revocations")

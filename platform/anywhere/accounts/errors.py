@@ -13,7 +13,32 @@ def not_found() -> NotFoundFault:
 
 def role_too_low(needed: str, role: str) -> ForbiddenFault:
     """Return the error for a person whose role in the organization is too low."""
-    return ForbiddenFault(f"Only {needed} of the organization can do this. You are a {role}.")
+    article = "an" if role == "operator" else "a"
+    return ForbiddenFault(f"Only {needed} of the organization can do this. You are {article} {role}.")
+
+
+class TokenNotAllowed(ForbiddenFault):
+    """A service account's token lacks the scope, is limited to another place, or the action is for people."""
+
+    code = "token.not_allowed"
+    title = "This token does not allow this"
+
+
+def scope_missing(scope: str, scopes: list[str]) -> TokenNotAllowed:
+    """Return the error for a token without the scope."""
+    return TokenNotAllowed(f"This needs a token with the scope {scope}. This token has: {', '.join(scopes)}.")
+
+
+def people_only() -> TokenNotAllowed:
+    """Return the error for a service account that attempts what no scope allows."""
+    return TokenNotAllowed("A service account cannot do this. Sign in as a person.")
+
+
+def beyond_limit(has_cluster: bool, namespace: str) -> TokenNotAllowed:
+    """Return the error for a request that reaches beyond the token's cluster or namespace."""
+    parts = [f"the namespace {namespace}" if namespace else "", "one cluster" if has_cluster else ""]
+    place = " of ".join(filter(None, parts))
+    return TokenNotAllowed(f"This token is limited to services in {place}, and the request reaches beyond them.")
 
 
 def administrators_only() -> ForbiddenFault:

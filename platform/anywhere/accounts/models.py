@@ -30,7 +30,7 @@ class UserManager(BaseUserManager["User"]):
 
 
 class User(Row, AbstractBaseUser, PermissionsMixin):
-    """A person, identified by e-mail address; `is_staff` marks an administrator of the portal."""
+    """A person or a service account, identified by e-mail address; `is_staff` marks an administrator of the portal."""
 
     email = models.EmailField(unique=True)
     name = models.CharField(max_length=120, blank=True)
@@ -40,6 +40,9 @@ class User(Row, AbstractBaseUser, PermissionsMixin):
     last_disabled_at = models.DateTimeField(null=True, blank=True)
     is_active = models.BooleanField(default=True)
     is_staff = models.BooleanField(default=False)
+    is_service_account = models.BooleanField(default=False, db_default=False)
+
+    token: ApiToken | None = None  # that authenticated the request; not stored
 
     objects = UserManager()
     USERNAME_FIELD = "email"
@@ -61,6 +64,7 @@ class Role(models.IntegerChoices):
     """A member's role; each role includes the permissions of the lower roles."""
 
     VIEWER = 10, "viewer"
+    OPERATOR = 15, "operator"
     MEMBER = 20, "member"
     OWNER = 30, "owner"
 
@@ -158,7 +162,27 @@ class Invitation(Row):
         return f"{self.email} to {self.organization_id}"
 
 
-class ApiToken(Row):
+class TokenScope(models.TextChoices):
+    """What a service account's token may do; every scope includes `read`, and `deploy` includes `operate`."""
+
+    READ = "read"
+    OPERATE = "operate"
+    DEPLOY = "deploy"
+    CREDENTIALS = "credentials"
+
+
+class TokenRights(Row):
+    """The scopes of a service account's token, and the cluster and namespace that it is limited to, if any."""
+
+    scopes = models.JSONField(default=list, db_default=models.Value([], models.JSONField()))
+    cluster_id = models.UUIDField(null=True, blank=True)  # no foreign key: the limit outlives its cluster
+    namespace = models.CharField(max_length=63, blank=True, default="", db_default="")
+
+    class Meta:
+        abstract = True
+
+
+class ApiToken(TokenRights):
     """A token for automation: only its SHA-256 digest is kept; `prefix` identifies a token in lists."""
 
     user = models.ForeignKey(User, on_delete=models.CASCADE, related_name="api_tokens")

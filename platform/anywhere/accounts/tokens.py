@@ -77,4 +77,5 @@ def _signed_in(token: str) -> tuple[User, ApiToken]:
         raise AuthenticationFailed("The token is unknown or has expired.")
     if found.last_used_at is None or found.last_used_at < now - USE_INTERVAL:
         ApiToken.objects.filter(pk=found.pk).update(last_used_at=now)
+    found.user.token = found
     return found.user, found

@@ -17,6 +17,8 @@ from anywhere.lib.ids import uuid_of
 
 def get_cluster(user: User | None, cluster_id: Any, *, to: access.To = "view") -> Cluster:
     """Return the cluster if the user's role in its organization allows `to`; NotFoundFault for non-members."""
+    if to != "view":
+        access.check_unlimited(user)
     return access.get_row(present(), user, cluster_id, to=to)
 
 

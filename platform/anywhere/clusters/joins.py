@@ -108,7 +108,7 @@ def find(code: Any, token: str = "") -> Join:
     join = rows.filter(code_digest=_digest(str(code)), expires_at__gt=timezone.now()).first()
     if join is None or not (join.state == JoinState.WAITING or _joined_with_token(join, token)):
         raise errors.join_code_refused()
-    people.check(people.role_of(join.requested_by, join.organization), "change")
+    people.require(join.requested_by, join.organization, "change")
     return join
 
 

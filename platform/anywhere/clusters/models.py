@@ -53,6 +53,8 @@ class Cluster(Row):
     log_link = models.CharField(max_length=2000, blank=True, default="", db_default="")  # see rules/log_link.py
     prometheus = models.JSONField(null=True, blank=True)  # an existing Prometheus: {namespace, service, port}
 
+    PLACE = ("pk", None)  # for tokens with a limit
+
     class Meta:
         indexes = [models.Index(fields=["state", "inventory_due_at"])]
         constraints = [

@@ -11,7 +11,7 @@ from uuid import UUID
 from django.db import connection
 from django.db.models.functions import Now
 
-from anywhere.operations import pubsub
+from anywhere.lib import redis_client
 from anywhere.operations.models import RowChange
 
 RETENTION = timedelta(minutes=10)
@@ -82,7 +82,7 @@ def announce(kind: str, rows: Collection[tuple[UUID, UUID]]) -> None:
 
 def notify_streams() -> None:
     """Notify the event streams to send what was committed now, instead of after their next poll."""
-    pubsub.publish(URGENT_CHANNEL, {})
+    redis_client.publish(URGENT_CHANNEL, {})
 
 
 def since(moment: Moment, organizations: Collection[UUID]) -> list[RowChange]:

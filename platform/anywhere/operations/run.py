@@ -15,7 +15,7 @@ from django.db.models.functions import Now
 from django.utils.module_loading import import_string
 
 from anywhere.kubernetes.errors import GatewayError
-from anywhere.lib import redact
+from anywhere.lib import redact, redis_client
 from anywhere.lib.times import format_time
 from anywhere.operations import ended, errors, event_writer, pubsub
 from anywhere.operations.clock import Clock
@@ -355,7 +355,7 @@ def _last_seq(operation: Operation) -> int:
 
 def publish_event(row: OperationEvent) -> None:
     """Publish an event row to the subscribers of the operation."""
-    pubsub.publish(
+    redis_client.publish(
         pubsub.channel(row.operation_id),
         {
             "seq": row.seq,

@@ -148,7 +148,7 @@ REST_FRAMEWORK = {
         "anywhere.accounts.tokens.TokenAuthentication",
         "rest_framework.authentication.SessionAuthentication",
     ],
-    "DEFAULT_PERMISSION_CLASSES": ["rest_framework.permissions.IsAuthenticated"],
+    "DEFAULT_PERMISSION_CLASSES": ["anywhere.accounts.permissions.IsSignedIn"],
     "DEFAULT_RENDERER_CLASSES": ["rest_framework.renderers.JSONRenderer"],
     "DEFAULT_PARSER_CLASSES": ["anywhere.lib.api.parsers.StrictJSONParser"],
     "DEFAULT_PAGINATION_CLASS": "anywhere.lib.api.pagination.CursorPages",

@@ -32,7 +32,7 @@ from services.core.live import connection
 
 def _login_of(organization: Organization, user: User, service_id: UUID) -> dict[str, str]:
     """Return the endpoint, bucket and keys of an object store service."""
-    service = get_service(user, service_id, to="change")
+    service = get_service(user, service_id, to="reveal")
     if service.organization_id != organization.pk or "secret-access-key" not in service.binding.get("keys", ()):
         raise errors.not_an_object_store(service.name)
     return {key.replace("-", "_"): value for key, value in connection.reveal(service, user).items()}
@@ -44,7 +44,7 @@ class BackupStorage(ApiView):
     @extend_schema(operation_id="backups_storage", responses=BackupStorageOut)
     def get(self, request: ApiRequest, org: str) -> Response:
         """Return the bucket, without its keys."""
-        storage = Storage.objects.filter(organization=get_organization(request.user, org)).first()
+        storage = Storage.objects.filter(organization=get_organization(request.user, org, applies_limit=True)).first()
         return self.show(BackupStorageOut, storage or Storage())
 
     @extend_schema(operation_id="backups_set_storage", request=BackupStorageIn, responses=BackupStorageOut)
@@ -80,7 +80,7 @@ class ServiceVolumeBackups(ApiView):
     @extend_schema(operation_id="backups_create", request=EmptyIn, responses={202: OperationOut})
     def post(self, request: ApiRequest, id: UUID) -> Response:
         """Return the operation that takes a backup now. The first one also turns scheduled backups on."""
-        service = get_service(request.user, id, to="change")
+        service = get_service(request.user, id, to="operate")
         self.read(EmptyIn)
         return self.accepted(OperationOut(actions.request_backup(service, request.user)).data)
 
@@ -91,7 +91,7 @@ class ServiceBackupSchedule(ApiView):
     @extend_schema(operation_id="backups_schedule", request=BackupScheduleIn, responses=VolumeBackupsOut)
     def post(self, request: ApiRequest, id: UUID) -> Response:
         """Turn scheduled backups on or off. Existing ones stay. Only a service with continuous backups restarts."""
-        service = get_service(request.user, id, to="change")
+        service = get_service(request.user, id, to="operate")
         actions.set_schedule(service, request.user, **self.read(BackupScheduleIn))
         return self.show(VolumeBackupsOut, selectors.volume_backups(service, timezone.now()))
 
@@ -104,13 +104,13 @@ class ServiceBackupHooks(ApiView):
     @extend_schema(operation_id="backups_hooks", responses=BackupHooksOut)
     def get(self, request: ApiRequest, id: UUID) -> Response:
         """Return the hooks. Viewers may not read them."""
-        row = BackupHooks.objects.filter(service=get_service(request.user, id, to="change")).first()
+        row = BackupHooks.objects.filter(service=get_service(request.user, id, to="reveal")).first()
         return self.show(BackupHooksOut, row.commands if row else {})
 
     @extend_schema(operation_id="backups_set_hooks", request=BackupHooksIn, responses=BackupHooksOut)
     def post(self, request: ApiRequest, id: UUID) -> Response:
         """Set the hooks for the next backups. A service that is restored from this one gets them too."""
-        service, body = get_service(request.user, id, to="change"), self.read(BackupHooksIn)
+        service, body = get_service(request.user, id, to="reveal"), self.read(BackupHooksIn)
         commands = {key.removesuffix("_command"): value for key, value in body.items()}
         actions.set_hooks(service, request.user, commands)
         return self.show(BackupHooksOut, commands)
@@ -118,7 +118,7 @@ class ServiceBackupHooks(ApiView):
     @extend_schema(operation_id="backups_remove_hooks", responses={204: None})
     def delete(self, request: ApiRequest, id: UUID) -> Response:
         """Remove the hooks: files are copied again."""
-        actions.set_hooks(get_service(request.user, id, to="change"), request.user, {})
+        actions.set_hooks(get_service(request.user, id, to="reveal"), request.user, {})
         return Response(status=204)
 
 
@@ -128,7 +128,7 @@ class Drill(ApiView):
     @extend_schema(operation_id="backups_drill", request=EmptyIn, responses={202: OperationOut})
     def post(self, request: ApiRequest, id: UUID) -> Response:
         """Return the operation that restores the newest backup onto a temporary volume, counts and deletes."""
-        service = get_service(request.user, id, to="change")
+        service = get_service(request.user, id, to="operate")
         self.read(EmptyIn)
         return self.accepted(OperationOut(actions.request_drill(service, request.user)).data)
 

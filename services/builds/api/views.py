@@ -66,7 +66,7 @@ class SourceUploads(ApiView):
     )
     def post(self, request: ApiRequest, org: str) -> Response:
         """Store a folder. It is deleted after an hour unless it is the source of a service."""
-        organization = get_organization(request.user, org, to="change")
+        organization = get_organization(request.user, org, to="change", applies_limit=True)
         archive = self.read(serializers.SourceUploadIn)["archive"].read()
         return self.show(serializers.SourceUploadOut, actions.save_upload(organization, archive), 201)
 

@@ -13,7 +13,7 @@ from anywhere.lib.api.views import ApiRequest, ApiView, GenerationView
 from anywhere.operations.api.serializers import OperationOut
 from services.copies import actions, selectors
 from services.copies.api.serializers import AddCopyIn, ChangeCopiesIn, CopiesOut
-from services.core.access import get_service
+from services.core.access import get_service_across_clusters
 from services.core.actions.preconditions import require_unchanged
 from services.core.api.views import ACCEPTED, IF_MATCH
 
@@ -24,7 +24,7 @@ class Copies(ApiView):
     @extend_schema(operation_id="copies_list", responses=CopiesOut)
     def get(self, request: ApiRequest, id: UUID) -> Response:
         """Return the services that have its package, name and namespace, and their last staged change."""
-        service = get_service(request.user, id)
+        service = get_service_across_clusters(request.user, id)
         found = {
             "refusal": selectors.refusal(service),
             "results": selectors.copies(service),
@@ -35,7 +35,7 @@ class Copies(ApiView):
     @extend_schema(operation_id="copies_add", request=AddCopyIn, responses={202: OperationOut})
     def post(self, request: ApiRequest, id: UUID) -> Response:
         """Return the operation that installs the service on a further cluster. Uninstall a copy to remove it."""
-        service = get_service(request.user, id, to="change")
+        service = get_service_across_clusters(request.user, id, to="change")
         cluster = get_cluster_by_name(service.organization, self.read(AddCopyIn)["cluster"])
         return self.accepted(OperationOut(actions.request_copy(service, request.user, cluster)).data)
 
@@ -46,7 +46,7 @@ class ChangeCopies(GenerationView):
     @extend_schema(operation_id="copies_change", request=ChangeCopiesIn, parameters=[IF_MATCH], responses=ACCEPTED)
     def post(self, request: ApiRequest, id: UUID) -> Response:
         """Return the operation that changes one copy after the other, and stops at one that is not healthy."""
-        service = get_service(request.user, id, to="change")
+        service = get_service_across_clusters(request.user, id, to="change")
         body = self.read(ChangeCopiesIn)
         clusters = [get_cluster_by_name(service.organization, one) for one in body.pop("clusters", [])]
         watch_seconds = body.pop("watch_seconds")
@@ -61,7 +61,7 @@ class ContinueChange(ApiView):
     @extend_schema(operation_id="copies_continue", request=EmptyIn, responses={202: OperationOut})
     def post(self, request: ApiRequest, id: UUID) -> Response:
         """Return the operation that continues the change that has stopped."""
-        service = get_service(request.user, id, to="change")
+        service = get_service_across_clusters(request.user, id, to="change")
         self.read(EmptyIn)
         return self.accepted(OperationOut(actions.request_continue(service, request.user)).data)
 
@@ -72,6 +72,6 @@ class UndoChange(ApiView):
     @extend_schema(operation_id="copies_undo", request=EmptyIn, responses={202: OperationOut})
     def post(self, request: ApiRequest, id: UUID) -> Response:
         """Return the operation that rolls back the copies that have the last change."""
-        service = get_service(request.user, id, to="change")
+        service = get_service_across_clusters(request.user, id, to="change")
         self.read(EmptyIn)
         return self.accepted(OperationOut(actions.request_undo(service, request.user)).data)

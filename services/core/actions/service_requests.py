@@ -7,6 +7,7 @@ from typing import Any
 
 from django.db import IntegrityError, transaction
 
+from anywhere.accounts.access import check_place
 from anywhere.accounts.actions import write_audit
 from anywhere.accounts.models import Organization, User
 from anywhere.clusters.models import Cluster, ClusterState
@@ -14,6 +15,7 @@ from anywhere.operations import actions as operations
 from anywhere.operations.models import ACTIVE, Operation
 from catalog.models import Version
 from services.core import errors
+from services.core.access import check_reach
 from services.core.actions.label_requests import check_labels
 from services.core.actions.service_choices import (
     Choice,
@@ -54,6 +56,7 @@ def request_install(
 
     Raise ServiceNameTaken, InvalidServiceName, InvalidLabels, InvalidValues or ClusterNotConnected.
     """
+    check_place(user, cluster.pk, namespace)
     check_cluster(cluster)
     if problem := names.problem_with_install(version.package.provider.slug, version.package.name, name, namespace):
         raise errors.InvalidServiceName.of_field(*problem)
@@ -107,6 +110,7 @@ def start_operation(
 
     Raise ServiceSuspended for a kind that needs the service to run, and ServiceProtected for a forbidden uninstall.
     """
+    check_reach(user, service)
     if service.deletion_protection and kind == "uninstall":
         raise errors.service_protected(service.name)
     if service.suspension and kind not in ("suspend", "resume", "uninstall"):

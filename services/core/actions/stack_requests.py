@@ -9,6 +9,7 @@ from typing import Any
 
 from django.db import IntegrityError, transaction
 
+from anywhere.accounts.access import check_place
 from anywhere.accounts.actions import write_audit
 from anywhere.accounts.models import Organization, User
 from anywhere.clusters.models import Cluster
@@ -20,6 +21,7 @@ from catalog.models import Provider, Version
 from catalog.rules import stack as rules
 from catalog.rules.values import overlay
 from services.core import errors
+from services.core.access import check_reach, only_namespace
 from services.core.actions import service_choices, service_requests
 from services.core.actions.service_choices import Choice
 from services.core.models import Service, ServiceState, Stack, StackState
@@ -123,6 +125,7 @@ def request_install(
 ) -> tuple[Stack, Operation]:
     """Return the new stack and the operation that installs its members; nothing is created on the cluster until all
     members pass preflight. Raises ServiceNameTaken, ClusterNotConnected and the errors of `choose_members`."""
+    check_place(user, cluster.pk, wanted.namespace)
     service_requests.check_cluster(cluster)
     chosen = choose_members(wanted, cluster)
     try:
@@ -170,6 +173,9 @@ def _start_operation(
     extra: Mapping[str, Any] | None = None,
     changes: Sequence[Mapping[str, Any]] | None = None,
 ) -> Operation:
+    if only_namespace(user):
+        for service in Service.objects.filter(stack=stack):
+            check_reach(user, service)
     operation = operations.request(
         kind={"uninstall": "uninstall_stack", "change": "change_stack"}.get(verb, "install_stack"),
         organization=stack.organization,

@@ -51,19 +51,21 @@ class Stacks(ApiView):
     )
     def get(self, request: ApiRequest, org: str) -> Response:
         """Return a page of stacks."""
-        organization = organizations.get_organization(request.user, org)
+        organization = organizations.get_organization(request.user, org, applies_limit=True)
         filters = {one.name: request.query_params.get(one.name, "") for one in PARAMETERS}
         clusters.check_filter(organization, filters["cluster"])
-        return self.page(stack_details.stacks(organization, **filters), shapes.StackOut)
+        rows = organizations.within_limit(stack_details.stacks(organization, **filters), request.user)
+        return self.page(rows, shapes.StackOut)
 
     @extend_schema(operation_id="stacks_install", request=shapes.StackIn, responses={202: OperationOut})
     def post(self, request: ApiRequest, org: str) -> Response:
         """Return the one operation that installs all services of the stack."""
-        organization = organizations.get_organization(request.user, org, to="change")
+        organization = organizations.get_organization(request.user, org, to="change", applies_limit=True)
         body = self.read(shapes.StackIn)
         cluster = clusters.get_cluster_by_name(organization, body["cluster"])
         version = catalog.get_stack(request.user, body["stack"], body.get("version", ""))
-        namespace = body.get("namespace") or name_suggestions.namespace_for(cluster, body["name"])
+        namespace = body.get("namespace") or access.only_namespace(request.user)
+        namespace = namespace or name_suggestions.namespace_for(cluster, body["name"])
         wanted = stack_requests.stack_choice(version, body, namespace=namespace)
         _, operation = stack_requests.request_install(organization, request.user, cluster=cluster, wanted=wanted)
         return self.accepted(OperationOut(operation).data)
@@ -102,9 +104,9 @@ class StackPlan(ApiView):
     def post(self, request: ApiRequest, id: UUID) -> Response:
         """Return the plan operation; its result has the changes and refusals of all services."""
         stack = access.get_stack(request.user, id)
-        return self.accepted(
-            OperationOut(stack_requests.request_plan(stack, request.user, self.read(shapes.StackPatchIn))).data
-        )
+        body = self.read(shapes.StackPatchIn)
+        access.check_preview(request.user, stack.organization, body.get("values"))
+        return self.accepted(OperationOut(stack_requests.request_plan(stack, request.user, body)).data)
 
 
 class StackRetry(GenerationView):

@@ -95,17 +95,18 @@ class Services(ApiView):
     @extend_schema(operation_id="services_install", request=shapes.InstallIn, responses={202: OperationOut})
     def post(self, request: ApiRequest, org: str) -> Response:
         """Return the operation that installs the service."""
-        organization = organizations.get_organization(request.user, org, to="change")
+        organization = organizations.get_organization(request.user, org, to="change", applies_limit=True)
         body = self.read(shapes.InstallIn)
         cluster = clusters.get_cluster_by_name(organization, body["cluster"])
         version = catalog.get_chart(request.user, body["package"], body.get("version", ""))
+        namespace = body.get("namespace") or access.only_namespace(request.user)
         _, operation = service_requests.request_install(
             organization,
             request.user,
             cluster=cluster,
             version=version,
             name=body["name"],
-            namespace=body.get("namespace") or name_suggestions.namespace_for(cluster, body["name"], version.package),
+            namespace=namespace or name_suggestions.namespace_for(cluster, body["name"], version.package),
             plan=body.get("plan"),
             values=body.get("values"),
             hook_seconds=body.get("hook_seconds"),
@@ -129,16 +130,15 @@ class ServiceSummaries(ApiView):
 
 def _filtered_services(request: ApiRequest, org: str, sort: str) -> tuple[QuerySet[Service], KeysetPages]:
     """Return the services that match the query, and a paginator for the requested order."""
-    organization = organizations.get_organization(request.user, org)
+    organization = organizations.get_organization(request.user, org, applies_limit=True)
     given = {name: [text for text in texts if text] for name, texts in request.query_params.lists()}
     for cluster in given.get("cluster", ()):
         clusters.check_filter(organization, cluster)
     for package in given.get("package", ()):
         catalog.check_filter(request.user, package)
     filters = {name: given[name] for name in FILTERS if name in given}
-    return service_lists.services(organization, **filters), KeysetPages(
-        service_lists.order((given.get("sort") or [sort])[-1])
-    )
+    rows = organizations.within_limit(service_lists.services(organization, **filters), request.user)
+    return rows, KeysetPages(service_lists.order((given.get("sort") or [sort])[-1]))
 
 
 class Names(ApiView):
@@ -166,9 +166,12 @@ class Bindable(ApiView):
     )
     def get(self, request: ApiRequest, org: str) -> Response:
         """Return the services that publish a binding, in the namespace or, with `scope=cluster`, the whole cluster."""
-        organization = organizations.get_organization(request.user, org)
-        where = (request.query_params.get(name, "") for name in ("cluster", "namespace"))
+        organization = organizations.get_organization(request.user, org, applies_limit=True)
+        where = [request.query_params.get(name, "") for name in ("cluster", "namespace")]
         is_wide = request.query_params.get("scope") == "cluster"
+        if limit := organizations.limit_of(request.user):
+            organizations.check_place(request.user, clusters.get_cluster_by_name(organization, where[0]).pk, where[1])
+            is_wide = is_wide and not limit.namespace
         offered = (bindings.bindable_on_cluster if is_wide else bindings.bindable)(organization, *where)
         return Response(shapes.BindableOut(offered, many=True).data)
 
@@ -181,7 +184,7 @@ class Preflight(ApiView):
     @extend_schema(operation_id="services_preflight", request=shapes.PreflightIn, responses={202: OperationOut})
     def post(self, request: ApiRequest, org: str) -> Response:
         """Return the preflight operation; its result has the findings for each cluster."""
-        organization = organizations.get_organization(request.user, org)
+        organization = organizations.get_organization(request.user, org, applies_limit=True)
         body = self.read(shapes.PreflightIn)
         found = Cluster.objects.filter(organization=organization).exclude(state__in=("removed", "removing"))
         if body.get("clusters"):
@@ -189,7 +192,11 @@ class Preflight(ApiView):
         version = catalog.get_offered(
             request.user, catalog.get_package(request.user, body["package"]), body.get("version", "")
         )
-        where = list(found[:50])
+        where = list(organizations.within_limit(found, request.user)[:50])
+        if limit := organizations.limit_of(request.user):
+            body["namespace"] = body.get("namespace") or limit.namespace
+            organizations.check_place(request.user, limit.cluster_id, body["namespace"])
+        access.check_preview(request.user, organization, body.get("values"), version)
         if version.package.kind == PackageKind.STACK:
             operation = stack_requests.request_preflight(
                 organization, request.user, wanted=stack_requests.stack_choice(version, body), clusters=where
@@ -262,6 +269,7 @@ class ServicePlan(ApiView):
         """Return the plan operation; its result has the changes and refusals."""
         service = access.get_service(request.user, id)
         body = _with_version(request, service, self.read(shapes.PlanIn))
+        access.check_preview(request.user, service.organization, body.get("values"), body.get("version"), service)
         return self.accepted(OperationOut(service_requests.request_plan(service, request.user, body)).data)
 
 
@@ -307,7 +315,7 @@ class ServiceScale(GenerationView):
     @extend_schema(operation_id="services_scale", request=shapes.ScaleIn, parameters=[IF_MATCH], responses=ACCEPTED)
     def post(self, request: ApiRequest, id: UUID) -> Response:
         """Return the operation that scales the service."""
-        service = access.get_service(request.user, id, to="change")
+        service = access.get_service(request.user, id, to="operate")
         body = self.read(shapes.ScaleIn)
         with require_unchanged(service, request.headers.get("If-Match")):
             operation = service_requests.request_scale(service, request.user, body.get("component"), body["replicas"])
@@ -320,8 +328,10 @@ class ServiceRetry(GenerationView):
     @extend_schema(operation_id="services_retry", request=shapes.RetryIn, parameters=[IF_MATCH], responses=ACCEPTED)
     def post(self, request: ApiRequest, id: UUID) -> Response:
         """Return the operation that applies the service's desired state again."""
-        service = access.get_service(request.user, id, to="change")
+        service = access.get_service(request.user, id, to="operate")
         body = self.read(shapes.RetryIn)
+        if body.get("ways"):
+            organizations.require(request.user, service.organization_id, "change")
         with require_unchanged(service, request.headers.get("If-Match")):
             operation = service_requests.request_retry(
                 service, request.user, body.get("ways", []), body.get("hook_seconds")
@@ -335,7 +345,7 @@ class ServiceRestart(GenerationView):
     @extend_schema(operation_id="services_restart", request=EmptyIn, parameters=[IF_MATCH], responses=ACCEPTED)
     def post(self, request: ApiRequest, id: UUID) -> Response:
         """Return the operation that replaces the service's pods and waits until they are ready."""
-        service = access.get_service(request.user, id, to="change")
+        service = access.get_service(request.user, id, to="operate")
         self.read(EmptyIn)
         with require_unchanged(service, request.headers.get("If-Match")):
             operation = service_requests.request_restart(service, request.user)
@@ -348,7 +358,7 @@ class ServiceSuspend(GenerationView):
     @extend_schema(operation_id="services_suspend", request=shapes.SuspendIn, parameters=[IF_MATCH], responses=ACCEPTED)
     def post(self, request: ApiRequest, id: UUID) -> Response:
         """Return the operation that stops the service's pods and schedules; its data and address stay."""
-        service = access.get_service(request.user, id, to="change")
+        service = access.get_service(request.user, id, to="operate")
         body = self.read(shapes.SuspendIn)
         with require_unchanged(service, request.headers.get("If-Match")):
             operation = service_requests.request_suspend(service, request.user, **body)
@@ -361,7 +371,7 @@ class ServiceResume(GenerationView):
     @extend_schema(operation_id="services_resume", request=EmptyIn, parameters=[IF_MATCH], responses=ACCEPTED)
     def post(self, request: ApiRequest, id: UUID) -> Response:
         """Return the operation that starts a suspended service again and waits until it is ready."""
-        service = access.get_service(request.user, id, to="change")
+        service = access.get_service(request.user, id, to="operate")
         self.read(EmptyIn)
         with require_unchanged(service, request.headers.get("If-Match")):
             operation = service_requests.request_resume(service, request.user)
@@ -385,7 +395,7 @@ class ServiceProcedure(GenerationView):
     @extend_schema(operation_id="services_run", request=EmptyIn, parameters=[IF_MATCH], responses=ACCEPTED)
     def post(self, request: ApiRequest, id: UUID, name: str) -> Response:
         """Return the operation that runs the procedure."""
-        service = access.get_service(request.user, id, to="change")
+        service = access.get_service(request.user, id, to="operate")
         self.read(EmptyIn)
         with require_unchanged(service, request.headers.get("If-Match")):
             operation = service_requests.request_procedure(service, request.user, name)
@@ -462,7 +472,7 @@ class ServiceReveal(ApiView):
     @extend_schema(operation_id="services_reveal", request=EmptyIn, responses=shapes.RevealOut)
     def post(self, request: ApiRequest, id: UUID) -> Response:
         """Return the credentials; the request is audited."""
-        service = access.get_service(request.user, id, to="change")
+        service = access.get_service(request.user, id, to="reveal")
         self.read(EmptyIn)
         answer = Response({"credentials": connection.reveal(service, request.user)})
         answer["Cache-Control"] = "no-store"

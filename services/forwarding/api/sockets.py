@@ -108,7 +108,7 @@ class SocketClient:
 def _allowed(scope: Scope, id_: str) -> tuple[LogTarget, User]:
     """Return the service and the requesting user, if that user may currently see its credentials."""
     user = authenticated_user(request_of(scope))
-    service = access.get_service(user, id_, to="change")
+    service = access.get_service(user, id_, to="reveal")
     assert user is not None
     return LogTarget.of(service), user
 

@@ -62,7 +62,7 @@ class ServiceForward(ApiView):
     @extend_schema(operation_id="services_forward", description=TEXT, responses=ForwardingOut)
     def get(self, request: ApiRequest, id: UUID) -> Response:
         """Return the ports and clients; requires permission to see the credentials."""
-        service = access.get_service(request.user, id, to="change")
+        service = access.get_service(request.user, id, to="reveal")
         ports = [
             {"endpoint": p.endpoint, "node": p.node, "host": p.host, "port": p.local_port, "is_fixed": p.is_fixed}
             for p in selectors.forwarded_ports(service)

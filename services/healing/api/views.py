@@ -8,7 +8,7 @@ from drf_spectacular.utils import extend_schema
 from rest_framework import serializers
 from rest_framework.response import Response
 
-from anywhere.accounts.access import NEEDS, role_of
+from anywhere.accounts.access import may
 from anywhere.lib.api.serializers import In, Out
 from anywhere.lib.api.views import ApiRequest, ApiView
 from anywhere.operations.api.serializers import OperationOut
@@ -82,8 +82,8 @@ class ServiceHealing(ApiView):
     def get(self, request: ApiRequest, id: UUID) -> Response:
         """Compare its objects with its release, and return what differs or needs a repair."""
         service = get_service(request.user, id)
-        may_change = (role_of(request.user, service.organization_id) or 0) >= NEEDS["change"]
-        return self.show(HealingOut, live.shown(service, live.read(service), with_values=may_change))
+        may_reveal = may(request.user, service.organization_id, "reveal")
+        return self.show(HealingOut, live.shown(service, live.read(service), with_values=may_reveal))
 
 
 class Revert(ApiView):
@@ -92,7 +92,7 @@ class Revert(ApiView):
     @extend_schema(operation_id="services_revert", request=RevertIn, responses={202: OperationOut})
     def post(self, request: ApiRequest, id: UUID) -> Response:
         """Return the operation that reverts these differences and leaves the others."""
-        service, body = get_service(request.user, id, to="change"), self.read(RevertIn)
+        service, body = get_service(request.user, id, to="operate"), self.read(RevertIn)
         differences = live.chosen(live.read(service), body["differences"])
         return self.accepted(OperationOut(actions.request_revert(service, request.user, differences)).data)
 
@@ -103,11 +103,12 @@ class Accept(ApiView):
     @extend_schema(operation_id="services_accept_drift", request=AcceptIn, responses=HealingOut)
     def post(self, request: ApiRequest, id: UUID) -> Response:
         """Set the state of these differences. No policy reverts or reports one that is kept or ignored."""
-        service, body = get_service(request.user, id, to="change"), self.read(AcceptIn)
+        service, body = get_service(request.user, id, to="operate"), self.read(AcceptIn)
         found = live.read(service)
         actions.set_state(service, request.user, live.chosen(found, body["differences"]), body["state"])
         found.states.update(selectors.states(service, found.differences))
-        return self.show(HealingOut, live.shown(service, found, with_values=True))
+        may_reveal = may(request.user, service.organization_id, "reveal")
+        return self.show(HealingOut, live.shown(service, found, with_values=may_reveal))
 
 
 class Repair(ApiView):
@@ -116,7 +117,7 @@ class Repair(ApiView):
     @extend_schema(operation_id="services_repair", request=RepairIn, responses={202: OperationOut})
     def post(self, request: ApiRequest, id: UUID) -> Response:
         """Return the operation that repairs what the playbook finds now."""
-        service, body = get_service(request.user, id, to="change"), self.read(RepairIn)
+        service, body = get_service(request.user, id, to="operate"), self.read(RepairIn)
         signs = [one for one in live.read(service).signs if one.playbook == body["playbook"]]
         signs = [one for one in signs if body["pod"] in ("", one.pod)]
         return self.accepted(OperationOut(actions.request_repair(service, request.user, signs, body["confirm"])).data)

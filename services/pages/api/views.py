@@ -48,7 +48,7 @@ class ServicePages(ApiView):
         found = selectors.pages(service) if service.state == ServiceState.PRESENT else []
         try:
             selectors.check_available()
-            access.get_service(request.user, id, to="change")
+            access.get_service(request.user, id, to="reveal")
             refusal = ""
         except AppError as error:
             refusal = f"{error.title}. {error.detail}"
@@ -64,7 +64,7 @@ class ServicePageOpen(ApiView):
     @extend_schema(operation_id="services_open_page", request=EmptyIn, responses=PageOut)
     def post(self, request: ApiRequest, id: UUID, name: str) -> Response:
         """Check that the page responds and return it; open its `url` in a browser."""
-        service = access.get_service(request.user, id, to="change")
+        service = access.get_service(request.user, id, to="reveal")
         self.read(EmptyIn)
         selectors.check_available()
         if service.state != ServiceState.PRESENT:

@@ -7,7 +7,7 @@ from uuid import UUID
 from drf_spectacular.utils import extend_schema
 from rest_framework.response import Response
 
-from anywhere.accounts.access import get_organization
+from anywhere.accounts.access import get_organization, require
 from anywhere.clusters.access import get_cluster
 from anywhere.lib.api.serializers import EmptyIn
 from anywhere.lib.api.views import ApiRequest, ApiView
@@ -39,7 +39,8 @@ class ServicePolicies(ApiView):
     @extend_schema(operation_id="services_add_policy", request=AddPolicyIn, responses={201: PolicyOut})
     def post(self, request: ApiRequest, id: UUID) -> Response:
         """Add a policy."""
-        service, body = get_service(request.user, id, to="change"), self.read(AddPolicyIn)
+        service, body = get_service(request.user, id, to="operate"), self.read(AddPolicyIn)
+        require(request.user, service.organization_id, registry.kinds()[body["kind"]].needs)
         policy = policies.add(service, request.user, body["kind"], read_spec(body["kind"], body["spec"]))
         return self.show(PolicyOut, policy, status=201)
 
@@ -70,14 +71,15 @@ class OnePolicy(ApiView):
     @extend_schema(operation_id="policies_change", request=ChangePolicyIn, responses=PolicyOut)
     def patch(self, request: ApiRequest, id: UUID) -> Response:
         """Replace its spec; a policy that has stopped continues."""
-        policy = get_policy(request.user, id, to="change")
+        policy = get_policy(request.user, id, to="operate")
+        require(request.user, policy.service.organization_id, registry.kinds()[policy.kind].needs)
         spec = read_spec(policy.kind, self.read(ChangePolicyIn)["spec"])
         return self.show(PolicyOut, policies.change(policy, request.user, spec))
 
     @extend_schema(operation_id="policies_remove", responses={204: None})
     def delete(self, request: ApiRequest, id: UUID) -> Response:
         """Remove the policy. The service keeps its present size."""
-        policies.remove(get_policy(request.user, id, to="change"), request.user)
+        policies.remove(get_policy(request.user, id, to="operate"), request.user)
         return Response(status=204)
 
 
@@ -87,8 +89,9 @@ class ContinuePolicy(ApiView):
     @extend_schema(operation_id="policies_continue", request=EmptyIn, responses=PolicyOut)
     def post(self, request: ApiRequest, id: UUID) -> Response:
         """Let it act again: after three failures, or while it leaves a person's choice alone."""
-        policy = get_policy(request.user, id, to="change")
+        policy = get_policy(request.user, id, to="operate")
         self.read(EmptyIn)
+        require(request.user, policy.service.organization_id, registry.kinds()[policy.kind].needs)
         return self.show(PolicyOut, policies.continue_policy(policy, request.user))
 
 
@@ -103,7 +106,7 @@ class OrganizationAutomation(ApiView):
     @extend_schema(operation_id="organizations_pause_automation", request=PauseIn, responses=AutomationSwitchOut)
     def post(self, request: ApiRequest, org: str) -> Response:
         """Pause or continue them. Running operations, and autoscalers in the clusters, go on."""
-        organization = get_organization(request.user, org, to="change")
+        organization = get_organization(request.user, org, to="operate")
         policies.set_paused(organization, None, request.user, self.read(PauseIn)["paused"])
         return self.show(AutomationSwitchOut, selectors.pause_state(organization.pk))
 
@@ -120,6 +123,6 @@ class ClusterAutomation(ApiView):
     @extend_schema(operation_id="clusters_pause_automation", request=PauseIn, responses=AutomationSwitchOut)
     def post(self, request: ApiRequest, id: UUID) -> Response:
         """Pause or continue them. Running operations, and autoscalers in the cluster, go on."""
-        cluster = get_cluster(request.user, id, to="change")
+        cluster = get_cluster(request.user, id, to="operate")
         policies.set_paused(cluster.organization, cluster, request.user, self.read(PauseIn)["paused"])
         return self.show(AutomationSwitchOut, selectors.pause_state(cluster.organization_id, cluster.pk))

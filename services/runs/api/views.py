@@ -91,7 +91,7 @@ class ServiceRuns(ApiView):
     @extend_schema(operation_id="services_start_run", request=StartRunIn, responses={202: OperationOut})
     def post(self, request: ApiRequest, id: UUID) -> Response:
         """Run the job now. The operation ends once the run is created, and its result has the run's `number`."""
-        service, body = get_service(request.user, id, to="change"), self.read(StartRunIn)
+        service, body = get_service(request.user, id, to="operate"), self.read(StartRunIn)
         live.refresh(service)
         return self.accepted(OperationOut(actions.request_run(service, request.user, body["reason"]).operation).data)
 
@@ -114,6 +114,6 @@ class StopRun(ApiView):
     @extend_schema(operation_id="services_stop_run", request=EmptyIn, responses={202: OperationOut})
     def post(self, request: ApiRequest, id: UUID, number: int) -> Response:
         """Return the operation that ends the run's pods. The schedule stays."""
-        service = get_service(request.user, id, to="change")
+        service = get_service(request.user, id, to="operate")
         self.read(EmptyIn)
         return self.accepted(OperationOut(actions.request_stop(service, request.user, number)).data)

@@ -44,7 +44,7 @@ class OneOrganization(ApiView):
     @extend_schema(operation_id="organizations_show", responses=shapes.OrganizationOut)
     def get(self, request: ApiRequest, org: str) -> Response:
         """Return the organization."""
-        return self.show(shapes.OrganizationOut, access.get_organization(request.user, org))
+        return self.show(shapes.OrganizationOut, access.get_organization(request.user, org, applies_limit=True))
 
     @extend_schema(
         operation_id="organizations_change", request=shapes.ChangeOrganizationIn, responses=shapes.OrganizationOut
@@ -104,7 +104,7 @@ class Member(ApiView):
         """Remove the person, or withdraw the invitation; everybody may remove themselves."""
         member = self._member(request, org, id, "view")
         if (member.email if isinstance(member, Invitation) else member.user.email) != request.user.email:
-            access.check(access.role_of(request.user, member.organization), "own")
+            access.require(request.user, member.organization, "own")
         if isinstance(member, Invitation):
             invitations.withdraw(member, request.user)
         else:

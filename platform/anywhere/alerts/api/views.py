@@ -56,7 +56,7 @@ class ReceivedAlerts(ApiView):
 
         Alertmanager resends a message after its `group_interval` on a 4xx response, and at once on a 5xx response.
         """
-        organization = organizations.get_organization(request.user, org, to="change")
+        organization = organizations.get_organization(request.user, org, to="operate")
         received.receive(organization, self.read(shapes.ReceivedAlertsIn)["alerts"])
         return Response(status=204)
 
@@ -91,7 +91,7 @@ class Acknowledge(_OneAlert):
     @extend_schema(operation_id="alerts_acknowledge", request=shapes.AcknowledgeIn, responses=shapes.AlertDetailOut)
     def post(self, request: ApiRequest, id: UUID) -> Response:
         """Acknowledge or unacknowledge the alert. Acknowledging stops reminders; "resolved" is still sent."""
-        alert = access.get_alert(request.user, id, to="change")
+        alert = access.get_alert(request.user, id, to="operate")
         return self.show_alert(actions.acknowledge(alert, request.user, **self.read(shapes.AcknowledgeIn)))
 
 
@@ -108,7 +108,7 @@ class Mutes(ApiView):
     @extend_schema(operation_id="mutes_create", request=shapes.MuteIn, responses={201: shapes.MuteOut})
     def post(self, request: ApiRequest, org: str) -> Response:
         """Create a mute: matching alerts send no notices until it ends."""
-        organization = organizations.get_organization(request.user, org, to="change")
+        organization = organizations.get_organization(request.user, org, to="operate")
         return self.show(shapes.MuteOut, actions.mute(organization, request.user, **self.read(shapes.MuteIn)), 201)
 
 
@@ -123,5 +123,5 @@ class MuteDetail(ApiView):
     @extend_schema(operation_id="mutes_delete", responses={204: None})
     def delete(self, request: ApiRequest, id: UUID) -> Response:
         """End the mute."""
-        actions.delete_mute(access.get_mute(request.user, id, to="change"), request.user)
+        actions.delete_mute(access.get_mute(request.user, id, to="operate"), request.user)
         return Response(status=204)

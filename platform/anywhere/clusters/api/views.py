@@ -28,8 +28,9 @@ class Clusters(ApiView):
     )
     def get(self, request: ApiRequest, org: str) -> Response:
         """Return a page of clusters, by name."""
-        organization = organizations.get_organization(request.user, org)
+        organization = organizations.get_organization(request.user, org, applies_limit=True)
         rows = selectors.clusters(organization, request.query_params.get("q", ""))
+        rows = organizations.within_limit(rows, request.user)
         return self.page(rows, shapes.ClusterOut, operations=selectors.last_operations(organization))
 
     @extend_schema(operation_id="clusters_register", request=shapes.RegisterIn, responses={202: OperationOut})

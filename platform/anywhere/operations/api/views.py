@@ -42,9 +42,10 @@ class Operations(ApiView):
     )
     def get(self, request: ApiRequest, org: str) -> Response:
         """Return a page of operations; preflight, plan and fetch operations are left out."""
-        organization = organizations.get_organization(request.user, org)
+        organization = organizations.get_organization(request.user, org, applies_limit=True)
         filters = {one.name: request.query_params.get(one.name, "") for one in PARAMETERS}
-        return self.page(selectors.list_operations(organization, **filters), OperationOut)
+        rows = access.within_limit(selectors.list_operations(organization, **filters), request.user)
+        return self.page(rows, OperationOut)
 
 
 class OperationSummaries(ApiView):
@@ -59,9 +60,9 @@ class OperationSummaries(ApiView):
     )
     def get(self, request: ApiRequest, org: str) -> Response:
         """Return a page of operation summaries, newest first; preflight, plan and fetch operations are left out."""
-        organization = organizations.get_organization(request.user, org)
+        organization = organizations.get_organization(request.user, org, applies_limit=True)
         filters = {one.name: request.query_params.get(one.name, "") for one in PARAMETERS}
-        rows = selectors.list_operations(organization, **filters)
+        rows = access.within_limit(selectors.list_operations(organization, **filters), request.user)
         return self.page(rows.defer("input_blob", "steps", "workloads", "result", "memory"), OperationLineOut)
 
 
@@ -80,7 +81,7 @@ class OperationCancel(ApiView):
     @extend_schema(operation_id="operations_cancel", request=EmptyIn, responses=OperationOut)
     def post(self, request: ApiRequest, id: UUID) -> Response:
         """Cancel the operation, or ask it to stop if it is running; 409 if it has already ended."""
-        operation = access.get_operation(request.user, id, to="change")
+        operation = access.get_operation(request.user, id, to="operate")
         self.read(EmptyIn)
         return self.show(OperationOut, actions.cancel(operation, request.user))
 
