@@ -8,6 +8,7 @@ from typing import Any
 from anywhere.lib import chart_findings as findings
 from anywhere.lib.api.faults import InvalidRequest
 from anywhere.lib.errors import ConflictFault, ForbiddenFault, NotFoundFault, PlatformFault, UserFault
+from anywhere.machines.errors import RunNotTrusted
 
 MAX_CHOICES = 20  # maximum number of same-named packages listed in an error
 
@@ -301,53 +302,12 @@ def organization_not_found(slug: str) -> NotFoundFault:
     return NotFoundFault.of_field("organization", f"There is no organization {slug}. Check how it is spelled.")
 
 
-class RunNotTrusted(UserFault):
-    """The token of a CI run does not let it publish."""
-
-    code = "publish.run_not_trusted"
-    http_status = 403
-    title = "This CI job may not publish here"
-
-
-def not_a_run_token() -> RunNotTrusted:
-    """Return the error for a string that is not a CI run's OIDC token."""
-    return RunNotTrusted("This is not an OIDC token of a CI job.")
-
-
 def run_not_trusted(provider: str, issuer: str, run: str) -> RunNotTrusted:
     """Return the error for a run that matches none of the provider's trusted jobs, with the run's claims."""
     detail = (
         f"{provider} trusts no job like this: issuer {issuer[:200]}, {run[:500]}. An owner can add it under Packages."
     )
     return RunNotTrusted(detail)
-
-
-def wrong_audience(audience: str) -> RunNotTrusted:
-    """Return the error for a token issued for another audience."""
-    return RunNotTrusted(f"The token is for another audience. Ask for one with the audience {audience}.")
-
-
-def unknown_key(issuer: str) -> RunNotTrusted:
-    """Return the error of a signature by a key that the issuer does not have."""
-    return RunNotTrusted(f"The token is signed by a key that {issuer} does not have.")
-
-
-def token_refused(reason: str) -> RunNotTrusted:
-    """Return the error of a token that is expired, not signed by its issuer, or incomplete."""
-    return RunNotTrusted(f"The token is invalid ({reason}). Get a new one in the same job.")
-
-
-class IssuerNotReachable(PlatformFault):
-    """The issuer's keys could not be read."""
-
-    code = "publish.issuer_not_reachable"
-    http_status = 502
-    title = "The token's issuer cannot be reached"
-
-
-def issuer_not_reachable(issuer: str, reason: str) -> IssuerNotReachable:
-    """Return the error with the reason why the keys could not be fetched."""
-    return IssuerNotReachable(f"{issuer}: {reason}")
 
 
 class TooManyJobs(ConflictFault):

@@ -9,8 +9,7 @@ from urllib.parse import quote
 from drf_spectacular.utils import extend_schema_field
 from rest_framework import serializers
 
-from anywhere.lib import chart_findings, outgoing
-from anywhere.lib.addresses import AddressRefused
+from anywhere.lib import chart_findings
 from anywhere.lib.api.serializers import In, Out
 from anywhere.operations.models import Operation, State
 from catalog import references, selectors
@@ -567,27 +566,6 @@ class UploadOut(Out):
         return str((operation.result or {}).get("channel", ""))
 
 
-class TrustedJobIn(In):
-    """A CI job to be allowed to publish without a stored secret."""
-
-    issuer = serializers.URLField(max_length=200, default="https://token.actions.githubusercontent.com")
-    repository_id = serializers.RegexField(
-        r"^[0-9]{1,40}$", help_text="The number of the repository (GitHub) or project (GitLab), not its name."
-    )
-    workflow = serializers.RegexField(
-        r"^[\w./-]{1,200}$", help_text="The file, such as .github/workflows/release.yml or .gitlab-ci.yml."
-    )
-    environment = serializers.CharField(required=False, allow_blank=True, default="", max_length=100)
-
-    def validate_issuer(self, value: str) -> str:
-        """Return the issuer; reject a host that the portal may not connect to."""
-        try:
-            outgoing.policy().check_host(outgoing.parse(value).host)
-        except AddressRefused as refused:
-            raise serializers.ValidationError(outgoing.reason(refused)) from None
-        return value.rstrip("/")
-
-
 class TrustedJobOut(Out):
     """A CI job that publishes for the provider."""
 
@@ -598,12 +576,6 @@ class TrustedJobOut(Out):
     environment = serializers.CharField()
     created_by = serializers.CharField(source="created_by.email")
     last_used_at = serializers.DateTimeField(allow_null=True)
-
-
-class RunTokenIn(In):
-    """The OIDC token of a CI run, issued with the portal's URL as its audience."""
-
-    token = serializers.CharField(max_length=8000)
 
 
 class PublishTokenOut(Out):

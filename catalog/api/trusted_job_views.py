@@ -11,6 +11,7 @@ from rest_framework.response import Response
 from anywhere.accounts.access import found
 from anywhere.lib.api.serializers import page_of
 from anywhere.lib.api.views import ApiRequest, ApiView
+from anywhere.machines.api.serializers import RunTokenIn, TrustedJobIn
 from catalog import access
 from catalog.api import serializers as shapes
 from catalog.publishing import trusted_jobs
@@ -27,13 +28,11 @@ class TrustedJobs(ApiView):
         provider = access.get_provider(request.user, slug)
         return self.page(provider.trusted_jobs.select_related("created_by"), shapes.TrustedJobOut)
 
-    @extend_schema(
-        operation_id="providers_trust_job", request=shapes.TrustedJobIn, responses={201: shapes.TrustedJobOut}
-    )
+    @extend_schema(operation_id="providers_trust_job", request=TrustedJobIn, responses={201: shapes.TrustedJobOut})
     def post(self, request: ApiRequest, slug: str) -> Response:
         """Allow a CI job to publish in your name, as long as you own the organization. Requires an owner."""
         provider = access.get_provider(request.user, slug, to="own")
-        job = trusted_jobs.trust(provider, request.user, self.read(shapes.TrustedJobIn))
+        job = trusted_jobs.trust(provider, request.user, self.read(TrustedJobIn))
         return self.show(shapes.TrustedJobOut, job, status=201)
 
 
@@ -63,11 +62,11 @@ class RunToken(ApiView):
 
     @extend_schema(
         operation_id="providers_run_token",
-        request=shapes.RunTokenIn,
+        request=RunTokenIn,
         responses={201: shapes.PublishTokenOut},
         auth=[],
     )
     def post(self, request: ApiRequest, slug: str) -> Response:
         """Exchange a trusted CI job's OIDC token for a token that can publish for this provider for 15 minutes."""
-        row, token = trusted_jobs.exchange(slug, self.read(shapes.RunTokenIn)["token"])
+        row, token = trusted_jobs.exchange(slug, self.read(RunTokenIn)["token"])
         return self.show(shapes.PublishTokenOut, row, status=201, token=token)

@@ -5,10 +5,7 @@ from __future__ import annotations
 import secrets
 from collections.abc import Mapping
 from datetime import timedelta
-from typing import Any
 
-import jwt
-from django.conf import settings
 from django.db import IntegrityError, transaction
 from django.utils import timezone
 
@@ -16,22 +13,12 @@ from anywhere.accounts import access
 from anywhere.accounts.actions import write_audit
 from anywhere.accounts.models import Role, User
 from anywhere.accounts.tokens import digest
+from anywhere.machines import run_claims, run_tokens
 from catalog import errors
 from catalog.models import Provider, PublishToken, TrustedJob
-from catalog.publishing import issuer_keys
-from catalog.rules import run_claims
 
 TOKEN_PREFIX = "awp_"
-TOKEN_MINUTES = 15
-ALGORITHMS = ["RS256", "RS384", "RS512", "ES256", "ES384", "EdDSA"]
-NEEDED = ["exp", "iat", "iss", "aud"]
-LEEWAY_SECONDS = 30
 MAX_JOBS = 50
-
-
-def audience() -> str:
-    """Return the audience that a run's token must have: this portal's URL."""
-    return str(settings.PUBLIC_URL).rstrip("/")
 
 
 def trust(provider: Provider, actor: User, job: Mapping[str, str]) -> TrustedJob:
@@ -65,22 +52,15 @@ def end_trust(job: TrustedJob, actor: User) -> None:
 
 def exchange(slug: str, given: str) -> tuple[PublishToken, str]:
     """Exchange a run's OIDC token for a publish token and return (its row, the token); raise RunNotTrusted."""
-    try:
-        unchecked = jwt.decode(given, options={"verify_signature": False})
-        key_id = str(jwt.get_unverified_header(given).get("kid", ""))
-    except jwt.InvalidTokenError:
-        raise errors.not_a_run_token() from None
-    issuer = str(unchecked.get("iss", ""))
+    issuer, run = run_tokens.unverified(given)
     jobs = list(
         TrustedJob.objects.filter(provider__slug=slug, issuer=issuer).select_related(
             "provider__organization", "created_by"
         )
     )
-    run = run_claims.of_claims(unchecked)
     if not jobs:  # never contact an issuer that no owner has configured
         raise errors.run_not_trusted(slug, issuer, str(run))
-    claims = _checked(given, issuer, key_id)
-    run = run_claims.of_claims(claims)
+    run = run_tokens.verified(given, issuer)
     found = next((job for job in jobs if _fits(job, run)), None)
     if found is None:
         raise errors.run_not_trusted(slug, issuer, str(run))
@@ -88,28 +68,13 @@ def exchange(slug: str, given: str) -> tuple[PublishToken, str]:
     now = timezone.now()
     PublishToken.objects.filter(job__provider=found.provider, expires_at__lt=now).delete()
     TrustedJob.objects.filter(pk=found.pk).update(last_used_at=now)
-    until, origin = now + timedelta(minutes=TOKEN_MINUTES), f"{run.repository}@{run.commit}"[:300]
+    until, origin = now + timedelta(minutes=run_tokens.TOKEN_MINUTES), f"{run.repository}@{run.commit}"[:300]
     with transaction.atomic():
         row = PublishToken.objects.create(job=found, digest=digest(token), expires_at=until, run=origin)
         write_audit(
             found.provider.organization, found.created_by, "provider.let_job_in", found.provider, {"run": origin}
         )
     return row, token
-
-
-def _checked(given: str, issuer: str, key_id: str) -> dict[str, Any]:
-    """Verify a token's signature, issuer, audience and expiry, and return its claims."""
-    key = issuer_keys.find(issuer, key_id)
-    try:
-        claims: dict[str, Any] = jwt.decode(
-            given, jwt.PyJWK(key).key, algorithms=ALGORITHMS, audience=audience(), issuer=issuer,
-            leeway=LEEWAY_SECONDS, options={"require": NEEDED},
-        )  # fmt: skip
-    except jwt.InvalidAudienceError:
-        raise errors.wrong_audience(audience()) from None
-    except (jwt.PyJWTError, ValueError, TypeError) as error:
-        raise errors.token_refused(type(error).__name__) from None
-    return claims
 
 
 def _fits(job: TrustedJob, run: run_claims.CiRun) -> bool:

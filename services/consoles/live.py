@@ -23,7 +23,7 @@ from services.consoles.rules import Console, guard
 from services.core.operations import failures
 from services.core.rules.containers import Container
 
-HEARTBEAT_SECONDS = 10.0  # between heartbeats in both directions, and between checks of the user's permission
+HEARTBEAT_SECONDS = 10.0  # between heartbeats in both directions, and between renewals of the console's record
 SILENT_SECONDS = 45.0  # without a message for this long, the user is considered gone
 GUARD_SECONDS = 60  # without a heartbeat from the portal for this long, the guard ends the console
 WARNING_SECONDS = 60.0
@@ -81,8 +81,8 @@ class ConsoleRequest:
 class OpenTerminal:
     """One console between a person and a container."""
 
-    def __init__(self, wanted: ConsoleRequest, person: Person, check: Callable[[], Awaitable[None]]) -> None:
-        self.wanted, self.person, self._check = wanted, person, check
+    def __init__(self, wanted: ConsoleRequest, person: Person, renew: Callable[[], Awaitable[None]]) -> None:
+        self.wanted, self.person, self._renew = wanted, person, renew
         self._clock = asyncio.get_running_loop().time
         self._begun = self._heard = self._active = self._clock()
 
@@ -151,7 +151,7 @@ class OpenTerminal:
         return ConsoleEnd("left")
 
     async def _watch(self, keeper: InteractiveCommand) -> ConsoleEnd:
-        """Return when a limit is reached; raise AppError when the user may no longer use the console."""
+        """Return when a limit is reached."""
         signed, warned = self._clock(), False
         while True:
             await asyncio.sleep(1)
@@ -168,7 +168,7 @@ class OpenTerminal:
                 signed = now
                 await keeper.write(b"\n")
                 await self.person.send_event("here")
-                await self._check()
+                await self._renew()
 
     def _time_left(self, now: float) -> tuple[str, float]:
         longest = self._begun + self.wanted.longest_seconds - now

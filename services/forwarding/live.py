@@ -1,4 +1,4 @@
-"""One forwarded connection: relays bytes until a side closes it, a limit is reached or the user loses access."""
+"""One forwarded connection: relays bytes until a side closes it or a limit is reached."""
 
 from __future__ import annotations
 
@@ -10,7 +10,7 @@ from typing import Protocol
 from anywhere.kubernetes.port_forward import PodPort
 
 KEEPALIVE_SECONDS = 20.0  # between keep-alives: proxies close idle connections
-CHECK_SECONDS = 60.0  # between checks of the user's permission
+RENEW_SECONDS = 60.0  # between renewals of the forward's record
 LINGER_SECONDS = 30.0  # for a response after the client stops sending; port forwarding has no half-close
 
 
@@ -41,15 +41,15 @@ class Limits:
 class PortStream:
     """Relays one connection between a client and a port of a pod."""
 
-    def __init__(self, port: PodPort, client: PortClient, limits: Limits, check: Callable[[], Awaitable[None]]) -> None:
-        self.port, self.client, self.limits, self._check = port, client, limits, check
+    def __init__(self, port: PodPort, client: PortClient, limits: Limits, renew: Callable[[], Awaitable[None]]) -> None:
+        self.port, self.client, self.limits, self._renew = port, client, limits, renew
         self.sent = self.received = 0
         self._clock = asyncio.get_running_loop().time
         self._begun = self._moved = self._clock()
         self._has_sent_all = False
 
     async def run(self) -> str:
-        """Return why it ended: closed (by the pod), left, idle or longest. Cluster and `check` errors propagate."""
+        """Return why it ended: closed (by the pod), left, idle or longest. Cluster and `renew` errors propagate."""
         tasks = [asyncio.create_task(part) for part in (self._from_pod(), self._to_pod(), self._watch())]
         try:
             done, _ = await asyncio.wait(tasks, return_when=asyncio.FIRST_COMPLETED)
@@ -78,7 +78,7 @@ class PortStream:
         return "left"
 
     async def _watch(self) -> str:
-        signed = checked = self._clock()
+        signed = renewed = self._clock()
         while True:
             await asyncio.sleep(1)
             now = self._clock()
@@ -89,6 +89,6 @@ class PortStream:
             if now - signed >= KEEPALIVE_SECONDS:
                 signed = now
                 await self.client.sign()
-            if now - checked >= CHECK_SECONDS:
-                checked = now
-                await self._check()
+            if now - renewed >= RENEW_SECONDS:
+                renewed = now
+                await self._renew()

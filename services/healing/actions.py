@@ -8,6 +8,7 @@ from dataclasses import asdict
 from django.db import transaction
 from django.utils import timezone
 
+from anywhere.accounts.access import require
 from anywhere.accounts.actions import write_audit
 from anywhere.accounts.models import User
 from anywhere.kubernetes.health.sentences import plural
@@ -40,6 +41,8 @@ def request_repair(service: Service, user: User | None, signs: Sequence[Sign], c
         raise errors.NothingToRepair(signs[0].text) if signs else errors.no_sign()
     signs = [one for one in signs if one.repair]
     if signs[0].revision:
+        if user:
+            require(user, service.organization_id, "change")
         return request_rollback(service, user, signs[0].revision)
     confirmed = [one for one in signs if one.node in ("", confirm)]
     if not confirmed:

@@ -80,8 +80,8 @@ def enter(label: str, code: str) -> str:
     return cookie
 
 
-def visited_page(label: str, cookie: str) -> ServicePage:
-    """Return a cookie's page with its service; raise AppError unless the cookie's user still has access."""
+def visited_page(label: str, cookie: str) -> tuple[ServicePage, User]:
+    """Return a cookie's page with its service, and its user; raise AppError unless that user still has access."""
     found = PageVisit.objects.filter(digest=digest(cookie), is_entered=True, expires_at__gt=timezone.now())
     visit = found.filter(page__label=label).first() if cookie else None
     if visit is None:
@@ -90,7 +90,7 @@ def visited_page(label: str, cookie: str) -> ServicePage:
     if user is None or user.pk != visit.user_id:
         visit.delete()
         raise errors.visit_ended()
-    return page_for(user, label)
+    return page_for(user, label), user
 
 
 def _signed_in(session_key: str) -> User | None:

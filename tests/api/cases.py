@@ -7,6 +7,7 @@ from typing import Any
 from uuid import uuid4
 
 from anywhere.clusters import joins
+from anywhere.machines import actions as machines
 from catalog.charts import cache
 from services.builds.models import Build
 from tests.catalog import archives
@@ -70,6 +71,21 @@ CASES: dict[tuple[str, str], str] = {
     ("clusters/<uuid:cluster>/releases/adopt/", "post"): CHANGE,
     ("clusters/<uuid:practice>/practice/", "get"): VIEW,
     ("clusters/<uuid:practice>/practice/", "patch"): CHANGE,
+    # machines
+    ("auth/job/", "post"): PUBLIC,
+    ("auth/device/", "post"): PUBLIC,
+    ("auth/device/token/", "post"): PUBLIC,
+    ("auth/device/review/", "post"): SIGNED_IN,
+    ("organizations/<slug:org>/service-accounts/", "get"): OWN,
+    ("organizations/<slug:org>/service-accounts/", "post"): OWN,
+    ("service-accounts/<uuid:machine>/", "get"): OWN,
+    ("service-accounts/<uuid:machine>/", "delete"): OWN,
+    ("service-accounts/<uuid:machine>/tokens/", "post"): OWN,
+    ("service-accounts/<uuid:machine>/tokens/<uuid:machine_token>/", "get"): OWN,
+    ("service-accounts/<uuid:machine>/tokens/<uuid:machine_token>/", "delete"): OWN,
+    ("service-accounts/<uuid:machine>/jobs/", "post"): OWN,
+    ("service-accounts/<uuid:machine>/jobs/<uuid:machine_job>/", "get"): OWN,
+    ("service-accounts/<uuid:machine>/jobs/<uuid:machine_job>/", "delete"): OWN,
     # operations
     ("organizations/<slug:org>/operations/", "get"): VIEW,
     ("organizations/<slug:org>/operations/summaries/", "get"): VIEW,
@@ -244,7 +260,7 @@ CASES: dict[tuple[str, str], str] = {
     ("services/<uuid:service>/backups/", "get"): VIEW,
     ("services/<uuid:service>/volume-backups/", "get"): VIEW,
     ("services/<uuid:service>/volume-backups/", "post"): OPERATE,
-    ("services/<uuid:service>/volume-backups/schedule/", "post"): OPERATE,
+    ("services/<uuid:service>/volume-backups/schedule/", "post"): CHANGE,
     ("services/<uuid:service>/volume-backups/hooks/", "get"): REVEAL,
     ("services/<uuid:service>/volume-backups/hooks/", "post"): REVEAL,
     ("services/<uuid:service>/volume-backups/hooks/", "delete"): REVEAL,
@@ -365,6 +381,9 @@ def build() -> World:
         "release_channel": package.release_channels.create(name="stable", version=package.latest).name,
         "token": "00000000-0000-4000-8000-000000000000",
     }
+    machine = machines.create_account(acme, people["owner"], "ci")
+    names["machine"], names["machine_job"] = str(machine.pk), str(machine.jobs.create(scopes=["read"], **job).pk)
+    names["machine_token"] = str(machines.create_token(machine, people["owner"], "ci", 60, scopes=["read"])[0].pk)
     names["deployment"] = str(Build.objects.create(service_id=names["service"], number=1, trigger="install").number)
     names["run"] = str(factories.job_run(names["service"]).number)
     return World(people, names)

@@ -62,6 +62,8 @@ PAGES = {
     "stacks": "/o/{org}/stacks",
     "backups of all services": "/o/{org}/backups",
     "backup storage": "/o/{org}/settings/backup-storage",
+    "service accounts": "/o/{org}/settings/service-accounts",
+    "sign-in of the command line": "/device",
     "kept volumes": "/o/{org}/volumes",
     "connect a cluster": "/o/{org}/clusters/new",
     "alerts": "/o/{org}/alerts",

@@ -15,6 +15,7 @@ from django.apps import apps
 from django.db import connections
 from django.utils import timezone
 
+from anywhere.accounts.models import Role
 from anywhere.alerts.models import Notice
 from anywhere.alerts.operations import evaluate
 from anywhere.lib import helm_yaml
@@ -166,7 +167,7 @@ def let_the_cluster_tell(app: Service, texts: list[str]) -> None:
 
 
 def everything_readable(app: Service) -> dict[str, str]:
-    """Return the body of every GET endpoint for a viewer and for the provider, and the text of every table."""
+    """Return the body of every GET endpoint for an operator and for the provider, and the text of every table."""
     owner, provider = factories.client(app.requested_by), app.package.provider
     asked = owner.post(f"/api/v1/services/{app.pk}/support/", {"text": "Help.", "shows_logs": True}, format="json")
     names = {
@@ -182,7 +183,11 @@ def everything_readable(app: Service) -> dict[str, str]:
             filled = [one.replace(whole, str(value)) for one in filled for value in names.get(name, [])]
         addresses += filled
     found = {}
-    for who, client in (("viewer", person(app.organization, 10)), ("provider", person(provider.organization, 30))):
+    # An operator reads all that a viewer does.
+    for who, client in (
+        ("operator", person(app.organization, Role.OPERATOR)),
+        ("provider", person(provider.organization, 30)),
+    ):
         for address in addresses:
             answer = client.get(f"/api/v1/{address}", headers=JSON)
             assert answer.status_code < 500, address
@@ -190,7 +195,7 @@ def everything_readable(app: Service) -> dict[str, str]:
                 found[f"{who} {address}"] = b"".join(answer).decode(errors="replace")
     for model in apps.get_models():
         found[model._meta.label] = str(list(model._default_manager.values()))
-    needed = [f"viewer services/{app.pk}/{one}" for one in ("values/", "logs/", "history/", "export/?to=argocd")]
+    needed = [f"operator services/{app.pk}/{one}" for one in ("values/", "logs/", "history/", "export/?to=argocd")]
     assert {*needed, f"provider providers/vendor/support/{names['support'][0]}/logs/"} <= set(found)
     return found
 
@@ -216,7 +221,7 @@ def test_no_planted_secret_can_be_read(app, practice, caplog):
     assert leaks(Cleaner(LogTarget.of(app).secrets).clean(" ".join(marks(2)))) == []
     assert leaks(str([vars(record) for record in caplog.records])) == []
     for visible in ("good-morning", "shopkeeper", "Europe/Berlin", "fast", "--verbose"):
-        assert visible in found[f"viewer services/{app.pk}/values/"]
+        assert visible in found[f"operator services/{app.pk}/values/"]
 
 
 def test_what_an_earlier_portal_stored_in_plain_text_is_hidden(app, practice):

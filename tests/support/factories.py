@@ -14,6 +14,7 @@ from anywhere.accounts import tokens
 from anywhere.accounts.models import Membership, Organization, Role, User
 from anywhere.alerts.models import Alert, Channel, Mute
 from anywhere.clusters.models import Cluster, ClusterState
+from anywhere.machines import actions as machines
 from anywhere.operations.models import Operation, State
 from catalog.models import Package, Provider, Repository, Version
 from services.core.models import Revision, Service, Stack, Volume
@@ -52,6 +53,14 @@ def client(person: User | None = None) -> APIClient:
         person.api_tokens.create(name="test", prefix=token[: tokens.PREFIX_LENGTH], digest=tokens.digest(token))
         made.credentials(HTTP_AUTHORIZATION=f"Bearer {token}")
     return made
+
+
+def machine_client(owner: Organization, *scopes: str, **limit: Any) -> APIClient:
+    """Return an API client with a token of a new service account; `limit` has `cluster_id` or `namespace`."""
+    actor = user()
+    account = machines.create_account(owner, actor, f"machine-{next(_number)}")
+    _, token = machines.create_token(account, actor, "test", 60, scopes=scopes, **limit)
+    return APIClient(HTTP_AUTHORIZATION=f"Bearer {token}")
 
 
 def provider(owner: Organization | None = None, slug: str = "") -> Provider:

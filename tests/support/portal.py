@@ -60,6 +60,7 @@ class Portal:
         settings = {
             "ANYWHERE_HOME": str(self.home),
             "ANYWHERE_PORT": str(self.port),
+            "ANYWHERE_REQUESTS_PER_MINUTE": "10000000",  # load tests use one account; requests are still counted
             "ANYWHERE_ADMIN_EMAIL": EMAIL,
             "ANYWHERE_ADMIN_PASSWORD": PASSWORD,
             "PYTHONPATH": f"{self.root / 'platform'}{os.pathsep}{self.root}",

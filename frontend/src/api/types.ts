@@ -32,6 +32,8 @@ export type PolicyAction = Schemas['PolicyAction']
 
 export type Me = Schemas['Me']
 export type Session = Schemas['Session']
+export type ServiceAccount = Schemas['ServiceAccount']
+export type ScopedToken = Schemas['ScopedToken']
 export type ApiToken = Schemas['Token']
 export type NewApiToken = Schemas['NewToken']
 export type Organization = Schemas['Organization']

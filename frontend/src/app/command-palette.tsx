@@ -16,7 +16,7 @@ import { protectionQuery } from '../features/services/api/protection'
 import { isActive } from '../lib/operations'
 import { useRestoreFocus } from '../lib/restore-focus'
 import { pagesQuery } from '../lib/service-pages'
-import { useMayChange } from '../lib/session'
+import { useMayChange, useMayOperate, useRole } from '../lib/session'
 import { serviceQuery } from '../lib/subjects'
 import { type Command, matchingCommands } from './palette/command'
 import { generalCommands } from './palette/general-commands'
@@ -27,9 +27,9 @@ import { useContexts } from './use-contexts'
 /** The commands for the current service; empty on other pages. */
 function useOpenService(org: string): Command[] {
   const id = useLocation({ select: ({ pathname }) => /^\/o\/[^/]+\/services\/([^/]+)/.exec(pathname)?.[1] ?? '' })
-  const mayChange = useMayChange()
+  const role = useRole()
   const { data: service } = useQuery({ ...serviceQuery(id), enabled: false })
-  const runs = Boolean(mayChange && service?.state === 'present' && !isActive(service.operation))
+  const runs = Boolean(useMayOperate() && service?.state === 'present' && !isActive(service.operation))
   const { data: procedures } = useQuery({ ...proceduresQuery(id), enabled: runs })
   // The service's page header has already fetched these queries.
   const { data: pages } = useQuery({ ...pagesQuery(id), enabled: false })
@@ -41,7 +41,7 @@ function useOpenService(org: string): Command[] {
     canShare: Boolean(connection?.domain),
     hasBackups: Boolean(protection && (protection.backups || protection.volume_backups.state !== 'unsupported')),
   }
-  return service ? serviceCommands(org, service, mayChange, offered) : []
+  return service ? serviceCommands(org, service, role, offered) : []
 }
 
 export default function CommandPalette({ org, onClose }: { org: string; onClose: () => void }): ReactElement {

@@ -121,6 +121,12 @@ export function settingsSections(org: string): Place[] {
     },
     { label: 'Members', icon: 'user', link: { to: '/o/$org/settings/members', params }, names: ['people', 'invite'] },
     {
+      label: 'Service accounts',
+      icon: 'key',
+      link: { to: '/o/$org/settings/service-accounts', params },
+      names: ['ci', 'machines', 'scopes'],
+    },
+    {
       label: 'Backup storage',
       icon: 'shield',
       link: { to: '/o/$org/settings/backup-storage', params },

@@ -8,6 +8,7 @@ import { catalogRoutes } from '../features/catalog/routes'
 import { clusterRoutes } from '../features/clusters/routes'
 import { homeRoutes } from '../features/home/routes'
 import { installRoutes, launchRoute } from '../features/install/routes'
+import { deviceRoute, serviceAccountsRoute } from '../features/machines/routes'
 import { operationRoutes } from '../features/operations/routes'
 import { packageRoutes } from '../features/package/routes'
 import { approvalsRoute, newProviderRoute, providerRoutes } from '../features/providers/routes'
@@ -46,6 +47,7 @@ export const routeTree = rootRoute.addChildren([
   launchRoute,
   appRoute.addChildren([
     startRoute,
+    deviceRoute,
     ...organizationsRoutes,
     accountRoute.addChildren(accountRoutes),
     administrationRoute,
@@ -65,7 +67,7 @@ export const routeTree = rootRoute.addChildren([
       ...catalogRoutes,
       ...packageRoutes,
       ...installRoutes,
-      settingsRoute.addChildren([...organizationSettingsRoutes, backupStorageRoute, channelsRoute, repositoriesRoute]),
+      settingsRoute.addChildren([...organizationSettingsRoutes, serviceAccountsRoute, backupStorageRoute, channelsRoute, repositoriesRoute]),
     ]),
     providerRoute.addChildren([...providerRoutes, ...providerUsageRoutes, ...supportRoutes]),
   ]),

@@ -3,7 +3,7 @@ import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query'
 import { type ReactElement, useId } from 'react'
 import { api } from '../api/client'
 import type { AutomationSwitch } from '../api/types'
-import { useMayChange } from '../lib/session'
+import { useMayOperate } from '../lib/session'
 import { Button } from './button'
 import { ProblemPanel } from './problem-panel'
 import { QueryView, Skeleton } from './states'
@@ -21,7 +21,7 @@ export function PauseText({ pause }: { pause: NonNullable<AutomationSwitch['paus
 export function AutomationSwitchCard({ org, cluster }: { org: string; cluster?: string }): ReactElement {
   const id = useId()
   const queryClient = useQueryClient()
-  const mayChange = useMayChange()
+  const mayOperate = useMayOperate()
   const queryKey = ['automation-switch', org, cluster]
   const query = useQuery({
     queryKey,
@@ -55,10 +55,10 @@ export function AutomationSwitchCard({ org, cluster }: { org: string; cluster?: 
                 )}
               </p>
               <div className="row">
-                <Button disabled={!mayChange} busy={set.isPending} onClick={() => set.mutate({ paused: !paused })}>
+                <Button disabled={!mayOperate} busy={set.isPending} onClick={() => set.mutate({ paused: !paused })}>
                   {paused ? 'Continue all policies' : 'Pause all policies'}
                 </Button>
-                {!mayChange && <span className="small dim">Owners and members can do this.</span>}
+                {!mayOperate && <span className="small dim">Owners, members and operators can do this.</span>}
               </div>
             </>
           )}

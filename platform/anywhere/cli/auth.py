@@ -3,11 +3,13 @@
 from __future__ import annotations
 
 import socket
+import time
 from typing import Annotated, Any
 
 import typer
 
-from anywhere.cli import config, errors, files, output
+from anywhere.cli import config, errors, files, output, run_token
+from anywhere.cli.browser import open_in_browser
 from anywhere.cli.client import Client
 from anywhere.cli.errors import CliError
 from anywhere.cli.times import own_time_zone
@@ -24,34 +26,75 @@ def connected() -> Client:
 
 
 def login(
-    server: Annotated[str, typer.Option(help="The address of the portal, such as https://anywhere.example.org")],
-    email: Annotated[str, typer.Option(help="Your e-mail address.")],
+    server: Annotated[str, typer.Option(help="The portal, such as https://anywhere.example.org; else the last.")] = "",
+    email: Annotated[str, typer.Option(help="Sign in with this address and a password instead.")] = "",
     password_stdin: Annotated[
         bool, typer.Option("--password-stdin", help="Read the password from standard input.")
     ] = False,
+    service_account: Annotated[
+        str, typer.Option(help="In a trusted CI job: act as ORGANIZATION/NAME for 15 minutes.")
+    ] = "",
+    browser: Annotated[bool, typer.Option(help="Open the link, where there is a browser.")] = True,
 ) -> None:
-    """Sign in; a token is saved for later commands."""
+    """Sign in through a browser on this or any other machine; a token is saved for later commands."""
+    server = server or output.options.server or config.load().server
+    if not server:
+        raise typer.BadParameter("Give the address of the portal.", param_hint="--server")
+    if not server.startswith(("http://", "https://")):
+        raise errors.invalid_address(server)
+    if (password_stdin and not email) or (email and service_account):
+        raise typer.BadParameter("It goes with a password, and not with --service-account.", param_hint="--email")
+    fresh = config.Config(server=server.rstrip("/"))
+    name = f"anywhere on {socket.gethostname()}"[:80]
+    if service_account:
+        answer = _token_for_job(Client(fresh), service_account)
+    elif email:
+        answer = _token_for_password(Client(fresh), name, email, password_stdin)
+    else:
+        answer = _token_from_browser(Client(fresh), name, browser)
+    fresh.token = answer.pop("token")
+    me = Client(fresh).get("account/")
+    fresh.organization = output.options.org or _organization(me)
+    config.save(fresh)
+    output.result(
+        {**answer, "server": fresh.server, "organization": fresh.organization},
+        f"Signed in to {fresh.server} as {service_account or me['email']}; "
+        f"organization {fresh.organization or 'none'}.",
+    )
+
+
+def _token_for_password(client: Client, name: str, email: str, password_stdin: bool) -> Any:
     password = files.read_password() if password_stdin else typer.prompt("Password", hide_input=True)
     if not password:
         raise errors.password_missing()
-    if not server.startswith(("http://", "https://")):
-        raise errors.invalid_address(server)
-    fresh = config.Config(server=server.rstrip("/"))
-    name = f"anywhere on {socket.gethostname()}"[:80]
-    answer = Client(fresh).post("auth/tokens/", {"email": email, "password": password, "name": name})
-    fresh.token = answer["token"]
-    fresh.organization = output.options.org or _organization(Client(fresh))
-    config.save(fresh)
-    if output.options.json:
-        shown = {k: v for k, v in answer.items() if k != "token"}
-        output.document({**shown, "server": fresh.server, "organization": fresh.organization})
-    else:
-        output.out.print(f"Signed in to {fresh.server} as {email}; organization {fresh.organization or 'none'}.")
+    return client.post("auth/tokens/", {"email": email, "password": password, "name": name})
 
 
-def _organization(client: Client) -> str:
+def _token_for_job(client: Client, service_account: str) -> Any:
+    if not (token := run_token.of_this_run(client)):
+        raise errors.not_in_ci()
+    return client.post("auth/job/", {"service_account": service_account, "token": token})
+
+
+def _token_from_browser(client: Client, name: str, opens_browser: bool) -> Any:
+    """Wait until the person approves; the portal refuses once they deny or the code expires."""
+    try:
+        begun = client.post("auth/device/", {"name": name})
+    except CliError as refused:
+        raise errors.no_browser_login() if refused.exit_code == errors.NOT_FOUND else refused from None
+    url = f"{begun['verification_uri']}#{begun['user_code']}"
+    output.err.print(f"Open this link in any browser, and check that it shows the code {begun['user_code']}:")
+    output.err.print(url, soft_wrap=True)
+    if opens_browser and url.startswith(("http://", "https://")):
+        open_in_browser(url)
+    client.retry_until = time.monotonic() + begun["expires_in"]
+    while not (answer := client.post("auth/device/token/", {"device_code": begun["device_code"]})):
+        time.sleep(begun["interval"])
+    return answer
+
+
+def _organization(me: dict[str, Any]) -> str:
     """Return the organization the user last worked in; "" when they belong to none."""
-    me = client.get("account/")
     first = me["organizations"][0]["slug"] if me["organizations"] else ""
     return me.get("organization") or first  # older portals omit this field
 

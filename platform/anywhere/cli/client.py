@@ -15,6 +15,7 @@ import httpx2 as httpx
 from anywhere.cli import config as configuration
 from anywhere.cli import errors
 from anywhere.cli.errors import FAILED, NOT_FOUND, TIMED_OUT, CliError, of_problem
+from anywhere.cli.rate_limits import PatientClient
 
 FINAL = {"succeeded", "failed", "cancelled", "superseded"}
 TIMEOUT = httpx.Timeout(30, connect=10)
@@ -56,7 +57,7 @@ class Client:
             headers["Authorization"] = f"Bearer {config.token}"
         self.fetch: Callable[[dict[str, Any]], None] | None = None  # called on package.not_fetched
         self.retry_until = 0.0  # monotonic time until which an unavailable server is retried
-        self.http = httpx.Client(base_url=config.server.rstrip("/") + "/api/v1/", headers=headers, timeout=TIMEOUT)
+        self.http = PatientClient(base_url=config.server.rstrip("/") + "/api/v1/", headers=headers, timeout=TIMEOUT)
 
     # calls
 

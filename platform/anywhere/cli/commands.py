@@ -54,6 +54,7 @@ COMMANDS = {
     "alerts channels": "channels.app",
     "support": "support.app",
     "tokens": "tokens.app",
+    "service-accounts": "service_accounts.app",
     "releases": "helm_releases.app",
     "operations": "operations.app",
     "organizations": "organizations.app",

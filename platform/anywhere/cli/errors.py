@@ -53,7 +53,7 @@ def quoted(value: Any) -> str:
 
 def not_signed_in() -> CliError:
     """Return the error for a command run before the first login."""
-    return CliError("Not signed in", "Run: anywhere login --server URL --email YOU --password-stdin", REFUSED)
+    return CliError("Not signed in", "Run: anywhere login --server URL", REFUSED)
 
 
 def server_unreachable(server: str, cause: Exception, exit_code: int) -> CliError:
@@ -81,6 +81,17 @@ def not_anywhere(status: int) -> CliError:
 def invalid_address(server: str) -> CliError:
     """Return the error for an address without a scheme."""
     return CliError("The server's address must begin with https:// or http://", server, USAGE)
+
+
+def not_in_ci() -> CliError:
+    """Return the error for a sign-in as a service account without the OIDC token of a run."""
+    detail = "On GitHub, give the job `permissions: id-token: write`. On GitLab, set ANYWHERE_ID_TOKEN in `id_tokens`."
+    return CliError("This run has no OIDC token", detail, USAGE)
+
+
+def no_browser_login() -> CliError:
+    """Return the error for a portal of a version without sign-in through the browser."""
+    return CliError("This portal does not offer sign-in through the browser", "Sign in with --email.", REFUSED)
 
 
 def password_missing() -> CliError:

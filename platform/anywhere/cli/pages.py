@@ -2,9 +2,6 @@
 
 from __future__ import annotations
 
-import os
-import sys
-import webbrowser
 from typing import Annotated
 from urllib.parse import quote
 
@@ -12,6 +9,7 @@ import typer
 
 from anywhere.cli import errors, output
 from anywhere.cli.auth import connected
+from anywhere.cli.browser import open_in_browser
 from anywhere.cli.completion import Namespace, ServiceName
 from anywhere.cli.services import Cluster
 
@@ -35,11 +33,5 @@ def open_page(
         output.document(opened)
         return
     output.out.print(opened["url"], soft_wrap=True)
-    if browser and _has_browser():
-        webbrowser.open(opened["url"])
-
-
-def _has_browser() -> bool:
-    """Return whether a browser can be opened: not when piped, nor on a server without a display."""
-    has_display = sys.platform in ("darwin", "win32") or bool({"DISPLAY", "WAYLAND_DISPLAY"} & set(os.environ))
-    return sys.stdout.isatty() and has_display
+    if browser:
+        open_in_browser(opened["url"])

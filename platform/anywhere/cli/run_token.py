@@ -18,9 +18,14 @@ def sign_in(client: Client, provider: str) -> None:
     """Sign in to publish for a provider with the CI run's OIDC token, if there is one and the client has no token."""
     if client.config.token:
         return
-    if token := os.environ.get(GITLAB_TOKEN, "") or _of_github(client.config.server.rstrip("/")):
+    if token := of_this_run(client):
         answer = client.post(f"providers/{provider}/token/", {"token": token})
         client.http.headers["Authorization"] = f"Bearer {answer['token']}"
+
+
+def of_this_run(client: Client) -> str:
+    """Return the CI run's OIDC token for the client's server, or ""."""
+    return os.environ.get(GITLAB_TOKEN, "") or _of_github(client.config.server.rstrip("/"))
 
 
 def _of_github(audience: str) -> str:

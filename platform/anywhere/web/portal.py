@@ -23,7 +23,7 @@ with Python 3.11 or newer. <code>$URL</code> is the address of the repository th
 this portal knows it.</p>
 <pre>pip install "git+$URL#subdirectory=platform"</pre>
 <p>Then sign in once, and see what there is:</p>
-<pre>anywhere login --server {server} --email you@example.org
+<pre>anywhere login --server {server}
 anywhere --help</pre>"""
 NOT_BUILT = "The browser app is not built. Run `make run`, or `npm ci && npm run build` in frontend/."
 

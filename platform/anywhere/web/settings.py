@@ -30,6 +30,7 @@ APPS = [  # ours: the routes, tasks and operations of each are found from this l
     "anywhere.operations",
     "anywhere.alerts",
     "anywhere.clusters",
+    "anywhere.machines",
     "catalog",
     "services.core",
     "services.adoption",
@@ -143,12 +144,14 @@ WHITENOISE_ROOT = FRONTEND_DIST if FRONTEND_DIST.is_dir() else None
 WHITENOISE_ALLOW_ALL_ORIGINS = False
 WHITENOISE_IMMUTABLE_FILE_TEST = r"^/assets/.+-[A-Za-z0-9_-]{8}\.[a-z0-9]+$"  # files with a hash in their name
 
+REQUESTS_PER_MINUTE = env.number("ANYWHERE_REQUESTS_PER_MINUTE", 6000)
 REST_FRAMEWORK = {
     "DEFAULT_AUTHENTICATION_CLASSES": [
         "anywhere.accounts.tokens.TokenAuthentication",
         "rest_framework.authentication.SessionAuthentication",
     ],
     "DEFAULT_PERMISSION_CLASSES": ["anywhere.accounts.permissions.IsSignedIn"],
+    "DEFAULT_THROTTLE_CLASSES": ["anywhere.lib.api.rate_limit.RateLimit"],
     "DEFAULT_RENDERER_CLASSES": ["rest_framework.renderers.JSONRenderer"],
     "DEFAULT_PARSER_CLASSES": ["anywhere.lib.api.parsers.StrictJSONParser"],
     "DEFAULT_PAGINATION_CLASS": "anywhere.lib.api.pagination.CursorPages",

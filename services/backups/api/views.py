@@ -91,7 +91,7 @@ class ServiceBackupSchedule(ApiView):
     @extend_schema(operation_id="backups_schedule", request=BackupScheduleIn, responses=VolumeBackupsOut)
     def post(self, request: ApiRequest, id: UUID) -> Response:
         """Turn scheduled backups on or off. Existing ones stay. Only a service with continuous backups restarts."""
-        service = get_service(request.user, id, to="operate")
+        service = get_service(request.user, id, to="change")
         actions.set_schedule(service, request.user, **self.read(BackupScheduleIn))
         return self.show(VolumeBackupsOut, selectors.volume_backups(service, timezone.now()))
 

@@ -17,6 +17,7 @@ from anywhere.accounts.models import User
 from anywhere.kubernetes.watch import ClusterStream
 from anywhere.lib.api.errors import as_app_error
 from anywhere.lib.errors import AppError
+from anywhere.operations.api.access_watch import AccessWatch
 from anywhere.operations.api.changes import in_thread
 from anywhere.operations.api.stream import authenticated_user
 from services.consoles import access, actions, errors, rules, selectors
@@ -142,13 +143,11 @@ async def _serve(scope: Scope, id_: str, person: SocketPerson) -> ConsoleEnd:
 async def _run(
     scope: Scope, opened: OpenConsole, wanted: ConsoleRequest, person: SocketPerson, cluster: ClusterStream
 ) -> ConsoleEnd:
-    def check() -> None:
-        _allowed(scope, str(opened.service_id))
-        actions.keep_console(opened)
-
+    terminal = OpenTerminal(wanted, person, lambda: in_thread(actions.keep_console, opened))
     why = "cut"
     try:
-        ended = await OpenTerminal(wanted, person, lambda: in_thread(check)).run(cluster)
+        with AccessWatch(opened.user_id, lambda: in_thread(_allowed, scope, str(opened.service_id))) as watch:
+            ended = await watch.run(lambda: terminal.run(cluster))
         why = ended.why
         return ended
     except AppError:

@@ -25,6 +25,7 @@ from anywhere.kubernetes.watch import ClusterStream
 from anywhere.lib.api.errors import as_app_error
 from anywhere.lib.errors import AppError
 from anywhere.lib.ids import uuid_of
+from anywhere.operations.api.access_watch import AccessWatch
 from anywhere.operations.api.changes import in_thread
 from anywhere.operations.api.stream import authenticated_user
 from services.core import access
@@ -147,19 +148,19 @@ async def _connect(
     service, id_ = target.service, session or uuid4()
     limits = Limits(settings.FORWARD_IDLE_MINUTES * 60, settings.FORWARD_HOURS * 3600)
 
-    def check() -> None:
+    def renew() -> None:
         try:
-            _allowed(scope, str(service.pk))
             actions.note(service, user, id_)
-        except (OperationalError, InterfaceError):  # the database is unavailable; the next check decides
-            logger.warning("forward.not_checked", extra={"service": str(service.pk)})
+        except (OperationalError, InterfaceError):
+            logger.warning("forward.not_recorded", extra={"service": str(service.pk)})
 
     async with ClusterStream(target.access) as cluster:
         pod = await PodPorts(cluster, service).find(wanted.service, wanted.service_port, wanted.node)
         async with cluster.port(pod.path, wanted.pod_port or pod.port) as port:
             await in_thread(actions.note, service, user, id_, 1)
-            stream = PortStream(port, client, limits, lambda: in_thread(check))
+            stream = PortStream(port, client, limits, lambda: in_thread(renew))
             try:
-                return await stream.run()
+                with AccessWatch(user.pk, lambda: in_thread(_allowed, scope, str(service.pk))) as watch:
+                    return await watch.run(stream.run)
             finally:
                 await asyncio.shield(in_thread(actions.note, service, user, id_, 0, stream.sent, stream.received))

@@ -4,10 +4,10 @@ from __future__ import annotations
 
 import asyncio
 import json
-import time
 from collections import Counter
 from collections.abc import AsyncGenerator, Sequence
 from contextlib import aclosing
+from functools import partial
 from typing import Any
 from uuid import UUID
 
@@ -24,6 +24,7 @@ from anywhere.lib.api import parameters
 from anywhere.lib.api.errors import as_app_error
 from anywhere.lib.api.faults import as_response
 from anywhere.lib.errors import AppError
+from anywhere.operations.api.access_watch import while_allowed
 from anywhere.operations.api.changes import in_thread
 from anywhere.operations.api.stream import ClosedWithResponse, as_stream, authenticated_user, page_or_stream
 from services.core import access
@@ -35,16 +36,15 @@ from services.logs.live.reader import Batch, LogReader, LogRequest
 from services.logs.rules.cursor import Cursor
 from services.logs.rules.lines import Line
 
-RECHECK_SECONDS = 10.0  # between checks that the reader may still see the service
 MOST_STREAMS = 10  # open streams per user
 FIRST_WAIT, LONGEST_WAIT = 0.5, 10.0  # backoff before reconnecting to the cluster
 WILL_RESUME = "The cluster's page has details. The logs continue as soon as it responds."
+END = b"event: end\ndata: {}\n\n"
 _open: Counter[Any] = Counter()
 
 
 def _open_service(request: HttpRequest, id_: UUID) -> tuple[LogTarget, User]:
     """Return the service and the requesting user, if that user may still see it."""
-    request.__dict__.pop("_cached_user", None)
     user = authenticated_user(request)
     service = access.get_service(user, id_)
     assert user is not None
@@ -53,8 +53,9 @@ def _open_service(request: HttpRequest, id_: UUID) -> tuple[LogTarget, User]:
 
 async def _stream(request: HttpRequest, id: UUID) -> HttpResponse | StreamingHttpResponse:
     """Respond with the live stream or the text file; an error before streaming starts is a problem document."""
+    check = partial(in_thread, _open_service, request, id)
     try:
-        target, user = await in_thread(_open_service, request, id)
+        target, user = await check()
         view = ServiceLogs()
         view.setup(request, id=id)
         parameters.check(view, Request(request))
@@ -66,12 +67,13 @@ async def _stream(request: HttpRequest, id: UUID) -> HttpResponse | StreamingHtt
                 raise first
             service = target.service
             await in_thread(write_audit, service.organization, user, "service.download_logs", service)
-            return _text_file(f"{service.name}.log", _text(batches))
+            return _text_file(f"{service.name}.log", while_allowed(_text(batches), user.pk, check, _incomplete))
         if _open[user.pk] >= MOST_STREAMS:
             raise errors.too_many_log_streams(MOST_STREAMS)
     except (AppError, APIException) as exc:
         return as_response(as_app_error(exc))
-    return as_stream(_events(request, id, user.pk, batches, wanted.follow))
+    events = _events(user.pk, batches, wanted.follow)
+    return as_stream(while_allowed(events, user.pk, check, lambda refusal: _problem(refusal) + END))
 
 
 async def _batches(
@@ -97,26 +99,20 @@ async def _batches(
         target, _ = await in_thread(_open_service, request, target.service.pk)
 
 
-async def _events(
-    request: HttpRequest, id_: UUID, user: Any, batches: AsyncGenerator[Batch | GatewayError], follow: bool
-) -> AsyncGenerator[bytes]:
+async def _events(user: Any, batches: AsyncGenerator[Batch | GatewayError], follow: bool) -> AsyncGenerator[bytes]:
     _open[user] += 1
-    checked = time.monotonic()
     try:
         yield b"retry: 1000\n\n"
         async for batch in batches:
             if isinstance(batch, GatewayError) and not follow:
                 raise batch
             yield _problem(batch, WILL_RESUME) if isinstance(batch, GatewayError) else _event(batch)
-            if time.monotonic() - checked > RECHECK_SECONDS:
-                await in_thread(_open_service, request, id_)
-                checked = time.monotonic()
     except (AppError, APIException) as exc:
         yield _problem(as_app_error(exc))
     finally:
         _open[user] -= 1
         await batches.aclose()
-    yield b"event: end\ndata: {}\n\n"
+    yield END
 
 
 def _problem(error: AppError, more: str = "") -> bytes:
@@ -146,7 +142,7 @@ async def _text(batches: AsyncGenerator[Batch | GatewayError]) -> AsyncGenerator
     async with aclosing(batches):
         async for batch in batches:
             if isinstance(batch, GatewayError):
-                yield f"Not complete: {batch.detail}\n".encode()
+                yield _incomplete(batch)
                 return
             if batch.lines:
                 yield "".join([_as_text(line) for line in batch.lines]).encode()
@@ -154,6 +150,10 @@ async def _text(batches: AsyncGenerator[Batch | GatewayError]) -> AsyncGenerator
     for one in containers:
         if one["message"]:
             yield f"{one['pod']}/{one['container']}: {one['message']}\n".encode()
+
+
+def _incomplete(error: AppError) -> bytes:
+    return f"Not complete: {error.detail}\n".encode()
 
 
 def _as_text(line: Line) -> str:

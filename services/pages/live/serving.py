@@ -29,7 +29,7 @@ logger = logging.getLogger(__name__)
 ENTER = "/.anywhere/enter"
 SAFE = "/?&=%:@!$'()*+,;~[]#"  # characters that are not percent-encoded in a URL
 COOKIE = "__Host-anywhere-page"
-CHECK_SECONDS = 5.0  # during a long response, between checks that the client is connected and still authorized
+CHECK_SECONDS = 1.0  # during a long response, between checks that the client is connected and still authorized
 
 _clients = PageClients()
 _visits = Visits()
@@ -113,7 +113,7 @@ async def _while_connected_and_allowed(request: web.Request, label: str, cookie:
                 if request.transport is not None:
                     request.transport.close()
             except Exception:  # for example, the database is down: access is unknown, so check again later
-                logger.exception("page.not_checked", extra={"page": label})
+                logger.warning("page.not_checked", extra={"page": label})
         assert serving is not None
         serving.cancel()
 

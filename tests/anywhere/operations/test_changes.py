@@ -19,7 +19,7 @@ from anywhere.accounts.models import Membership
 from anywhere.clusters.models import Cluster, Join
 from anywhere.operations import changes, pubsub
 from anywhere.operations.api import changes as live
-from anywhere.operations.api import stream
+from anywhere.operations.api import hub
 from anywhere.operations.models import Operation, RowChange
 from services.core.models import Service, Stack
 from services.watcher import writer
@@ -225,16 +225,16 @@ async def test_a_failure_that_the_watcher_writes_does_not_wait_for_the_next_poll
 
 @pytest.mark.usefixtures("_database")
 async def test_the_urgent_channel_is_subscribed_again_after_its_connection_was_lost(acme, token, monkeypatch):
-    monkeypatch.setattr(stream, "RECONNECT_SECONDS", 0)
+    monkeypatch.setattr(hub, "RECONNECT_SECONDS", 0)
     reader = await listen(token)
     assert (await reader.next())["everything"] is True
 
     def is_subscribed() -> bool:
-        return stream.hub()._reader is not None and pubsub.client().pubsub_numsub(changes.URGENT_CHANNEL)[0][1] > 0
+        return hub.hub()._reader is not None and pubsub.client().pubsub_numsub(changes.URGENT_CHANNEL)[0][1] > 0
 
     await wait_for_async(is_subscribed)
-    lost, stream.hub()._pubsub = stream.hub()._pubsub, None
-    stream.hub()._reader.cancel()
+    lost, hub.hub()._pubsub = hub.hub()._pubsub, None
+    hub.hub()._reader.cancel()
     await lost.unsubscribe()
     await lost.aclose()
     await asyncio.sleep(0.05)

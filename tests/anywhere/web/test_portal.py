@@ -59,4 +59,4 @@ def test_the_address_in_a_refusal_s_type_leads_to_what_it_means(client):
 def test_the_command_line_has_a_page_that_says_how_to_get_it_and_sign_it_in(client, settings):
     settings.PUBLIC_URL = "https://apps.example.org"
     page = client.get("/docs/command-line").content.decode()
-    assert "pip install" in page and "anywhere login --server https://apps.example.org --email" in page
+    assert "pip install" in page and "anywhere login --server https://apps.example.org\n" in page

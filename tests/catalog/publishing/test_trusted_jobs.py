@@ -10,8 +10,8 @@ from cryptography.hazmat.primitives.asymmetric import rsa
 from django.core.cache import cache
 from rest_framework.test import APIClient
 
+from anywhere.machines import run_claims
 from catalog.models import PublishToken, TrustedJob
-from catalog.rules import run_claims
 from tests.catalog.archives import chart
 from tests.support import factories
 from tests.support.issuer import running_issuer

@@ -15,9 +15,9 @@ from django.db import OperationalError
 from django.utils import timezone
 
 from anywhere.accounts.models import ApiToken, AuditEntry, Role
+from anywhere.operations.api import access_watch
 from anywhere.web.sockets import serve
 from services.core.models import Service
-from services.forwarding import live
 from services.forwarding.actions import end_unused
 from services.forwarding.api import sockets
 from services.forwarding.models import PortForward
@@ -116,7 +116,6 @@ async def test_forwarding_requires_permission_to_see_credentials(web, token, mon
     assert await entries() == []
 
     await web.organization.memberships.aupdate(role=Role.MEMBER)
-    monkeypatch.setattr(live, "CHECK_SECONDS", 0.5)
     async with opened(web, token) as program:
         program.send(b"GET / HTTP/1.1\r\n")  # the response needs the complete header
         await wait_for_async(PortForward.objects.aexists)
@@ -125,7 +124,7 @@ async def test_forwarding_requires_permission_to_see_credentials(web, token, mon
 
 
 async def test_a_connection_outlives_an_outage_of_the_database(web, token, monkeypatch):
-    monkeypatch.setattr(live, "CHECK_SECONDS", 0.5)
+    monkeypatch.setattr(access_watch, "FALLBACK_SECONDS", 0.1)
     asked = []
 
     def away(*_: object) -> None:

@@ -45,7 +45,7 @@ def is_signed_in(cookie: str) -> bool:
 def test_stored_session_keys_do_not_work_as_cookies(page):
     cookie = sign_in()
     code = actions.begin(page, page.service.organization.memberships.get().user, cookie)
-    assert actions.visited_page(page.label, actions.enter(page.label, code)) == page
+    assert actions.visited_page(page.label, actions.enter(page.label, code))[0] == page
     stored = [Session.objects.get().session_key, PageVisit.objects.get().session_key]
     assert [is_signed_in(one) for one in (*stored, cookie)] == [False, False, True]
 
@@ -72,4 +72,4 @@ def test_people_stay_signed_in_when_the_portal_is_upgraded(page):
         MigrationExecutor(connection).migrate(newest)
     assert cookie not in (Session.objects.get().session_key, PageVisit.objects.get().session_key)
     assert is_signed_in(cookie)
-    assert actions.visited_page(page.label, "of-the-page") == page
+    assert actions.visited_page(page.label, "of-the-page")[0] == page

@@ -4,7 +4,7 @@ import { useDebouncedValue } from '@mantine/hooks'
 import { useQuery } from '@tanstack/react-query'
 import { api } from '../../api/client'
 import { membersQuery } from '../../lib/members'
-import { useMayChange } from '../../lib/session'
+import { useMayChange, useRole } from '../../lib/session'
 import { type Command, matchRank } from './command'
 import { serviceCommands } from './service-commands'
 
@@ -24,6 +24,7 @@ export function parseQuery(text: string): { name: string; acts: boolean } {
 /** Commands for resources whose name contains the query; empty below two characters. */
 export function useSearchResults(org: string, text: string): Command[] {
   const [{ name: q, acts }] = useDebouncedValue(parseQuery(text), 150)
+  const role = useRole()
   const mayChange = useMayChange()
   const enabled = q.length > 1 && org !== ''
   const services = useQuery({
@@ -52,7 +53,7 @@ export function useSearchResults(org: string, text: string): Command[] {
   if (!enabled) return []
   return [
     ...(services.data?.results ?? []).flatMap((each): Command[] => {
-      const can = serviceCommands(org, each, mayChange)
+      const can = serviceCommands(org, each, role)
       return [
         {
           id: each.id,

@@ -1,5 +1,5 @@
 /** All service actions, as commands. */
-import type { Procedure, Scaling, ServicePages, ServiceSummary } from '../../api/types'
+import type { Procedure, Role, Scaling, ServicePages, ServiceSummary } from '../../api/types'
 import { isActive, operationTitle } from '../../lib/operations'
 import type { Command } from './command'
 
@@ -19,10 +19,12 @@ interface Offered {
   hasBackups?: boolean
 }
 
+const FOR_OPERATORS = /^-(scale|retry|restart|resume|suspend|mute|run-.+)$/
+
 export function serviceCommands(
   org: string,
   service: Subject,
-  mayChange: boolean,
+  role: Role | null,
   { procedures = [], pages, canShare = false, hasBackups = false }: Offered = {},
 ): Command[] {
   const { id, name } = service
@@ -104,7 +106,7 @@ export function serviceCommands(
         'Watch or cancel it',
       ),
     )
-  if (!mayChange || service.state !== 'present') return views
+  if (!role || role === 'viewer' || service.state !== 'present') return views
   const acts = [
     one(
       'change',
@@ -212,5 +214,6 @@ export function serviceCommands(
       search: { do: 'uninstall' },
     }),
   ]
-  return [...acts, ...views]
+  const allowed = acts.filter((act) => role !== 'operator' || FOR_OPERATORS.test(act.id.slice(id.length)))
+  return [...allowed, ...views]
 }

@@ -12,7 +12,7 @@ import { Empty, Loading, SkeletonCard } from '../../components/states'
 import { alertsQuery, mutesQuery } from '../../lib/alerts'
 import { useLastError } from '../../lib/last-error'
 import { totalsQuery } from '../../lib/services'
-import { useMayChange, useRole } from '../../lib/session'
+import { useMayOperate, useRole } from '../../lib/session'
 import { sharedTexts } from '../../lib/texts'
 import { channelsQuery } from './api/channels'
 import { AlertFiltersRow } from './components/alert-filters'
@@ -68,7 +68,7 @@ export function AlertsPage(): ReactElement {
   const { org } = useParams({ from: '/app/o/$org/alerts' })
   const filters = useSearch({ from: '/app/o/$org/alerts' })
   const navigate = useNavigate()
-  const mayAct = useMayChange()
+  const mayAct = useMayOperate()
   const { names: channels, isLoading } = useWorkingChannels(org)
   const mutes = useQuery(mutesQuery(org))
   const clusters = useQuery(totalsQuery(org)).data?.clusters ?? []

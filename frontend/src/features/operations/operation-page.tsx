@@ -19,7 +19,7 @@ import { useLacksMonitoring } from '../../lib/monitoring'
 import { isFinal, operationTitle } from '../../lib/operations'
 import { useRetry } from '../../lib/retry'
 import { pagesQuery } from '../../lib/service-pages'
-import { useMayChange } from '../../lib/session'
+import { useMayChange, useMayOperate } from '../../lib/session'
 import type { LineState } from '../../lib/sse'
 import { clusterQuery, serviceQuery } from '../../lib/subjects'
 import { useCancelOperation } from './api/cancel-operation'
@@ -34,8 +34,8 @@ import { operationTexts } from './rules/texts'
 function Cancel({ operation }: { operation: Operation }): ReactElement | null {
   const [asking, setAsking] = useState(false)
   const cancel = useCancelOperation(operation.id)
-  const mayChange = useMayChange()
-  if (isFinal(operation.state) || !mayChange) return null
+  const mayOperate = useMayOperate()
+  if (isFinal(operation.state) || !mayOperate) return null
   if (operation.state === 'cancelling') return <Button busy>Cancelling</Button>
   return (
     <>

@@ -15,7 +15,7 @@ import { useNow } from '../../components/time'
 import { Verdict } from '../../components/verdict'
 import { isActive, operationTitle } from '../../lib/operations'
 import { absenceText } from '../../lib/services'
-import { useMayChange } from '../../lib/session'
+import { useMayChange, useMayOperate } from '../../lib/session'
 import { packageVersionText, softwareName } from '../../lib/software'
 import { serviceQuery } from '../../lib/subjects'
 import { connectionQuery } from './api/get-connection'
@@ -77,7 +77,8 @@ function useOptionalTabs(id: string, service: Service | undefined): OptionalTabs
 
 function Dialogs({ service, org }: { service: Service; org: string }): ReactElement {
   const { opened, close } = useDialog()
-  const mayRun = useMayChange() && service.state === 'present'
+  const mayChange = useMayChange() && service.state === 'present'
+  const mayRun = useMayOperate() && service.state === 'present'
   const { data } = useQuery({ ...proceduresQuery(service.id), enabled: mayRun })
   const procedure = (mayRun && data?.results.find((one) => one.name === opened.run)) || null
   return (
@@ -88,12 +89,12 @@ function Dialogs({ service, org }: { service: Service; org: string }): ReactElem
       {(opened.do === 'suspend' || opened.do === 'resume') && mayRun && (
         <SuspendDialog service={service} org={org} verb={opened.do} onClose={close} />
       )}
-      {opened.do === 'move' && mayRun && <MoveDialog service={service} org={org} onClose={close} />}
+      {opened.do === 'move' && mayChange && <MoveDialog service={service} org={org} onClose={close} />}
       {opened.do === 'mute' && (
         <MuteDialog org={org} name={service.name} target={{ service: service.id }} onClose={close} />
       )}
       {opened.do === 'label' && <LabelsDialog service={service} onClose={close} />}
-      {opened.do === 'share' && mayRun && <ShareDialog service={service} org={org} onClose={close} />}
+      {opened.do === 'share' && mayChange && <ShareDialog service={service} org={org} onClose={close} />}
       <ExportDialog service={service} opened={opened.do === 'export'} onClose={close} />
       <UninstallDialog service={service} org={org} opened={opened.do === 'uninstall'} onClose={close} />
     </>

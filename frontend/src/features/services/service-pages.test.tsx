@@ -542,7 +542,7 @@ describe('connect', () => {
       '/docs/command-line',
     )
     await user.click(screen.getByRole('button', { name: 'Copy the sign-in command' }))
-    const signIn = `anywhere login --server ${window.location.origin} --email mira@tern.example`
+    const signIn = `anywhere login --server ${window.location.origin}`
     await waitFor(async () => expect(await navigator.clipboard.readText()).toBe(signIn))
   })
   test('an example that works inside the cluster says so, and what file it reads', async () => {

@@ -62,6 +62,12 @@ class TooManyRequests(UserFault):
     title = "Too many requests"
 
 
+class RateLimited(TooManyRequests):
+    """The caller has used up its requests of this minute. Nothing was done; repeat the request after `Retry-After`."""
+
+    code = "request.rate_limited"
+
+
 class DatabaseUnavailable(PlatformFault):
     """The database does not answer."""
 

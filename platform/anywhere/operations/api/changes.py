@@ -8,7 +8,6 @@ from __future__ import annotations
 import asyncio
 import json
 import logging
-import time
 from collections.abc import AsyncGenerator, AsyncIterator, Callable
 from contextlib import asynccontextmanager, suppress
 from typing import ParamSpec, TypeVar
@@ -29,14 +28,16 @@ from anywhere.lib.api.serializers import Out
 from anywhere.lib.api.views import ApiRequest, ApiView
 from anywhere.lib.errors import AppError
 from anywhere.operations import changes
+from anywhere.operations.api.access_watch import while_allowed
+from anywhere.operations.api.hub import hub
 from anywhere.operations.api.serializers import OperationMessageOut
-from anywhere.operations.api.stream import as_stream, authenticated_user, hub, page_or_stream
+from anywhere.operations.api.stream import as_stream, authenticated_user, page_or_stream
 from anywhere.operations.changes import Changes, Moment
 from anywhere.operations.models import RowChange
 
 logger = logging.getLogger(__name__)
 POLL_SECONDS = 0.25
-KEEPALIVE_SECONDS = 15.0  # between keep-alive messages, and between permission checks
+KEEPALIVE_SECONDS = 15.0
 P = ParamSpec("P")
 T = TypeVar("T")
 
@@ -138,40 +139,37 @@ def _poller() -> ChangePoller:
     return _pollers.setdefault(asyncio.get_running_loop(), ChangePoller())
 
 
-def _organization(request: HttpRequest, slug: str) -> UUID:
-    request.__dict__.pop("_cached_user", None)
-    id_: UUID = access.get_organization(authenticated_user(request), slug, is_used=False).pk
-    return id_
+def _allowed(request: HttpRequest, slug: str) -> tuple[UUID, UUID]:
+    """Return the ids of the organization and of the user, who may see it."""
+    user = authenticated_user(request)
+    organization = access.get_organization(user, slug, is_used=False)
+    assert user is not None
+    return organization.pk, user.pk
 
 
 async def stream(request: HttpRequest, org: str) -> HttpResponse | StreamingHttpResponse:
     """Return the stream; it ends when the client disconnects or loses access to the organization."""
     try:
-        organization = await in_thread(_organization, request, org)
+        organization, user = await in_thread(_allowed, request, org)
     except (AppError, APIException) as exc:
         return as_response(as_app_error(exc))
     after = request.headers.get("Last-Event-ID") or request.GET.get("after") or ""
-    return as_stream(_change_stream(request, org, organization, after))
+    parts = _change_stream(organization, after)
+    return as_stream(while_allowed(parts, user, lambda: in_thread(_allowed, request, org)))
 
 
-async def _change_stream(request: HttpRequest, slug: str, organization: UUID, after: str) -> AsyncGenerator[bytes]:
+async def _change_stream(organization: UUID, after: str) -> AsyncGenerator[bytes]:
     yield b"retry: 2000\n\n"
     async with _poller().listening(organization) as listener:
         found = await in_thread(changes.changes_after, organization, after)
         yield _message(found)
-        until, checked = found.until, time.monotonic()
+        until = found.until
         while True:
             try:
                 async with asyncio.timeout(KEEPALIVE_SECONDS):
                     await listener.woken.wait()
             except TimeoutError:
                 pass
-            if time.monotonic() - checked >= KEEPALIVE_SECONDS:
-                checked = time.monotonic()
-                try:
-                    await in_thread(_organization, request, slug)
-                except (AppError, APIException):
-                    return
             until = _poller().until or until
             rows = listener.take()
             # A message with only an id fires no event, but tells the client where to resume after a disconnect.

@@ -4,21 +4,18 @@ from __future__ import annotations
 
 import asyncio
 import json
-import logging
 import time
 from collections.abc import AsyncGenerator, AsyncIterator, Callable, Coroutine
-from contextlib import asynccontextmanager
 from typing import Any
 
-import redis.asyncio
 from asgiref.sync import sync_to_async
-from django.conf import settings
+from django.contrib.auth import get_user
 from django.db import close_old_connections
 from django.http import HttpRequest, HttpResponse, StreamingHttpResponse
-from redis.exceptions import RedisError
 from rest_framework.exceptions import APIException
 
 from anywhere.accounts.models import User
+from anywhere.accounts.sessions import SessionStore
 from anywhere.accounts.tokens import TokenAuthentication
 from anywhere.lib.api.errors import as_app_error
 from anywhere.lib.api.faults import as_response
@@ -27,104 +24,33 @@ from anywhere.lib.api.views import ApiView
 from anywhere.lib.errors import AppError
 from anywhere.lib.times import format_time
 from anywhere.operations import access, errors, pubsub, selectors
+from anywhere.operations.api.access_watch import while_allowed
+from anywhere.operations.api.hub import hub
 from anywhere.operations.models import FINAL, Operation
 
-logger = logging.getLogger(__name__)
 Endpoint = Callable[..., Coroutine[Any, Any, Any]]
 POLL_SECONDS = 2.0  # without a signal the rows are read this often
 KEEPALIVE_SECONDS = 10.0
-RECHECK_SECONDS = 5.0
-RECONNECT_SECONDS = 5.0
-SUBSCRIBE_SECONDS = 2.0  # a Redis that does not answer must not hold a stream up
-
-
-class Hub:
-    """One Redis connection for all streams of the process: any message on a channel wakes its listeners."""
-
-    def __init__(self) -> None:
-        self._listeners: dict[str, set[asyncio.Event]] = {}
-        self._pubsub: Any = None
-        self._reader: asyncio.Task[None] | None = None
-        self._connected_at = 0.0
-
-    @asynccontextmanager
-    async def listening(self, channel: str) -> AsyncIterator[asyncio.Event]:
-        """Return an asyncio event that is set whenever a message is published on the channel."""
-        woken = asyncio.Event()
-        first = channel not in self._listeners
-        self._listeners.setdefault(channel, set()).add(woken)
-        try:
-            if first:
-                await self._subscribe(channel)
-            yield woken
-        finally:
-            self._listeners[channel].discard(woken)
-            if not self._listeners[channel]:
-                del self._listeners[channel]
-                if self._pubsub is not None:
-                    try:
-                        await self._pubsub.unsubscribe(channel)
-                    except (RedisError, OSError):
-                        self._pubsub = None
-
-    async def reconnect(self) -> None:
-        """Subscribe to all channels again when the connection was lost; at most every RECONNECT_SECONDS."""
-        if self._pubsub is None and self._listeners and time.monotonic() - self._connected_at >= RECONNECT_SECONDS:
-            await self._subscribe(next(iter(self._listeners)))
-
-    async def _subscribe(self, channel: str) -> None:
-        if not settings.REDIS_URL:
-            return
-        try:
-            if self._pubsub is None:
-                self._connected_at = time.monotonic()
-                client = redis.asyncio.Redis.from_url(settings.REDIS_URL, socket_connect_timeout=1)
-                self._pubsub = client.pubsub(ignore_subscribe_messages=True)
-                async with asyncio.timeout(SUBSCRIBE_SECONDS):
-                    await self._pubsub.subscribe(*self._listeners)
-                self._reader = asyncio.create_task(self._read(self._pubsub))
-            else:
-                async with asyncio.timeout(SUBSCRIBE_SECONDS):
-                    await self._pubsub.subscribe(channel)
-        except (RedisError, OSError):
-            self._pubsub = None
-
-    async def _read(self, pubsub: Any) -> None:
-        try:
-            async for message in pubsub.listen():
-                for woken in self._listeners.get(message["channel"].decode(), ()):
-                    woken.set()
-        except (RedisError, OSError):
-            logger.warning("live.connection_lost")
-        finally:
-            if self._pubsub is pubsub:
-                self._pubsub = None
-
-
-_hubs: dict[asyncio.AbstractEventLoop, Hub] = {}
-
-
-def hub() -> Hub:
-    """Return the hub of the running event loop."""
-    return _hubs.setdefault(asyncio.get_running_loop(), Hub())
 
 
 def authenticated_user(request: HttpRequest) -> User | None:
-    """Return the user who makes the request, by token or session."""
+    """Return the user who makes the request, by token or session; each call reads them again."""
     from rest_framework.request import Request
 
     found = TokenAuthentication().authenticate(Request(request))
     if found:
         return found[0]
-    user = request.user
+    request.session = SessionStore(request.session.session_key)
+    user = get_user(request)
     return user if isinstance(user, User) else None
 
 
-def _allowed(request: HttpRequest, operation_id: str) -> bool:
+def _allowed(request: HttpRequest, operation_id: str) -> User:
     close_old_connections()
-    request.__dict__.pop("_cached_user", None)
-    access.get_operation(authenticated_user(request), operation_id)
-    return True
+    user = authenticated_user(request)
+    access.get_operation(user, operation_id)
+    assert user is not None
+    return user
 
 
 def _rows(operation_id: str, after: int) -> tuple[list[Any], bool]:
@@ -162,12 +88,12 @@ async def stream(request: HttpRequest, id: str) -> HttpResponse | StreamingHttpR
     """Return the stream, from Last-Event-ID (or ?after=) on; it ends after the `done` event."""
     operation_id = str(id)
     try:
-        await allowed(request, operation_id)
+        user = await allowed(request, operation_id)
         after = _after(request)
         _whole_number(request, "limit", "Use a whole number.")  # only validated: a stream sends all events
     except (AppError, APIException) as exc:
         return as_response(as_app_error(exc))
-    return as_stream(_event_stream(request, operation_id, after))
+    return as_stream(while_allowed(_event_stream(operation_id, after), user.pk, lambda: allowed(request, operation_id)))
 
 
 def wants_json(request: HttpRequest) -> bool:
@@ -217,9 +143,9 @@ def as_stream(parts: AsyncGenerator[bytes]) -> StreamingHttpResponse:
     return answer
 
 
-async def _event_stream(request: HttpRequest, operation_id: str, after: int) -> AsyncGenerator[bytes]:
+async def _event_stream(operation_id: str, after: int) -> AsyncGenerator[bytes]:
     yield b"retry: 1000\n\n"
-    checked = kept = time.monotonic()
+    kept = time.monotonic()
     async with hub().listening(pubsub.channel(operation_id)) as woken:
         while True:
             woken.clear()
@@ -242,12 +168,6 @@ async def _event_stream(request: HttpRequest, operation_id: str, after: int) -> 
             if now - kept > KEEPALIVE_SECONDS:
                 yield b": here\n\n"
                 kept = now
-            if now - checked > RECHECK_SECONDS:
-                checked = now
-                try:
-                    await allowed(request, operation_id)
-                except (AppError, APIException):
-                    return
 
 
 def _message(row: Any) -> bytes:

@@ -5,14 +5,13 @@ import { type FormEvent, type ReactElement, useState } from 'react'
 import { asProblem } from '../../../api/client'
 import type { ApiToken, NewApiToken } from '../../../api/types'
 import { Button } from '../../../components/button'
-import { CodeBlock } from '../../../components/code-block'
 import { ConfirmDialog, Dialog, FormFooter } from '../../../components/dialog'
 import { Field } from '../../../components/field'
-import { VerdictIcon } from '../../../components/icon'
 import { ProblemPanel } from '../../../components/problem-panel'
 import { QueryView, Skeleton } from '../../../components/states'
 import { TableHead } from '../../../components/table-head'
 import { Moment, TimeAgo } from '../../../components/time'
+import { TokenDialog } from '../../../components/token-dialog'
 import { tokensQuery, useCreateToken, useRevokeToken } from '../api/tokens'
 import { accountTexts } from '../rules/texts'
 
@@ -31,30 +30,7 @@ function NewToken({ onClose }: { onClose: () => void }): ReactElement {
     const data = new FormData(event.currentTarget)
     create.mutate({ name: String(data.get('name')), expires_in_days: Number(data.get('days')) }, { onSuccess: setMade })
   }
-  if (made) {
-    return (
-      <Dialog
-        title={`Token ${made.name}`}
-        opened
-        onClose={onClose}
-        size="36rem"
-        footer={
-          <Button variant="main" onClick={onClose}>
-            Close
-          </Button>
-        }
-      >
-        <div className="note v-degraded">
-          <VerdictIcon verdict="degraded" />
-          <p>Copy it now. It will not be shown again.</p>
-        </div>
-        <CodeBlock text={made.token} label="token" />
-        <p className="small dim">
-          Send it as <code>Authorization: Bearer …</code> with each request to the API.
-        </p>
-      </Dialog>
-    )
-  }
+  if (made) return <TokenDialog name={made.name} token={made.token} onClose={onClose} />
   return (
     <Dialog title="New API token" opened onClose={onClose} size="32rem">
       <form className="stack" onSubmit={submit}>

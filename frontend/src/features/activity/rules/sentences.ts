@@ -170,6 +170,13 @@ const sentences: Record<string, (detail: Detail) => string> = {
 
   'provider.create': () => `Created the provider ${it}`,
   'provider.verify': (d) => (d.verified ? `Verified the provider ${it}` : `Withdrew the verification of ${it}`),
+  'service_account.create': () => `Created the service account ${it}`,
+  'service_account.delete': () => `Deleted the service account ${it}`,
+  'service_account.create_token': (d) => `Created the token${part(' ', d.name)} of ${it}`,
+  'service_account.revoke_token': (d) => `Revoked the token${part(' ', d.name)} of ${it}`,
+  'service_account.trust_job': (d) => `Allowed the CI job${part(' ', d.workflow)} to act as ${it}`,
+  'service_account.end_trust': (d) => `Stopped allowing the CI job${part(' ', d.workflow)} to act as ${it}`,
+  'service_account.sign_in': (d) => `Signed in from a CI job as ${it}${part(' (', d.run, ')')}`,
   'provider.trust_job': (d) => `Allowed the CI job${part(' ', d.workflow)} to publish for ${it}`,
   'provider.end_trust': (d) => `Stopped allowing the CI job${part(' ', d.workflow)} to publish for ${it}`,
   'provider.let_job_in': (d) => `Gave a CI job a token to publish for ${it}${part(' (', d.run, ')')}`,

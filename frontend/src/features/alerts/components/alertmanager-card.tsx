@@ -26,8 +26,8 @@ export function AlertmanagerCard({ org }: { org: string }): ReactElement {
       </summary>
       <div className="stack">
         <p>
-          Add this receiver to <code>alertmanager.yml</code> and reference it in a route. TOKEN is an{' '}
-          <Link to="/account/tokens">API token</Link> of your account.
+          Add this receiver to <code>alertmanager.yml</code> and reference it in a route. TOKEN is a token of a{' '}
+          <Link to="/o/$org/settings/service-accounts" params={{ org }}>service account</Link> with the scope operate.
         </p>
         <CodeBlock text={configuration(window.location.origin, org)} label="receiver" />
       </div>

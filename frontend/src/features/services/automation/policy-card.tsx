@@ -6,7 +6,7 @@ import { ConfirmDialog } from '../../../components/dialog'
 import { ProblemPanel } from '../../../components/problem-panel'
 import { TimeAgo } from '../../../components/time'
 import { Verdict } from '../../../components/verdict'
-import { useMayChange } from '../../../lib/session'
+import { useMayOperate } from '../../../lib/session'
 import { useContinuePolicy, useRemovePolicy } from '../api/policies'
 import { useService } from '../use-service'
 import type { PolicyForm } from './form-parts'
@@ -25,7 +25,7 @@ function Row({
   onChange?: () => void
 }): ReactElement {
   const { service } = useService()
-  const mayChange = useMayChange()
+  const mayOperate = useMayOperate()
   const remove = useRemovePolicy(service.id)
   const goOn = useContinuePolicy(service.id)
   const [isAsking, setAsking] = useState(false)
@@ -42,7 +42,7 @@ function Row({
         </p>
       )}
       {!policy.stopped_at && !isPaused && <NextRuns runs={policy.next_runs} />}
-      {mayChange && (
+      {mayOperate && (
         <div className="row">
           {(policy.stopped_at || policy.is_yielding) && (
             <Button small busy={goOn.isPending} onClick={() => goOn.mutate(policy.id)}>
@@ -80,7 +80,7 @@ function Row({
 
 export function PolicyCard({ form, automation }: { form: PolicyForm; automation: Automation }): ReactElement | null {
   const id = useId()
-  const mayChange = useMayChange()
+  const mayOperate = useMayOperate()
   const [editing, setEditing] = useState<{ policy?: Policy } | null>(null)
   const options = automation.options[form.kind] as Values | undefined
   const policies = automation.policies.filter(({ kind }) => kind === form.kind)
@@ -89,7 +89,7 @@ export function PolicyCard({ form, automation }: { form: PolicyForm; automation:
     <section className="card" aria-labelledby={id}>
       <header>
         <h2 id={id}>{form.title}</h2>
-        {mayChange && options && !(form.isPermanent && policies.length > 0) && (
+        {mayOperate && options && !(form.isPermanent && policies.length > 0) && (
           <Button small className="end" aria-label={form.add} onClick={() => setEditing({})}>
             Add
           </Button>
@@ -98,7 +98,7 @@ export function PolicyCard({ form, automation }: { form: PolicyForm; automation:
       <div className="pad stack">
         {policies.length === 0 && (
           <p className="dim">
-            {form.purpose} {!mayChange && automationTexts.whoMay}
+            {form.purpose} {!mayOperate && automationTexts.whoMay}
           </p>
         )}
         {policies.map((policy) => (

@@ -8,7 +8,7 @@ import { ProblemPanel } from '../../../components/problem-panel'
 import { QueryView, Skeleton } from '../../../components/states'
 import { TimeAgo } from '../../../components/time'
 import { useFollow } from '../../../lib/follow'
-import { useMayChange } from '../../../lib/session'
+import { useMayOperate } from '../../../lib/session'
 import { healingQuery, rebuiltPod, useAcceptDrift, useRepair } from '../api/healing'
 import { useService } from '../use-service'
 
@@ -17,7 +17,7 @@ const verbOf = (all: Difference[]) => (all.every(({ what }) => what === 'deleted
 
 function DifferenceRow({ one, onRevert }: { one: Difference; onRevert: () => void }): ReactElement {
   const accept = useAcceptDrift(useService().service.id)
-  const mayChange = useMayChange()
+  const mayOperate = useMayOperate()
   const setTo = (state: Difference['state'], label: string) => (
     <Button small variant="quiet" disabled={accept.isPending} onClick={() => accept.mutate({ id: one.id, state })}>
       {label}
@@ -46,7 +46,7 @@ function DifferenceRow({ one, onRevert }: { one: Difference; onRevert: () => voi
         </p>
       )}
       {one.warning && <p className="small">{one.warning}</p>}
-      {mayChange && (
+      {mayOperate && (
         <div className="row">
           {one.can_revert && (
             <Button small onClick={onRevert}>
@@ -105,7 +105,7 @@ function RepairDialog({ what, onClose }: { what: Difference[] | Sign; onClose: (
 export function RepairsCard(): ReactElement {
   const { service } = useService()
   const query = useQuery(healingQuery(service.id))
-  const mayChange = useMayChange()
+  const mayOperate = useMayOperate()
   const [asked, setAsked] = useState<Difference[] | Sign | null>(null)
   return (
     <section className="card" aria-labelledby="repairs">
@@ -128,7 +128,7 @@ export function RepairsCard(): ReactElement {
                 {signs.map((sign) => (
                   <div className="row" key={sign.text}>
                     <p className="grow break">{sign.text}</p>
-                    {mayChange && sign.repair && (
+                    {mayOperate && sign.repair && (
                       <Button small onClick={() => setAsked(sign)}>
                         {sign.repair}
                       </Button>
@@ -140,7 +140,7 @@ export function RepairsCard(): ReactElement {
                     <DifferenceRow one={one} onRevert={() => setAsked([one])} />
                   </div>
                 ))}
-                {mayChange && open.length > 1 && (
+                {mayOperate && open.length > 1 && (
                   <div>
                     <Button onClick={() => setAsked(open)}>{verbOf(open)} all</Button>
                   </div>

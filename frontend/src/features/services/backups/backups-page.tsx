@@ -8,7 +8,7 @@ import { TableHead } from '../../../components/table-head'
 import { Instant, TimeAgo } from '../../../components/time'
 import { bindableLabel, bindableQuery } from '../../../lib/bindable'
 import { isActive } from '../../../lib/operations'
-import { useMayChange } from '../../../lib/session'
+import { useMayChange, useMayOperate } from '../../../lib/session'
 import { proceduresQuery } from '../api/procedures'
 import { backupsQuery, protectionQuery } from '../api/protection'
 import { offersVolumeBackups } from '../rules/protection'
@@ -26,7 +26,7 @@ import { VolumeBackupsSection } from './volume-backups'
 function RunButton({ name, isMain }: { name: Procedure['name']; isMain?: boolean }): ReactElement | null {
   const { service } = useService()
   const { open } = useDialog()
-  const mayRun = useMayChange() && service.state === 'present'
+  const mayRun = useMayOperate() && service.state === 'present'
   const { data } = useQuery({ ...proceduresQuery(service.id), enabled: mayRun })
   const procedure = data?.results.find((one) => one.name === name)
   if (!procedure || !mayRun) return null
@@ -89,7 +89,7 @@ function BackupList({ backups, isSecondary }: { backups: Backups; isSecondary: b
     <section className="card" aria-labelledby="backup-list">
       <header>
         <h2 id="backup-list">{isSecondary ? 'Backups by its package' : 'Recent backups'}</h2>
-        {!mayChange && <span className="small dim">Owners and members can back up and restore.</span>}
+        {!mayChange && <span className="small dim">Owners and members can restore.</span>}
         {mayChange && isActive(service.operation) && <span className="small dim">{serviceTexts.busy}</span>}
         <span className="end row">
           {!restore && <RunButton name="restore" />}

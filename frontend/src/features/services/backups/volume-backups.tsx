@@ -14,7 +14,7 @@ import { Instant } from '../../../components/time'
 import { backupStorageQuery, storageTexts } from '../../../lib/backup-storage'
 import { bytes } from '../../../lib/format'
 import { isActive } from '../../../lib/operations'
-import { useMayChange, useRole } from '../../../lib/session'
+import { useMayChange, useMayOperate, useRole } from '../../../lib/session'
 import { type BackupAction, useBackupAction, volumeBackupsQuery } from '../api/volume-backups'
 import { useService } from '../use-service'
 import { DrillResult } from './drill-result'
@@ -91,6 +91,7 @@ function Cards({ status, results, operation, takes_hooks }: VolumeBackups): Reac
   const { service, org } = useService()
   const storage = useQuery(backupStorageQuery(org)).data
   const isOwner = useRole() === 'owner'
+  const mayRun = useMayOperate() && service.state === 'present'
   const mayAct = useMayChange() && service.state === 'present'
   const [dialog, setDialog] = useState<'storage' | 'schedule' | 'hooks' | BackupAction | null>(null)
   const act = useBackupAction(service.id)
@@ -98,7 +99,7 @@ function Cards({ status, results, operation, takes_hooks }: VolumeBackups): Reac
   const givesWay = (action: BackupAction) =>
     !operation?.requested_by && (operation?.kind === 'drill' || action === 'back-up')
   const button = (action: BackupAction, label: string, variant: 'main' | 'plain' = 'plain') =>
-    mayAct && (
+    (action.startsWith('turn') ? mayAct : mayRun) && (
       <Button
         small
         variant={variant}

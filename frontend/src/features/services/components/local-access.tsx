@@ -4,12 +4,10 @@ import { useQuery } from '@tanstack/react-query'
 import type { ReactElement } from 'react'
 import type { Service } from '../../../api/types'
 import { CodeBlock } from '../../../components/code-block'
-import { useMe } from '../../../lib/session'
 import { forwardingQuery } from '../api/get-forwarding'
 import { serviceTexts } from '../rules/texts'
 
 export function LocalAccess({ service }: { service: Service }): ReactElement {
-  const { email } = useMe()
   const { data } = useQuery(forwardingQuery(service.id))
   const client = data?.clients[0]?.name
   const ports = data?.ports.filter((port) => port.endpoint === data.ports[0]?.endpoint) ?? []
@@ -47,7 +45,7 @@ export function LocalAccess({ service }: { service: Service }): ReactElement {
           and sign in once:
         </p>
         <CodeBlock
-          text={`anywhere login --server ${window.location.origin} --email ${email}`}
+          text={`anywhere login --server ${window.location.origin}`}
           label="the sign-in command"
         />
       </div>

@@ -4,7 +4,7 @@ import type { Service } from '../../../api/types'
 import { ConfirmDialog } from '../../../components/dialog'
 import { useBaseGeneration } from '../../../lib/base-generation'
 import { useFollow } from '../../../lib/follow'
-import { useMayChange } from '../../../lib/session'
+import { useMayOperate } from '../../../lib/session'
 import { useRestartService } from '../api/restart-service'
 
 export function RestartDialog({
@@ -18,11 +18,11 @@ export function RestartDialog({
   opened: boolean
   onClose: () => void
 }): ReactElement | null {
-  const mayChange = useMayChange()
+  const mayOperate = useMayOperate()
   const follow = useFollow(org)
   const restart = useRestartService(service.id)
   const [seen, setSeen] = useBaseGeneration(opened, service.desired.generation)
-  if (!mayChange || service.state !== 'present') return null
+  if (!mayOperate || service.state !== 'present') return null
   const close = () => {
     restart.reset()
     onClose()

@@ -6,7 +6,7 @@ import { HookTimeoutField } from '../../../components/hook-timeout-field'
 import { useFollow } from '../../../lib/follow'
 import { hookTimeoutError } from '../../../lib/hook-timeout'
 import { useRetry } from '../../../lib/retry'
-import { useMayChange } from '../../../lib/session'
+import { useMayOperate } from '../../../lib/session'
 
 export function RetryDialog({
   service,
@@ -19,14 +19,14 @@ export function RetryDialog({
   opened: boolean
   onClose: () => void
 }): ReactElement | null {
-  const mayChange = useMayChange()
+  const mayOperate = useMayOperate()
   const follow = useFollow(org)
   const [hookTimeout, setHookTimeout] = useState('')
   const retry = useRetry({
     subject: { type: 'service', id: service.id, name: service.name },
     generation: service.desired.generation,
   })
-  if (!mayChange || service.state !== 'present') return null
+  if (!mayOperate || service.state !== 'present') return null
   const close = () => {
     retry.reset()
     setHookTimeout('')

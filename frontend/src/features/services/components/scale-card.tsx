@@ -7,7 +7,7 @@ import { Stepper } from '../../../components/stepper'
 import { useBaseGeneration } from '../../../lib/base-generation'
 import { useFollow } from '../../../lib/follow'
 import { choices, limitSentence } from '../../../lib/scaling'
-import { useMayChange } from '../../../lib/session'
+import { useMayOperate } from '../../../lib/session'
 import { useScaleService } from '../api/scale-service'
 import { serviceTexts } from '../rules/texts'
 import { PlanDialog } from './plan-dialog'
@@ -20,11 +20,11 @@ function Part({ part, service, org }: { part: Scaling; service: Service; org: st
     setBase(part.replicas)
     setWanted(part.replicas)
   }
-  const mayChange = useMayChange()
+  const mayOperate = useMayOperate()
   const follow = useFollow(org)
   const scale = useScaleService(service.id)
   const [seen, setSeen] = useBaseGeneration(asking, service.desired.generation)
-  const limit = mayChange ? limitSentence(part, wanted) : serviceTexts.whoMayScale
+  const limit = mayOperate ? limitSentence(part, wanted) : serviceTexts.whoMayScale
   return (
     <div className="stack" style={{ '--gap': 'var(--aw-2)' }}>
       <div className="row apart">
@@ -32,7 +32,7 @@ function Part({ part, service, org }: { part: Scaling; service: Service; org: st
         <Stepper
           label={part.title}
           value={wanted}
-          allowed={mayChange ? choices(part) : [part.replicas]}
+          allowed={mayOperate ? choices(part) : [part.replicas]}
           onChange={setWanted}
         />
       </div>

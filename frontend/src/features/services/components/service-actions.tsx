@@ -12,7 +12,7 @@ import { isActive } from '../../../lib/operations'
 import { referenceOf } from '../../../lib/packages'
 import { pagesQuery } from '../../../lib/service-pages'
 import { isNotInstalled, needsRetry } from '../../../lib/services'
-import { useMayChange } from '../../../lib/session'
+import { useMayChange, useMayOperate } from '../../../lib/session'
 import { historyQuery } from '../api/get-history'
 import { proceduresQuery } from '../api/procedures'
 import { protectionQuery } from '../api/protection'
@@ -25,7 +25,8 @@ function ActionsMenu({ service, org }: { service: Service; org: string }): React
   const navigate = useNavigate()
   const { open } = useDialog()
   const params = { org, id: service.id }
-  const refused = useMayChange() ? undefined : 'Owners and members can do this'
+  const refused = useMayOperate() ? undefined : 'Owners, members and operators can do this'
+  const forMembers = useMayChange() ? undefined : 'Owners and members can do this'
   const busy = isActive(service.operation)
     ? 'Another operation is in progress'
     : service.desired.suspended
@@ -51,6 +52,7 @@ function ActionsMenu({ service, org }: { service: Service; org: string }): React
     backups?.state === 'off' &&
       volumes?.state !== 'on' && {
         label: 'Turn on backups',
+disabled: forMembers,
         icon: 'shield',
         onSelect: () =>
           void navigate({
@@ -63,6 +65,7 @@ function ActionsMenu({ service, org }: { service: Service; org: string }): React
       name === 'restore' && backups?.restore
         ? {
             label: 'Restore',
+disabled: forMembers,
             icon: 'play',
             onSelect: () => void navigate({ to: '/o/$org/services/$id/backups', params }),
           }
@@ -70,12 +73,14 @@ function ActionsMenu({ service, org }: { service: Service; org: string }): React
     ),
     service.update !== null && {
       label: `Upgrade to ${service.update.version}`,
+disabled: forMembers,
       icon: 'up',
       onSelect: () =>
         void navigate({ to: '/o/$org/services/$id/settings/configuration', params, search: { do: 'change' } }),
     },
     (revisions ?? []).some((one) => one.status !== 'current' && one.can_roll_back) && {
       label: 'Roll back',
+disabled: forMembers,
       icon: 'back',
       onSelect: () => void navigate({ to: '/o/$org/services/$id/activity', params }),
     },
@@ -104,6 +109,7 @@ export function ServiceActions({
 }): ReactElement | null {
   const { data: pages } = useQuery({ ...pagesQuery(service.id), enabled: service.state === 'present' })
   const tab = useLocation({ select: (location) => location.pathname.split(service.id)[1] ?? '' })
+  const mayOperate = useMayOperate()
   const mayChange = useMayChange()
   const { open } = useDialog()
   if (service.restorable_until) return mayChange ? <RestoreButton noun="services" subject={service} org={org} /> : null
@@ -129,7 +135,7 @@ export function ServiceActions({
   if (service.desired.suspended) {
     return (
       <>
-        {mayChange && (
+        {mayOperate && (
           <Button variant="main" onClick={() => open({ do: 'resume' })}>
             <Icon name="play" />
             Resume

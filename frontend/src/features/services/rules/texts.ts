@@ -2,7 +2,7 @@
 import { count, formatList, pluralize } from '../../../lib/format'
 
 export const serviceTexts = {
-  whoMayScale: 'Owners and members can scale.',
+  whoMayScale: 'Owners, members and operators can scale.',
   noAddress: 'None of its installed objects has an address.',
   whoSeesCredentials: 'Owners and members of this organization can see them.',
   forwardsPort: 'It forwards a local port to the service while it runs.',

@@ -7,7 +7,7 @@ import { CopyButton } from '../../../components/copy-button'
 import { ConfirmDialog } from '../../../components/dialog'
 import { QueryView, Skeleton } from '../../../components/states'
 import { clock } from '../../../lib/format'
-import { useMayChange } from '../../../lib/session'
+import { useMayOperate } from '../../../lib/session'
 import { runQuery, useStopRun } from '../api/runs'
 import { RunState } from './run-state'
 
@@ -46,7 +46,7 @@ function StopButton({ service, number }: { service: string; number: number }): R
 
 export function RunCard({ service, number }: { service: string; number: number }): ReactElement {
   const query = useQuery(runQuery(service, number))
-  const mayChange = useMayChange()
+  const mayOperate = useMayOperate()
   const text = query.data ? logText(query.data) : ''
   return (
     <section className="card" aria-labelledby="run">
@@ -55,7 +55,7 @@ export function RunCard({ service, number }: { service: string; number: number }
         <span role="status">{query.data && <RunState state={query.data.state} />}</span>
         <div className="row end">
           {text && <CopyButton text={text} label="Copy the log" icon />}
-          {mayChange && query.data?.finished_at === null && <StopButton service={service} number={number} />}
+          {mayOperate && query.data?.finished_at === null && <StopButton service={service} number={number} />}
         </div>
       </header>
       <div className="pad stack">

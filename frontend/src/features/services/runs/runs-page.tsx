@@ -10,7 +10,7 @@ import { ProblemPanel } from '../../../components/problem-panel'
 import { Empty, QueryView } from '../../../components/states'
 import { TableHead } from '../../../components/table-head'
 import { Duration, Until } from '../../../components/time'
-import { useMayChange } from '../../../lib/session'
+import { useMayOperate } from '../../../lib/session'
 import { runsQuery, useStartRun } from '../api/runs'
 import { useService } from '../use-service'
 import { RunCard } from './run-card'
@@ -26,7 +26,7 @@ function Start({ runs, schedule }: JobRuns): ReactElement {
   const navigate = useNavigate()
   const active = runs.find((run) => !run.finished_at)
   const refusal = [
-    !useMayChange() && 'Owners and members can start a run.',
+    !useMayOperate() && 'Owners, members and operators can start a run.',
     !service.installed && 'It is not installed yet.',
     service.desired.suspended && 'Nothing starts until it is resumed.',
     active && `Run ${active.number} is in progress.`,

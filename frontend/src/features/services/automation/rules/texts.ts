@@ -6,7 +6,7 @@ export const automationTexts = {
   noSchedules: 'Scale, suspend or resume the service at set times.',
   leaving: 'Being removed.',
   stopped: 'Stopped after 3 failures.',
-  whoMay: 'Owners and members can change this.',
+  whoMay: 'Owners, members and operators can change this.',
 }
 
 const outcomes: Record<string, { verdict: VerdictName; word: string }> = {

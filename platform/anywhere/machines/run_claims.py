@@ -16,6 +16,7 @@ class CiRun:
     workflow: str  # the file in that repository; empty if it is in another repository
     environment: str
     commit: str
+    ref: str  # that the workflow file was read from, such as refs/heads/main
 
     def __str__(self) -> str:
         environment = f", environment {self.environment}" if self.environment else ""
@@ -33,7 +34,7 @@ def of_claims(claims: Mapping[str, Any]) -> CiRun:
         return str(claims.get(name) or "")
 
     repository = text("repository") or text("project_path")
-    place = (text("workflow_ref") or text("ci_config_ref_uri")).partition("@")[0]
+    place, _, ref = (text("workflow_ref") or text("ci_config_ref_uri")).partition("@")
     if text("workflow_ref"):
         is_own, workflow = place.startswith(f"{repository}/"), place.removeprefix(f"{repository}/")
     else:
@@ -45,4 +46,5 @@ def of_claims(claims: Mapping[str, Any]) -> CiRun:
         workflow=workflow if repository and is_own else "",
         environment=text("environment"),
         commit=text("sha"),
+        ref=ref,
     )

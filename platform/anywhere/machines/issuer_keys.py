@@ -10,7 +10,7 @@ from django.core.cache import cache
 from anywhere.lib import outgoing
 from anywhere.lib.addresses import AddressRefused
 from anywhere.lib.http_client import HttpClient, RequestError
-from catalog import errors
+from anywhere.machines import errors
 
 KEPT_SECONDS = 3600
 PAUSE_SECONDS = 60  # minimum time between refetches for an unknown key ID

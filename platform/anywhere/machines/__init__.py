@@ -1,0 +1,1 @@
+"""How programs sign in: service accounts, CI jobs and the command line."""

@@ -1,0 +1,1 @@
+"""The API of service accounts and of sign-ins by programs."""
