@@ -307,6 +307,114 @@ paths:
               schema:
                 $ref: '#/components/schemas/Problem'
           description: A refusal, with a stable code.
+  /api/v1/auth/device/:
+    post:
+      operationId: devices_begin
+      description: Start a sign-in.
+      tags:
+      - machines
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: '#/components/schemas/DeviceLoginRequest'
+        required: true
+      responses:
+        '201':
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/DeviceLogin'
+          description: ''
+        default:
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+          description: A refusal, with a stable code.
+  /api/v1/auth/device/review/:
+    post:
+      operationId: devices_review
+      description: Look up, approve or deny a sign-in. Approving gives the program
+        a token with your permissions.
+      tags:
+      - machines
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: '#/components/schemas/DeviceReviewRequest'
+        required: true
+      security:
+      - token: []
+      - cookieAuth: []
+      responses:
+        '200':
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/DeviceReview'
+          description: ''
+        default:
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+          description: A refusal, with a stable code.
+  /api/v1/auth/device/token/:
+    post:
+      operationId: devices_token
+      description: Return the token once the sign-in is approved; 204 while it waits,
+        404 when it was denied or has expired.
+      tags:
+      - machines
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: '#/components/schemas/DeviceCodeRequest'
+        required: true
+      responses:
+        '201':
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/NewToken'
+          description: ''
+        '204':
+          description: No response body
+        default:
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+          description: A refusal, with a stable code.
+  /api/v1/auth/job/:
+    post:
+      operationId: tokens_sign_in_job
+      description: Exchange a trusted CI job's OIDC token for a token of a service
+        account that lasts 15 minutes.
+      tags:
+      - machines
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: '#/components/schemas/JobSignInRequest'
+        required: true
+      responses:
+        '201':
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/NewScopedToken'
+          description: ''
+        default:
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+          description: A refusal, with a stable code.
   /api/v1/auth/session/:
     get:
       operationId: session_show
@@ -4268,6 +4376,94 @@ paths:
               schema:
                 $ref: '#/components/schemas/Problem'
           description: A refusal, with a stable code.
+  /api/v1/organizations/{org}/service-accounts/:
+    get:
+      operationId: service_accounts_list
+      description: Return a page of service accounts, by name.
+      parameters:
+      - in: query
+        name: cursor
+        schema:
+          type: string
+        description: '`next` or `previous` of a page, or the cursor in it.'
+      - in: query
+        name: limit
+        schema:
+          type: integer
+          minimum: 1
+        description: Rows per page, 50 by default. More than 200 means 200; `limit`
+          of the page is the value used.
+      - in: path
+        name: org
+        schema:
+          type: string
+        required: true
+      tags:
+      - machines
+      security:
+      - token: []
+      - cookieAuth: []
+      responses:
+        '200':
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/ServiceAccountPage'
+          description: ''
+        default:
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+          description: A refusal, with a stable code.
+    post:
+      operationId: service_accounts_create
+      description: Create a service account.
+      parameters:
+      - in: header
+        name: Idempotency-Key
+        schema:
+          type: string
+          minLength: 1
+          maxLength: 200
+          pattern: ^[ -~]+$
+        description: The same key with the same body replays the first response, for
+          24 hours.
+      - in: header
+        name: If-Match
+        schema:
+          type: string
+        description: The ETag of this resource or, for an action, of its parent resource.
+          If the ETag has changed, the response is 412.
+      - in: path
+        name: org
+        schema:
+          type: string
+        required: true
+      tags:
+      - machines
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: '#/components/schemas/ServiceAccountRequest'
+        required: true
+      security:
+      - token: []
+      - cookieAuth: []
+      responses:
+        '201':
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/ServiceAccount'
+          description: ''
+        default:
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+          description: A refusal, with a stable code.
   /api/v1/organizations/{org}/services/:
     get:
       operationId: services_list
@@ -7662,6 +7858,308 @@ paths:
               schema:
                 $ref: '#/components/schemas/Rollout'
           description: ''
+        default:
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+          description: A refusal, with a stable code.
+  /api/v1/service-accounts/{id}/:
+    get:
+      operationId: service_accounts_show
+      description: Return the service account.
+      parameters:
+      - in: path
+        name: id
+        schema:
+          type: string
+          format: uuid
+        required: true
+      tags:
+      - machines
+      security:
+      - token: []
+      - cookieAuth: []
+      responses:
+        '200':
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/ServiceAccount'
+          description: ''
+        default:
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+          description: A refusal, with a stable code.
+    delete:
+      operationId: service_accounts_delete
+      description: Delete the service account with its tokens and CI jobs. Its services
+        stay.
+      parameters:
+      - in: header
+        name: If-Match
+        schema:
+          type: string
+        description: The ETag of this resource or, for an action, of its parent resource.
+          If the ETag has changed, the response is 412.
+      - in: path
+        name: id
+        schema:
+          type: string
+          format: uuid
+        required: true
+      tags:
+      - machines
+      security:
+      - token: []
+      - cookieAuth: []
+      responses:
+        '204':
+          description: No response body
+        default:
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+          description: A refusal, with a stable code.
+  /api/v1/service-accounts/{id}/jobs/:
+    post:
+      operationId: service_accounts_trust_job
+      description: Let a CI job act as the service account without a stored secret.
+      parameters:
+      - in: header
+        name: Idempotency-Key
+        schema:
+          type: string
+          minLength: 1
+          maxLength: 200
+          pattern: ^[ -~]+$
+        description: The same key with the same body replays the first response, for
+          24 hours.
+      - in: header
+        name: If-Match
+        schema:
+          type: string
+        description: The ETag of this resource or, for an action, of its parent resource.
+          If the ETag has changed, the response is 412.
+      - in: path
+        name: id
+        schema:
+          type: string
+          format: uuid
+        required: true
+      tags:
+      - machines
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: '#/components/schemas/ServiceAccountJobRequest'
+        required: true
+      security:
+      - token: []
+      - cookieAuth: []
+      responses:
+        '201':
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/ServiceAccountJob'
+          description: ''
+        default:
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+          description: A refusal, with a stable code.
+  /api/v1/service-accounts/{id}/jobs/{job}/:
+    get:
+      operationId: service_accounts_show_job
+      description: Return the job.
+      parameters:
+      - in: path
+        name: id
+        schema:
+          type: string
+          format: uuid
+        required: true
+      - in: path
+        name: job
+        schema:
+          type: string
+          format: uuid
+        required: true
+      tags:
+      - machines
+      security:
+      - token: []
+      - cookieAuth: []
+      responses:
+        '200':
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/ServiceAccountJob'
+          description: ''
+        default:
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+          description: A refusal, with a stable code.
+    delete:
+      operationId: service_accounts_end_trust
+      description: Remove the job, and revoke the tokens of its runs.
+      parameters:
+      - in: header
+        name: If-Match
+        schema:
+          type: string
+        description: The ETag of this resource or, for an action, of its parent resource.
+          If the ETag has changed, the response is 412.
+      - in: path
+        name: id
+        schema:
+          type: string
+          format: uuid
+        required: true
+      - in: path
+        name: job
+        schema:
+          type: string
+          format: uuid
+        required: true
+      tags:
+      - machines
+      security:
+      - token: []
+      - cookieAuth: []
+      responses:
+        '204':
+          description: No response body
+        default:
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+          description: A refusal, with a stable code.
+  /api/v1/service-accounts/{id}/tokens/:
+    post:
+      operationId: service_accounts_create_token
+      description: Create and return a token.
+      parameters:
+      - in: header
+        name: Idempotency-Key
+        schema:
+          type: string
+          minLength: 1
+          maxLength: 200
+          pattern: ^[ -~]+$
+        description: The same key with the same body replays the first response, for
+          24 hours.
+      - in: header
+        name: If-Match
+        schema:
+          type: string
+        description: The ETag of this resource or, for an action, of its parent resource.
+          If the ETag has changed, the response is 412.
+      - in: path
+        name: id
+        schema:
+          type: string
+          format: uuid
+        required: true
+      tags:
+      - machines
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: '#/components/schemas/ScopedTokenRequest'
+        required: true
+      security:
+      - token: []
+      - cookieAuth: []
+      responses:
+        '201':
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/NewScopedToken'
+          description: ''
+        default:
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+          description: A refusal, with a stable code.
+  /api/v1/service-accounts/{id}/tokens/{token}/:
+    get:
+      operationId: service_accounts_show_token
+      description: Return the token's name, rights and timestamps.
+      parameters:
+      - in: path
+        name: id
+        schema:
+          type: string
+          format: uuid
+        required: true
+      - in: path
+        name: token
+        schema:
+          type: string
+          format: uuid
+        required: true
+      tags:
+      - machines
+      security:
+      - token: []
+      - cookieAuth: []
+      responses:
+        '200':
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/ScopedToken'
+          description: ''
+        default:
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+          description: A refusal, with a stable code.
+    delete:
+      operationId: service_accounts_revoke_token
+      description: Revoke the token.
+      parameters:
+      - in: header
+        name: If-Match
+        schema:
+          type: string
+        description: The ETag of this resource or, for an action, of its parent resource.
+          If the ETag has changed, the response is 412.
+      - in: path
+        name: id
+        schema:
+          type: string
+          format: uuid
+        required: true
+      - in: path
+        name: token
+        schema:
+          type: string
+          format: uuid
+        required: true
+      tags:
+      - machines
+      security:
+      - token: []
+      - cookieAuth: []
+      responses:
+        '204':
+          description: No response body
         default:
           content:
             application/problem+json:
@@ -15215,6 +15713,83 @@ components:
       - plan
       - replicas
       - version
+    DeviceCodeRequest:
+      type: object
+      description: The secret of a sign-in.
+      properties:
+        device_code:
+          type: string
+          minLength: 1
+          maxLength: 100
+      required:
+      - device_code
+      additionalProperties: false
+    DeviceLogin:
+      type: object
+      description: Show `user_code` and the URL to the person, and ask for the token
+        with `device_code` every `interval` seconds.
+      properties:
+        device_code:
+          type: string
+        user_code:
+          type: string
+        verification_uri:
+          type: string
+        expires_in:
+          type: integer
+        interval:
+          type: integer
+      required:
+      - device_code
+      - expires_in
+      - interval
+      - user_code
+      - verification_uri
+    DeviceLoginRequest:
+      type: object
+      description: The name of the program that wants to sign in; its token gets this
+        name.
+      properties:
+        name:
+          type: string
+          minLength: 1
+          maxLength: 80
+      required:
+      - name
+      additionalProperties: false
+    DeviceReview:
+      type: object
+      description: A program that asks to sign in. It chose `name` itself; `address`
+        is where its request came from.
+      properties:
+        code:
+          type: string
+        name:
+          type: string
+        address:
+          type: string
+        created_at:
+          type: string
+          format: date-time
+      required:
+      - address
+      - code
+      - created_at
+      - name
+    DeviceReviewRequest:
+      type: object
+      description: The code that the program shows. Without `approve`, the sign-in
+        is only looked up.
+      properties:
+        code:
+          type: string
+          minLength: 1
+          maxLength: 40
+        approve:
+          type: boolean
+      required:
+      - code
+      additionalProperties: false
     Difference:
       type: object
       description: An object that is deleted, or a field that differs from what the
@@ -16372,6 +16947,22 @@ components:
       - problem
       - runs
       - schedule
+    JobSignInRequest:
+      type: object
+      description: The OIDC token of a CI run, and the service account to act as.
+      properties:
+        token:
+          type: string
+          minLength: 1
+          maxLength: 8000
+        service_account:
+          type: string
+          minLength: 1
+          pattern: ^[a-z0-9](?:[a-z0-9-]{0,38}[a-z0-9])?/[a-z0-9](?:[a-z0-9-]{0,38}[a-z0-9])?$
+      required:
+      - service_account
+      - token
+      additionalProperties: false
     Join:
       type: object
       description: A request to connect a cluster with a command, and its status.
@@ -17880,6 +18471,53 @@ components:
       - refusal
       - state
       - will_create
+    NewScopedToken:
+      type: object
+      description: A new token of a service account; `token` is shown only once.
+      properties:
+        id:
+          type: string
+          format: uuid
+        name:
+          type: string
+        prefix:
+          type: string
+        created_at:
+          type: string
+          format: date-time
+        expires_at:
+          type: string
+          format: date-time
+          nullable: true
+        last_used_at:
+          type: string
+          format: date-time
+          nullable: true
+        token:
+          type: string
+          description: Return the token itself.
+          readOnly: true
+        scopes:
+          type: array
+          items:
+            $ref: '#/components/schemas/ScopesEnum'
+        cluster:
+          type: string
+          format: uuid
+          nullable: true
+        namespace:
+          type: string
+      required:
+      - cluster
+      - created_at
+      - expires_at
+      - id
+      - last_used_at
+      - name
+      - namespace
+      - prefix
+      - scopes
+      - token
     NewToken:
       type: object
       description: A new token; `token` is shown only once.
@@ -21306,6 +21944,7 @@ components:
     RoleEnum:
       enum:
       - viewer
+      - operator
       - member
       - owner
       type: string
@@ -21648,6 +22287,89 @@ components:
       - inside
       - outside
       type: string
+    ScopedToken:
+      type: object
+      description: A token of a service account, without its secret value.
+      properties:
+        id:
+          type: string
+          format: uuid
+        name:
+          type: string
+        prefix:
+          type: string
+        created_at:
+          type: string
+          format: date-time
+        expires_at:
+          type: string
+          format: date-time
+          nullable: true
+        last_used_at:
+          type: string
+          format: date-time
+          nullable: true
+        scopes:
+          type: array
+          items:
+            $ref: '#/components/schemas/ScopesEnum'
+        cluster:
+          type: string
+          format: uuid
+          nullable: true
+        namespace:
+          type: string
+      required:
+      - cluster
+      - created_at
+      - expires_at
+      - id
+      - last_used_at
+      - name
+      - namespace
+      - prefix
+      - scopes
+    ScopedTokenRequest:
+      type: object
+      description: A new token of a service account. It expires after 90 days by default,
+        and after a year at the latest.
+      properties:
+        scopes:
+          type: array
+          items:
+            $ref: '#/components/schemas/ScopesEnum'
+          maxItems: 10
+          minItems: 1
+        cluster:
+          type: string
+          format: uuid
+          nullable: true
+          description: Limit it to this cluster.
+        namespace:
+          type: string
+          minLength: 1
+          description: Limit it to this namespace.
+          pattern: ^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$
+        name:
+          type: string
+          minLength: 1
+          maxLength: 80
+        expires_in_minutes:
+          type: integer
+          maximum: 527040
+          minimum: 1
+          default: 129600
+      required:
+      - name
+      - scopes
+      additionalProperties: false
+    ScopesEnum:
+      enum:
+      - read
+      - operate
+      - deploy
+      - credentials
+      type: string
     SecretKeyRequest:
       type: object
       description: A key of a Secret.
@@ -21856,6 +22578,162 @@ components:
       - version
       - version_reason
       - version_state
+    ServiceAccount:
+      type: object
+      description: A service account with its tokens and CI jobs.
+      properties:
+        id:
+          type: string
+          format: uuid
+        name:
+          type: string
+        email:
+          type: string
+          description: Names it in operations and the audit trail.
+        created_at:
+          type: string
+          format: date-time
+        tokens:
+          type: array
+          items:
+            $ref: '#/components/schemas/ScopedToken'
+        jobs:
+          type: array
+          items:
+            $ref: '#/components/schemas/ServiceAccountJob'
+      required:
+      - created_at
+      - email
+      - id
+      - jobs
+      - name
+      - tokens
+    ServiceAccountJob:
+      type: object
+      description: A CI job that acts as a service account.
+      properties:
+        scopes:
+          type: array
+          items:
+            $ref: '#/components/schemas/ScopesEnum'
+        cluster:
+          type: string
+          format: uuid
+          nullable: true
+        namespace:
+          type: string
+        id:
+          type: string
+          format: uuid
+        issuer:
+          type: string
+        repository_id:
+          type: string
+        workflow:
+          type: string
+        branch:
+          type: string
+        environment:
+          type: string
+        last_used_at:
+          type: string
+          format: date-time
+          nullable: true
+      required:
+      - branch
+      - cluster
+      - environment
+      - id
+      - issuer
+      - last_used_at
+      - namespace
+      - repository_id
+      - scopes
+      - workflow
+    ServiceAccountJobRequest:
+      type: object
+      description: A CI job whose runs get tokens with these rights for 15 minutes.
+      properties:
+        issuer:
+          type: string
+          format: uri
+          minLength: 1
+          default: https://token.actions.githubusercontent.com
+          maxLength: 200
+        repository_id:
+          type: string
+          minLength: 1
+          description: The number of the repository (GitHub) or project (GitLab),
+            not its name.
+          pattern: ^[0-9]{1,40}$
+        workflow:
+          type: string
+          minLength: 1
+          description: The file, such as .github/workflows/release.yml or .gitlab-ci.yml.
+          pattern: ^[\w./-]{1,200}$
+        environment:
+          type: string
+          default: ''
+          maxLength: 100
+        scopes:
+          type: array
+          items:
+            $ref: '#/components/schemas/ScopesEnum'
+          maxItems: 10
+          minItems: 1
+        cluster:
+          type: string
+          format: uuid
+          nullable: true
+          description: Limit it to this cluster.
+        namespace:
+          type: string
+          minLength: 1
+          description: Limit it to this namespace.
+          pattern: ^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$
+        branch:
+          type: string
+          default: main
+          description: Empty for any branch, tag or pull request.
+          maxLength: 200
+      required:
+      - repository_id
+      - scopes
+      - workflow
+      additionalProperties: false
+    ServiceAccountPage:
+      type: object
+      description: A page of ServiceAccountOut.
+      properties:
+        results:
+          type: array
+          items:
+            $ref: '#/components/schemas/ServiceAccount'
+        next:
+          type: string
+          nullable: true
+        previous:
+          type: string
+          nullable: true
+        limit:
+          type: integer
+          description: The maximum number of rows per page.
+      required:
+      - limit
+      - next
+      - previous
+      - results
+    ServiceAccountRequest:
+      type: object
+      description: A new service account.
+      properties:
+        name:
+          type: string
+          minLength: 1
+          pattern: ^[a-z0-9](?:[a-z0-9-]{0,38}[a-z0-9])?$
+      required:
+      - name
+      additionalProperties: false
     ServiceEvent:
       type: object
       description: An event of a service.
@@ -23544,7 +24422,7 @@ components:
       - results
     TrustedJobRequest:
       type: object
-      description: A CI job to be allowed to publish without a stored secret.
+      description: A CI job that may sign in without a stored secret.
       properties:
         issuer:
           type: string

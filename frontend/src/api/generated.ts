@@ -109,6 +109,74 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/auth/device/": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** @description Start a sign-in. */
+        post: operations["devices_begin"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/auth/device/review/": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** @description Look up, approve or deny a sign-in. Approving gives the program a token with your permissions. */
+        post: operations["devices_review"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/auth/device/token/": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** @description Return the token once the sign-in is approved; 204 while it waits, 404 when it was denied or has expired. */
+        post: operations["devices_token"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/auth/job/": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** @description Exchange a trusted CI job's OIDC token for a token of a service account that lasts 15 minutes. */
+        post: operations["tokens_sign_in_job"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/auth/session/": {
         parameters: {
             query?: never;
@@ -1261,6 +1329,24 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/organizations/{org}/service-accounts/": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** @description Return a page of service accounts, by name. */
+        get: operations["service_accounts_list"];
+        put?: never;
+        /** @description Create a service account. */
+        post: operations["service_accounts_create"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/organizations/{org}/services/": {
         parameters: {
             query?: never;
@@ -2217,6 +2303,94 @@ export interface paths {
         /** @description Stop a rollout: the version is no longer offered; waiting upgrades are cancelled. */
         post: operations["rollouts_stop"];
         delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/service-accounts/{id}/": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** @description Return the service account. */
+        get: operations["service_accounts_show"];
+        put?: never;
+        post?: never;
+        /** @description Delete the service account with its tokens and CI jobs. Its services stay. */
+        delete: operations["service_accounts_delete"];
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/service-accounts/{id}/jobs/": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** @description Let a CI job act as the service account without a stored secret. */
+        post: operations["service_accounts_trust_job"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/service-accounts/{id}/jobs/{job}/": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** @description Return the job. */
+        get: operations["service_accounts_show_job"];
+        put?: never;
+        post?: never;
+        /** @description Remove the job, and revoke the tokens of its runs. */
+        delete: operations["service_accounts_end_trust"];
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/service-accounts/{id}/tokens/": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** @description Create and return a token. */
+        post: operations["service_accounts_create_token"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/service-accounts/{id}/tokens/{token}/": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** @description Return the token's name, rights and timestamps. */
+        get: operations["service_accounts_show_token"];
+        put?: never;
+        post?: never;
+        /** @description Revoke the token. */
+        delete: operations["service_accounts_revoke_token"];
         options?: never;
         head?: never;
         patch?: never;
@@ -4895,6 +5069,35 @@ export interface components {
             /** @description True from Suspend until it is resumed. */
             suspended?: boolean;
         };
+        /** @description The secret of a sign-in. */
+        DeviceCodeRequest: {
+            device_code: string;
+        };
+        /** @description Show `user_code` and the URL to the person, and ask for the token with `device_code` every `interval` seconds. */
+        DeviceLogin: {
+            device_code: string;
+            user_code: string;
+            verification_uri: string;
+            expires_in: number;
+            interval: number;
+        };
+        /** @description The name of the program that wants to sign in; its token gets this name. */
+        DeviceLoginRequest: {
+            name: string;
+        };
+        /** @description A program that asks to sign in. It chose `name` itself; `address` is where its request came from. */
+        DeviceReview: {
+            code: string;
+            name: string;
+            address: string;
+            /** Format: date-time */
+            created_at: string;
+        };
+        /** @description The code that the program shows. Without `approve`, the sign-in is only looked up. */
+        DeviceReviewRequest: {
+            code: string;
+            approve?: boolean;
+        };
         /** @description An object that is deleted, or a field that differs from what the service's release applied. */
         Difference: {
             id: string;
@@ -5345,6 +5548,11 @@ export interface components {
             schedule: components["schemas"]["RunSchedule"] | null;
             /** @description Why the cluster could not be read; the rest is then what was last saved. */
             problem: string;
+        };
+        /** @description The OIDC token of a CI run, and the service account to act as. */
+        JobSignInRequest: {
+            token: string;
+            service_account: string;
         };
         /** @description A request to connect a cluster with a command, and its status. */
         Join: {
@@ -5940,6 +6148,25 @@ export interface components {
             /** @description Return the command to run where kubectl works. */
             readonly command: string;
             readonly will_create: components["schemas"]["WillCreate"];
+        };
+        /** @description A new token of a service account; `token` is shown only once. */
+        NewScopedToken: {
+            /** Format: uuid */
+            id: string;
+            name: string;
+            prefix: string;
+            /** Format: date-time */
+            created_at: string;
+            /** Format: date-time */
+            expires_at: string | null;
+            /** Format: date-time */
+            last_used_at: string | null;
+            /** @description Return the token itself. */
+            readonly token: string;
+            scopes: components["schemas"]["ScopesEnum"][];
+            /** Format: uuid */
+            cluster: string | null;
+            namespace: string;
         };
         /** @description A new token; `token` is shown only once. */
         NewToken: {
@@ -7324,7 +7551,7 @@ export interface components {
         /** @enum {string} */
         RightSizingStateEnum: "ready" | "simulated" | "too_little_history" | "not_installed" | "unreachable" | "not_available";
         /** @enum {string} */
-        RoleEnum: "viewer" | "member" | "owner";
+        RoleEnum: "viewer" | "operator" | "member" | "owner";
         /** @description A new role. */
         RoleRequest: {
             role: components["schemas"]["RoleEnum"];
@@ -7448,6 +7675,39 @@ export interface components {
         };
         /** @enum {string} */
         ScopeEnum: "inside" | "outside";
+        /** @description A token of a service account, without its secret value. */
+        ScopedToken: {
+            /** Format: uuid */
+            id: string;
+            name: string;
+            prefix: string;
+            /** Format: date-time */
+            created_at: string;
+            /** Format: date-time */
+            expires_at: string | null;
+            /** Format: date-time */
+            last_used_at: string | null;
+            scopes: components["schemas"]["ScopesEnum"][];
+            /** Format: uuid */
+            cluster: string | null;
+            namespace: string;
+        };
+        /** @description A new token of a service account. It expires after 90 days by default, and after a year at the latest. */
+        ScopedTokenRequest: {
+            scopes: components["schemas"]["ScopesEnum"][];
+            /**
+             * Format: uuid
+             * @description Limit it to this cluster.
+             */
+            cluster?: string | null;
+            /** @description Limit it to this namespace. */
+            namespace?: string;
+            name: string;
+            /** @default 129600 */
+            expires_in_minutes?: number;
+        };
+        /** @enum {string} */
+        ScopesEnum: "read" | "operate" | "deploy" | "credentials";
         /** @description A key of a Secret. */
         SecretKeyRequest: {
             /** @description A Secret; {release} stands for the release's name. */
@@ -7517,6 +7777,73 @@ export interface components {
             created_at: string;
             /** Format: email */
             readonly created_by: string | null;
+        };
+        /** @description A service account with its tokens and CI jobs. */
+        ServiceAccount: {
+            /** Format: uuid */
+            id: string;
+            name: string;
+            /** @description Names it in operations and the audit trail. */
+            email: string;
+            /** Format: date-time */
+            created_at: string;
+            tokens: components["schemas"]["ScopedToken"][];
+            jobs: components["schemas"]["ServiceAccountJob"][];
+        };
+        /** @description A CI job that acts as a service account. */
+        ServiceAccountJob: {
+            scopes: components["schemas"]["ScopesEnum"][];
+            /** Format: uuid */
+            cluster: string | null;
+            namespace: string;
+            /** Format: uuid */
+            id: string;
+            issuer: string;
+            repository_id: string;
+            workflow: string;
+            branch: string;
+            environment: string;
+            /** Format: date-time */
+            last_used_at: string | null;
+        };
+        /** @description A CI job whose runs get tokens with these rights for 15 minutes. */
+        ServiceAccountJobRequest: {
+            /**
+             * Format: uri
+             * @default https://token.actions.githubusercontent.com
+             */
+            issuer?: string;
+            /** @description The number of the repository (GitHub) or project (GitLab), not its name. */
+            repository_id: string;
+            /** @description The file, such as .github/workflows/release.yml or .gitlab-ci.yml. */
+            workflow: string;
+            /** @default  */
+            environment?: string;
+            scopes: components["schemas"]["ScopesEnum"][];
+            /**
+             * Format: uuid
+             * @description Limit it to this cluster.
+             */
+            cluster?: string | null;
+            /** @description Limit it to this namespace. */
+            namespace?: string;
+            /**
+             * @description Empty for any branch, tag or pull request.
+             * @default main
+             */
+            branch?: string;
+        };
+        /** @description A page of ServiceAccountOut. */
+        ServiceAccountPage: {
+            results: components["schemas"]["ServiceAccount"][];
+            next: string | null;
+            previous: string | null;
+            /** @description The maximum number of rows per page. */
+            limit: number;
+        };
+        /** @description A new service account. */
+        ServiceAccountRequest: {
+            name: string;
         };
         /** @description An event of a service. */
         ServiceEvent: {
@@ -8192,7 +8519,7 @@ export interface components {
             /** @description The maximum number of rows per page. */
             limit: number;
         };
-        /** @description A CI job to be allowed to publish without a stored secret. */
+        /** @description A CI job that may sign in without a stored secret. */
         TrustedJobRequest: {
             /**
              * Format: uri
@@ -8801,6 +9128,141 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["AlertDetail"];
+                };
+            };
+            /** @description A refusal, with a stable code. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    devices_begin: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["DeviceLoginRequest"];
+            };
+        };
+        responses: {
+            201: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["DeviceLogin"];
+                };
+            };
+            /** @description A refusal, with a stable code. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    devices_review: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["DeviceReviewRequest"];
+            };
+        };
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["DeviceReview"];
+                };
+            };
+            /** @description A refusal, with a stable code. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    devices_token: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["DeviceCodeRequest"];
+            };
+        };
+        responses: {
+            201: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["NewToken"];
+                };
+            };
+            /** @description No response body */
+            204: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+            /** @description A refusal, with a stable code. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    tokens_sign_in_job: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["JobSignInRequest"];
+            };
+        };
+        responses: {
+            201: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["NewScopedToken"];
                 };
             };
             /** @description A refusal, with a stable code. */
@@ -12180,6 +12642,80 @@ export interface operations {
             };
         };
     };
+    service_accounts_list: {
+        parameters: {
+            query?: {
+                /** @description `next` or `previous` of a page, or the cursor in it. */
+                cursor?: string;
+                /** @description Rows per page, 50 by default. More than 200 means 200; `limit` of the page is the value used. */
+                limit?: number;
+            };
+            header?: never;
+            path: {
+                org: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["ServiceAccountPage"];
+                };
+            };
+            /** @description A refusal, with a stable code. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    service_accounts_create: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description The same key with the same body replays the first response, for 24 hours. */
+                "Idempotency-Key"?: string;
+                /** @description The ETag of this resource or, for an action, of its parent resource. If the ETag has changed, the response is 412. */
+                "If-Match"?: string;
+            };
+            path: {
+                org: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["ServiceAccountRequest"];
+            };
+        };
+        responses: {
+            201: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["ServiceAccount"];
+                };
+            };
+            /** @description A refusal, with a stable code. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
     services_list: {
         parameters: {
             query?: {
@@ -14923,6 +15459,274 @@ export interface operations {
                 content: {
                     "application/json": components["schemas"]["Rollout"];
                 };
+            };
+            /** @description A refusal, with a stable code. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    service_accounts_show: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["ServiceAccount"];
+                };
+            };
+            /** @description A refusal, with a stable code. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    service_accounts_delete: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description The ETag of this resource or, for an action, of its parent resource. If the ETag has changed, the response is 412. */
+                "If-Match"?: string;
+            };
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description No response body */
+            204: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+            /** @description A refusal, with a stable code. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    service_accounts_trust_job: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description The same key with the same body replays the first response, for 24 hours. */
+                "Idempotency-Key"?: string;
+                /** @description The ETag of this resource or, for an action, of its parent resource. If the ETag has changed, the response is 412. */
+                "If-Match"?: string;
+            };
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["ServiceAccountJobRequest"];
+            };
+        };
+        responses: {
+            201: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["ServiceAccountJob"];
+                };
+            };
+            /** @description A refusal, with a stable code. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    service_accounts_show_job: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: string;
+                job: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["ServiceAccountJob"];
+                };
+            };
+            /** @description A refusal, with a stable code. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    service_accounts_end_trust: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description The ETag of this resource or, for an action, of its parent resource. If the ETag has changed, the response is 412. */
+                "If-Match"?: string;
+            };
+            path: {
+                id: string;
+                job: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description No response body */
+            204: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+            /** @description A refusal, with a stable code. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    service_accounts_create_token: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description The same key with the same body replays the first response, for 24 hours. */
+                "Idempotency-Key"?: string;
+                /** @description The ETag of this resource or, for an action, of its parent resource. If the ETag has changed, the response is 412. */
+                "If-Match"?: string;
+            };
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["ScopedTokenRequest"];
+            };
+        };
+        responses: {
+            201: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["NewScopedToken"];
+                };
+            };
+            /** @description A refusal, with a stable code. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    service_accounts_show_token: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: string;
+                token: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["ScopedToken"];
+                };
+            };
+            /** @description A refusal, with a stable code. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    service_accounts_revoke_token: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description The ETag of this resource or, for an action, of its parent resource. If the ETag has changed, the response is 412. */
+                "If-Match"?: string;
+            };
+            path: {
+                id: string;
+                token: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description No response body */
+            204: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
             };
             /** @description A refusal, with a stable code. */
             default: {

@@ -14,7 +14,13 @@ function Review({ code }: { code: string }): ReactElement {
   const { email } = useMe()
   const navigate = useNavigate()
   const review = (approve?: boolean) => api.post('/auth/device/review/', { body: { code, approve } })
-  const query = useQuery({ queryKey: ['device', code], queryFn: () => review(), enabled: code !== '', staleTime: Infinity, gcTime: 0 })
+  const query = useQuery({
+    queryKey: ['device', code],
+    queryFn: () => review(),
+    enabled: code !== '',
+    staleTime: Infinity,
+    gcTime: 0,
+  })
   const decide = useMutation({ mutationFn: review })
   const submit = (event: FormEvent<HTMLFormElement>) => {
     event.preventDefault()
@@ -25,35 +31,60 @@ function Review({ code }: { code: string }): ReactElement {
     return (
       <p className="pad" role="status">
         {decide.variables ? (
-          <>Approved. Return to your terminal. You can revoke its token under <Link to="/account/tokens">Tokens</Link>.</>
-        ) : ('Denied. The program got no access.')}
+          <>
+            Approved. Return to your terminal. You can revoke its token under <Link to="/account/tokens">Tokens</Link>.
+          </>
+        ) : (
+          'Denied. The program got no access.'
+        )}
       </p>
     )
   if (!query.data)
     return (
       <form className="pad stack" onSubmit={submit}>
-        <Field label="Code" name="code" required maxLength={40} autoComplete="off" defaultValue={code} help="The eight letters that anywhere login shows." />
+        <Field
+          label="Code"
+          name="code"
+          required
+          maxLength={40}
+          autoComplete="off"
+          defaultValue={code}
+          help="The eight letters that anywhere login shows."
+        />
         {query.error && <ProblemPanel problem={asProblem(query.error)} alert />}
-        <div><Button type="submit" variant="main" busy={query.isFetching}>Continue</Button></div>
+        <div>
+          <Button type="submit" variant="main" busy={query.isFetching}>
+            Continue
+          </Button>
+        </div>
       </form>
     )
   return (
     <div className="pad stack">
       <dl className="kv">
         <dt>Code</dt>
-        <dd><b className="mono">{query.data.code}</b></dd>
+        <dd>
+          <b className="mono">{query.data.code}</b>
+        </dd>
         <dt>Calls itself</dt>
         <dd className="break">{query.data.name}</dd>
         <dt>Requested</dt>
-        <dd className="break"><TimeAgo at={query.data.created_at} /> from {query.data.address}</dd>
+        <dd className="break">
+          <TimeAgo at={query.data.created_at} /> from {query.data.address}
+        </dd>
       </dl>
       <p className="break">
-        It will act as <b>{email}</b>, with all your permissions, for 90 days. Approve only if your own terminal shows this code. If somebody sent you this link, deny.
+        It will act as <b>{email}</b>, with all your permissions, for 90 days. Approve only if your own terminal shows
+        this code. If somebody sent you this link, deny.
       </p>
       {decide.error && <ProblemPanel problem={asProblem(decide.error)} alert />}
       <div className="row">
-        <Button variant="main" busy={decide.isPending} onClick={() => decide.mutate(true)}>Approve</Button>
-        <Button disabled={decide.isPending} onClick={() => decide.mutate(false)}>Deny</Button>
+        <Button variant="main" busy={decide.isPending} onClick={() => decide.mutate(true)}>
+          Approve
+        </Button>
+        <Button disabled={decide.isPending} onClick={() => decide.mutate(false)}>
+          Deny
+        </Button>
       </div>
     </div>
   )

@@ -19,7 +19,13 @@ export function ServiceAccountsPage(): ReactElement {
       <SectionHead
         title="Service accounts"
         lead="Limited access for CI jobs and other programs, independent of any person."
-        acts={isOwner && <Button variant="main" onClick={() => setAdding(true)}>New service account</Button>}
+        acts={
+          isOwner && (
+            <Button variant="main" onClick={() => setAdding(true)}>
+              New service account
+            </Button>
+          )
+        }
       />
       {isOwner ? (
         <QueryView

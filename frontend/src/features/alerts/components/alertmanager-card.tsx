@@ -27,7 +27,10 @@ export function AlertmanagerCard({ org }: { org: string }): ReactElement {
       <div className="stack">
         <p>
           Add this receiver to <code>alertmanager.yml</code> and reference it in a route. TOKEN is a token of a{' '}
-          <Link to="/o/$org/settings/service-accounts" params={{ org }}>service account</Link> with the scope operate.
+          <Link to="/o/$org/settings/service-accounts" params={{ org }}>
+            service account
+          </Link>{' '}
+          with the scope operate.
         </p>
         <CodeBlock text={configuration(window.location.origin, org)} label="receiver" />
       </div>

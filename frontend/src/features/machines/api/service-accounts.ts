@@ -7,7 +7,8 @@ export const serviceAccountsQuery = (org: string) =>
   queryOptions({
     queryKey: ['org', org, 'service-accounts'],
     queryFn: async ({ signal }) =>
-      (await api.get('/organizations/{org}/service-accounts/', { path: { org }, query: { limit: 200 }, signal })).results,
+      (await api.get('/organizations/{org}/service-accounts/', { path: { org }, query: { limit: 200 }, signal }))
+        .results,
   })
 
 /** A request after which the list is read again. */

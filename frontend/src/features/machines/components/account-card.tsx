@@ -12,7 +12,12 @@ import { clustersQuery } from '../../../lib/subjects'
 import { useAccountChange } from '../api/service-accounts'
 import { NewScopedToken, TrustJob } from './dialogs'
 
-function RemoveButton({ verb, name, request, children }: {
+function RemoveButton({
+  verb,
+  name,
+  request,
+  children,
+}: {
   verb: string
   name: string
   request: () => Promise<unknown>
@@ -26,9 +31,20 @@ function RemoveButton({ verb, name, request, children }: {
   }
   return (
     <>
-      <Button small variant="danger" aria-label={`${verb} ${name}`} onClick={() => setOpened(true)}>{verb}</Button>
+      <Button small variant="danger" aria-label={`${verb} ${name}`} onClick={() => setOpened(true)}>
+        {verb}
+      </Button>
       {opened && (
-        <ConfirmDialog title={`${verb} ${name}`} opened danger verb={verb} busy={remove.isPending} problem={remove.error} onClose={close} onConfirm={() => remove.mutate(undefined, { onSuccess: close })}>
+        <ConfirmDialog
+          title={`${verb} ${name}`}
+          opened
+          danger
+          verb={verb}
+          busy={remove.isPending}
+          problem={remove.error}
+          onClose={close}
+          onConfirm={() => remove.mutate(undefined, { onSuccess: close })}
+        >
           <p>{children}</p>
         </ConfirmDialog>
       )}
@@ -52,7 +68,9 @@ function rowsOf({ id, tokens, jobs }: ServiceAccount) {
     ...jobs.map((job) => ({
       ...job,
       name: job.workflow,
-      detail: [`Repository ${job.repository_id}`, job.branch || 'any branch', job.environment].filter(Boolean).join(' · '),
+      detail: [`Repository ${job.repository_id}`, job.branch || 'any branch', job.environment]
+        .filter(Boolean)
+        .join(' · '),
       expires_at: null,
       revoke: () => api.delete('/service-accounts/{id}/jobs/{job}/', { path: { id, job: job.id } }),
     })),
@@ -67,17 +85,29 @@ export function AccountCard({ account, org }: { account: ServiceAccount; org: st
   return (
     <section className="card" aria-labelledby={id}>
       <header>
-        <h3 id={id} className="break">{name}</h3>
+        <h3 id={id} className="break">
+          {name}
+        </h3>
         <span className="end row">
-          <Button small onClick={() => setAdding('token')}>New token</Button>
-          <Button small onClick={() => setAdding('job')}>Trust a CI job</Button>
-          <RemoveButton verb="Delete" name={name} request={() => api.delete('/service-accounts/{id}/', { path: { id } })}>
+          <Button small onClick={() => setAdding('token')}>
+            New token
+          </Button>
+          <Button small onClick={() => setAdding('job')}>
+            Trust a CI job
+          </Button>
+          <RemoveButton
+            verb="Delete"
+            name={name}
+            request={() => api.delete('/service-accounts/{id}/', { path: { id } })}
+          >
             Its tokens and CI jobs stop working, and its running operations stop. Its services stay.
           </RemoveButton>
         </span>
       </header>
       {rows.length === 0 ? (
-        <p className="pad dim">It can do nothing yet. A job on GitHub or GitLab needs no stored token: trust it instead.</p>
+        <p className="pad dim">
+          It can do nothing yet. A job on GitHub or GitLab needs no stored token: trust it instead.
+        </p>
       ) : (
         <table className="flat">
           <TableHead columns={['Token or CI job', 'Access', 'Last used', 'Expires']} />
@@ -85,7 +115,10 @@ export function AccountCard({ account, org }: { account: ServiceAccount; org: st
             {rows.map((row) => (
               <tr key={row.id}>
                 <td>
-                  <div className="break"><b>{row.name}</b><div className="small dim">{row.detail}</div></div>
+                  <div className="break">
+                    <b>{row.name}</b>
+                    <div className="small dim">{row.detail}</div>
+                  </div>
                 </td>
                 <td data-l="Access" className="break">
                   {row.scopes.join(', ')} <Limit org={org} cluster={row.cluster} namespace={row.namespace} />
@@ -108,7 +141,10 @@ export function AccountCard({ account, org }: { account: ServiceAccount; org: st
       {account.jobs.length > 0 && (
         <div className="pad stack">
           <p className="small dim">A trusted job signs in with:</p>
-          <CodeBlock text={`anywhere login --server ${window.location.origin} --service-account ${org}/${name}`} label={`sign-in command of ${name}`} />
+          <CodeBlock
+            text={`anywhere login --server ${window.location.origin} --service-account ${org}/${name}`}
+            label={`sign-in command of ${name}`}
+          />
         </div>
       )}
       {adding === 'token' && <NewScopedToken account={account} onClose={() => setAdding(null)} />}

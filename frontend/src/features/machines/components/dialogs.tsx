@@ -18,7 +18,14 @@ interface Props {
   onClose: () => void
 }
 
-function AddDialog<Result>({ title, verb, add, onClose, onAdded, children }: {
+function AddDialog<Result>({
+  title,
+  verb,
+  add,
+  onClose,
+  onAdded,
+  children,
+}: {
   title: string
   verb: string
   add: UseMutationResult<Result, Error, FormData>
@@ -36,7 +43,9 @@ function AddDialog<Result>({ title, verb, add, onClose, onAdded, children }: {
       <form className="stack" onSubmit={submit}>
         {children(problem?.fields ?? {})}
         {problem && Object.keys(problem.fields).length === 0 && <ProblemPanel problem={problem} alert />}
-        <FormFooter busy={add.isPending} onCancel={onClose}>{verb}</FormFooter>
+        <FormFooter busy={add.isPending} onCancel={onClose}>
+          {verb}
+        </FormFooter>
       </form>
     </Dialog>
   )
@@ -49,7 +58,15 @@ export function NewAccount({ org, onClose }: { org: string; onClose: () => void 
   return (
     <AddDialog title="New service account" verb="Create" add={add} onClose={onClose} onAdded={onClose}>
       {(errors) => (
-        <Field label="Name" name="name" required maxLength={40} data-autofocus help="Lowercase letters, digits and hyphens, such as shop-ci." errors={errors.name} />
+        <Field
+          label="Name"
+          name="name"
+          required
+          maxLength={40}
+          data-autofocus
+          help="Lowercase letters, digits and hyphens, such as shop-ci."
+          errors={errors.name}
+        />
       )}
     </AddDialog>
   )
@@ -72,7 +89,11 @@ export function NewScopedToken({ account: { id, name }, onClose }: Props): React
           <div className="field">
             <label htmlFor="token-minutes">Expires after</label>
             <select className="in" id="token-minutes" name="minutes" defaultValue={90 * DAY}>
-              {Object.entries(lifetimes).map(([label, minutes]) => (<option key={label} value={minutes}>{label}</option>))}
+              {Object.entries(lifetimes).map(([label, minutes]) => (
+                <option key={label} value={minutes}>
+                  {label}
+                </option>
+              ))}
             </select>
           </div>
         </>
@@ -92,11 +113,39 @@ export function TrustJob({ account: { id, name }, onClose }: Props): ReactElemen
     <AddDialog title={`Let a CI job act as ${name}`} verb="Trust job" add={add} onClose={onClose} onAdded={onClose}>
       {(errors) => (
         <>
-          <Field label="Repository ID" name="repository" required pattern="[0-9]+" data-autofocus help="A number: gh api repos/OWNER/NAME --jq .id, or GitLab's project ID." errors={errors.repository_id} />
-          <Field label="Workflow file" name="workflow" required help="Such as .github/workflows/deploy.yml or .gitlab-ci.yml." errors={errors.workflow} />
-          <Field label="Branch" name="branch" defaultValue="main" help="Empty for any: everybody who can push then has this access." errors={errors.branch} />
+          <Field
+            label="Repository ID"
+            name="repository"
+            required
+            pattern="[0-9]+"
+            data-autofocus
+            help="A number: gh api repos/OWNER/NAME --jq .id, or GitLab's project ID."
+            errors={errors.repository_id}
+          />
+          <Field
+            label="Workflow file"
+            name="workflow"
+            required
+            help="Such as .github/workflows/deploy.yml or .gitlab-ci.yml."
+            errors={errors.workflow}
+          />
+          <Field
+            label="Branch"
+            name="branch"
+            defaultValue="main"
+            help="Empty for any: everybody who can push then has this access."
+            errors={errors.branch}
+          />
           <Field label="Environment" name="environment" help="Empty for any." errors={errors.environment} />
-          <Field label="Issuer" name="issuer" type="url" required defaultValue="https://token.actions.githubusercontent.com" help="For GitLab, its address." errors={errors.issuer} />
+          <Field
+            label="Issuer"
+            name="issuer"
+            type="url"
+            required
+            defaultValue="https://token.actions.githubusercontent.com"
+            help="For GitLab, its address."
+            errors={errors.issuer}
+          />
           <RightsFields errors={errors} />
         </>
       )}

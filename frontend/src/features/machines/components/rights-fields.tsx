@@ -25,7 +25,9 @@ export function RightsFields({ errors }: { errors?: Record<string, string[]> }):
           <option value="operate">operate: also scale, restart and back up</option>
           <option value="deploy">deploy: also install, change and uninstall</option>
         </select>
-        <span className="help" id="rights-scope-help">Code that a token deploys can read the credentials it is bound to.</span>
+        <span className="help" id="rights-scope-help">
+          Code that a token deploys can read the credentials it is bound to.
+        </span>
       </div>
       <label className="row">
         <input type="checkbox" name="scopes" value="credentials" /> Credentials, consoles and forwards
@@ -34,11 +36,21 @@ export function RightsFields({ errors }: { errors?: Record<string, string[]> }):
         <label htmlFor="rights-cluster">Cluster</label>
         <select className="in" id="rights-cluster" name="cluster">
           <option value="">All clusters</option>
-          {clusters.data?.results.map(({ id, name }) => (<option key={id} value={id}>{name}</option>))}
+          {clusters.data?.results.map(({ id, name }) => (
+            <option key={id} value={id}>
+              {name}
+            </option>
+          ))}
         </select>
         {clusters.isError && <span className="help">The clusters could not be loaded. Reload to choose one.</span>}
       </div>
-      <Field label="Namespace" name="namespace" maxLength={63} help="Empty for all namespaces." errors={errors?.namespace} />
+      <Field
+        label="Namespace"
+        name="namespace"
+        maxLength={63}
+        help="Empty for all namespaces."
+        errors={errors?.namespace}
+      />
     </>
   )
 }

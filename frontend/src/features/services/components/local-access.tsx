@@ -44,10 +44,7 @@ export function LocalAccess({ service }: { service: Service }): ReactElement {
           </a>{' '}
           and sign in once:
         </p>
-        <CodeBlock
-          text={`anywhere login --server ${window.location.origin}`}
-          label="the sign-in command"
-        />
+        <CodeBlock text={`anywhere login --server ${window.location.origin}`} label="the sign-in command" />
       </div>
     </section>
   )

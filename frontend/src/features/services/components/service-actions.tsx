@@ -52,7 +52,7 @@ function ActionsMenu({ service, org }: { service: Service; org: string }): React
     backups?.state === 'off' &&
       volumes?.state !== 'on' && {
         label: 'Turn on backups',
-disabled: forMembers,
+        disabled: forMembers,
         icon: 'shield',
         onSelect: () =>
           void navigate({
@@ -65,7 +65,7 @@ disabled: forMembers,
       name === 'restore' && backups?.restore
         ? {
             label: 'Restore',
-disabled: forMembers,
+            disabled: forMembers,
             icon: 'play',
             onSelect: () => void navigate({ to: '/o/$org/services/$id/backups', params }),
           }
@@ -73,14 +73,14 @@ disabled: forMembers,
     ),
     service.update !== null && {
       label: `Upgrade to ${service.update.version}`,
-disabled: forMembers,
+      disabled: forMembers,
       icon: 'up',
       onSelect: () =>
         void navigate({ to: '/o/$org/services/$id/settings/configuration', params, search: { do: 'change' } }),
     },
     (revisions ?? []).some((one) => one.status !== 'current' && one.can_roll_back) && {
       label: 'Roll back',
-disabled: forMembers,
+      disabled: forMembers,
       icon: 'back',
       onSelect: () => void navigate({ to: '/o/$org/services/$id/activity', params }),
     },
