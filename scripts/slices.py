@@ -97,6 +97,7 @@ SUITES = (
         Slice("backup-hooks", path("backup_hooks"), "restic cassandra etcd"),
         Slice("backup-archive", path("archive")),
         Slice("moves", path("move"), "restic cassandra"),
+        Slice("sharing", path("sharing")),
     ],
     [
         Slice("postgresql-failures", charts("postgresql_survives"), "postgres-earlier"),

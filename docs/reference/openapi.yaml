@@ -1719,6 +1719,53 @@ paths:
               schema:
                 $ref: '#/components/schemas/Problem'
           description: A refusal, with a stable code.
+  /api/v1/clusters/{id}/approval-rule/:
+    post:
+      operationId: approvals_set_rule
+      description: Set the cluster's `needs_approval`. Turning it off needs approval
+        too.
+      parameters:
+      - in: header
+        name: Idempotency-Key
+        schema:
+          type: string
+          minLength: 1
+          maxLength: 200
+          pattern: ^[ -~]+$
+        description: The same key with the same body replays the first response, for
+          24 hours.
+      - in: header
+        name: If-Match
+        schema:
+          type: string
+        description: The ETag of this resource or, for an action, of its parent resource.
+          If the ETag has changed, the response is 412.
+      - in: path
+        name: id
+        schema:
+          type: string
+          format: uuid
+        required: true
+      tags:
+      - approvals
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: '#/components/schemas/ApprovalRuleRequest'
+        required: true
+      security:
+      - token: []
+      - cookieAuth: []
+      responses:
+        '204':
+          description: No response body
+        default:
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+          description: A refusal, with a stable code.
   /api/v1/clusters/{id}/automation/:
     get:
       operationId: clusters_automation
@@ -2788,6 +2835,200 @@ paths:
       responses:
         '204':
           description: No response body
+        default:
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+          description: A refusal, with a stable code.
+  /api/v1/organizations/{org}/approvals/:
+    get:
+      operationId: approvals_list
+      description: Return a page of requests, newest first.
+      parameters:
+      - in: query
+        name: cursor
+        schema:
+          type: string
+        description: '`next` or `previous` of a page, or the cursor in it.'
+      - in: query
+        name: limit
+        schema:
+          type: integer
+          minimum: 1
+        description: Rows per page, 50 by default. More than 200 means 200; `limit`
+          of the page is the value used.
+      - in: path
+        name: org
+        schema:
+          type: string
+        required: true
+      - in: query
+        name: state
+        schema:
+          type: string
+          enum:
+          - approved
+          - expired
+          - outdated
+          - rejected
+          - waiting
+          - withdrawn
+      tags:
+      - approvals
+      security:
+      - token: []
+      - cookieAuth: []
+      responses:
+        '200':
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/HeldRequestPage'
+          description: ''
+        default:
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+          description: A refusal, with a stable code.
+  /api/v1/organizations/{org}/approvals/{id}/:
+    get:
+      operationId: approvals_show
+      description: Return the request with its plan.
+      parameters:
+      - in: path
+        name: id
+        schema:
+          type: string
+          format: uuid
+        required: true
+      - in: path
+        name: org
+        schema:
+          type: string
+        required: true
+      tags:
+      - approvals
+      security:
+      - token: []
+      - cookieAuth: []
+      responses:
+        '200':
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/HeldRequest'
+          description: ''
+        default:
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+          description: A refusal, with a stable code.
+  /api/v1/organizations/{org}/approvals/{id}/approve/:
+    post:
+      operationId: approvals_approve
+      description: Carry out somebody else's request in their name, if it still does
+        what its plan says.
+      parameters:
+      - in: header
+        name: Idempotency-Key
+        schema:
+          type: string
+          minLength: 1
+          maxLength: 200
+          pattern: ^[ -~]+$
+        description: The same key with the same body replays the first response, for
+          24 hours.
+      - in: header
+        name: If-Match
+        schema:
+          type: string
+        description: The ETag of this resource or, for an action, of its parent resource.
+          If the ETag has changed, the response is 412.
+      - in: path
+        name: id
+        schema:
+          type: string
+          format: uuid
+        required: true
+      - in: path
+        name: org
+        schema:
+          type: string
+        required: true
+      tags:
+      - approvals
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: '#/components/schemas/ApprovalDecisionRequest'
+      security:
+      - token: []
+      - cookieAuth: []
+      responses:
+        '200':
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/HeldRequest'
+          description: ''
+        default:
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+          description: A refusal, with a stable code.
+  /api/v1/organizations/{org}/approvals/{id}/reject/:
+    post:
+      operationId: approvals_reject
+      description: Reject a request, or withdraw your own.
+      parameters:
+      - in: header
+        name: Idempotency-Key
+        schema:
+          type: string
+          minLength: 1
+          maxLength: 200
+          pattern: ^[ -~]+$
+        description: The same key with the same body replays the first response, for
+          24 hours.
+      - in: header
+        name: If-Match
+        schema:
+          type: string
+        description: The ETag of this resource or, for an action, of its parent resource.
+          If the ETag has changed, the response is 412.
+      - in: path
+        name: id
+        schema:
+          type: string
+          format: uuid
+        required: true
+      - in: path
+        name: org
+        schema:
+          type: string
+        required: true
+      tags:
+      - approvals
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: '#/components/schemas/ApprovalDecisionRequest'
+      security:
+      - token: []
+      - cookieAuth: []
+      responses:
+        '200':
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/HeldRequest'
+          description: ''
         default:
           content:
             application/problem+json:
@@ -4012,6 +4253,7 @@ paths:
         schema:
           type: string
           enum:
+          - accept_share
           - adopt
           - autoscale
           - back_up
@@ -4021,12 +4263,14 @@ paths:
           - change_stack
           - delete_volume
           - drill
+          - end_share
           - finish
           - freeze_model
           - heal
           - install
           - install_stack
           - move
+          - prepare_share
           - procedure
           - promote_standby
           - publish
@@ -4123,6 +4367,7 @@ paths:
         schema:
           type: string
           enum:
+          - accept_share
           - adopt
           - autoscale
           - back_up
@@ -4132,12 +4377,14 @@ paths:
           - change_stack
           - delete_volume
           - drill
+          - end_share
           - finish
           - freeze_model
           - heal
           - install
           - install_stack
           - move
+          - prepare_share
           - procedure
           - promote_standby
           - publish
@@ -4886,6 +5133,285 @@ paths:
             application/json:
               schema:
                 $ref: '#/components/schemas/ServiceTotals'
+          description: ''
+        default:
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+          description: A refusal, with a stable code.
+  /api/v1/organizations/{org}/shares/:
+    get:
+      operationId: shares_list
+      description: Return what the organization offers and is offered, with the use
+        of each quota.
+      parameters:
+      - in: query
+        name: cursor
+        schema:
+          type: string
+        description: '`next` or `previous` of a page, or the cursor in it.'
+      - in: query
+        name: limit
+        schema:
+          type: integer
+          minimum: 1
+        description: Rows per page, 50 by default. More than 200 means 200; `limit`
+          of the page is the value used.
+      - in: path
+        name: org
+        schema:
+          type: string
+        required: true
+      tags:
+      - sharing
+      security:
+      - token: []
+      - cookieAuth: []
+      responses:
+        '200':
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/ClusterSharePage'
+          description: ''
+        default:
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+          description: A refusal, with a stable code.
+    post:
+      operationId: shares_offer
+      description: Return the operation that prepares a namespace. A cluster's first
+        one waits for the manifest of its step.
+      parameters:
+      - in: header
+        name: Idempotency-Key
+        schema:
+          type: string
+          minLength: 1
+          maxLength: 200
+          pattern: ^[ -~]+$
+        description: The same key with the same body replays the first response, for
+          24 hours.
+      - in: header
+        name: If-Match
+        schema:
+          type: string
+        description: The ETag of this resource or, for an action, of its parent resource.
+          If the ETag has changed, the response is 412.
+      - in: path
+        name: org
+        schema:
+          type: string
+        required: true
+      tags:
+      - sharing
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: '#/components/schemas/OfferClusterRequest'
+        required: true
+      security:
+      - token: []
+      - cookieAuth: []
+      responses:
+        '202':
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/Operation'
+          description: ''
+        default:
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+          description: A refusal, with a stable code.
+  /api/v1/organizations/{org}/shares/{id}/:
+    get:
+      operationId: shares_show
+      description: Return the share.
+      parameters:
+      - in: path
+        name: id
+        schema:
+          type: string
+          format: uuid
+        required: true
+      - in: path
+        name: org
+        schema:
+          type: string
+        required: true
+      tags:
+      - sharing
+      security:
+      - token: []
+      - cookieAuth: []
+      responses:
+        '200':
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/ClusterShare'
+          description: ''
+        default:
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+          description: A refusal, with a stable code.
+    patch:
+      operationId: shares_change
+      description: Return the operation that applies the host's new terms, or the
+        same again.
+      parameters:
+      - in: header
+        name: If-Match
+        schema:
+          type: string
+        description: The ETag of this resource or, for an action, of its parent resource.
+          If the ETag has changed, the response is 412.
+      - in: path
+        name: id
+        schema:
+          type: string
+          format: uuid
+        required: true
+      - in: path
+        name: org
+        schema:
+          type: string
+        required: true
+      tags:
+      - sharing
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: '#/components/schemas/ShareTermsRequest'
+      security:
+      - token: []
+      - cookieAuth: []
+      responses:
+        '202':
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/Operation'
+          description: ''
+        default:
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+          description: A refusal, with a stable code.
+  /api/v1/organizations/{org}/shares/{id}/accept/:
+    post:
+      operationId: shares_accept
+      description: Return the operation that connects the namespace as a cluster of
+        the guest, or renews its credential.
+      parameters:
+      - in: header
+        name: Idempotency-Key
+        schema:
+          type: string
+          minLength: 1
+          maxLength: 200
+          pattern: ^[ -~]+$
+        description: The same key with the same body replays the first response, for
+          24 hours.
+      - in: header
+        name: If-Match
+        schema:
+          type: string
+        description: The ETag of this resource or, for an action, of its parent resource.
+          If the ETag has changed, the response is 412.
+      - in: path
+        name: id
+        schema:
+          type: string
+          format: uuid
+        required: true
+      - in: path
+        name: org
+        schema:
+          type: string
+        required: true
+      tags:
+      - sharing
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: '#/components/schemas/AcceptShareRequest'
+      security:
+      - token: []
+      - cookieAuth: []
+      responses:
+        '202':
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/Operation'
+          description: ''
+        default:
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+          description: A refusal, with a stable code.
+  /api/v1/organizations/{org}/shares/{id}/end/:
+    post:
+      operationId: shares_end
+      description: Return the operation that deletes the namespace with all services
+        and data in it.
+      parameters:
+      - in: header
+        name: Idempotency-Key
+        schema:
+          type: string
+          minLength: 1
+          maxLength: 200
+          pattern: ^[ -~]+$
+        description: The same key with the same body replays the first response, for
+          24 hours.
+      - in: header
+        name: If-Match
+        schema:
+          type: string
+        description: The ETag of this resource or, for an action, of its parent resource.
+          If the ETag has changed, the response is 412.
+      - in: path
+        name: id
+        schema:
+          type: string
+          format: uuid
+        required: true
+      - in: path
+        name: org
+        schema:
+          type: string
+        required: true
+      tags:
+      - sharing
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: '#/components/schemas/EndShareRequest'
+      security:
+      - token: []
+      - cookieAuth: []
+      responses:
+        '202':
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/Operation'
           description: ''
         default:
           content:
@@ -12831,6 +13357,15 @@ components:
       - differences
       - state
       additionalProperties: false
+    AcceptShareRequest:
+      type: object
+      description: What the guest calls the cluster; by default the same as the host.
+      properties:
+        name:
+          type: string
+          minLength: 1
+          maxLength: 63
+      additionalProperties: false
     Access:
       type: object
       description: The scope of the portal's permissions, and what will not work.
@@ -13369,6 +13904,33 @@ components:
       - limit
       - requested
       - used
+    ApprovalDecisionRequest:
+      type: object
+      description: What the requester and the audit trail are told.
+      properties:
+        comment:
+          type: string
+          maxLength: 300
+      additionalProperties: false
+    ApprovalRuleRequest:
+      type: object
+      description: Whether installing, changing, deleting and revealing on a cluster
+        need a second person.
+      properties:
+        is_required:
+          type: boolean
+      required:
+      - is_required
+      additionalProperties: false
+    ApprovalStateEnum:
+      enum:
+      - waiting
+      - approved
+      - rejected
+      - withdrawn
+      - outdated
+      - expired
+      type: string
     ApproveModelRequest:
       type: object
       description: A version, and the content that was reviewed.
@@ -14708,6 +15270,13 @@ components:
           pattern: ^[-a-zA-Z0-9_]+$
         is_practice:
           type: boolean
+        is_guest:
+          type: boolean
+          description: Return whether it is a namespace of a shared cluster.
+          readOnly: true
+        needs_approval:
+          type: boolean
+          description: Whether changes and credentials need a second person.
         server_host:
           type: string
           description: Return the host and port of the API server.
@@ -14759,9 +15328,11 @@ components:
       - id
       - insecure_tls
       - inventory
+      - is_guest
       - is_practice
       - log_link
       - name
+      - needs_approval
       - operation
       - organization
       - reachability
@@ -14824,6 +15395,101 @@ components:
       - id
       - is_practice
       - name
+    ClusterShare:
+      type: object
+      description: A namespace that one organization, the host, offers to another,
+        the guest.
+      properties:
+        id:
+          type: string
+          format: uuid
+        host:
+          type: string
+        guest:
+          type: string
+          nullable: true
+          description: Null if that organization was deleted.
+        cluster:
+          type: string
+          description: The host's name of the cluster.
+        namespace:
+          type: string
+        state:
+          allOf:
+          - $ref: '#/components/schemas/ClusterShareStateEnum'
+          readOnly: true
+        registration:
+          type: string
+          format: uuid
+          nullable: true
+          description: The guest's cluster.
+        quota:
+          $ref: '#/components/schemas/ShareQuota'
+        usage:
+          allOf:
+          - $ref: '#/components/schemas/ShareUsage'
+          readOnly: true
+        packages:
+          type: array
+          items:
+            type: string
+        pod_security:
+          $ref: '#/components/schemas/PodSecurityEnum'
+        domain:
+          type: string
+        networks:
+          type: array
+          items:
+            type: string
+        operation:
+          allOf:
+          - $ref: '#/components/schemas/Operation'
+          nullable: true
+          readOnly: true
+      required:
+      - cluster
+      - domain
+      - guest
+      - host
+      - id
+      - namespace
+      - networks
+      - operation
+      - packages
+      - pod_security
+      - quota
+      - registration
+      - state
+      - usage
+    ClusterSharePage:
+      type: object
+      description: A page of ClusterShareOut.
+      properties:
+        results:
+          type: array
+          items:
+            $ref: '#/components/schemas/ClusterShare'
+        next:
+          type: string
+          nullable: true
+        previous:
+          type: string
+          nullable: true
+        limit:
+          type: integer
+          description: The maximum number of rows per page.
+      required:
+      - limit
+      - next
+      - previous
+      - results
+    ClusterShareStateEnum:
+      enum:
+      - preparing
+      - offered
+      - accepted
+      - ending
+      type: string
     ClusterStateEnum:
       enum:
       - registering
@@ -15977,6 +16643,14 @@ components:
       type: object
       description: An empty body.
       additionalProperties: false
+    EndShareRequest:
+      type: object
+      description: The name of the namespace, once the offer was accepted.
+      properties:
+        confirm:
+          type: string
+          maxLength: 63
+      additionalProperties: false
     Endpoint:
       type: object
       description: An address.
@@ -16569,6 +17243,80 @@ components:
       - since
       - stale
       - verdict
+    HeldRequest:
+      type: object
+      description: A request that needs a second person. Its plan never changes.
+      properties:
+        id:
+          type: string
+          format: uuid
+        name:
+          type: string
+        state:
+          $ref: '#/components/schemas/ApprovalStateEnum'
+        plan:
+          type: array
+          items:
+            $ref: '#/components/schemas/PlannedStep'
+          readOnly: true
+        service:
+          type: string
+          format: uuid
+          nullable: true
+          description: Set for access to credentials.
+        requested_by:
+          type: string
+        created_at:
+          type: string
+          format: date-time
+        expires_at:
+          type: string
+          format: date-time
+          description: When the wait ends, or the approved access to credentials.
+        decided_by:
+          type: string
+          nullable: true
+        comment:
+          type: string
+        operation:
+          type: string
+          format: uuid
+          nullable: true
+          description: The first that it started.
+      required:
+      - comment
+      - created_at
+      - decided_by
+      - expires_at
+      - id
+      - name
+      - operation
+      - plan
+      - requested_by
+      - service
+      - state
+    HeldRequestPage:
+      type: object
+      description: A page of HeldRequestOut.
+      properties:
+        results:
+          type: array
+          items:
+            $ref: '#/components/schemas/HeldRequest'
+        next:
+          type: string
+          nullable: true
+        previous:
+          type: string
+          nullable: true
+        limit:
+          type: integer
+          description: The maximum number of rows per page.
+      required:
+      - limit
+      - next
+      - previous
+      - results
     IngressClass:
       type: object
       description: An ingress class.
@@ -18791,6 +19539,59 @@ components:
       - reason
       - title
       - verdict
+    OfferClusterRequest:
+      type: object
+      description: An offer. The default quota is 2 cores, 4Gi of memory, 20Gi of
+        storage, no GPU and 5 services.
+      properties:
+        quota:
+          $ref: '#/components/schemas/ShareQuotaRequest'
+        packages:
+          type: array
+          items:
+            type: string
+            minLength: 1
+            maxLength: 141
+          description: Empty allows all.
+          maxItems: 100
+        pod_security:
+          $ref: '#/components/schemas/PodSecurityEnum'
+        domain:
+          description: Ingresses may use it and its subdomains. Empty allows none.
+          oneOf:
+          - type: string
+            maxLength: 200
+            pattern: ^(([a-z0-9][a-z0-9-]*\.)+[a-z0-9-]+)?$
+          - type: string
+            maxLength: 0
+        networks:
+          type: array
+          items:
+            type: string
+            minLength: 1
+            maxLength: 50
+          description: The private networks that pods may reach, in CIDR notation.
+          maxItems: 20
+        cluster:
+          type: string
+          minLength: 1
+          description: Name or id.
+          maxLength: 63
+        guest:
+          type: string
+          minLength: 1
+          description: The slug of an organization.
+          maxLength: 40
+          pattern: ^[-a-zA-Z0-9_]+$
+        namespace:
+          type: string
+          minLength: 1
+          description: A new one; by default as `guest`.
+          maxLength: 63
+      required:
+      - cluster
+      - guest
+      additionalProperties: false
     OpenAlerts:
       type: object
       description: How many alerts are open.
@@ -19968,6 +20769,34 @@ components:
           minLength: 1
           maxLength: 40
       additionalProperties: false
+    PlannedStep:
+      type: object
+      description: One thing that a request does.
+      properties:
+        cluster:
+          type: string
+        name:
+          type: string
+        summary:
+          type: string
+        details:
+          type: array
+          items:
+            type: string
+        changes:
+          type: array
+          items:
+            $ref: '#/components/schemas/FieldChange'
+        values:
+          type: string
+          description: The values afterwards as YAML; secrets are masked.
+      required:
+      - changes
+      - cluster
+      - details
+      - name
+      - summary
+      - values
     PlaybookEnum:
       enum:
       - deleted_objects
@@ -19977,6 +20806,11 @@ components:
       - lost_node
       - lost_member
       - finalizers
+      type: string
+    PodSecurityEnum:
+      enum:
+      - restricted
+      - baseline
       type: string
     Policy:
       type: object
@@ -20978,6 +21812,19 @@ components:
       - from
       - to
       additionalProperties: false
+    QuotaUse:
+      type: object
+      description: Cores, bytes or pieces.
+      properties:
+        limit:
+          type: number
+          format: double
+        used:
+          type: number
+          format: double
+      required:
+      - limit
+      - used
     Reachability:
       type: object
       description: Whether the cluster answers, and since when.
@@ -23114,6 +23961,52 @@ components:
       required:
       - currency
       additionalProperties: false
+    ShareQuota:
+      type: object
+      description: A quota as it was given.
+      properties:
+        cpu:
+          type: string
+        memory:
+          type: string
+        storage:
+          type: string
+        gpu:
+          type: integer
+        services:
+          type: integer
+      required:
+      - cpu
+      - gpu
+      - memory
+      - services
+      - storage
+    ShareQuotaRequest:
+      type: object
+      description: The sum of CPU requests, memory limits, volume sizes and NVIDIA
+        GPUs, and the number of services.
+      properties:
+        cpu:
+          type: string
+          minLength: 1
+          pattern: ^[0-9]{1,6}(\.[0-9]{1,3}|m)?$
+        memory:
+          type: string
+          minLength: 1
+          pattern: ^(0|[0-9]{1,6}(\.[0-9]{1,3})?[MGT]i?)$
+        storage:
+          type: string
+          minLength: 1
+          pattern: ^(0|[0-9]{1,6}(\.[0-9]{1,3})?[MGT]i?)$
+        gpu:
+          type: integer
+          maximum: 10000
+          minimum: 0
+        services:
+          type: integer
+          maximum: 10000
+          minimum: 0
+      additionalProperties: false
     ShareRequest:
       type: object
       description: An organization to share a package with.
@@ -23126,6 +24019,59 @@ components:
       required:
       - organization
       additionalProperties: false
+    ShareTermsRequest:
+      type: object
+      description: What a guest may use. What is left out stays as it is.
+      properties:
+        quota:
+          $ref: '#/components/schemas/ShareQuotaRequest'
+        packages:
+          type: array
+          items:
+            type: string
+            minLength: 1
+            maxLength: 141
+          description: Empty allows all.
+          maxItems: 100
+        pod_security:
+          $ref: '#/components/schemas/PodSecurityEnum'
+        domain:
+          description: Ingresses may use it and its subdomains. Empty allows none.
+          oneOf:
+          - type: string
+            maxLength: 200
+            pattern: ^(([a-z0-9][a-z0-9-]*\.)+[a-z0-9-]+)?$
+          - type: string
+            maxLength: 0
+        networks:
+          type: array
+          items:
+            type: string
+            minLength: 1
+            maxLength: 50
+          description: The private networks that pods may reach, in CIDR notation.
+          maxItems: 20
+      additionalProperties: false
+    ShareUsage:
+      type: object
+      description: The use of a quota, as last read from the cluster.
+      properties:
+        cpu:
+          $ref: '#/components/schemas/QuotaUse'
+        memory:
+          $ref: '#/components/schemas/QuotaUse'
+        storage:
+          $ref: '#/components/schemas/QuotaUse'
+        gpu:
+          $ref: '#/components/schemas/QuotaUse'
+        services:
+          $ref: '#/components/schemas/QuotaUse'
+      required:
+      - cpu
+      - gpu
+      - memory
+      - services
+      - storage
     Shared:
       type: object
       description: The organization's other connections to the same physical cluster,
@@ -23949,6 +24895,7 @@ components:
       - backups
       - copies
       - standby
+      - share
       - move
       - runs
       - model

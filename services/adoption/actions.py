@@ -6,6 +6,7 @@ from uuid import uuid4
 
 from anywhere.accounts.models import User
 from anywhere.clusters.models import Cluster
+from anywhere.clusters.selectors import guest_namespaces
 from anywhere.operations import actions as operations
 from anywhere.operations.models import Operation
 from services.adoption import errors
@@ -16,10 +17,10 @@ from services.core.rules import names
 def request_adopt(cluster: Cluster, user: User, name: str, namespace: str) -> Operation:
     """Return the operation that adopts a release as a service.
 
-    Raise ClusterNotConnected, or NotFoundFault for a reserved namespace.
+    Raise ClusterNotConnected, or NotFoundFault for a reserved namespace or a guest's.
     """
     check_cluster(cluster)
-    if names.is_reserved(namespace):
+    if names.is_reserved(namespace) or namespace in guest_namespaces(cluster):
         raise errors.release_not_there(name, namespace)
     return operations.request(
         kind="adopt",

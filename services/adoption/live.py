@@ -40,9 +40,11 @@ def found_releases(cluster: Cluster) -> list[dict[str, Any]]:
         .exclude(Q(release="none") & Q(applied_generation=0))
         .values_list("namespace", "name")
     )
+    guests = clusters.guest_namespaces(cluster)
     ends = time.monotonic() + TOTAL_SECONDS
     with open_cluster(access_of(cluster), cancelled=lambda: time.monotonic() > ends) as gateways:
         found = list_releases(gateways.kubernetes, cluster.namespace or None)
+        found = [one for one in found if one.namespace not in guests]
         free = {"", *ownership.unmanaged_owners({one.owner for one in found}, cluster.organization_id)}
         rows = [
             one

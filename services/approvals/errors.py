@@ -17,3 +17,52 @@ class SignedAlready(ConflictFault):
 
     code = "approval.signed_already"
     title = "You have already approved this"
+
+
+class ApprovalRequired(ConflictFault):
+    """The cluster needs a second person. Nothing was done; `approval` has the `id` and `page` of the request."""
+
+    code = "approval.required"
+    title = "A second person must approve this"
+
+
+class OwnRequest(ConflictFault):
+    """Nobody approves their own request."""
+
+    code = "approval.own_request"
+    title = "You cannot approve your own request"
+
+
+class NotWaiting(ConflictFault):
+    """The request was decided, or has expired."""
+
+    code = "approval.not_waiting"
+    title = "This request no longer waits"
+
+
+class PlanOutdated(ConflictFault):
+    """The request would now do something other than its plan says."""
+
+    code = "approval.outdated"
+    title = "The plan is outdated"
+
+
+class CannotCarryOut(ConflictFault):
+    """The request is refused at present; it keeps waiting."""
+
+    code = "approval.refused"
+    title = "The request cannot be carried out"
+
+
+class NoSecondPerson(ConflictFault):
+    """The rule needs two people who may change services."""
+
+    code = "approval.no_second_person"
+    title = "Nobody could approve your requests"
+
+
+class TooManyWaiting(ConflictFault):
+    """One requester has a limited number of waiting requests."""
+
+    code = "approval.too_many"
+    title = "Too many of your requests wait for approval"

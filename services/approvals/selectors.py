@@ -1,21 +1,40 @@
-"""How many people must still approve."""
+"""Who may approve, how many must, and what waits for them."""
 
 from __future__ import annotations
 
-from anywhere.accounts.models import Membership, Organization, Role
-from services.approvals.models import Approval
+from uuid import UUID
+
+from django.db.models import QuerySet
+from django.utils import timezone
+
+from anywhere.accounts.models import Membership, Role
+from services.approvals.models import Approval, ApprovalState, HeldRequest
+from services.core.models import Service
 
 
-def needed(organization: Organization, *, is_wanted: bool = True) -> int:
-    """Return how many people must approve. The organization's rule holds even where no approval `is_wanted`."""
-    return 2 if organization.needs_second_person else int(is_wanted)
+def needed(service: Service, *, is_wanted: bool = True) -> int:
+    """Return how many people must approve. The rules of organization and cluster hold even unless it `is_wanted`."""
+    return 2 if service.organization.needs_second_person or service.cluster.needs_approval else int(is_wanted)
+
+
+def approvers(organization: UUID) -> QuerySet[Membership]:
+    """Return the memberships of the people who may change the organization's services."""
+    return Membership.objects.filter(
+        organization=organization, role__gte=Role.MEMBER, user__is_active=True, user__is_service_account=False
+    )
 
 
 def given(approval: Approval) -> int:
-    """Return how many people have approved and may still change the organization's services."""
-    return Membership.objects.filter(
-        organization=approval.organization_id,
-        role__gte=Role.MEMBER,
-        user__is_active=True,
-        user__in=approval.sign_offs.values("user"),
-    ).count()
+    """Return how many people have approved and still may."""
+    return approvers(approval.organization_id).filter(user__in=approval.sign_offs.values("user")).count()
+
+
+def requests() -> QuerySet[HeldRequest]:
+    """Return all held requests, with what is shown of them."""
+    related = ("organization", "approval", "requested_by", "decided_by")
+    return HeldRequest.objects.select_related(*related).defer("call_blob")
+
+
+def waiting() -> QuerySet[HeldRequest]:
+    """Return the requests that can be decided."""
+    return requests().filter(state=ApprovalState.WAITING, expires_at__gt=timezone.now())

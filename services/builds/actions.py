@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 import secrets
 from collections.abc import Mapping
 from contextlib import suppress
@@ -19,6 +20,7 @@ from anywhere.accounts.models import Organization, User
 from anywhere.lib.errors import UserFault
 from anywhere.operations.models import Operation, State
 from catalog.rules.values import find
+from services.approvals import selectors as approvals
 from services.builds import errors, selectors
 from services.builds.models import Build, BuildSettings, PushTrigger, SourceUpload
 from services.builds.rules.variables import NAME
@@ -27,6 +29,7 @@ from services.core.models import Revision, Service, ServiceState
 
 UPLOAD_MIB, ALL_UPLOADS_MIB = 10, 500
 MAX_VARIABLES = 50
+UPLOAD_ID = re.compile(r"upload: ([-0-9a-f]{36})")
 KEPT_LOGS, KEPT_IMAGES = 50, 20
 
 
@@ -62,13 +65,14 @@ def save_upload(organization: Organization, archive: bytes) -> SourceUpload:
 
 
 def delete_unused_uploads() -> None:
-    """Delete the uploads that are an hour old, unless a service or one of its last five revisions names them."""
+    """Delete the uploads that are an hour old, unless a service, its last five revisions or a plan names them."""
     services = Service.objects.filter(~Q(state=ServiceState.UNINSTALLED) | Q(restorable_until__gt=timezone.now()))
     later = Revision.objects.filter(service=OuterRef("service"), number__gte=OuterRef("number") + 5)
     revisions = Revision.objects.filter(~Exists(later), service__in=services)
     upload = KT("values__source__upload")
     used = {text for (text,) in services.values_list(upload).union(revisions.values_list(upload)) if text}
     old = SourceUpload.objects.filter(created_at__lt=timezone.now() - timedelta(hours=1))
+    used |= {upload for held in approvals.waiting() for upload in UPLOAD_ID.findall(str(held.plan))}
     old.alias(text=Cast("pk", CharField())).exclude(text__in=used).only("pk").delete()
 
 

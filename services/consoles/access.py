@@ -6,6 +6,7 @@ from typing import Any
 
 from anywhere.accounts import access
 from anywhere.accounts.models import ConsoleUsers, Role, User
+from services.approvals import credentials
 from services.consoles import errors
 from services.core.access import get_service
 from services.core.models import Service
@@ -19,4 +20,5 @@ def get_service_for_console(user: User | None, service_id: Any) -> Service:
         raise errors.consoles_off()
     if allowed == ConsoleUsers.OWNERS and access.role_of(user, service.organization) != Role.OWNER:
         raise errors.consoles_for_owners()
+    credentials.check(service, user)
     return service

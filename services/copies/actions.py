@@ -17,9 +17,11 @@ from anywhere.operations.errors import operation_in_progress
 from anywhere.operations.models import Operation
 from catalog.access import get_offered
 from catalog.rules.values import insert_secrets
+from services.approvals import plans
 from services.copies import errors, rules, selectors
 from services.copies.models import StagedChange
 from services.core.actions import service_requests
+from services.core.actions.service_choices import changed_fields
 from services.core.errors import service_suspended
 from services.core.models import Service, ServiceState
 from services.core.operations.desired_release import generate_missing
@@ -50,6 +52,7 @@ def request_copy(service: Service, user: User, cluster: Cluster) -> Operation:
     if source.applied_generation < source.generation or not source.objects_seen:
         raise errors.not_running(source.name)
     _check_bindings(source, cluster)
+    plans.note(source.cluster, source.name, f"Copy its values and secrets to {cluster.name}")
     _, operation = service_requests.request_install(
         source.organization, user, cluster=cluster, version=get_offered(user, source.package, source.version.version),
         name=source.name, namespace=source.namespace, plan=source.plan, hook_seconds=source.hook_seconds,
@@ -114,10 +117,11 @@ def _check_request(copies: Sequence[Service], user: User, request: dict[str, Any
         try:
             if copy.suspension:
                 raise service_suspended(copy.name)
-            selectors.choice_for(copy, request)
+            choice = selectors.choice_for(copy, request)
         except UserFault as refused:
             refused.detail = f"On {copy.cluster.name}: {refused.detail}"
             raise
+        plans.note(copy.cluster, copy.name, "Change with its copies", changed_fields(copy, choice), choice.values)
 
 
 def _stages(copies: Sequence[Service]) -> list[tuple[str, str]]:
@@ -142,6 +146,8 @@ def request_undo(service: Service, user: User) -> Operation:
     if change is None or not change.can_undo:
         raise errors.nothing_to_undo(service.name)
     copies = [copy for copy in reversed(selectors.staged_copies(change)) if str(copy.pk) in change.applied]
+    for copy in copies:
+        plans.note(copy.cluster, copy.name, "Roll back the last staged change")
     change.request_blob = None
     summary = f"Undo the change on {', '.join(copy.cluster.name for copy in copies)}"
     return _start(

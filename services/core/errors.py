@@ -35,6 +35,11 @@ def release_of_other_organization() -> ServiceNameTaken:
     return ServiceNameTaken.of_field("name", _RELEASE_OF_OTHERS)
 
 
+def namespace_of_guest(namespace: str) -> ServiceNameTaken:
+    """Return the error for a namespace that is shared with an organization."""
+    return ServiceNameTaken.of_field("namespace", f"The namespace {namespace} belongs to a guest. Choose another.")
+
+
 def data_of_other_organization() -> ServiceNameTaken:
     """Return the error of a name whose former release left data that another organization keeps."""
     detail = "Another organization keeps the data of a release of this name in this namespace."

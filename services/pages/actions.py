@@ -14,6 +14,7 @@ from anywhere.accounts import sessions
 from anywhere.accounts.actions import write_audit
 from anywhere.accounts.models import User
 from anywhere.accounts.tokens import digest
+from services.approvals import credentials
 from services.core import access
 from services.core.models import Service, ServiceState
 from services.pages import errors
@@ -53,6 +54,7 @@ def page_for(user: User | None, label: str) -> ServicePage:
     page.service = access.get_service(user, page.service_id, to="reveal")
     if page.service.state != ServiceState.PRESENT:
         raise errors.page_of_uninstalled(page.service.name)
+    credentials.check(page.service, user)
     return page
 
 

@@ -69,7 +69,7 @@ def candidate_of(service: Service) -> ModelVersion | None:
 
 def approvals_needed(service: Service) -> int:
     """Return how many people must approve a version."""
-    return approvals.needed(service.organization, is_wanted=settings_of(service).get("signOff", True))
+    return approvals.needed(service, is_wanted=settings_of(service).get("signOff", True))
 
 
 def approvals_missing(version: ModelVersion) -> int:

@@ -63,6 +63,17 @@ CASES: dict[tuple[str, str], str] = {
     ("clusters/<uuid:cluster>/", "delete"): CHANGE,
     ("clusters/<uuid:cluster>/credential/", "post"): CHANGE,
     ("clusters/<uuid:cluster>/refresh/", "post"): CHANGE,
+    ("organizations/<slug:org>/shares/", "get"): VIEW,
+    ("organizations/<slug:org>/shares/", "post"): OWN,
+    ("organizations/<slug:org>/shares/<uuid:share>/", "get"): VIEW,
+    ("organizations/<slug:org>/shares/<uuid:share>/", "patch"): OWN,
+    ("organizations/<slug:org>/shares/<uuid:share>/accept/", "post"): OWN,
+    ("organizations/<slug:org>/shares/<uuid:share>/end/", "post"): OWN,
+    ("organizations/<slug:org>/approvals/", "get"): VIEW,
+    ("organizations/<slug:org>/approvals/<uuid:held>/", "get"): VIEW,
+    ("organizations/<slug:org>/approvals/<uuid:held>/approve/", "post"): CHANGE,
+    ("organizations/<slug:org>/approvals/<uuid:held>/reject/", "post"): CHANGE,
+    ("clusters/<uuid:cluster>/approval-rule/", "post"): OWN,
     ("clusters/<uuid:cluster>/options/", "get"): VIEW,
     ("clusters/<uuid:cluster>/monitoring/", "get"): VIEW,
     ("clusters/<uuid:cluster>/monitoring/", "post"): CHANGE,
@@ -316,6 +327,7 @@ CASES: dict[tuple[str, str], str] = {
 }
 # What a role allows and no scope does.
 PEOPLE_ONLY: set[tuple[str, str]] = set()
+PEOPLE_ONLY |= {(f"organizations/<slug:org>/approvals/<uuid:held>/{verb}/", "post") for verb in ("approve", "reject")}
 BY_NAME, BY_PROVIDER = "catalog/packages/<slug:package>/", "providers/<slug:provider>/packages/<slug:package>/"
 # The same views also serve the URLs that include the provider.
 EVERY = CASES | {(path.replace(BY_NAME, BY_PROVIDER), how): who for (path, how), who in CASES.items()}
@@ -365,6 +377,8 @@ def build() -> World:
         "upload": str(factories.operation(acme, kind="publish", subject_id=provider.pk).pk),
         "stack": str(factories.stack(acme).pk),
         "volume": str(factories.volume(acme).pk),
+        "share": str(factories.cluster_share(factories.cluster(acme), acme).pk),
+        "held": str(factories.held_request(factories.service(acme, package=package), other).pk),
         "alert": str(factories.alert(acme).pk),
         "mute": str(factories.mute(acme).pk),
         "channel": str(factories.channel(acme).pk),

@@ -19,7 +19,7 @@ ORGANIZATION = "organizations/<slug:org>/"
 WITH_A_LIMIT = {
     *((ORGANIZATION + path, "get") for path in ("", "clusters/", "stacks/", "backup-storage/")),
     *((ORGANIZATION + path, "get") for path in ("services/", "services/summaries/", "services/bindable/")),
-    *((ORGANIZATION + path, "get") for path in ("operations/", "operations/summaries/")),
+    *((ORGANIZATION + path, "get") for path in ("operations/", "operations/summaries/", "approvals/")),
     *((ORGANIZATION + path, "post") for path in ("services/", "stacks/", "preflight/", "fetch/", "uploads/")),
 }
 

@@ -13,15 +13,19 @@ from rest_framework.test import APIClient
 from anywhere.accounts import tokens
 from anywhere.accounts.models import Membership, Organization, Role, User
 from anywhere.alerts.models import Alert, Channel, Mute
-from anywhere.clusters.models import Cluster, ClusterState
+from anywhere.clusters.models import Cluster, ClusterShare, ClusterState
 from anywhere.machines import actions as machines
 from anywhere.operations.models import Operation, State
 from catalog.models import Package, Provider, Repository, Version
+from services.approvals.actions import hold
+from services.approvals.models import HeldRequest
+from services.approvals.plans import PlannedStep
 from services.core.models import Revision, Service, Stack, Volume
 from services.metering.models import Price
 from services.policies.models import Policy
 from services.rollouts.models import Rollout
 from services.runs.models import JobRun
+from services.sharing.actions import DEFAULT_QUOTA
 from services.support.models import SupportRequest
 
 PASSWORD = "correct horse battery"
@@ -104,6 +108,17 @@ def policy(of: Service, **fields: Any) -> Policy:
     spec = {"action": "scale", "cron": "0 8 * * *", "time_zone": "UTC", "component": "server", "replicas": 2}
     facts = {"kind": "schedule", "spec": spec, "saved_at": timezone.now(), "next_at": timezone.now()}
     return Policy.objects.create(service=of, **(facts | fields))
+
+
+def cluster_share(host: Cluster, guest: Organization) -> ClusterShare:
+    """Return an offer that can be accepted."""
+    return host.shares.create(guest=guest, namespace="guest", quota=DEFAULT_QUOTA, is_ready=True)
+
+
+def held_request(of: Service, person: User) -> HeldRequest:
+    """Return a waiting request for the service's credentials."""
+    hold(of.cluster, person, [PlannedStep(of.cluster.name, of.name, "Reveal credentials")], service=of).record()
+    return HeldRequest.objects.get(service=of, requested_by=person)
 
 
 def job_run(service_id: Any, number: int = 1, **fields: Any) -> JobRun:

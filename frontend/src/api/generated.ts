@@ -552,6 +552,23 @@ export interface paths {
         patch: operations["clusters_rename"];
         trace?: never;
     };
+    "/api/v1/clusters/{id}/approval-rule/": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** @description Set the cluster's `needs_approval`. Turning it off needs approval too. */
+        post: operations["approvals_set_rule"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/clusters/{id}/automation/": {
         parameters: {
             query?: never;
@@ -904,6 +921,74 @@ export interface paths {
          *     Alertmanager resends a message after its `group_interval` on a 4xx response, and at once on a 5xx response.
          */
         post: operations["alerts_receive"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/organizations/{org}/approvals/": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** @description Return a page of requests, newest first. */
+        get: operations["approvals_list"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/organizations/{org}/approvals/{id}/": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** @description Return the request with its plan. */
+        get: operations["approvals_show"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/organizations/{org}/approvals/{id}/approve/": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** @description Carry out somebody else's request in their name, if it still does what its plan says. */
+        post: operations["approvals_approve"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/organizations/{org}/approvals/{id}/reject/": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** @description Reject a request, or withdraw your own. */
+        post: operations["approvals_reject"];
         delete?: never;
         options?: never;
         head?: never;
@@ -1427,6 +1512,76 @@ export interface paths {
         get: operations["services_totals"];
         put?: never;
         post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/organizations/{org}/shares/": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** @description Return what the organization offers and is offered, with the use of each quota. */
+        get: operations["shares_list"];
+        put?: never;
+        /** @description Return the operation that prepares a namespace. A cluster's first one waits for the manifest of its step. */
+        post: operations["shares_offer"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/organizations/{org}/shares/{id}/": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** @description Return the share. */
+        get: operations["shares_show"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        /** @description Return the operation that applies the host's new terms, or the same again. */
+        patch: operations["shares_change"];
+        trace?: never;
+    };
+    "/api/v1/organizations/{org}/shares/{id}/accept/": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** @description Return the operation that connects the namespace as a cluster of the guest, or renews its credential. */
+        post: operations["shares_accept"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/organizations/{org}/shares/{id}/end/": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** @description Return the operation that deletes the namespace with all services and data in it. */
+        post: operations["shares_end"];
         delete?: never;
         options?: never;
         head?: never;
@@ -3953,6 +4108,10 @@ export interface components {
             differences: string[];
             state: components["schemas"]["DifferenceStateEnum"];
         };
+        /** @description What the guest calls the cluster; by default the same as the host. */
+        AcceptShareRequest: {
+            name?: string;
+        };
         /** @description The scope of the portal's permissions, and what will not work. */
         Access: {
             mode: components["schemas"]["ModeEnum"];
@@ -4162,6 +4321,16 @@ export interface components {
             /** Format: double */
             limit: number | null;
         };
+        /** @description What the requester and the audit trail are told. */
+        ApprovalDecisionRequest: {
+            comment?: string;
+        };
+        /** @description Whether installing, changing, deleting and revealing on a cluster need a second person. */
+        ApprovalRuleRequest: {
+            is_required: boolean;
+        };
+        /** @enum {string} */
+        ApprovalStateEnum: "waiting" | "approved" | "rejected" | "withdrawn" | "outdated" | "expired";
         /** @description A version, and the content that was reviewed. */
         ApproveModelRequest: {
             /** @description Its number in the registry. */
@@ -4686,6 +4855,10 @@ export interface components {
             name: string;
             organization: string;
             is_practice: boolean;
+            /** @description Return whether it is a namespace of a shared cluster. */
+            readonly is_guest: boolean;
+            /** @description Whether changes and credentials need a second person. */
+            needs_approval: boolean;
             /** @description Return the host and port of the API server. */
             readonly server_host: string;
             state: components["schemas"]["ClusterStateEnum"];
@@ -4725,6 +4898,40 @@ export interface components {
             is_practice: boolean;
             reachable?: boolean | null;
         };
+        /** @description A namespace that one organization, the host, offers to another, the guest. */
+        ClusterShare: {
+            /** Format: uuid */
+            id: string;
+            host: string;
+            /** @description Null if that organization was deleted. */
+            guest: string | null;
+            /** @description The host's name of the cluster. */
+            cluster: string;
+            namespace: string;
+            readonly state: components["schemas"]["ClusterShareStateEnum"];
+            /**
+             * Format: uuid
+             * @description The guest's cluster.
+             */
+            registration: string | null;
+            quota: components["schemas"]["ShareQuota"];
+            readonly usage: components["schemas"]["ShareUsage"];
+            packages: string[];
+            pod_security: components["schemas"]["PodSecurityEnum"];
+            domain: string;
+            networks: string[];
+            readonly operation: components["schemas"]["Operation"] | null;
+        };
+        /** @description A page of ClusterShareOut. */
+        ClusterSharePage: {
+            results: components["schemas"]["ClusterShare"][];
+            next: string | null;
+            previous: string | null;
+            /** @description The maximum number of rows per page. */
+            limit: number;
+        };
+        /** @enum {string} */
+        ClusterShareStateEnum: "preparing" | "offered" | "accepted" | "ending";
         /** @enum {string} */
         ClusterStateEnum: "registering" | "registered" | "failed" | "removing";
         /** @description The services on a cluster. */
@@ -5176,6 +5383,10 @@ export interface components {
         };
         /** @description An empty body. */
         EmptyRequest: Record<string, never>;
+        /** @description The name of the namespace, once the offer was accepted. */
+        EndShareRequest: {
+            confirm?: string;
+        };
         /** @description An address. */
         Endpoint: {
             name: string;
@@ -5407,6 +5618,42 @@ export interface components {
             /** Format: date-time */
             since: string | null;
             stale: boolean;
+        };
+        /** @description A request that needs a second person. Its plan never changes. */
+        HeldRequest: {
+            /** Format: uuid */
+            id: string;
+            name: string;
+            state: components["schemas"]["ApprovalStateEnum"];
+            readonly plan: components["schemas"]["PlannedStep"][];
+            /**
+             * Format: uuid
+             * @description Set for access to credentials.
+             */
+            service: string | null;
+            requested_by: string;
+            /** Format: date-time */
+            created_at: string;
+            /**
+             * Format: date-time
+             * @description When the wait ends, or the approved access to credentials.
+             */
+            expires_at: string;
+            decided_by: string | null;
+            comment: string;
+            /**
+             * Format: uuid
+             * @description The first that it started.
+             */
+            operation: string | null;
+        };
+        /** @description A page of HeldRequestOut. */
+        HeldRequestPage: {
+            results: components["schemas"]["HeldRequest"][];
+            next: string | null;
+            previous: string | null;
+            /** @description The maximum number of rows per page. */
+            limit: number;
         };
         /** @description An ingress class. */
         IngressClass: {
@@ -6274,6 +6521,23 @@ export interface components {
             reason: string;
             pods: components["schemas"]["ObservedPod"][];
         };
+        /** @description An offer. The default quota is 2 cores, 4Gi of memory, 20Gi of storage, no GPU and 5 services. */
+        OfferClusterRequest: {
+            quota?: components["schemas"]["ShareQuotaRequest"];
+            /** @description Empty allows all. */
+            packages?: string[];
+            pod_security?: components["schemas"]["PodSecurityEnum"];
+            /** @description Ingresses may use it and its subdomains. Empty allows none. */
+            domain?: string;
+            /** @description The private networks that pods may reach, in CIDR notation. */
+            networks?: string[];
+            /** @description Name or id. */
+            cluster: string;
+            /** @description The slug of an organization. */
+            guest: string;
+            /** @description A new one; by default as `guest`. */
+            namespace?: string;
+        };
         /** @description How many alerts are open. */
         OpenAlerts: {
             critical: number;
@@ -6714,8 +6978,20 @@ export interface components {
             replicas?: number;
             component?: string;
         };
+        /** @description One thing that a request does. */
+        PlannedStep: {
+            cluster: string;
+            name: string;
+            summary: string;
+            details: string[];
+            changes: components["schemas"]["FieldChange"][];
+            /** @description The values afterwards as YAML; secrets are masked. */
+            values: string;
+        };
         /** @enum {string} */
         PlaybookEnum: "deleted_objects" | "changed_fields" | "crash_loop" | "failed_pods" | "lost_node" | "lost_member" | "finalizers";
+        /** @enum {string} */
+        PodSecurityEnum: "restricted" | "baseline";
         /** @description A policy of a service. */
         Policy: {
             /** @description The fields of its kind, as docs/how-to/automate-a-service.md lists them. */
@@ -7133,6 +7409,13 @@ export interface components {
              * @description A member; the quiet hours use the time zone of their account.
              */
             person?: string;
+        };
+        /** @description Cores, bytes or pieces. */
+        QuotaUse: {
+            /** Format: double */
+            limit: number;
+            /** Format: double */
+            used: number;
         };
         /** @description Whether the cluster answers, and since when. */
         Reachability: {
@@ -7995,9 +8278,44 @@ export interface components {
             /** Format: date-time */
             since?: string | null;
         };
+        /** @description A quota as it was given. */
+        ShareQuota: {
+            cpu: string;
+            memory: string;
+            storage: string;
+            gpu: number;
+            services: number;
+        };
+        /** @description The sum of CPU requests, memory limits, volume sizes and NVIDIA GPUs, and the number of services. */
+        ShareQuotaRequest: {
+            cpu?: string;
+            memory?: string;
+            storage?: string;
+            gpu?: number;
+            services?: number;
+        };
         /** @description An organization to share a package with. */
         ShareRequest: {
             organization: string;
+        };
+        /** @description What a guest may use. What is left out stays as it is. */
+        ShareTermsRequest: {
+            quota?: components["schemas"]["ShareQuotaRequest"];
+            /** @description Empty allows all. */
+            packages?: string[];
+            pod_security?: components["schemas"]["PodSecurityEnum"];
+            /** @description Ingresses may use it and its subdomains. Empty allows none. */
+            domain?: string;
+            /** @description The private networks that pods may reach, in CIDR notation. */
+            networks?: string[];
+        };
+        /** @description The use of a quota, as last read from the cluster. */
+        ShareUsage: {
+            cpu: components["schemas"]["QuotaUse"];
+            memory: components["schemas"]["QuotaUse"];
+            storage: components["schemas"]["QuotaUse"];
+            gpu: components["schemas"]["QuotaUse"];
+            services: components["schemas"]["QuotaUse"];
         };
         /** @description The organization's other connections to the same physical cluster, and whether other organizations use it. */
         Shared: {
@@ -8330,7 +8648,7 @@ export interface components {
             name: string;
         };
         /** @enum {string} */
-        SubjectTypeEnum: "service" | "cluster" | "stack" | "volume" | "repository" | "backups" | "copies" | "standby" | "move" | "runs" | "model" | "none";
+        SubjectTypeEnum: "service" | "cluster" | "stack" | "volume" | "repository" | "backups" | "copies" | "standby" | "share" | "move" | "runs" | "model" | "none";
         /** @description A well-known repository. */
         Suggestion: {
             name: string;
@@ -10441,6 +10759,44 @@ export interface operations {
             };
         };
     };
+    approvals_set_rule: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description The same key with the same body replays the first response, for 24 hours. */
+                "Idempotency-Key"?: string;
+                /** @description The ETag of this resource or, for an action, of its parent resource. If the ETag has changed, the response is 412. */
+                "If-Match"?: string;
+            };
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["ApprovalRuleRequest"];
+            };
+        };
+        responses: {
+            /** @description No response body */
+            204: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+            /** @description A refusal, with a stable code. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
     clusters_automation: {
         parameters: {
             query?: never;
@@ -11371,6 +11727,153 @@ export interface operations {
                     [name: string]: unknown;
                 };
                 content?: never;
+            };
+            /** @description A refusal, with a stable code. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    approvals_list: {
+        parameters: {
+            query?: {
+                /** @description `next` or `previous` of a page, or the cursor in it. */
+                cursor?: string;
+                /** @description Rows per page, 50 by default. More than 200 means 200; `limit` of the page is the value used. */
+                limit?: number;
+                state?: "approved" | "expired" | "outdated" | "rejected" | "waiting" | "withdrawn";
+            };
+            header?: never;
+            path: {
+                org: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["HeldRequestPage"];
+                };
+            };
+            /** @description A refusal, with a stable code. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    approvals_show: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: string;
+                org: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["HeldRequest"];
+                };
+            };
+            /** @description A refusal, with a stable code. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    approvals_approve: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description The same key with the same body replays the first response, for 24 hours. */
+                "Idempotency-Key"?: string;
+                /** @description The ETag of this resource or, for an action, of its parent resource. If the ETag has changed, the response is 412. */
+                "If-Match"?: string;
+            };
+            path: {
+                id: string;
+                org: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: {
+            content: {
+                "application/json": components["schemas"]["ApprovalDecisionRequest"];
+            };
+        };
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["HeldRequest"];
+                };
+            };
+            /** @description A refusal, with a stable code. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    approvals_reject: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description The same key with the same body replays the first response, for 24 hours. */
+                "Idempotency-Key"?: string;
+                /** @description The ETag of this resource or, for an action, of its parent resource. If the ETag has changed, the response is 412. */
+                "If-Match"?: string;
+            };
+            path: {
+                id: string;
+                org: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: {
+            content: {
+                "application/json": components["schemas"]["ApprovalDecisionRequest"];
+            };
+        };
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["HeldRequest"];
+                };
             };
             /** @description A refusal, with a stable code. */
             default: {
@@ -12420,7 +12923,7 @@ export interface operations {
                 cluster?: string;
                 /** @description `next` or `previous` of a page, or the cursor in it. */
                 cursor?: string;
-                kind?: "adopt" | "autoscale" | "back_up" | "build_model" | "change" | "change_copies" | "change_stack" | "delete_volume" | "drill" | "finish" | "freeze_model" | "heal" | "install" | "install_stack" | "move" | "procedure" | "promote_standby" | "publish" | "refresh" | "refresh_repository" | "register" | "remove" | "reopen_source" | "replace_credential" | "restart" | "resume" | "retry" | "rollback" | "scale" | "start_run" | "stop_run" | "suspend" | "undo_copies" | "uninstall" | "uninstall_stack";
+                kind?: "accept_share" | "adopt" | "autoscale" | "back_up" | "build_model" | "change" | "change_copies" | "change_stack" | "delete_volume" | "drill" | "end_share" | "finish" | "freeze_model" | "heal" | "install" | "install_stack" | "move" | "prepare_share" | "procedure" | "promote_standby" | "publish" | "refresh" | "refresh_repository" | "register" | "remove" | "reopen_source" | "replace_credential" | "restart" | "resume" | "retry" | "rollback" | "scale" | "start_run" | "stop_run" | "suspend" | "undo_copies" | "uninstall" | "uninstall_stack";
                 /** @description Rows per page, 50 by default. More than 200 means 200; `limit` of the page is the value used. */
                 limit?: number;
                 /** @description An id or a name. */
@@ -12464,7 +12967,7 @@ export interface operations {
                 cluster?: string;
                 /** @description `next` or `previous` of a page, or the cursor in it. */
                 cursor?: string;
-                kind?: "adopt" | "autoscale" | "back_up" | "build_model" | "change" | "change_copies" | "change_stack" | "delete_volume" | "drill" | "finish" | "freeze_model" | "heal" | "install" | "install_stack" | "move" | "procedure" | "promote_standby" | "publish" | "refresh" | "refresh_repository" | "register" | "remove" | "reopen_source" | "replace_credential" | "restart" | "resume" | "retry" | "rollback" | "scale" | "start_run" | "stop_run" | "suspend" | "undo_copies" | "uninstall" | "uninstall_stack";
+                kind?: "accept_share" | "adopt" | "autoscale" | "back_up" | "build_model" | "change" | "change_copies" | "change_stack" | "delete_volume" | "drill" | "end_share" | "finish" | "freeze_model" | "heal" | "install" | "install_stack" | "move" | "prepare_share" | "procedure" | "promote_standby" | "publish" | "refresh" | "refresh_repository" | "register" | "remove" | "reopen_source" | "replace_credential" | "restart" | "resume" | "retry" | "rollback" | "scale" | "start_run" | "stop_run" | "suspend" | "undo_copies" | "uninstall" | "uninstall_stack";
                 /** @description Rows per page, 50 by default. More than 200 means 200; `limit` of the page is the value used. */
                 limit?: number;
                 /** @description An id or a name. */
@@ -12951,6 +13454,229 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["ServiceTotals"];
+                };
+            };
+            /** @description A refusal, with a stable code. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    shares_list: {
+        parameters: {
+            query?: {
+                /** @description `next` or `previous` of a page, or the cursor in it. */
+                cursor?: string;
+                /** @description Rows per page, 50 by default. More than 200 means 200; `limit` of the page is the value used. */
+                limit?: number;
+            };
+            header?: never;
+            path: {
+                org: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["ClusterSharePage"];
+                };
+            };
+            /** @description A refusal, with a stable code. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    shares_offer: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description The same key with the same body replays the first response, for 24 hours. */
+                "Idempotency-Key"?: string;
+                /** @description The ETag of this resource or, for an action, of its parent resource. If the ETag has changed, the response is 412. */
+                "If-Match"?: string;
+            };
+            path: {
+                org: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["OfferClusterRequest"];
+            };
+        };
+        responses: {
+            202: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Operation"];
+                };
+            };
+            /** @description A refusal, with a stable code. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    shares_show: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: string;
+                org: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["ClusterShare"];
+                };
+            };
+            /** @description A refusal, with a stable code. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    shares_change: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description The ETag of this resource or, for an action, of its parent resource. If the ETag has changed, the response is 412. */
+                "If-Match"?: string;
+            };
+            path: {
+                id: string;
+                org: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: {
+            content: {
+                "application/json": components["schemas"]["ShareTermsRequest"];
+            };
+        };
+        responses: {
+            202: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Operation"];
+                };
+            };
+            /** @description A refusal, with a stable code. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    shares_accept: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description The same key with the same body replays the first response, for 24 hours. */
+                "Idempotency-Key"?: string;
+                /** @description The ETag of this resource or, for an action, of its parent resource. If the ETag has changed, the response is 412. */
+                "If-Match"?: string;
+            };
+            path: {
+                id: string;
+                org: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: {
+            content: {
+                "application/json": components["schemas"]["AcceptShareRequest"];
+            };
+        };
+        responses: {
+            202: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Operation"];
+                };
+            };
+            /** @description A refusal, with a stable code. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    shares_end: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description The same key with the same body replays the first response, for 24 hours. */
+                "Idempotency-Key"?: string;
+                /** @description The ETag of this resource or, for an action, of its parent resource. If the ETag has changed, the response is 412. */
+                "If-Match"?: string;
+            };
+            path: {
+                id: string;
+                org: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: {
+            content: {
+                "application/json": components["schemas"]["EndShareRequest"];
+            };
+        };
+        responses: {
+            202: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Operation"];
                 };
             };
             /** @description A refusal, with a stable code. */

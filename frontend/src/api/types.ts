@@ -10,6 +10,8 @@ export type Json = string | number | boolean | null | Json[] | { [key: string]: 
 export type Values = { [key: string]: Json }
 
 export type BuildSettings = Schemas['BuildSettings']
+export type ClusterShare = Schemas['ClusterShare']
+export type HeldRequest = Schemas['HeldRequest']
 export type Deployment = Schemas['Deployment']
 export type DeploymentLog = Schemas['DeploymentLog']
 

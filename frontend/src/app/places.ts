@@ -121,6 +121,12 @@ export function settingsSections(org: string): Place[] {
     },
     { label: 'Members', icon: 'user', link: { to: '/o/$org/settings/members', params }, names: ['people', 'invite'] },
     {
+      label: 'Quotas',
+      icon: 'meter',
+      link: { to: '/o/$org/settings/quotas', params },
+      names: ['shared clusters', 'guests', 'offers'],
+    },
+    {
       label: 'Service accounts',
       icon: 'key',
       link: { to: '/o/$org/settings/service-accounts', params },

@@ -5,7 +5,7 @@ import { activityRoutes } from '../features/activity/routes'
 import { alertsRoute, channelsRoute } from '../features/alerts/routes'
 import { authRoutes } from '../features/auth/routes'
 import { catalogRoutes } from '../features/catalog/routes'
-import { clusterRoutes } from '../features/clusters/routes'
+import { clusterRoutes, quotasRoute } from '../features/clusters/routes'
 import { homeRoutes } from '../features/home/routes'
 import { installRoutes, launchRoute } from '../features/install/routes'
 import { deviceRoute, serviceAccountsRoute } from '../features/machines/routes'
@@ -70,6 +70,7 @@ export const routeTree = rootRoute.addChildren([
       settingsRoute.addChildren([
         ...organizationSettingsRoutes,
         serviceAccountsRoute,
+        quotasRoute,
         backupStorageRoute,
         channelsRoute,
         repositoriesRoute,

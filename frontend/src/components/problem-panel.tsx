@@ -8,9 +8,11 @@ import { CopyButton } from './copy-button'
 import { Icon, VerdictIcon } from './icon'
 import { PageHeading } from './page'
 
+const reveal = (panel: HTMLElement | null): void => panel?.scrollIntoView({ block: 'center' })
+
 /** In a long dialog the error would otherwise be out of view, below the footer. */
 function revealInDialog(panel: HTMLElement | null): void {
-  if (panel?.closest('[role="dialog"]')) panel.scrollIntoView({ block: 'center' })
+  if (panel?.closest('[role="dialog"]')) reveal(panel)
 }
 
 /** `page`: the error fills the page, so its title is the page title. */
@@ -28,6 +30,24 @@ export function ProblemPanel({
   page?: boolean
 }): ReactElement {
   const problem = asProblem(thrown)
+  const { approval } = problem.more as { approval?: { page: string } }
+  if (approval)
+    return (
+      <section className="note" role="status" ref={reveal}>
+        <Icon name="clock" />
+        <div className="grow stack" style={{ '--gap': 'var(--aw-2)' }}>
+          <p>
+            <b>{problem.title}.</b> {problem.detail}
+          </p>
+          <div className="row">
+            <a className="btn" href={approval.page}>
+              Open the request
+            </a>
+            <CopyButton text={window.location.origin + approval.page} label="Copy its link" />
+          </div>
+        </div>
+      </section>
+    )
   const missing = problem.status === 404
   const title = missing ? sharedTexts.notFound : problem.title
   const fields = Object.entries(problem.fields)

@@ -12,8 +12,10 @@ export const monitoringQuery = (cluster: string) =>
   })
 
 /** Whether a real cluster lacks monitoring. Stays true during the install, so that the offer shows its progress. */
-export function useLacksMonitoring(cluster: Pick<Cluster, 'id' | 'state' | 'is_practice'> | undefined): boolean {
-  const enabled = cluster?.state === 'registered' && !cluster.is_practice
+export function useLacksMonitoring(
+  cluster: Pick<Cluster, 'id' | 'state' | 'is_practice' | 'is_guest'> | undefined,
+): boolean {
+  const enabled = cluster?.state === 'registered' && !cluster.is_practice && !cluster.is_guest
   const { data } = useQuery({ ...monitoringQuery(cluster?.id ?? ''), enabled })
   return enabled && (data?.state === 'not_installed' || data?.state === 'installing')
 }

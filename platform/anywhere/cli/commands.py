@@ -32,6 +32,8 @@ COMMANDS = {
     "timeline": "timeline.timeline",
     "usage": "usage.usage",
     "clusters": "clusters.app",
+    "shares": "shares.app",
+    "approvals": "approvals.app",
     "catalog": "catalog.app",
     "repositories": "repositories.app",
     "providers": "providers.app",

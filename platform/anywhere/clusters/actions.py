@@ -9,6 +9,7 @@ from django.conf import settings
 from django.db import IntegrityError, transaction
 from django.utils import timezone
 
+from anywhere.accounts.access import require
 from anywhere.accounts.actions import write_audit
 from anywhere.accounts.models import Organization, User
 from anywhere.clusters import errors, practice
@@ -73,7 +74,7 @@ def register(
     with transaction.atomic():
         if not agent:
             _check_not_registered(organization, record, namespace)
-        cluster = _new_cluster(organization, name, server=record.server.url, namespace=namespace, through_agent=agent)
+        cluster = new_cluster(organization, name, server=record.server.url, namespace=namespace, through_agent=agent)
         save_uploaded_credential(cluster, record, agent=agent)
         detail = {"server": record.server.netloc, "credential": record.credential, "namespace": namespace}
         if record.insecure_skip_tls_verify:
@@ -87,7 +88,7 @@ def request_practice(organization: Organization, user: User, *, name: str = "") 
     if not settings.PRACTICE_ENABLED:
         raise errors.practice_not_installed()
     with transaction.atomic():
-        cluster = _new_cluster(organization, name or _free_name(organization), is_practice=True)
+        cluster = new_cluster(organization, name or _free_name(organization), is_practice=True)
         write_audit(organization, user, "cluster.register_practice", cluster)
         return _request("register", cluster, user, {})
 
@@ -96,7 +97,7 @@ def request_replace_credential(
     cluster: Cluster, user: User, *, kubeconfig: str, context: str | None = None
 ) -> Operation:
     """Return the operation that recreates the portal's account in the cluster with another credential."""
-    check_not_practice(cluster)
+    check_replaceable(cluster, user)
     allowed = settings.ALLOW_INSECURE_TLS and cluster.insecure_skip_tls_verify
     return replace_credential(cluster, user, read_kubeconfig(kubeconfig, context, allow_insecure_tls=allowed))
 
@@ -108,6 +109,7 @@ def replace_credential(
 
     With `agent` the cluster is reached through its agent from then on, once the operation has succeeded.
     """
+    check_replaceable(cluster, user)
     with transaction.atomic():
         row = Cluster.objects.select_for_update().get(pk=cluster.pk)
         check_not_removed(row)
@@ -132,6 +134,8 @@ def request_refresh(cluster: Cluster, user: User) -> Operation:
 def request_remove(cluster: Cluster, user: User, *, forget: bool = False) -> Operation:
     """Return the operation that removes the cluster; raise ClusterHasServices unless `forget` is set."""
     with transaction.atomic():
+        if cluster.shares.exists() and not (forget and cluster.reachable is False):
+            raise errors.cluster_has_guests(cluster.name)
         if protected := list(_services(cluster).filter(deletion_protection=True)[:MAX_NAMED]):
             raise errors.cluster_has_protected_services([name for _, name, _ in protected])
         living = list(_services(cluster)[: MAX_NAMED + 1])
@@ -177,8 +181,12 @@ def configure_practice(cluster: Cluster, user: User, **wanted: Any) -> dict[str,
         return practice.configure(cluster.practice_id, wanted)
 
 
-def check_not_practice(cluster: Cluster) -> None:
-    """Raise ClusterNotReady for a practice cluster, whose credential cannot be replaced."""
+def check_replaceable(cluster: Cluster, user: User) -> None:
+    """Raise unless the user may replace the cluster's credential, and with it the server that gets its secrets."""
+    if cluster.needs_approval:
+        require(user, cluster.organization, "own")
+    if cluster.host_id:
+        raise errors.guest_credential_fixed(cluster.namespace)
     if cluster.is_practice:
         raise errors.practice_credential_fixed()
 
@@ -200,7 +208,7 @@ def _check_not_registered(organization: Organization, record: Kubeconfig, namesp
         raise errors.already_registered(record.server.netloc, found.name, str(found.pk))
 
 
-def _new_cluster(organization: Organization, name: str, **fields: Any) -> Cluster:
+def new_cluster(organization: Organization, name: str, **fields: Any) -> Cluster:
     """Create and return the cluster's row; it replaces a failed registration of the same name."""
     failed = Cluster.objects.filter(organization=organization, name=name, state=ClusterState.FAILED)
     failed.exclude(services__state="present").update(state=ClusterState.REMOVED)

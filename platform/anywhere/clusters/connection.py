@@ -39,6 +39,7 @@ def uploaded_access_of(cluster: Cluster) -> ClusterAccess:
 
 def access_with(cluster: Cluster, secret: Mapping[str, Any]) -> ClusterAccess:
     """Return the access to a cluster with a decrypted secret; an endpoint in it overrides the cluster's."""
+    cluster = cluster.host or cluster
     endpoint = dict(secret) if secret.get("server") else endpoint_of(cluster)
     ca_data, certificate, key = endpoint.get("ca_data"), secret.get("client_certificate"), secret.get("client_key")
     return ClusterAccess(

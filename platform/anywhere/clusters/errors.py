@@ -136,6 +136,27 @@ def practice_credential_fixed() -> ClusterNotReady:
     return ClusterNotReady("The credential of a practice cluster cannot be replaced.", code="cluster.is_practice")
 
 
+def guest_credential_fixed(namespace: str) -> ClusterNotReady:
+    """Return the error for an attempt to replace the credential of a shared cluster's guest."""
+    renew = f"An owner renews it under Settings → Quotas, or with `anywhere shares accept {namespace}`."
+    return ClusterNotReady(f"The credential of a shared cluster comes from its host. {renew}", code="cluster.is_guest")
+
+
+class ClusterHasGuests(ConflictFault):
+    """Other organizations depend on the cluster."""
+
+    code = "cluster.has_guests"
+    title = "This cluster is shared"
+
+
+def cluster_has_guests(name: str) -> ClusterHasGuests:
+    """Return the error for removing a cluster with shares."""
+    return ClusterHasGuests(
+        "End its shares first, under Settings → Quotas. If it is unreachable for good, "
+        f"`anywhere clusters remove {name} --forget` removes it for its guests too."
+    )
+
+
 def credential_missing(name: str) -> ClusterNotReady:
     """Return the error for a cluster without a stored credential."""
     return ClusterNotReady(f"{name} has no credential. Add one on the cluster's page.", code="cluster.no_credential")

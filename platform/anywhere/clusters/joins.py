@@ -61,7 +61,7 @@ def ask(
     with transaction.atomic():
         cluster = cluster or _named(organization, name, namespace)
         if cluster is not None:
-            actions.check_not_practice(cluster)
+            actions.check_replaceable(cluster, user)
             name, namespace = cluster.name, cluster.namespace
         join = Join(
             organization=organization,

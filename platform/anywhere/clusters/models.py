@@ -52,6 +52,9 @@ class Cluster(Row):
     practice_id = models.CharField(max_length=64, blank=True)
     log_link = models.CharField(max_length=2000, blank=True, default="", db_default="")  # see rules/log_link.py
     prometheus = models.JSONField(null=True, blank=True)  # an existing Prometheus: {namespace, service, port}
+    needs_approval = models.BooleanField(default=False, db_default=False)  # see services/approvals
+    # For a guest of a shared cluster: the registration whose endpoint and agent it uses.
+    host = models.ForeignKey("self", null=True, blank=True, on_delete=models.SET_NULL, related_name="guests")
 
     PLACE = ("pk", None)  # for tokens with a limit
 
@@ -95,6 +98,29 @@ class Credential(Row):
 
     def __str__(self) -> str:
         return f"{self.purpose} of {self.cluster_id}"
+
+
+class ClusterShare(Row):
+    """A namespace that the organization of `host` offers to `guest`, whose own cluster becomes `registration`."""
+
+    host = models.ForeignKey(Cluster, on_delete=models.CASCADE, related_name="shares")
+    guest = models.ForeignKey(Organization, null=True, on_delete=models.SET_NULL, related_name="+")
+    registration = models.OneToOneField(Cluster, null=True, on_delete=models.SET_NULL, related_name="+")
+    namespace = models.CharField(max_length=63)
+    quota = models.JSONField()  # {cpu, memory, storage, gpu, services}
+    packages = models.JSONField(default=list)  # as provider/name; empty allows all
+    pod_security = models.CharField(max_length=10, default="restricted")
+    domain = models.CharField(max_length=200, blank=True)  # of its ingresses
+    networks = models.JSONField(default=list)  # the private ones that its pods may reach
+    is_ready = models.BooleanField(default=False)  # the namespace was created and confined
+    is_ending = models.BooleanField(default=False)
+    operation = models.ForeignKey(Operation, null=True, on_delete=models.SET_NULL, related_name="+")
+
+    class Meta:
+        constraints = [models.UniqueConstraint(fields=["host", "namespace"], name="share_namespace_once")]
+
+    def __str__(self) -> str:
+        return self.namespace
 
 
 class JoinState(models.TextChoices):

@@ -11,7 +11,7 @@ from django.utils import timezone
 from anywhere.accounts.models import Organization
 from anywhere.clusters.connection import address_policy
 from anywhere.clusters.errors import KubeconfigRefused
-from anywhere.clusters.models import Cluster, ClusterState, Credential
+from anywhere.clusters.models import Cluster, ClusterShare, ClusterState, Credential
 from anywhere.clusters.rules import access as access_rules
 from anywhere.clusters.rules import kubeconfig as rules
 from anywhere.clusters.rules.findings import Finding
@@ -53,6 +53,14 @@ def shared(cluster: Cluster) -> dict[str, Any]:
     }
 
 
+def guest_namespaces(cluster: Cluster) -> set[str]:
+    """Return the namespaces of the physical cluster that belong to guests; a guest's credential reaches no other's."""
+    if cluster.host_id:
+        return set()
+    shares = ClusterShare.objects.filter(host__in=registrations(cluster), is_ready=True)
+    return set(shares.values_list("namespace", flat=True))
+
+
 def account_sharer(cluster: Cluster, credential: Credential) -> Cluster | None:
     """Return another registration that uses the same account, which earlier versions of the portal allowed."""
     same = Q(credentials__service_account=credential.service_account, credentials__namespace=credential.namespace)
@@ -84,9 +92,11 @@ def last_operations(organization: Organization, cluster: UUID | None = None) -> 
 
 def options(cluster: Cluster) -> dict[str, Any]:
     """Return the choices offered by the install form, from the last inventory."""
-    seen = cluster.inventory or {}
+    seen, guests = cluster.inventory or {}, guest_namespaces(cluster)
     return {
-        "namespaces": [one for one in seen.get("namespaces") or [] if not one.get("terminating")],
+        "namespaces": [
+            one for one in seen.get("namespaces") or [] if not one.get("terminating") and one["name"] not in guests
+        ],
         "storage_classes": seen.get("storage_classes") or [],
         "ingress_classes": seen.get("ingress_classes") or [],
     }

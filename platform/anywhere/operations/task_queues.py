@@ -49,6 +49,7 @@ OF_TASK = {
     "runs.record": OUTBOUND,
     "promotions.look": OUTBOUND,
     "backups.sync": OUTBOUND,
+    "sharing.reapply_limits": OUTBOUND,
     "standbys.measure": OUTBOUND,
     "services.refresh_bindings": OUTBOUND,
     "services.examine_releases": OUTBOUND,

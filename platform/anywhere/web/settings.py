@@ -51,6 +51,7 @@ APPS = [  # ours: the routes, tasks and operations of each are found from this l
     "services.protection",
     "services.rollouts",
     "services.runs",
+    "services.sharing",
     "services.sizing",
     "services.builds",
     "services.backups",
@@ -173,6 +174,8 @@ SPECTACULAR_SETTINGS = {
     "ENUM_NAME_OVERRIDES": {
         "AlertSeverityEnum": "anywhere.alerts.models.Severity",
         "AlertStateEnum": ["open", "resolved"],
+        "ApprovalStateEnum": "services.approvals.models.ApprovalState",
+        "ClusterShareStateEnum": "services.sharing.selectors.STATES",
         "ChannelKindEnum": "anywhere.alerts.models.ChannelKind",
         "DeploymentStateEnum": "services.builds.api.serializers.STATES",
         "DeploymentTriggerEnum": "services.builds.api.serializers.TRIGGERS",

@@ -15,6 +15,7 @@ from anywhere.kubernetes.watch import ClusterStream
 from anywhere.lib.api.serializers import Out
 from anywhere.lib.api.views import ApiRequest, ApiView
 from anywhere.lib.errors import ForbiddenFault
+from services.approvals.errors import ApprovalRequired
 from services.consoles import access, selectors
 from services.consoles.rules import document
 from services.core.access import get_service
@@ -67,7 +68,7 @@ class ServiceConsoles(ApiView):
         refusal = ""
         try:
             access.get_service_for_console(request.user, id)
-        except ForbiddenFault as error:
+        except (ForbiddenFault, ApprovalRequired) as error:
             refusal = error.detail
         found = selectors.consoles(service)
         containers = [] if refusal else asyncio.run(_containers(LogTarget.of(service)))

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from base64 import b64decode
-from collections.abc import Mapping, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from typing import Any
 
 from anywhere.accounts.actions import write_audit
@@ -21,6 +21,9 @@ from services.core.rules import connection, domains, protocols
 from services.core.rules.conditions import in_force
 from services.core.selectors.effective_values import merged_values
 from services.core.selectors.service_details import binding_of, current_endpoints, domain_paths
+
+# Features add checks that raise to keep a service's credentials from a user.
+BEFORE_REVEAL: list[Callable[[Service, User], None]] = []
 
 
 def _facts(service: Service) -> dict[str, str]:
@@ -74,6 +77,8 @@ def reveal(service: Service, user: User) -> dict[str, str]:
 
     Raise BindingNotFound, ReleaseNotOwned or Unreachable.
     """
+    for check in BEFORE_REVEAL:
+        check(service, user)
     binding = binding_of(service)
     if access := binding.get("access"):
         return _reveal_found(service, user, access["login"])

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Callable, Iterable, Mapping, Sequence
 from dataclasses import dataclass, replace
 from typing import Any
 
@@ -20,11 +20,12 @@ from anywhere.helm.gateway import ReleaseRequest
 from anywhere.helm.storage import CLAIM
 from anywhere.kubernetes.errors import Forbidden, GatewayError, Stopped
 from anywhere.kubernetes.gateway import KubernetesGateway, Object
+from anywhere.lib.errors import AppError
 from anywhere.lib.log_context import ContextPool
 from anywhere.operations.registry import handler
 from anywhere.operations.run import Run
 from catalog.charts.reading import why_schema_is_unused
-from catalog.models import Version
+from catalog.models import Package, Version
 from catalog.rules.type_warnings import type_warnings
 from catalog.rules.typos import find_typos
 from services.core.models import Service
@@ -50,6 +51,8 @@ from services.core.rules.stacks import bound_names
 from services.core.selectors import free_names
 
 CLUSTERS_AT_ONCE = 4
+# Features add functions that say why a cluster takes no new services of these packages and names.
+INSTALL_REFUSALS: list[Callable[[Cluster, list[Package], list[str]], AppError | None]] = []
 
 
 @dataclass(frozen=True)
@@ -126,7 +129,14 @@ def findings(
     )
     found += ingress_checks.findings(gateways.kubernetes, objects, wanted.namespace)
     found += _remarks(wanted, objects, upgrade)
+    found += [] if upgrade else _refusals(cluster, [wanted])
     return [*found, *binding_copies.findings(cluster, gateways, wanted), *_record_size_findings(wanted, objects)]
+
+
+def _refusals(cluster: Cluster, releases: Sequence[DesiredRelease]) -> list[Finding]:
+    packages, called = [wanted.version.package for wanted in releases], [wanted.release for wanted in releases]
+    refusals = (find(cluster, packages, called) for find in INSTALL_REFUSALS)
+    return [Finding("error", error.code, error.title, error.detail) for error in refusals if error]
 
 
 def _remarks(wanted: DesiredRelease, objects: Sequence[Object], upgrade: bool = False) -> list[Finding]:
@@ -157,7 +167,7 @@ def _with_manifest(
     if all(finding.code != "preflight.forbidden" for finding in found):
         return list(found)
     namespace, account = portal_account(cluster)
-    if not account:
+    if not account or cluster.host_id:  # a guest gets no further permissions
         return list(found)
     only = cluster.namespace if cluster.access_mode == "namespace" else ""
     manifest = grants.manifest(release, account, namespace, lacking, only)
@@ -210,6 +220,7 @@ def findings_for_stack(
         for title, wanted, objects in parts
         for one in _remarks(wanted, objects)
     ]
+    found += _refusals(cluster, [wanted for _, wanted, _ in parts])
     return [*found, *published, *dict.fromkeys(bound), *too_large, *remarks]
 
 

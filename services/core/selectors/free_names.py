@@ -34,6 +34,8 @@ def name_conflict(
     A service of another registration holds its name once it has a release and, with `waiting`, while it has an active
     operation. A refused install holds its name only within its own registration.
     """
+    if namespace in clusters.guest_namespaces(cluster):
+        return errors.namespace_of_guest(namespace)
     rows = Service.objects.filter(cluster__in=clusters.registrations(cluster), namespace=namespace, name__in=names)
     holders = rows.filter(state=ServiceState.PRESENT).exclude(pk__in=apart_from).order_by("name")
     for service in holders.values("name", "organization_id", "cluster_id", "cluster__name", *_HOLDS):

@@ -28,6 +28,7 @@ from anywhere.lib.ids import uuid_of
 from anywhere.operations.api.access_watch import AccessWatch
 from anywhere.operations.api.changes import in_thread
 from anywhere.operations.api.stream import authenticated_user
+from services.approvals import credentials
 from services.core import access
 from services.core.api.socket_requests import Receive, Scope, Send, SocketSender, query_of, request_of
 from services.core.errors import ports_forbidden
@@ -111,6 +112,7 @@ def _allowed(scope: Scope, id_: str) -> tuple[LogTarget, User]:
     user = authenticated_user(request_of(scope))
     service = access.get_service(user, id_, to="reveal")
     assert user is not None
+    credentials.check(service, user)
     return LogTarget.of(service), user
 
 

@@ -10,6 +10,7 @@ from rest_framework.response import Response
 
 from anywhere.lib.api.serializers import Out
 from anywhere.lib.api.views import ApiRequest, ApiView
+from services.approvals import credentials
 from services.core import access
 from services.core.api.serializers import SnippetOut
 from services.core.live import connection
@@ -67,6 +68,7 @@ class ServiceForward(ApiView):
             {"endpoint": p.endpoint, "node": p.node, "host": p.host, "port": p.local_port, "is_fixed": p.is_fixed}
             for p in selectors.forwarded_ports(service)
         ]
+        credentials.require(service, request.user)
         answer = {
             "ports": ports,
             "clients": selectors.clients(service),

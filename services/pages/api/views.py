@@ -12,6 +12,7 @@ from rest_framework.response import Response
 from anywhere.lib.api.serializers import EmptyIn, Out
 from anywhere.lib.api.views import ApiRequest, ApiView
 from anywhere.lib.errors import AppError
+from services.approvals import credentials
 from services.core import access
 from services.core.models import ServiceState
 from services.pages import actions, errors, selectors
@@ -66,6 +67,7 @@ class ServicePageOpen(ApiView):
         """Check that the page responds and return it; open its `url` in a browser."""
         service = access.get_service(request.user, id, to="reveal")
         self.read(EmptyIn)
+        credentials.require(service, request.user)
         selectors.check_available()
         if service.state != ServiceState.PRESENT:
             raise errors.page_of_uninstalled(service.name)

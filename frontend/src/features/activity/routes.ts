@@ -1,4 +1,4 @@
-/** /o/<org>/activity and its view of operations. */
+/** /o/<org>/activity and its views of operations and approvals. */
 import { createRoute, lazyRouteComponent } from '@tanstack/react-router'
 import { orgRoute } from '../../lib/parent-routes'
 import { readActivityFilters } from './rules/filters'
@@ -23,4 +23,14 @@ const operationsRoute = createRoute({
   component: lazyRouteComponent(() => import('./operations-page'), 'OperationsPage'),
 })
 
-export const activityRoutes = [activityRoute, operationsRoute] as const
+const heldRequestsRoute = createRoute({
+  getParentRoute: () => orgRoute,
+  path: '/activity/approvals',
+  validateSearch: (search: Record<string, unknown>): { request?: string; all?: true } => ({
+    request: word(search.request),
+    all: search.all ? true : undefined,
+  }),
+  component: lazyRouteComponent(() => import('./held-requests-page'), 'HeldRequestsPage'),
+})
+
+export const activityRoutes = [activityRoute, operationsRoute, heldRequestsRoute] as const

@@ -17,6 +17,8 @@ const cluster: Cluster = {
   reachability: { reachable: true, since: '2026-11-01T00:00:00Z', checked_at: null, code: '', reason: '' },
   credential: { kind: 'token', expires_at: null, renewed_at: null },
   insecure_tls: false,
+  is_guest: false,
+  needs_approval: false,
   log_link: '',
   shared: null,
   services_count: 2,

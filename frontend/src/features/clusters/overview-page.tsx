@@ -6,6 +6,7 @@ import { Button } from '../../components/button'
 import { Icon, VerdictIcon } from '../../components/icon'
 import { MonitoringOffer } from '../../components/monitoring-offer'
 import { ProblemPanel } from '../../components/problem-panel'
+import { QuotaLeft } from '../../components/quota-left'
 import { TimeAgo, useNow } from '../../components/time'
 import { useLacksMonitoring } from '../../lib/monitoring'
 import { isActive } from '../../lib/operations'
@@ -72,7 +73,7 @@ export function OverviewPage(): ReactElement {
       {offersMonitoring && <MonitoringOffer cluster={cluster.id} org={org} />}
       <div className="split">
         <div className="stack" style={{ '--gap': 'var(--aw-5)' }}>
-          <CapacityCard cluster={cluster} />
+          {cluster.is_guest ? <QuotaLeft org={org} cluster={cluster.id} /> : <CapacityCard cluster={cluster} />}
           {cluster.is_practice && features.practice && <PracticeCard cluster={cluster.id} />}
         </div>
         <aside className="stack" aria-label="About this cluster">

@@ -1,6 +1,6 @@
 /** /o/<org>/clusters, the dialog to connect one, the tabs of one cluster, and /o/<org>/adopt. */
 import { createRoute, lazyRouteComponent } from '@tanstack/react-router'
-import { orgRoute } from '../../lib/parent-routes'
+import { orgRoute, settingsRoute } from '../../lib/parent-routes'
 
 export const clustersRoute = createRoute({
   getParentRoute: () => orgRoute,
@@ -61,6 +61,12 @@ const adoptRoute = createRoute({
   getParentRoute: () => orgRoute,
   path: '/adopt',
   component: lazyRouteComponent(() => import('./adopt-page'), 'AdoptPage'),
+})
+
+export const quotasRoute = createRoute({
+  getParentRoute: () => settingsRoute,
+  path: '/quotas',
+  component: lazyRouteComponent(() => import('./quotas-page'), 'QuotasPage'),
 })
 
 export const clusterRoutes = [clustersRoute, newClusterRoute, clusterRoute.addChildren(tabRoutes), adoptRoute] as const

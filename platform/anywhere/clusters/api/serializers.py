@@ -424,6 +424,8 @@ class ClusterOut(Out):
     name = serializers.CharField()
     organization = serializers.SlugField(source="organization.slug")
     is_practice = serializers.BooleanField()
+    is_guest = serializers.SerializerMethodField()
+    needs_approval = serializers.BooleanField(help_text="Whether changes and credentials need a second person.")
     server_host = serializers.SerializerMethodField()
     state = serializers.ChoiceField(choices=[one.value for one in ClusterState if one != ClusterState.REMOVED])
     access = serializers.SerializerMethodField()
@@ -442,6 +444,10 @@ class ClusterOut(Out):
         """Return who else uses the physical cluster; set only in the detail view."""
         shared = self.context.get("shared")
         return None if shared is None else SharedOut(shared).data
+
+    def get_is_guest(self, cluster: Cluster) -> bool:
+        """Return whether it is a namespace of a shared cluster."""
+        return cluster.host_id is not None
 
     def get_server_host(self, cluster: Cluster) -> str:
         """Return the host and port of the API server."""

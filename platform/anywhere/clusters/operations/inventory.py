@@ -118,6 +118,9 @@ def _namespaces(reader: InventoryReader) -> list[dict[str, Any]]:
 def save(cluster: Cluster, document: dict[str, Any], now: datetime | None = None) -> None:
     """Save the document as the cluster's inventory, with the current time."""
     now = now or timezone.now()
+    if cluster.host and cluster.host.inventory:  # a guest may use the classes, but not list them
+        classes = {key: cluster.host.inventory.get(key) for key in ("storage_classes", "ingress_classes")}
+        document = {**document, **classes, "unseen": [key for key in document["unseen"] if classes.get(key) is None]}
     Cluster.objects.filter(pk=cluster.pk).update(
         inventory=document, inventory_at=now, inventory_due_at=now + timedelta(seconds=EVERY_SECONDS)
     )

@@ -111,9 +111,12 @@ def _left_by_registrations(cluster: Cluster) -> str:
     return f"{what} If it is still there, delete it with: {command}" if what else ""
 
 
-def mark_removed(cluster: Cluster) -> None:
-    """Mark a cluster as removed, delete its credentials and stop managing its services."""
+def mark_removed(cluster: Cluster, reason: str = REMOVED) -> None:
+    """Mark a cluster as removed, delete its credentials and stop managing its services and its guests."""
+    for guest in cluster.guests.all():
+        mark_removed(guest)
+    cluster.shares.all().delete()
     Credential.objects.filter(cluster=cluster).delete()
-    cluster.services.exclude(state="uninstalled").update(state="uninstalled", verdict="unknown", reason=REMOVED)
+    cluster.services.exclude(state="uninstalled").update(state="uninstalled", verdict="unknown", reason=reason)
     cluster.stacks.filter(state="present").update(state="uninstalled")
     Cluster.objects.filter(pk=cluster.pk).update(state=ClusterState.REMOVED, inventory_due_at=None)

@@ -2,8 +2,9 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Callable, Mapping
 from copy import copy
+from functools import partial
 from typing import Any, ClassVar
 
 from django.db import transaction
@@ -20,6 +21,9 @@ from anywhere.lib.api import conditions, idempotency, parameters
 from anywhere.lib.api.pagination import CursorPages
 from anywhere.lib.api.schema import Schema
 from anywhere.lib.errors import AppError
+
+# Apps add functions that get the view and a call of its handler, for each request that may change something.
+AROUND_WRITES: list[Callable[[ApiView, Callable[[], Response]], Response]] = []
 
 
 class ApiRequest(Request):
@@ -82,6 +86,14 @@ class ApiView(APIView):
         if self._is_conditional(request._request):
             address = request.path_info if "GET" in self.allowed_methods else conditions.parent_of(request.path_info)
             conditions.require_match(address, request.headers[conditions.HEADER], lambda: self._current_etag(address))
+        if request.method in conditions.METHODS and request.method in self.allowed_methods and not self.is_read_only:
+            self._wrap_handler(request.method.lower())
+
+    def _wrap_handler(self, name: str) -> None:
+        handle = partial(getattr(self, name), self.request, *self.args, **self.kwargs)
+        for around in AROUND_WRITES:
+            handle = partial(around, self, handle)
+        setattr(self, name, lambda *_, **__: handle())
 
     def takes_if_match(self, method: str | None) -> bool:
         """Return whether this method's `If-Match` header is compared with the resource's ETag."""

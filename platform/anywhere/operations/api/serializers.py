@@ -25,6 +25,7 @@ class SubjectOut(Out):
             "backups",
             "copies",
             "standby",
+            "share",
             "move",
             "runs",
             "model",

@@ -1,4 +1,4 @@
-/** The heading of Activity and its two views. */
+/** The heading of Activity and its views. */
 import { Link } from '@tanstack/react-router'
 import type { ReactElement } from 'react'
 import { PageHead, Tabs } from '../../../components/page'
@@ -13,6 +13,9 @@ export function ActivityHead({ org }: { org: string }): ReactElement {
         </Link>
         <Link to="/o/$org/activity/operations" params={{ org }}>
           Operations
+        </Link>
+        <Link to="/o/$org/activity/approvals" params={{ org }}>
+          Approvals
         </Link>
       </Tabs>
     </>

@@ -1,13 +1,16 @@
 /** All clusters with their preflight verdicts; a cluster that cannot be selected is listed with the reason. */
 
+import { useQuery } from '@tanstack/react-query'
 import { Link } from '@tanstack/react-router'
 import type { ReactElement } from 'react'
 import type { Finding, PreflightResult } from '../../../api/types'
 import { CopyButton } from '../../../components/copy-button'
 import { Icon } from '../../../components/icon'
+import { QuotaLeft } from '../../../components/quota-left'
 import { Skeleton } from '../../../components/states'
 import { Fit, Verdict } from '../../../components/verdict'
 import { valuesRefusal } from '../../../lib/preflight'
+import { clustersQuery } from '../../../lib/subjects'
 import { useIsSlow } from '../../../lib/use-is-slow'
 import { bestFirst, canInstallOn } from '../rules/choice'
 import { installTexts } from '../rules/texts'
@@ -33,7 +36,7 @@ function FindingsSummary({ findings }: { findings: Finding[] }): ReactElement | 
   const finding = worst(findings)
   if (!finding) return null
   if (valuesRefusal(findings)) return <p>Checked when the values are valid.</p>
-  const more = finding.code.startsWith('chart.') && finding.detail ? finding.detail : finding.fix
+  const more = /^(chart|share)\./.test(finding.code) && finding.detail ? finding.detail : finding.fix
   if (finding.level === 'note' || !more) return <p className="break">{finding.title}</p>
   return (
     <p className="break">
@@ -118,6 +121,7 @@ export function ClusterBlock({
   onCluster,
   onCheck,
 }: ClusterBlockProps): ReactElement {
+  const picked = useQuery(clustersQuery(org)).data?.results.find(({ id }) => id === chosen)
   const slow = useIsSlow(checking && !error)
   return (
     <fieldset className="block">
@@ -160,6 +164,8 @@ export function ClusterBlock({
           Connect {clusters?.length ? 'another' : 'a'} cluster
         </Link>
       </div>
+      {picked?.is_guest && <QuotaLeft org={org} cluster={picked.id} />}
+      {picked?.needs_approval && <p className="small dim">A second person must approve an install on {picked.name}.</p>}
     </fieldset>
   )
 }

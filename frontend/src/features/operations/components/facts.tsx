@@ -1,6 +1,7 @@
 /** The three summary facts on an operation's page. */
 
 import { useQuery } from '@tanstack/react-query'
+import { Link } from '@tanstack/react-router'
 import type { ReactElement } from 'react'
 import type { Operation } from '../../../api/types'
 import { TextWithTimes, useNow } from '../../../components/time'
@@ -122,6 +123,17 @@ export function OperationFacts({ operation }: { operation: Operation }): ReactEl
         </div>
       ) : subject.type === 'stack' ? (
         <StackFacts id={subject.id ?? ''} />
+      ) : subject.type === 'share' ? (
+        <div className="seen">
+          <h2>Current state</h2>
+          <p className="small">
+            A shared namespace: see{' '}
+            <Link from="/o/$org" to="/o/$org/settings/quotas">
+              Quotas
+            </Link>
+            .
+          </p>
+        </div>
       ) : subject.type === 'volume' ? (
         <div className="seen v-suspended">
           <h2>Current state</h2>

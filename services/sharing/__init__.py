@@ -1,0 +1,1 @@
+"""Namespaces of a cluster that its organization offers to others, with quotas."""

@@ -1,0 +1,1 @@
+"""The Kubernetes objects that confine a guest. Pure."""

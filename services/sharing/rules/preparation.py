@@ -1,0 +1,114 @@
+"""What a cluster's administrator applies once: the portal's permissions to share, and the admission policies.
+
+The portal cannot change these policies. They close what RBAC, quotas and Pod Security leave open to a guest.
+"""
+
+from __future__ import annotations
+
+import yaml
+
+from anywhere.clusters.rules.access import LABELS, AccessRequest, make_binding, make_object
+from services.sharing.rules.namespace import DOMAIN, NAME, SHARE, Object
+
+PERMISSIONS = {
+    "namespaces": ["patch", "delete"],
+    "resourcequotas": ["create", "patch"],
+    "limitranges": ["create", "patch"],
+    "serviceaccounts/token": ["create"],
+}
+_WRITES = ["CREATE", "UPDATE"]
+_DOMAIN = f"namespaceObject.metadata.annotations['{DOMAIN}']"
+_HOST = f"({_DOMAIN} != '' && ('.' + HOST).endsWith('.' + {_DOMAIN}))"
+# resource: its API group, the operations, and each refusal with the CEL expression that must hold
+_GUESTS = {
+    "networkpolicies": ("networking.k8s.io", [*_WRITES, "DELETE"], {
+        f"the network policy {NAME} belongs to the host": (
+            f"(object == null ? oldObject : object).metadata.name != '{NAME}'"
+        ),
+        "only the host allows outgoing traffic": "object == null || !has(object.spec.egress)",
+    }),
+    "services": ("", _WRITES, {
+        "a Service has no external IP or name": "!has(object.spec.externalIPs) && object.spec.type != 'ExternalName'",
+    }),
+    "ingresses": ("networking.k8s.io", _WRITES, {
+        "an Ingress needs host names in the domain that the host has assigned": (
+            "!has(object.spec.defaultBackend)"
+            f" && object.spec.rules.all(rule, has(rule.host) && {_HOST.replace('HOST', 'rule.host')})"
+            " && (!has(object.spec.tls) || object.spec.tls.all(tls,"
+            f" has(tls.hosts) && tls.hosts.all(host, {_HOST.replace('HOST', 'host')})))"
+        ),
+        "an Ingress has no annotations for snippets, aliases, mirrors or external authentication": (
+            "!has(object.metadata.annotations)"
+            " || object.metadata.annotations.all(key, !key.matches('snippet|server-alias|mirror-|auth-url'))"
+        ),
+    }),
+    "pods": ("", ["CREATE"], {
+        "a pod names no node": "!has(object.spec.nodeName)",
+        "a pod has no raised priority": "!has(object.spec.priority) || object.spec.priority <= 0",
+        "a pod does not tolerate the control plane's taint": (
+            "!has(object.spec.tolerations)"
+            " || object.spec.tolerations.all(one, has(one.key) && !one.key.startsWith('node-role.kubernetes.io/'))"
+        ),
+    }),
+    "persistentvolumeclaims": ("", ["CREATE"], {
+        "a claim selects no existing volume": "!has(object.spec.volumeName) && !has(object.spec.selector)",
+    }),
+}  # fmt: skip
+REFUSAL = "On a shared cluster"
+
+
+def manifest(account_namespace: str, account: str) -> str:
+    """Return the YAML for the host's registration with this account."""
+    name = f"{account}-sharing"
+    rules = [{"apiGroups": [""], "resources": [resource], "verbs": verbs} for resource, verbs in PERMISSIONS.items()]
+    objects = [obj for resource in _GUESTS for obj in _for_guests(resource)]
+    objects += _for_portal(name, f"system:serviceaccount:{account_namespace}:{account}")
+    objects += [
+        {**make_object("ClusterRole", name, ""), "rules": rules},
+        make_binding("ClusterRoleBinding", name, "ClusterRole", "", AccessRequest("", account_namespace, account, ())),
+    ]
+    for obj in objects:
+        obj["metadata"]["labels"] = {**LABELS, "app.kubernetes.io/component": "sharing"}
+    return yaml.safe_dump_all(objects, sort_keys=False, width=120)
+
+
+def _for_guests(resource: str) -> list[Object]:
+    group, operations, checks = _GUESTS[resource]
+    constraints = _matching(group, resource, operations)
+    constraints["namespaceSelector"] = {"matchExpressions": [{"key": SHARE, "operator": "Exists"}]}
+    spec: Object = {"matchConstraints": constraints}
+    if resource == "networkpolicies":  # the host writes one, and Kubernetes deletes it with the namespace
+        is_guest = "!authorizer.group('').resource('namespaces').check('delete').allowed()"
+        spec["matchConditions"] = [{"name": "guest", "expression": is_guest}]
+    return _policy(f"anywhere-guest-{resource}", spec, checks)
+
+
+def _for_portal(name: str, user: str) -> list[Object]:
+    spec = {
+        "matchConstraints": _matching("", "namespaces", ["UPDATE", "DELETE"]),
+        "matchConditions": [{"name": "portal", "expression": f"request.userInfo.username == '{user}'"}],
+    }
+    return _policy(
+        name, spec, {"the portal changes only guests' namespaces": f"'{SHARE}' in oldObject.metadata.labels"}
+    )
+
+
+def _matching(group: str, resource: str, operations: list[str]) -> Object:
+    rule = {"apiGroups": [group], "apiVersions": ["v1"], "resources": [resource], "operations": operations}
+    return {"resourceRules": [rule]}
+
+
+def _policy(name: str, spec: Object, checks: dict[str, str]) -> list[Object]:
+    validations = [{"expression": cel, "message": f"{REFUSAL}, {message}."} for message, cel in checks.items()]
+    specs = {
+        "ValidatingAdmissionPolicy": {**spec, "failurePolicy": "Fail", "validations": validations},
+        "ValidatingAdmissionPolicyBinding": {"policyName": name, "validationActions": ["Deny"]},
+    }
+    version = "admissionregistration.k8s.io/v1"
+    return [{"apiVersion": version, "kind": kind, "metadata": {"name": name}, "spec": specs[kind]} for kind in specs]
+
+
+def probe(namespace: str) -> Object:
+    """Return an object whose dry run is refused once the policies are in effect."""
+    spec = {"type": "ExternalName", "externalName": "probe.invalid"}
+    return {**make_object("Service", NAME, namespace), "spec": spec}
