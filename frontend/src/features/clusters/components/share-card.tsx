@@ -26,7 +26,8 @@ export function ShareCard({ org, share }: { org: string; share: ClusterShare }):
     api.post('/organizations/{org}/shares/{id}/end/', { path, body: { confirm: namespace } }),
   )
   const isHost = share.host === org
-  const title = `${share.cluster}/${namespace} ${isHost ? `for ${share.guest ?? 'a deleted organization'}` : `from ${share.host}`}`
+  const otherSide = isHost ? `for ${share.guest ?? 'a deleted organization'}` : `from ${share.host}`
+  const title = `${share.cluster}/${namespace} ${otherSide}`
   const accepting = state === 'accepted' ? 'Renew credential' : 'Accept'
   const ending = share.registration ? 'End share' : isHost ? 'Withdraw' : 'Decline'
   return (
