@@ -160,7 +160,7 @@ SUITES = (
     [Slice("package", ("tests/package/",)), Slice("portal-chart", ("tests/cluster/portal/",))],
     [
         Slice("path-autoscaling", path("autoscaling"), MODELS),
-        Slice("path-healing", path("healing", "updates", "copies")),
+        Slice("path-healing", path("healing", "updates", "copies", "sets")),
         Slice("path-standby", path("standby")),
         Slice("path-killed-operations", path("killed_operations"), "restic"),
         Slice("practice-kills", ("tests/faults/",)),

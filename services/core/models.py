@@ -86,6 +86,7 @@ class Stack(Row):
     state = models.CharField(max_length=12, choices=StackState.choices, default=StackState.PRESENT)
     # The generations of deleted members, which still count towards the stack's generation.
     dropped_generations = models.PositiveIntegerField(default=0, db_default=0)
+    managed_by = models.JSONField(null=True, blank=True)  # {name, file, is_created} of the set that describes it
     requested_by = models.ForeignKey("accounts.User", null=True, on_delete=models.SET_NULL, related_name="+")
     operation = models.ForeignKey(Operation, null=True, on_delete=models.SET_NULL, related_name="+")
 
@@ -115,6 +116,7 @@ class Service(Row):
     requested_by = models.ForeignKey("accounts.User", null=True, on_delete=models.SET_NULL, related_name="+")
     stack = models.ForeignKey(Stack, null=True, blank=True, on_delete=models.SET_NULL, related_name="services")
     member = models.CharField(max_length=20, blank=True)  # its name in the stack
+    managed_by = models.JSONField(null=True, blank=True)  # {name, file, is_created} of the set that describes it
     # desired: what the person asked for
     version = models.ForeignKey(Version, on_delete=models.PROTECT, related_name="services")
     channel = models.ForeignKey(ReleaseChannel, null=True, on_delete=models.SET_NULL, related_name="services")
@@ -187,6 +189,11 @@ class Service(Row):
     def is_installed(self) -> bool:
         """Return whether Helm was ever asked to install it and it was not uninstalled since."""
         return is_installed(self.state, self.release, self.applied_generation)
+
+    @property
+    def describing_set(self) -> dict[str, object] | None:
+        """Return `managed_by`; for a member, that of its stack."""
+        return (self.stack or self).managed_by
 
     @property
     def secret_texts(self) -> set[str]:

@@ -205,6 +205,7 @@ CASES: dict[tuple[str, str], str] = {
     ("organizations/<slug:org>/services/names/", "post"): VIEW,
     ("organizations/<slug:org>/services/summaries/", "get"): VIEW,
     ("organizations/<slug:org>/services/totals/", "get"): VIEW,
+    ("organizations/<slug:org>/apply/", "post"): CHANGE,
     ("organizations/<slug:org>/stacks/", "get"): VIEW,
     ("organizations/<slug:org>/stacks/", "post"): CHANGE,
     ("stacks/<uuid:stack>/", "get"): VIEW,

@@ -27,7 +27,7 @@ from services.core.actions import service_requests
 from services.core.live.pods import LogTarget
 from services.core.models import Service
 from services.core.operations import stored_secrets
-from services.exports.rules.formats import TOOLS
+from services.exports.api.views import TOOLS
 from services.logs.rules.cleaning import Cleaner
 from services.watcher import writer
 from services.watcher.health_updates import HealthUpdate

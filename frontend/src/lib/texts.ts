@@ -67,6 +67,7 @@ export const operationVerbs = {
   accept_share: { doing: 'Connecting', done: 'is connected', undone: 'was not connected', noun: 'Accept' },
   end_share: { doing: 'Ending the share', done: 'is no longer shared', undone: 'is still shared', noun: 'End share' },
   reopen_source: { doing: 'Reopening', done: 'admits clients again', undone: 'was not reopened', noun: 'Reopening' },
+  apply_set: { doing: 'Applying', done: 'is applied', undone: 'was not applied in full', noun: 'Apply' },
   change_stack: { doing: 'Changing', done: 'is changed', undone: 'was not changed', noun: 'Change' },
   move: { doing: 'Moving', done: 'has moved', undone: 'did not finish its move', noun: 'Move' },
   change_copies: { doing: 'Changing', done: 'is changed', undone: 'was not changed everywhere', noun: 'Staged change' },

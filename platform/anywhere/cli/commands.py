@@ -21,6 +21,8 @@ COMMANDS = {
     "audit": "audit.audit",
     "install": "install.install",
     "deploy": "deploy.deploy",
+    "apply": "sets.apply",
+    "diff": "sets.diff",
     "deployments": "deployments.app",
     "logs": "logs.logs",
     "connect": "connect.connect",

@@ -151,6 +151,9 @@ def choice_after_change(service: Service, body: Mapping[str, Any]) -> Choice:
 
     `values` replace all existing values; with `merge` they are a merge patch. Sizes set by Scale and expanded volumes
     are kept unless the values name them, or `sizes` is "plan" and another plan is chosen.
+
+    With `secrets`, the texts for the masks by path, the values are complete: Scale's sizes and the secrets that they
+    do not name are dropped, except for generated ones.
     """
     if (number := body.get("revision")) is not None:
         revision = _get_revision(service, number)
@@ -171,7 +174,11 @@ def choice_after_change(service: Service, body: Mapping[str, Any]) -> Choice:
     kept = move_secrets(kept, shown, values)
     if "build" in version.definition and _git_origin(values) != _git_origin(shown):
         kept.pop("source.git.token", None)  # it is never sent to another host
-    values = sizes.with_scaled(values, service.values, service.scaled or (), given)
+    if "secrets" in body:
+        generated = dict(generated_secrets(version.schema))
+        kept = {path: text for path, text in kept.items() if path in generated or find(values, path)} | body["secrets"]
+    else:
+        values = sizes.with_scaled(values, service.values, service.scaled or (), given)
     scaled = sizes.still_scaled(values, service.values, service.scaled or ())
     if body.get("replicas") is not None:
         path, replicas = _scaling_path(service, body.get("component"), int(body["replicas"]))

@@ -146,7 +146,8 @@ def lock_present(service: Service) -> Service:
     return row
 
 
-def _users_of(service: Service) -> list[Service]:
+def users_of(service: Service) -> list[Service]:
+    """Return the services that need this one."""
     return [*bindings.bound_by(service), *(user for find in USERS for user in find(service))]
 
 
@@ -268,7 +269,7 @@ def request_suspend(service: Service, user: User | None, *, force: bool = False)
     row = lock_present(service)
     if not row.is_installed:
         raise errors.service_not_installed(row.name)
-    users = [other.name for other in _users_of(row) if other.suspension != Suspension.SUSPENDED]
+    users = [other.name for other in users_of(row) if other.suspension != Suspension.SUSPENDED]
     if users and not force:
         raise errors.service_in_use(row.name, users, "Suspend")
     return _request_suspension(row, user, "suspend", Suspension.SUSPENDED)
@@ -331,7 +332,7 @@ def request_uninstall(
     from the list and its objects stay in the cluster; this is for clusters that are permanently unreachable.
     """
     row = lock_present(service)
-    if not force and (users := [other.name for other in _users_of(row)]):
+    if not force and (users := [other.name for other in users_of(row)]):
         raise errors.service_in_use(row.name, users)
     if (delete_data or delete_data_later) and confirm != row.name:
         raise errors.confirmation_missing(row.name)

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Mapping, Sequence
 from contextlib import contextmanager
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from typing import Any
 
 from django.db import IntegrityError, transaction
@@ -52,6 +52,7 @@ class StackChoice:
     namespace: str
     values: Mapping[str, Any]  # by member
     without: Sequence[str] = ()
+    secrets: Mapping[str, Mapping[str, str]] = field(default_factory=dict, repr=False)  # for the masks in `values`
 
 
 def stack_choice(version: Version, body: Mapping[str, Any], name: str = "", namespace: str = "") -> StackChoice:
@@ -74,13 +75,14 @@ def choose_members(wanted: StackChoice, cluster: Cluster | None = None) -> list[
     except ValueError as problem:
         raise errors.InvalidStack.of_field("without", str(problem)) from None
     _check_names(wanted, [member["name"] for member in kept])
-    versions = {m["name"]: _latest_chart(m["package"], wanted.version.package.provider) for m in kept}
+    versions = {m["name"]: latest_chart(m["package"], wanted.version.package.provider) for m in kept}
     called = {m["name"]: stacks.member_name(wanted.name, m["name"]) for m in kept}
     secrets = {name: binding_secret(version.definition, called[name]) or "" for name, version in versions.items()}
     return [_choose_member(wanted, m, plan, versions[m["name"]], called[m["name"]], secrets, cluster) for m in kept]
 
 
-def _latest_chart(package: str, provider: Provider) -> Version:
+def latest_chart(package: str, provider: Provider) -> Version:
+    """Return the version that a new member gets; `provider` is the stack's."""
     found = catalog.latest_chart(package, provider)
     if found is None:
         raise errors.part_not_published(package)
@@ -112,6 +114,7 @@ def _choose_member(
     values = overlay([values, wanted.values.get(member["name"]) or {}])
     values = service_choices.values_of_new(version, rules.plan_of(member, plan), values)
     kept = service_choices.secrets_of_predecessor(cluster, wanted.namespace, name, version, values) if cluster else {}
+    kept |= wanted.secrets.get(member["name"], {})
     try:
         choice = service_choices.validated_choice(version, rules.plan_of(member, plan), values, kept)
     except errors.InvalidValues as bad:
@@ -216,7 +219,7 @@ def request_change(stack: Stack, user: User, body: Mapping[str, Any]) -> Operati
     """Return the single operation that changes the members' plan, values or replica counts.
 
     `values` and `replicas` are keyed by member; the values are merge patches. Omitted settings are kept. Nothing is
-    changed when the change of any member is refused.
+    changed when the change of any member is refused. Instead of patches, `members` may have whole change requests.
     """
     row = _lock_present(stack)
     plan, requested = _member_requests(row, body)
@@ -252,7 +255,7 @@ def _member_requests(stack: Stack, body: Mapping[str, Any]) -> tuple[str, list[t
             requested["values"] = values[service.member]
         if service.member in replicas:
             requested["replicas"] = replicas[service.member]
-        found.append((service, requested))
+        found.append((service, body["members"].get(service.member, {}) if "members" in body else requested))
     return plan, found
 
 

@@ -131,6 +131,13 @@ class StackRefOut(Out):
     name = serializers.CharField()
 
 
+class ManagedByOut(Out):
+    """The file that was last applied to a service or a stack."""
+
+    name = serializers.CharField(allow_blank=True, help_text="Of its set; empty without one.")
+    file = serializers.CharField()
+
+
 class BoundServiceOut(Out):
     """A service at the other end of a binding."""
 
@@ -180,6 +187,7 @@ class ServiceOut(Out):
     has_deployments = serializers.SerializerMethodField()
     delete_data_at = serializers.DateTimeField(allow_null=True, help_text="When the data that it kept is deleted.")
     stack = StackRefOut(allow_null=True)
+    managed_by = ManagedByOut(source="describing_set", allow_null=True, required=False)
     bound_to = serializers.SerializerMethodField()
     bound_by = serializers.SerializerMethodField()
     created_at = serializers.DateTimeField()

@@ -14,7 +14,14 @@ from anywhere.operations.api.serializers import OperationOut
 from anywhere.operations.models import State
 from catalog.api.serializers import PackageReferenceField
 from catalog.rules.stack import bound_members, install_order
-from services.core.api.serializers import SIZES, ClusterRefOut, PackageRefOut, ScalingOut, package_reference
+from services.core.api.serializers import (
+    SIZES,
+    ClusterRefOut,
+    ManagedByOut,
+    PackageRefOut,
+    ScalingOut,
+    package_reference,
+)
 from services.core.api.values import ValuesField
 from services.core.models import Service, ServiceState, Stack, StackState, Verdict
 from services.core.rules import sizes, undo
@@ -70,6 +77,7 @@ class StackOut(Out):
     operation = OperationOut(allow_null=True)
     health = serializers.SerializerMethodField()
     members = serializers.SerializerMethodField()
+    managed_by = ManagedByOut(allow_null=True, required=False)
     restorable_until = serializers.SerializerMethodField()
     created_at = serializers.DateTimeField()
     created_by = serializers.EmailField(source="requested_by.email", default=None, allow_null=True)

@@ -11,10 +11,11 @@ from rest_framework.response import Response
 from anywhere.lib.api.serializers import Out
 from anywhere.lib.api.views import ApiRequest, ApiView
 from services.core import access
-from services.exports import errors, live
+from services.exports import errors, live, selectors
 from services.exports.rules import formats
 
-TO = OpenApiParameter("to", str, enum=list(formats.TOOLS), required=True, description="The tool that reads the file.")
+TOOLS = [*formats.TOOLS, "anywhere"]
+TO = OpenApiParameter("to", str, enum=TOOLS, required=True, description="The tool that reads the file.")
 
 
 class ExportCommandOut(Out):
@@ -35,7 +36,7 @@ class LeftOutOut(Out):
 class ExportOut(Out):
     """A file for a tool, without any secret."""
 
-    to = serializers.ChoiceField(list(formats.TOOLS))
+    to = serializers.ChoiceField(TOOLS)
     file_name = serializers.CharField()
     text = serializers.CharField()
     commands = ExportCommandOut(many=True)
@@ -52,15 +53,15 @@ class ServiceExport(ApiView):
         service = access.get_service(request.user, id)
         tool = request.query_params.get("to", "")
         if not tool:
-            raise errors.export_tool_unknown(formats.TOOLS)
-        release = live.describe(service)
-        made = formats.export(release, tool)
+            raise errors.export_tool_unknown(TOOLS)
+        release = None if tool == "anywhere" else live.describe(service)
+        made = formats.export(release, tool) if release else selectors.set_file(service)
         shown = {
             "to": tool,
             "file_name": made.file_name,
             "text": made.text,
             "commands": [one._asdict() for one in made.commands],
-            "left_out": [one._asdict() for one in release.left_out],
+            "left_out": [one._asdict() for one in release.left_out] if release else [],
             "notes": list(made.notes),
         }
         return self.show(ExportOut, shown)

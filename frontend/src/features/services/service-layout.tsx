@@ -8,6 +8,7 @@ import { asProblem } from '../../api/client'
 import type { Service } from '../../api/types'
 import { ButtonLink } from '../../components/button'
 import { MuteDialog } from '../../components/mute-dialog'
+import { ManagedTag } from '../../components/managed-by'
 import { PageHead, Tabs } from '../../components/page'
 import { QueryView, SkeletonCard } from '../../components/states'
 import { Tile } from '../../components/tile'
@@ -143,6 +144,7 @@ function Head({ service, org, canConnect }: { service: Service; org: string; can
               </Link>
             </>
           )}
+          <ManagedTag by={service.managed_by} />
           <LabelTags labels={service.labels} org={org} />
         </>
       }

@@ -6,6 +6,7 @@ import type { ReactElement } from 'react'
 import type { Stack, StackMember } from '../../api/types'
 import { Button, ButtonLink } from '../../components/button'
 import { Icon } from '../../components/icon'
+import { ManagedNote, ManagedTag } from '../../components/managed-by'
 import { PageHead } from '../../components/page'
 import { RestoreButton } from '../../components/restore-button'
 import { QueryView, SkeletonCard } from '../../components/states'
@@ -213,10 +214,12 @@ function Ready({ stack, org }: { stack: Stack; org: string }): ReactElement {
             )}{' '}
             · namespace <code>{stack.namespace}</code> · installed <Moment at={stack.created_at} />
             {stack.created_by ? ` by ${stack.created_by}` : ''}
+            <ManagedTag by={stack.managed_by} />
           </>
         }
       />
       <Notes stack={stack} org={org} />
+      {stack.state === 'present' && <ManagedNote by={stack.managed_by} />}
       <Facts stack={stack} />
       <section className="card" aria-labelledby="members-head">
         <header>

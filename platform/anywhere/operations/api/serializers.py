@@ -29,6 +29,7 @@ class SubjectOut(Out):
             "move",
             "runs",
             "model",
+            "set",
             "none",
         ]
     )

@@ -134,6 +134,11 @@ export function OperationFacts({ operation }: { operation: Operation }): ReactEl
             .
           </p>
         </div>
+      ) : subject.type === 'set' ? (
+        <div className="seen v-suspended">
+          <h2>Current state</h2>
+          <p className="small">Each step links to the operation of its service.</p>
+        </div>
       ) : subject.type === 'volume' ? (
         <div className="seen v-suspended">
           <h2>Current state</h2>

@@ -1,4 +1,4 @@
-/** Exports the running release for Helm, Argo CD, Flux or Terraform: copy, download, and what is omitted. */
+/** Exports the running release for another tool or for `anywhere apply`: copy, download, and what is omitted. */
 import { useQuery } from '@tanstack/react-query'
 import { type ReactElement, useState } from 'react'
 import type { Service, ServiceExport } from '../../../api/types'
@@ -16,6 +16,7 @@ const tools: { to: ServiceExport['to']; title: string }[] = [
   { to: 'argocd', title: 'Argo CD' },
   { to: 'flux', title: 'Flux' },
   { to: 'terraform', title: 'Terraform' },
+  { to: 'anywhere', title: 'Anywhere' },
 ]
 
 function LeftOut({ places }: { places: ServiceExport['left_out'] }): ReactElement | null {

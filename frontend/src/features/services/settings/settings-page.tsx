@@ -2,6 +2,7 @@
 import { Outlet, useLocation } from '@tanstack/react-router'
 import type { ReactElement } from 'react'
 import { Button } from '../../../components/button'
+import { ManagedNote } from '../../../components/managed-by'
 import { ProblemPanel } from '../../../components/problem-panel'
 import { SettingsLayout } from '../../../components/settings-layout'
 import { useMayChange } from '../../../lib/session'
@@ -26,8 +27,14 @@ export function SettingsPage(): ReactElement {
   const path = useLocation({ select: ({ pathname }) => pathname })
   const isChanging = useDialog().opened.do === 'change' && path.endsWith('/configuration')
   const isPresent = service.state === 'present'
+  const section = (
+    <>
+      {isPresent && <ManagedNote by={service.managed_by} />}
+      <Outlet />
+    </>
+  )
   // The form and its YAML need the whole width.
-  if (useMayChange() && isPresent && isChanging) return <Outlet />
+  if (useMayChange() && isPresent && isChanging) return section
   const shown = sections.filter(({ outlasts }) => isPresent || outlasts)
   const hasSection = isPresent || shown.some(({ to }) => path.endsWith(to.slice(to.lastIndexOf('/'))))
   return (
@@ -35,7 +42,7 @@ export function SettingsPage(): ReactElement {
       label="Service settings"
       sections={shown.map(({ label, to }) => ({ label, link: { to, params: { org, id: service.id } } }))}
     >
-      {hasSection ? <Outlet /> : <p className="dim">This section applies only to an installed service.</p>}
+      {hasSection ? section : <p className="dim">This section applies only to an installed service.</p>}
     </SettingsLayout>
   )
 }

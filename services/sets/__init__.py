@@ -1,0 +1,1 @@
+"""Sets: services and stacks that are described by files."""

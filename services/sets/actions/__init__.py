@@ -1,0 +1,1 @@
+"""Requests that make services match their documents."""

@@ -1,0 +1,167 @@
+"""The request to apply files.
+
+It makes every single request in a transaction that is then rolled back. So the plan has passed all their checks,
+together and with the caller's token, before anything changes. The operation makes them again, each in its turn.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Mapping, Sequence
+from dataclasses import asdict, dataclass, field
+from graphlib import CycleError, TopologicalSorter
+from typing import Any
+from uuid import uuid4, uuid5
+
+from django.db import transaction
+
+from anywhere.accounts import access
+from anywhere.accounts.actions import write_audit
+from anywhere.accounts.models import Organization, User
+from anywhere.lib.errors import UserFault
+from anywhere.lib.locks import lock_until_commit
+from anywhere.operations import actions as operations
+from anywhere.operations.models import ACTIVE, Operation
+from services.core.actions.service_requests import users_of
+from services.core.models import Service, ServiceState
+from services.sets.actions.ordering import bind_and_order
+from services.sets.actions.resolving import DocumentResolver, ResolvedDocument
+from services.sets.actions.settings import save_settings
+from services.sets.actions.starting import SetApplier
+from services.sets.errors import InvalidDocument
+from services.sets.rules import documents
+from services.sets.rules.targets import IDLE_ACTIONS, PlannedTarget
+from services.sets.selectors import installed
+
+
+@dataclass(frozen=True)
+class SetRequest:
+    """The body of the request."""
+
+    files: Sequence[Mapping[str, str]]
+    secrets: Mapping[str, str] = field(default_factory=dict, repr=False)
+    name: str = ""
+    prune: bool = False
+    take_over: bool = False
+    dry_run: bool = False
+
+
+@dataclass(frozen=True)
+class SetPlan:
+    """What applying the files does, and the operation that does it."""
+
+    name: str
+    results: Sequence[PlannedTarget]
+    operation: Operation | None
+
+    @property
+    def differs(self) -> bool:
+        """Return whether anything does not match the files yet."""
+        return any(line.action not in IDLE_ACTIONS for line in self.results)
+
+
+def lock_sets(organization: Organization) -> None:
+    """Wait until no other transaction acts for a set of the organization."""
+    lock_until_commit(f"sets {organization.pk}")
+
+
+@transaction.atomic
+def request_apply(organization: Organization, user: User, request: SetRequest) -> SetPlan:
+    """Return the plan, and request its operation unless this is a dry run or nothing differs."""
+    read = documents.read(request.files)
+    header = _header([document for document in read if document.data["kind"] == "Set"], request)
+    described = [document for document in read if document.data["kind"] != "Set"]
+    lock_sets(organization)
+    resolved = DocumentResolver(organization, user, request.secrets).resolve(described, header)
+    entries = bind_and_order(organization, user, resolved)
+    applier = SetApplier(organization, user, header["name"], request.take_over)
+    known = [entry.row for entry in entries if entry.row]
+    left = installed.of_set(organization, applier.name, known) if applier.name else []
+    with transaction.atomic():
+        lines = [_rehearse(applier, entry) for entry in entries]
+        lines += _rehearse_pruning(applier, left) if request.prune else _kept(user, left)
+        transaction.set_rollback(True)
+    if request.dry_run:
+        return SetPlan(applier.name, lines, None)
+    for entry, line in zip(entries, lines, strict=False):
+        if line.action == "none" and entry.row and entry.row.managed_by:  # its file may have another name
+            applier.mark(entry.row, entry.target, is_created=entry.row.managed_by["is_created"])
+    work = [line for line in lines if line.action not in IDLE_ACTIONS]
+    return SetPlan(applier.name, lines, _request_operation(applier, work, applier.name or read[0].file[-120:]))
+
+
+def _header(sets: Sequence[documents.SetDocument], request: SetRequest) -> Mapping[str, Any]:
+    """Return the set's name and defaults."""
+    for document in sets:
+        with document.locating_errors():
+            if document.data != sets[0].data:
+                raise InvalidDocument(f"{sets[0].place()} has another Set. Apply one set at a time.")
+            if request.name not in ("", document.data["name"]):
+                raise InvalidDocument.of_field("name", f"The request calls the set {request.name}.")
+    if request.prune and not sets and not request.name:
+        raise InvalidDocument("Pruning needs a set with a name. Add a document of the kind Set, or use --name.")
+    return dict(sets[0].data) if sets else {"name": request.name}
+
+
+def _rehearse(applier: SetApplier, entry: ResolvedDocument) -> PlannedTarget:
+    target, row = entry.target, entry.row
+    with entry.document.locating_errors():
+        line, operation = applier.start(target, row)
+        if operation and target.kind == "stack":
+            members = Service.objects.filter(stack=operation.subject_id, state=ServiceState.PLANNED)
+            members.update(state=ServiceState.PRESENT)
+        if operation and (row or target.has_settings):
+            row = installed.find(applier.organization, target)
+        if row and (changes := save_settings(applier.user, target, row, is_running=operation is None)):
+            line.changes += changes
+            line.action = line.action if operation else "change"
+    return line
+
+
+def _kept(user: User, rows: Sequence[installed.Installed]) -> list[PlannedTarget]:
+    visible = [row for row in rows if access.within_limit(type(row).objects.filter(pk=row.pk), user).exists()]
+    return [PlannedTarget(installed.target_of(row), "keep") for row in visible]
+
+
+def _rehearse_pruning(applier: SetApplier, rows: Sequence[installed.Installed]) -> list[PlannedTarget]:
+    """Return the plan for what has left the files, each after those that use it."""
+    users = {}
+    for row in rows:
+        access.check_place(applier.user, row.cluster_id, row.namespace)
+        others = (other.stack or other for one in installed.services_of(row).values() for other in users_of(one))
+        users[row] = [other for other in others if other != row and other in rows]
+    try:
+        rows = list(TopologicalSorter(users).static_order())
+    except CycleError:
+        raise InvalidDocument("Services that have left the files use each other. Uninstall one by hand.") from None
+    lines = []
+    for row in rows:
+        target = installed.target_of(row)
+        target.needs = [installed.target_of(other).key for other in users[row]]
+        try:
+            line, operation = applier.prune(target, row)
+        except UserFault as refusal:
+            refusal.detail = f"{row.name} has left the files and cannot be pruned. {refusal.detail}"
+            raise
+        if operation:
+            gone = [service.pk for service in installed.services_of(row).values()]
+            Service.objects.filter(pk__in=gone).update(state=ServiceState.UNINSTALLED)
+        lines.append(line)
+    return lines
+
+
+def _request_operation(applier: SetApplier, work: Sequence[PlannedTarget], title: str) -> Operation | None:
+    """Return the operation; it supersedes the same person's earlier one, which would apply older files."""
+    organization, user = applier.organization, applier.user
+    subject = ("set", uuid5(organization.pk, applier.name) if applier.name else uuid4(), title)
+    earlier = Operation.objects.filter(subject_type="set", subject_id=subject[1], state__in=ACTIVE)
+    if not work and not earlier.exists():
+        return None
+    targets = [asdict(line.target) for line in work]
+    operation = operations.request(
+        kind="apply_set", organization=organization, summary=f"Apply {title}", subject=subject, requested_by=user,
+        input={"name": applier.name, "take_over": applier.takes_over, "targets": targets},
+        steps=[(str(number), line.title) for number, line in enumerate(work)],
+        supersede=not earlier.exclude(requested_by=user).exists(),
+    )  # fmt: skip
+    write_audit(organization, user, "set.apply", subject, {"operation": str(operation.pk)})
+    return operation

@@ -1,0 +1,246 @@
+"""Files are applied through the API, to a cluster in memory."""
+
+from __future__ import annotations
+
+import json
+from contextlib import suppress
+from typing import Any
+
+import jsonschema_rs
+import pytest
+import yaml
+
+from anywhere.accounts.models import AuditEntry
+from anywhere.kubernetes.errors import Invalid
+from anywhere.operations.models import ACTIVE, Operation
+from anywhere.operations.run import Run
+from catalog.models import Version
+from services.core.actions import service_requests
+from services.core.models import Revision, Service, Stack
+from services.policies.actions.overrides import request_override
+from services.policies.models import Policy
+from tests.services.core.operations.conftest import Killed, World, cell, due, render, work, world  # noqa: F401
+from tests.services.core.operations.test_stack import pair  # noqa: F401
+from tests.support import factories
+
+pytestmark = pytest.mark.django_db
+SET = "apiVersion: anywhere/v1\nkind: Set\nname: shop\nnamespace: shop\n"
+NIGHTLY = "{kind: schedule, action: scale, cron: 0 3 * * *, replicas: 3}"
+
+
+def document(name: str, *lines: str, kind: str = "Service", package: str = "store") -> str:
+    """Return a document whose own lines begin at the sixth."""
+    return "\n".join(["---\napiVersion: anywhere/v1", f"kind: {kind}\nname: {name}\npackage: {package}", *lines, ""])
+
+
+DB, WEB = document("db"), document("web", "bindings: {database: db}")
+
+
+class Repository:
+    """Applies documents as the set `shop`, and plays the workers."""
+
+    def __init__(self, place: World) -> None:
+        self.world, self.client = place, factories.client(place.owner)
+
+    def send(self, *documents: str, header: str = SET, **options: Any) -> Any:
+        files = [{"name": "set.yaml", "text": header}, {"name": "a.yaml", "text": "".join(documents)}]
+        address = f"/api/v1/organizations/{self.world.organization.slug}/apply/"
+        return self.client.post(address, {"files": files, **options}, format="json").json()
+
+    def apply(self, *documents: str, ends: str = "succeeded", **options: Any) -> dict[str, str]:
+        plan = self.send(*documents, **options)
+        assert "results" in plan, plan
+        self.work()
+        if plan["operation"]:
+            self.operation = Operation.objects.get(pk=plan["operation"]["id"])
+            assert self.operation.state == ends, self.operation.error
+        return {line["name"]: line["action"] for line in plan["results"]}
+
+    def work(self) -> None:
+        for _ in range(20):
+            for operation in Operation.objects.filter(state__in=ACTIVE).order_by("created_at"):
+                due(operation)
+                with suppress(Killed):
+                    work(operation)
+
+    def export(self, name: str) -> str:
+        return self.client.get(f"/api/v1/services/{service(name).pk}/export/?to=anywhere").json()["text"]
+
+
+def service(name: str) -> Service:
+    return Service.objects.get(name=name, state="present")
+
+
+def subjects(kind: str) -> list[str]:
+    return list(Operation.objects.filter(kind=kind).order_by("created_at").values_list("subject_name", flat=True))
+
+
+@pytest.fixture
+def git(world: World, settings: Any) -> Repository:  # noqa: F811
+    settings.OPERATION_HEARTBEAT_SECONDS = 60  # its thread does not see the test's transaction
+    field = {"type": "string", "x-form": {"widget": "bindingRef"}}
+    world.version.schema["properties"]["bindings"] = {"properties": {"database": field}}
+    Version.objects.filter(pk=world.version.pk).update(schema=world.version.schema)
+    return Repository(world)
+
+
+def test_services_are_installed_in_order_and_the_same_files_change_nothing(git):
+    assert git.send(WEB, DB, dry_run=True)["differs"] and not Service.objects.exists()
+    assert git.apply(WEB, DB) == {"db": "install", "web": "install"}
+    assert service("db").operation.finished_at <= service("web").created_at
+    assert service("web").values == {"bindings": {"database": "db-binding"}}
+    shown = git.client.get(f"/api/v1/services/{service('db').pk}/").json()
+    assert shown["managed_by"] == {"name": "shop", "file": "a.yaml"}
+    audited, text = AuditEntry.objects.count(), WEB + DB
+    for variant in (
+        text, text.replace("\n", "\r\n"), text.replace("\n", "\r"), text.rstrip(), f"\ufeff{WEB}\ufeff{DB}",
+        f"---\n# nothing\n{WEB}...\n---\n{DB}values:\n---\n", f"{json.dumps(yaml.safe_load(WEB))}\n{DB}",
+    ):  # fmt: skip
+        plan = git.send(variant, prune=True)
+        assert (plan.get("differs"), plan.get("operation")) == (False, None), plan
+    assert (Revision.objects.count(), AuditEntry.objects.count()) == (2, audited)
+
+
+def test_what_leaves_the_file_leaves_the_service_and_secrets_show_nowhere(git):
+    full = document(
+        "db", "values: {note: a, motto: {$env: A}, auth: {seed: {$env: A}}, env: [{name: X, value: {$env: A}}]}",
+        "labels: {team: a}", f"policies: [{NIGHTLY}]", "deletionProtection: true", "hookSeconds: 9",
+    )  # fmt: skip
+    first, second = {"A": "first" * 8}, {"A": "second" * 8}
+    git.apply(full, secrets=first)
+    password = service("db").secrets["auth.password"]
+    assert git.apply(full, secrets=first) == git.apply(git.export("db")) == {"db": "none"}
+    plan = git.send(full, secrets=second)
+    git.work()
+    assert git.world.cell.applied[-1]["env"] == [{"name": "X", "value": second["A"]}]
+    shown = str([plan, git.export("db"), service("db").values, *Operation.objects.values()])
+    assert first["A"] not in shown and second["A"] not in shown
+    assert git.apply(DB) == {"db": "change"}
+    row = service("db")
+    assert (row.values, row.secrets, row.labels) == ({}, {"auth.password": password}, {})
+    assert (row.deletion_protection, row.hook_seconds, row.policies.count()) == (False, None, 0)
+
+
+REFUSED = [
+    (document("x", "values: {a: [1}"), 6, "Did not find"),
+    (document("x", "values:", "\ta: 1"), 7, "not with tabs"),
+    (document("x", "name: y"), 6, "appears twice"),
+    (document("x") + DB.removeprefix("---\n"), 6, "--- between"),
+    (document("x", "valeus: {}"), 6, "Did you mean values?"),
+    (document("x", "version: 1.10"), 6, "in quotes"),
+    (document("x", "version: 9.0.0"), 6, "1.0.0"),
+    (document("x", "plan: huge"), 6, "small"),
+    (document("x", "cluster: mars"), 6, "mars"),
+    (document("X_"), 4, "name"),
+    (document("x", package="nothing"), 5, "nothing"),
+    (document("x", kind="Deployment"), 3, "Service"),
+    (document("x", kind="Stack"), 3, "needs the kind Service"),
+    ("- a\n", 1, "is a map"),
+    (SET.replace("name: shop", "name: other"), 1, "set.yaml:1 has another Set"),
+    (DB + DB, 9, "a.yaml:4 describes this already"),
+    (DB + document("x", "values:", "  note: a", "  replicas: 99"), 13, "values.replicas"),
+    (document("x", "values:", "  auth: {password: hunter22}"), 7, "must not be in a file"),
+    (document("x", "values: {url: 'postgres://a:hunter22@b/c'}"), 6, "must not be in a file"),
+    (document("x", "values: {a: {$env: UNSET}}"), 6, "UNSET is empty or not set"),
+    (document("x", "values: {auth: {seed: {$secret: true}}}"), 6, "no stored secret"),
+    (WEB, 6, "no service db"),
+    (WEB + document("db", "namespace: a") + document("db", "namespace: b"), 6, "a/db, b/db"),
+    (WEB + document("db", "after: [web]"), 2, "web → db → web"),
+    (document("x", "policies:", "- kind: schedule", "  action: suspend", "  cron: never"), 9, "cron"),
+    (document("x", "policies:", "- kind: disk", "  limit: much"), 8, "100Gi"),
+    (document("x", "policies:", f"- {NIGHTLY}", f"- {NIGHTLY}"), 8, "Scale"),
+    (document("x", "version: 1.0.0", "policies: [{kind: updates, level: patch}]"), 6, "chooses the version"),
+    (document("x", f"values: {{a: &a {'a' * 9999}, b: [{'*a,' * 999}]}}"), 2, "2 MB"),
+]
+
+
+def test_a_malformed_or_ambiguous_file_names_its_line_and_changes_nothing(git):
+    for text, line, words in REFUSED:
+        problem = git.send(text, document("fine"))
+        assert problem.get("detail", "").startswith(f"a.yaml:{line}: ") and words in problem["detail"], (text, problem)
+        assert "hunter22" not in str(problem)
+    assert (Service.objects.count(), Operation.objects.count()) == (0, 0)
+
+
+def test_pruning_keeps_data_and_touches_only_what_the_set_created(git):
+    git.world.installed("own")
+    git.apply(document("other"), header="", name="second")
+    assert git.send(document("other", "namespace: other"))["code"] == "set.conflict"
+    assert git.apply(DB, WEB, git.export("own"))["own"] == "adopt"
+    password = service("db").secrets
+    assert git.apply() == {"db": "keep", "web": "keep", "own": "keep"}
+    assert "db has left the files" in git.send(WEB, prune=True)["detail"]
+    assert "needs a set" in git.send(DB, header="", prune=True)["detail"]
+    assert "no document" in git.send(header="", name="shop", prune=True)["detail"]
+    assert git.apply(prune=True) == {"db": "prune", "web": "prune", "own": "release"}
+    assert (subjects("uninstall"), service("own").managed_by, service("own").generation) == (["web", "db"], None, 1)
+    assert Service.objects.get(name="db").data_kept
+    assert git.apply(DB, document("other", "namespace: other"), take_over=True) == {"db": "install", "other": "adopt"}
+    assert service("db").secrets == password
+
+
+def test_a_failure_stops_its_dependents_and_the_pruning_and_the_same_files_continue(git):
+    def refusing(request):
+        if request.release == "db":
+            raise Invalid("No.")
+        return render(request)
+
+    git.apply(document("old"))
+    git.world.cell.render, files = refusing, (DB, WEB, document("cache"))
+    git.apply(*files, prune=True, ends="failed")
+    assert [step["state"] for step in git.operation.steps] == ["failed", "done", "skipped", "skipped"]
+    assert git.operation.error["title"].startswith("db: ")
+    git.world.cell.render = render
+    assert git.apply(*files, prune=True) == {"db": "retry", "cache": "none", "web": "install", "old": "prune"}
+
+
+def test_a_policys_choice_is_no_difference_but_a_persons_is(git):
+    text = document("db", f"policies: [{NIGHTLY}]")
+    git.apply(text)
+    request_override(service("db"), Policy.objects.get(), "replicas", {"replicas": 3}, "scale", "Scale")
+    git.work()
+    assert git.apply(text) == {"db": "none"}
+    assert git.apply(text.replace("replicas: 3", "replicas: 4")) == {"db": "change"}
+    assert (Policy.objects.get().spec["replicas"], service("db").values) == (4, {"replicas": 3})
+    service_requests.request_scale(service("db"), git.world.owner, None, 5)
+    git.work()
+    assert "Data would be lost" in git.send(text)["detail"]
+
+
+def test_newer_files_supersede_older_ones_and_a_killed_worker_repeats_nothing(git, monkeypatch):
+    def killed(*_):
+        raise Killed
+
+    older = Operation.objects.get(pk=git.send(DB, WEB)["operation"]["id"])
+    with monkeypatch.context() as patch, pytest.raises(Killed):
+        patch.setattr(Run, "set_step_operation", killed)
+        work(older)
+    due(older)
+    assert work(older) == "waiting"
+    assert git.apply(DB) == {"db": "wait"}
+    assert (subjects("install"), Operation.objects.get(pk=older.pk).state) == (["db"], "superseded")
+
+
+@pytest.mark.usefixtures("pair")
+def test_a_stack_is_installed_changed_exported_and_pruned(git):
+    def stack(*lines):
+        return document("x", *lines, kind="Stack", package="pair")
+
+    text = stack(f"members: {{first: {{values: {{note: {{$env: A}}}}, policies: [{NIGHTLY}]}}}}")
+    git.apply(text, secrets={"A": "hidden"})
+    assert (service("x-first").secrets["note"], service("x-first").policies.count()) == ("hidden", 1)
+    assert git.apply(text, secrets={"A": "hidden"}) == git.apply(git.export("x-app")) == {"x": "none"}
+    assert "cannot be changed" in git.send(stack("without: [second]"))["detail"]
+    assert "member of the stack x" in git.send(document("x-first"))["detail"]
+    assert git.apply(stack()) == {"x": "change"}
+    assert (subjects("change"), "note" in service("x-first").secrets) == (["x-first"], False)
+    assert (git.apply(prune=True), Stack.objects.get().state) == ({"x": "prune"}, "uninstalled")
+
+
+def test_the_schema_for_editors_accepts_the_example_and_knows_bundled_values(client, settings):
+    schema = client.get("/schemas/anywhere.json").json()
+    example = (settings.ROOT / "docs/how-to/keep-services-in-git.md").read_text().split("```")[1].removeprefix("yaml")
+    validator = jsonschema_rs.Draft7Validator(schema)
+    assert [validator.is_valid(one) for one in yaml.safe_load_all(example)] == [True] * 3
+    assert not validator.is_valid(yaml.safe_load(document("x", "policies: [{kind: schedule, action: dance}]")))
+    assert "Sets DATABASE_URL" in json.dumps(schema)
