@@ -52,9 +52,8 @@ def measure() -> Iterator[Result]:
         yield Result("apply of 50 new services", ours, peer, "installs/s", "≥ 0.9 of helm", ours >= 0.9 * peer)
         yield _diff(aw, text, chart, "one ConfigMap")
 
-        aw.run("clusters", "practice", "practice")
-        small = {"resources": {"cpu": "50m", "memory": "256Mi"}}
-        text = _documents(package="postgresql", plan="small", cluster="practice", namespace="data", values=small)
+        aw.run("clusters", "add", "practice", "--practice")
+        text = _documents(package="postgresql", plan="small", cluster="practice", namespace="data")
         _anywhere(aw, text, "apply", "--wait")
         version = aw.json("services", "show", NAMES[0], "--cluster", "practice")["version"]
         chart = folder / f"postgresql-{version}.tgz"
