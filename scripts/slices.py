@@ -155,12 +155,12 @@ SUITES = (
     ],
     [
         Slice("webapp", charts("webapp"), "python haproxy"),
-        Slice("registry", (*charts("registry"), *path("webapp")), "python haproxy restic registry"),
+        Slice("registry", (*charts("registry"), *path("webapp", "sets")), "python haproxy restic registry"),
     ],
     [Slice("package", ("tests/package/",)), Slice("portal-chart", ("tests/cluster/portal/",))],
     [
         Slice("path-autoscaling", path("autoscaling"), MODELS),
-        Slice("path-healing", path("healing", "updates", "copies", "sets")),
+        Slice("path-healing", path("healing", "updates", "copies")),
         Slice("path-standby", path("standby")),
         Slice("path-killed-operations", path("killed_operations"), "restic"),
         Slice("practice-kills", ("tests/faults/",)),

@@ -21,6 +21,7 @@ WITH_A_LIMIT = {
     *((ORGANIZATION + path, "get") for path in ("services/", "services/summaries/", "services/bindable/")),
     *((ORGANIZATION + path, "get") for path in ("operations/", "operations/summaries/", "approvals/")),
     *((ORGANIZATION + path, "post") for path in ("services/", "stacks/", "preflight/", "fetch/", "uploads/")),
+    (ORGANIZATION + "apply/", "post"),
 }
 
 

@@ -11,7 +11,7 @@ from catalog.rules.stack import plan_of
 from catalog.rules.values import find, is_masked, overlay, put
 from services.core.actions import service_choices
 from services.core.models import Service, Stack
-from services.core.rules import edits, found_secrets
+from services.core.rules import conditions, edits, found_secrets
 from services.core.selectors import effective_values
 from services.sets import errors
 from services.sets.rules.documents import errors_at
@@ -50,7 +50,19 @@ def _changes(service: Service, spec: ServiceSpec, body: Mapping[str, Any]) -> Ch
     check_masks(spec, choice.secrets)
     if changes := service_choices.changed_fields(service, choice):
         service_choices.check_guards(service, choice)
+        _check_scale_in(service, choice)
     return changes
+
+
+def _check_scale_in(service: Service, choice: service_choices.Choice) -> None:
+    """Refuse what Scale would refuse: a file also removes pods by not knowing that somebody has added them."""
+    old = effective_values.last_running_values(service)
+    new = effective_values.merged(choice.version, choice.plan, choice.values)
+    for rule in conditions.scaling(choice.version.definition, old):
+        now, then = find(old, rule["path"]), find(new, rule["path"])
+        if rule.get("in") == "refused" and isinstance(now, int) and isinstance(then, int) and then < now:
+            detail = f"It has {now} and cannot scale in. {rule.get('reason', '')}".strip()
+            raise errors.InvalidDocument.of_field(rule["path"], detail)
 
 
 def check_masks(spec: ServiceSpec, secrets: Mapping[str, str]) -> None:

@@ -96,7 +96,9 @@ class DocumentResolver:
         row = rows.get(target.key)
         version = self._version(package, data.get("version", ""), row)
         target.version_id, target.is_pinned = str(version.pk), "version" in data
-        target.plan, target.hook_seconds = service_choices.plan_name(version, data.get("plan")), data.get("hookSeconds")
+        target.hook_seconds = data.get("hookSeconds")
+        with errors_at("plan"):
+            target.plan = service_choices.plan_name(version, data.get("plan"))
         versions = _member_versions(version, data, row) if kind == "stack" else {ALONE: version}
         entry = ResolvedDocument(document, target, row, versions)
         for member, chart in versions.items():

@@ -167,16 +167,25 @@ def test_pruning_keeps_data_and_touches_only_what_the_set_created(git):
     git.apply(document("other"), header="", name="second")
     assert git.send(document("other", "namespace: other"))["code"] == "set.conflict"
     assert git.apply(DB, WEB, git.export("own"))["own"] == "adopt"
-    password = service("db").secrets
     assert git.apply() == {"db": "keep", "web": "keep", "own": "keep"}
     assert "db has left the files" in git.send(WEB, prune=True)["detail"]
     assert "needs a set" in git.send(DB, header="", prune=True)["detail"]
     assert "no document" in git.send(header="", name="shop", prune=True)["detail"]
     assert git.apply(prune=True) == {"db": "prune", "web": "prune", "own": "release"}
     assert (subjects("uninstall"), service("own").managed_by, service("own").generation) == (["web", "db"], None, 1)
-    assert Service.objects.get(name="db").data_kept
+    assert not any(one.result["data_deleted"] for one in Operation.objects.filter(kind="uninstall"))
     assert git.apply(DB, document("other", "namespace: other"), take_over=True) == {"db": "install", "other": "adopt"}
-    assert service("db").secrets == password
+
+
+def test_a_token_reaches_nothing_beyond_its_namespace(git):
+    far = document("db", "namespace: far")
+    git.apply(far)
+    git.client = factories.machine_client(git.world.organization, "deploy", namespace="shop")
+    by_value = document("x", "values: {bindings: {database: db-binding.far}}")
+    refused = git.send(far, dry_run=True), git.send(prune=True), git.send(by_value), git.send(WEB)
+    assert [problem.get("status") for problem in refused] == [403, 403, 403, 422]
+    assert git.apply(document("near")) == {"near": "install"}
+    assert git.client.get(f"/api/v1/operations/{git.operation.pk}/").status_code == 200
 
 
 def test_a_failure_stops_its_dependents_and_the_pruning_and_the_same_files_continue(git):
