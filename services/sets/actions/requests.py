@@ -21,6 +21,7 @@ from anywhere.lib.errors import UserFault
 from anywhere.lib.locks import lock_until_commit
 from anywhere.operations import actions as operations
 from anywhere.operations.models import ACTIVE, Operation
+from services.approvals import plans
 from services.core.actions.service_requests import users_of
 from services.core.models import Service, ServiceState
 from services.sets.actions.ordering import bind_and_order
@@ -29,7 +30,7 @@ from services.sets.actions.settings import save_settings
 from services.sets.actions.starting import SetApplier
 from services.sets.errors import InvalidDocument
 from services.sets.rules import documents
-from services.sets.rules.targets import IDLE_ACTIONS, PlannedTarget
+from services.sets.rules.targets import ALONE, IDLE_ACTIONS, PlannedTarget
 from services.sets.selectors import installed
 
 
@@ -76,7 +77,7 @@ def request_apply(organization: Organization, user: User, request: SetRequest) -
     applier = SetApplier(organization, user, header["name"], request.take_over)
     known = [entry.row for entry in entries if entry.row]
     left = installed.of_set(organization, applier.name, known) if applier.name else []
-    with transaction.atomic():
+    with transaction.atomic(), plans.recording():  # what is rolled back asks for no approval
         lines = [_rehearse(applier, entry) for entry in entries]
         lines += _rehearse_pruning(applier, left) if request.prune else _kept(user, left)
         transaction.set_rollback(True)
@@ -86,6 +87,8 @@ def request_apply(organization: Organization, user: User, request: SetRequest) -
         if line.action == "none" and entry.row and entry.row.managed_by:  # its file may have another name
             applier.mark(entry.row, entry.target, is_created=entry.row.managed_by["is_created"])
     work = [line for line in lines if line.action not in IDLE_ACTIONS]
+    for line in work:
+        _note_for_approval(applier, line)
     return SetPlan(applier.name, lines, _request_operation(applier, work, applier.name or read[0].file[-120:]))
 
 
@@ -147,6 +150,14 @@ def _rehearse_pruning(applier: SetApplier, rows: Sequence[installed.Installed]) 
             Service.objects.filter(pk__in=gone).update(state=ServiceState.UNINSTALLED)
         lines.append(line)
     return lines
+
+
+def _note_for_approval(applier: SetApplier, line: PlannedTarget) -> None:
+    target, cluster = line.target, applier.cluster(line.target.cluster_id)
+    if cluster.needs_approval and (line.action != "wait" or line.changes):
+        changes = [{"what": "value", "to_default": False, **change} for change in line.changes]
+        values = {member: spec.values for member, spec in target.specs.items()}
+        plans.note(cluster, target.name, line.title, changes, values.get(ALONE, values))
 
 
 def _request_operation(applier: SetApplier, work: Sequence[PlannedTarget], title: str) -> Operation | None:

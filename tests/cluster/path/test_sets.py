@@ -70,7 +70,7 @@ def test_a_job_applies_ten_services_to_two_clusters_twice_and_cannot_reveal(
     assert job.run("diff", *files) == job.run("apply", *files, "--wait") == "10 unchanged.\n"
     assert (len(revisions()), variable("STRIPE_KEY")) == (5, "sk-of-the-job")
     place = "--cluster", "real", "--namespace", name
-    assert job.json("connect", "orders", *place, "--reveal", code=4)["error"]["status"] == 403
+    assert job.json("connect", "orders", *place, "--show", code=4)["error"]["status"] == 403
     exported = "".join(job.run("services", "export", one["name"], *place, "--to", "anywhere") for one in SERVICES)
     assert "5 unchanged." in job.run("diff", "-f", "-", "--name", name, stdin=exported)
 

@@ -11,6 +11,7 @@ import pytest
 import yaml
 
 from anywhere.accounts.models import AuditEntry
+from anywhere.clusters.models import Cluster
 from anywhere.kubernetes.errors import Invalid
 from anywhere.operations.models import ACTIVE, Operation
 from anywhere.operations.run import Run
@@ -21,6 +22,7 @@ from services.policies.actions.overrides import request_override
 from services.policies.models import Policy
 from tests.services.core.operations.conftest import Killed, World, cell, due, render, work, world  # noqa: F401
 from tests.services.core.operations.test_stack import pair  # noqa: F401
+from tests.services.sharing.test_shares import both  # noqa: F401
 from tests.support import factories
 
 pytestmark = pytest.mark.django_db
@@ -188,6 +190,21 @@ def test_a_token_reaches_nothing_beyond_its_namespace(git):
     assert git.client.get(f"/api/v1/operations/{git.operation.pk}/").status_code == 200
 
 
+def test_one_approval_covers_the_plan_and_a_diff_or_unchanged_files_need_none(git):
+    Cluster.objects.update(needs_approval=True)
+    owner, git.client = git.client, factories.machine_client(git.world.organization, "deploy")
+    text, secrets = WEB + document("db", "values: {note: {$env: A}}"), {"A": "hidden"}
+    assert git.send(text, secrets=secrets, dry_run=True)["differs"]
+    held = git.send(text, secrets=secrets)
+    assert (held["code"], Operation.objects.count()) == ("approval.required", 0)
+    address = f"/api/v1/organizations/{git.world.organization.slug}/approvals/{held['approval']['id']}/"
+    shown = owner.post(f"{address}approve/", {}).content.decode()
+    assert "Install shop/web" in shown and "hidden" not in shown
+    git.work()
+    assert git.apply(text, secrets=secrets) == {"db": "none", "web": "none"}
+    assert git.send(prune=True)["code"] == "approval.required"
+
+
 def test_a_failure_stops_its_dependents_and_the_pruning_and_the_same_files_continue(git):
     def refusing(request):
         if request.release == "db":
@@ -253,3 +270,12 @@ def test_the_schema_for_editors_accepts_the_example_and_knows_bundled_values(cli
     assert [validator.is_valid(one) for one in yaml.safe_load_all(example)] == [True] * 3
     assert not validator.is_valid(yaml.safe_load(document("x", "policies: [{kind: schedule, action: dance}]")))
     assert "Sets DATABASE_URL" in json.dumps(schema)
+
+
+def test_the_documents_count_against_a_quota_together(both):  # noqa: F811
+    both.connect(quota={"services": 1})
+    package = both.world.version.package.reference
+    files = [{"name": f"{name}.yaml", "text": document(name, package=package)} for name in "ab"]
+    problem = both.guest.post(f"/api/v1/organizations/{both.lab.slug}/apply/", {"files": files}).json()
+    assert (problem["code"], list(problem["fields"])) == ("share.no_services_left", ["b.yaml:2"])
+    assert not Service.objects.exists()
