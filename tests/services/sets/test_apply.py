@@ -272,6 +272,7 @@ def test_the_schema_for_editors_accepts_the_example_and_knows_bundled_values(cli
     assert "Sets DATABASE_URL" in json.dumps(schema)
 
 
+@pytest.mark.django_db(transaction=True)
 def test_the_documents_count_against_a_quota_together(both):  # noqa: F811
     both.connect(quota={"services": 1})
     package = both.world.version.package.reference
