@@ -2841,6 +2841,62 @@ paths:
               schema:
                 $ref: '#/components/schemas/Problem'
           description: A refusal, with a stable code.
+  /api/v1/organizations/{org}/apply/:
+    post:
+      operationId: sets_apply
+      description: Make services match the files. The status is 200 for a dry run,
+        and when there is nothing to do.
+      parameters:
+      - in: header
+        name: Idempotency-Key
+        schema:
+          type: string
+          minLength: 1
+          maxLength: 200
+          pattern: ^[ -~]+$
+        description: The same key with the same body replays the first response, for
+          24 hours.
+      - in: header
+        name: If-Match
+        schema:
+          type: string
+        description: The ETag of this resource or, for an action, of its parent resource.
+          If the ETag has changed, the response is 412.
+      - in: path
+        name: org
+        schema:
+          type: string
+        required: true
+      tags:
+      - sets
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: '#/components/schemas/ApplySetRequest'
+        required: true
+      security:
+      - token: []
+      - cookieAuth: []
+      responses:
+        '200':
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/SetPlan'
+          description: ''
+        '202':
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/SetPlan'
+          description: ''
+        default:
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+          description: A refusal, with a stable code.
   /api/v1/organizations/{org}/approvals/:
     get:
       operationId: approvals_list
@@ -4255,6 +4311,7 @@ paths:
           enum:
           - accept_share
           - adopt
+          - apply_set
           - autoscale
           - back_up
           - build_model
@@ -4369,6 +4426,7 @@ paths:
           enum:
           - accept_share
           - adopt
+          - apply_set
           - autoscale
           - back_up
           - build_model
@@ -9741,6 +9799,7 @@ paths:
         schema:
           type: string
           enum:
+          - anywhere
           - argocd
           - flux
           - helm
@@ -13904,6 +13963,38 @@ components:
       - limit
       - requested
       - used
+    ApplySetRequest:
+      type: object
+      description: The files of a set, as docs/reference/set-files.md describes them.
+      properties:
+        files:
+          type: array
+          items:
+            $ref: '#/components/schemas/SetFileRequest'
+          maxItems: 1000
+          minItems: 1
+        secrets:
+          type: object
+          additionalProperties:
+            type: string
+          description: 'The text of each {$env: NAME}, by name.'
+        name:
+          type: string
+          minLength: 1
+          description: The set's name, if no document gives it.
+          pattern: ^[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?$
+        prune:
+          type: boolean
+          description: Uninstall what the set created and no file has.
+        take_over:
+          type: boolean
+          description: Adopt services that belong to another set.
+        dry_run:
+          type: boolean
+          description: Only return the plan.
+      required:
+      - files
+      additionalProperties: false
     ApprovalDecisionRequest:
       type: object
       description: What the requester and the audit trail are told.
@@ -15798,6 +15889,10 @@ components:
         stack:
           allOf:
           - $ref: '#/components/schemas/StackRef'
+          nullable: true
+        managed_by:
+          allOf:
+          - $ref: '#/components/schemas/ManagedBy'
           nullable: true
         bound_to:
           type: array
@@ -18319,6 +18414,18 @@ components:
       - rollback
       - upgrade
       - warnings
+    ManagedBy:
+      type: object
+      description: The file that was last applied to a service or a stack.
+      properties:
+        name:
+          type: string
+          description: Of its set; empty without one.
+        file:
+          type: string
+      required:
+      - file
+      - name
     Management:
       type: object
       description: What a package takes care of.
@@ -20769,6 +20876,20 @@ components:
           minLength: 1
           maxLength: 40
       additionalProperties: false
+    PlannedChange:
+      type: object
+      description: A change at a path of a document; secrets are masked.
+      properties:
+        path:
+          type: string
+        before:
+          nullable: true
+        after:
+          nullable: true
+      required:
+      - after
+      - before
+      - path
     PlannedStep:
       type: object
       description: One thing that a request does.
@@ -20797,6 +20918,35 @@ components:
       - name
       - summary
       - values
+    PlannedTarget:
+      type: object
+      description: What happens to a service or a stack.
+      properties:
+        action:
+          $ref: '#/components/schemas/SetActionEnum'
+        kind:
+          type: string
+          description: '`service` or `stack`.'
+        name:
+          type: string
+        namespace:
+          type: string
+        cluster:
+          type: string
+        file:
+          type: string
+        changes:
+          type: array
+          items:
+            $ref: '#/components/schemas/PlannedChange'
+      required:
+      - action
+      - changes
+      - cluster
+      - file
+      - kind
+      - name
+      - namespace
     PlaybookEnum:
       enum:
       - deleted_objects
@@ -23371,6 +23521,10 @@ components:
           allOf:
           - $ref: '#/components/schemas/StackRef'
           nullable: true
+        managed_by:
+          allOf:
+          - $ref: '#/components/schemas/ManagedBy'
+          nullable: true
         bound_to:
           type: array
           items:
@@ -23926,6 +24080,55 @@ components:
       - csrf_token
       - features
       - user
+    SetActionEnum:
+      enum:
+      - install
+      - change
+      - retry
+      - wait
+      - adopt
+      - prune
+      - release
+      - keep
+      - none
+      type: string
+    SetFileRequest:
+      type: object
+      description: A YAML file with any number of documents.
+      properties:
+        name:
+          type: string
+          minLength: 1
+          description: For errors, and for the mark on its services.
+          maxLength: 500
+        text:
+          type: string
+      required:
+      - name
+      - text
+      additionalProperties: false
+    SetPlan:
+      type: object
+      description: The plan in dependency order, and the operation that carries it
+        out.
+      properties:
+        name:
+          type: string
+        differs:
+          type: boolean
+        results:
+          type: array
+          items:
+            $ref: '#/components/schemas/PlannedTarget'
+        operation:
+          allOf:
+          - $ref: '#/components/schemas/Operation'
+          nullable: true
+      required:
+      - differs
+      - name
+      - operation
+      - results
     SetPriceRequest:
       type: object
       description: A new price for a plan; omitted amounts are zero.
@@ -24396,6 +24599,10 @@ components:
           items:
             $ref: '#/components/schemas/StackMember'
           readOnly: true
+        managed_by:
+          allOf:
+          - $ref: '#/components/schemas/ManagedBy'
+          nullable: true
         restorable_until:
           type: string
           format: date-time
@@ -24899,6 +25106,7 @@ components:
       - move
       - runs
       - model
+      - set
       - none
       type: string
     Suggestion:
@@ -25234,6 +25442,7 @@ components:
       - argocd
       - flux
       - terraform
+      - anywhere
       type: string
     Token:
       type: object

@@ -927,6 +927,23 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/organizations/{org}/apply/": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** @description Make services match the files. The status is 200 for a dry run, and when there is nothing to do. */
+        post: operations["sets_apply"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/organizations/{org}/approvals/": {
         parameters: {
             query?: never;
@@ -4321,6 +4338,22 @@ export interface components {
             /** Format: double */
             limit: number | null;
         };
+        /** @description The files of a set, as docs/reference/set-files.md describes them. */
+        ApplySetRequest: {
+            files: components["schemas"]["SetFileRequest"][];
+            /** @description The text of each {$env: NAME}, by name. */
+            secrets?: {
+                [key: string]: string;
+            };
+            /** @description The set's name, if no document gives it. */
+            name?: string;
+            /** @description Uninstall what the set created and no file has. */
+            prune?: boolean;
+            /** @description Adopt services that belong to another set. */
+            take_over?: boolean;
+            /** @description Only return the plan. */
+            dry_run?: boolean;
+        };
         /** @description What the requester and the audit trail are told. */
         ApprovalDecisionRequest: {
             comment?: string;
@@ -5057,6 +5090,7 @@ export interface components {
              */
             delete_data_at: string | null;
             stack: components["schemas"]["StackRef"] | null;
+            managed_by?: components["schemas"]["ManagedBy"] | null;
             readonly bound_to: components["schemas"]["BoundService"][] | null;
             readonly bound_by: components["schemas"]["BoundService"][] | null;
             /** Format: date-time */
@@ -6042,6 +6076,12 @@ export interface components {
             needs_package: string;
             warnings: string[];
         };
+        /** @description The file that was last applied to a service or a stack. */
+        ManagedBy: {
+            /** @description Of its set; empty without one. */
+            name: string;
+            file: string;
+        };
         /** @description What a package takes care of. */
         Management: {
             /** @description `scheduled` and `on_demand`: to an object store. `procedure`: as its procedure `backup` says. */
@@ -6978,6 +7018,12 @@ export interface components {
             replicas?: number;
             component?: string;
         };
+        /** @description A change at a path of a document; secrets are masked. */
+        PlannedChange: {
+            path: string;
+            before: unknown;
+            after: unknown;
+        };
         /** @description One thing that a request does. */
         PlannedStep: {
             cluster: string;
@@ -6987,6 +7033,17 @@ export interface components {
             changes: components["schemas"]["FieldChange"][];
             /** @description The values afterwards as YAML; secrets are masked. */
             values: string;
+        };
+        /** @description What happens to a service or a stack. */
+        PlannedTarget: {
+            action: components["schemas"]["SetActionEnum"];
+            /** @description `service` or `stack`. */
+            kind: string;
+            name: string;
+            namespace: string;
+            cluster: string;
+            file: string;
+            changes: components["schemas"]["PlannedChange"][];
         };
         /** @enum {string} */
         PlaybookEnum: "deleted_objects" | "changed_fields" | "crash_loop" | "failed_pods" | "lost_node" | "lost_member" | "finalizers";
@@ -8054,6 +8111,7 @@ export interface components {
              */
             delete_data_at: string | null;
             stack: components["schemas"]["StackRef"] | null;
+            managed_by?: components["schemas"]["ManagedBy"] | null;
             readonly bound_to: components["schemas"]["BoundService"][] | null;
             readonly bound_by: components["schemas"]["BoundService"][] | null;
             /** Format: date-time */
@@ -8262,6 +8320,21 @@ export interface components {
             csrf_token: string;
             features: components["schemas"]["Features"];
         };
+        /** @enum {string} */
+        SetActionEnum: "install" | "change" | "retry" | "wait" | "adopt" | "prune" | "release" | "keep" | "none";
+        /** @description A YAML file with any number of documents. */
+        SetFileRequest: {
+            /** @description For errors, and for the mark on its services. */
+            name: string;
+            text: string;
+        };
+        /** @description The plan in dependency order, and the operation that carries it out. */
+        SetPlan: {
+            name: string;
+            differs: boolean;
+            results: components["schemas"]["PlannedTarget"][];
+            operation: components["schemas"]["Operation"] | null;
+        };
         /** @description A new price for a plan; omitted amounts are zero. */
         SetPriceRequest: {
             /** @default  */
@@ -8445,6 +8518,7 @@ export interface components {
             operation: components["schemas"]["Operation"] | null;
             readonly health: components["schemas"]["StackHealth"];
             readonly members: components["schemas"]["StackMember"][];
+            managed_by?: components["schemas"]["ManagedBy"] | null;
             /**
              * Format: date-time
              * @description Return the time until which its uninstalled services can be restored; null when none can.
@@ -8648,7 +8722,7 @@ export interface components {
             name: string;
         };
         /** @enum {string} */
-        SubjectTypeEnum: "service" | "cluster" | "stack" | "volume" | "repository" | "backups" | "copies" | "standby" | "share" | "move" | "runs" | "model" | "none";
+        SubjectTypeEnum: "service" | "cluster" | "stack" | "volume" | "repository" | "backups" | "copies" | "standby" | "share" | "move" | "runs" | "model" | "set" | "none";
         /** @description A well-known repository. */
         Suggestion: {
             name: string;
@@ -8783,7 +8857,7 @@ export interface components {
         /** @enum {string} */
         TimelineEntryKindEnum: "health" | "operation" | "alert" | "event" | "restart" | "log";
         /** @enum {string} */
-        ToEnum: "helm" | "argocd" | "flux" | "terraform";
+        ToEnum: "helm" | "argocd" | "flux" | "terraform" | "anywhere";
         /** @description A token's metadata, without its secret value. */
         Token: {
             /** Format: uuid */
@@ -11739,6 +11813,53 @@ export interface operations {
             };
         };
     };
+    sets_apply: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description The same key with the same body replays the first response, for 24 hours. */
+                "Idempotency-Key"?: string;
+                /** @description The ETag of this resource or, for an action, of its parent resource. If the ETag has changed, the response is 412. */
+                "If-Match"?: string;
+            };
+            path: {
+                org: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["ApplySetRequest"];
+            };
+        };
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["SetPlan"];
+                };
+            };
+            202: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["SetPlan"];
+                };
+            };
+            /** @description A refusal, with a stable code. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
     approvals_list: {
         parameters: {
             query?: {
@@ -12923,7 +13044,7 @@ export interface operations {
                 cluster?: string;
                 /** @description `next` or `previous` of a page, or the cursor in it. */
                 cursor?: string;
-                kind?: "accept_share" | "adopt" | "autoscale" | "back_up" | "build_model" | "change" | "change_copies" | "change_stack" | "delete_volume" | "drill" | "end_share" | "finish" | "freeze_model" | "heal" | "install" | "install_stack" | "move" | "prepare_share" | "procedure" | "promote_standby" | "publish" | "refresh" | "refresh_repository" | "register" | "remove" | "reopen_source" | "replace_credential" | "restart" | "resume" | "retry" | "rollback" | "scale" | "start_run" | "stop_run" | "suspend" | "undo_copies" | "uninstall" | "uninstall_stack";
+                kind?: "accept_share" | "adopt" | "apply_set" | "autoscale" | "back_up" | "build_model" | "change" | "change_copies" | "change_stack" | "delete_volume" | "drill" | "end_share" | "finish" | "freeze_model" | "heal" | "install" | "install_stack" | "move" | "prepare_share" | "procedure" | "promote_standby" | "publish" | "refresh" | "refresh_repository" | "register" | "remove" | "reopen_source" | "replace_credential" | "restart" | "resume" | "retry" | "rollback" | "scale" | "start_run" | "stop_run" | "suspend" | "undo_copies" | "uninstall" | "uninstall_stack";
                 /** @description Rows per page, 50 by default. More than 200 means 200; `limit` of the page is the value used. */
                 limit?: number;
                 /** @description An id or a name. */
@@ -12967,7 +13088,7 @@ export interface operations {
                 cluster?: string;
                 /** @description `next` or `previous` of a page, or the cursor in it. */
                 cursor?: string;
-                kind?: "accept_share" | "adopt" | "autoscale" | "back_up" | "build_model" | "change" | "change_copies" | "change_stack" | "delete_volume" | "drill" | "end_share" | "finish" | "freeze_model" | "heal" | "install" | "install_stack" | "move" | "prepare_share" | "procedure" | "promote_standby" | "publish" | "refresh" | "refresh_repository" | "register" | "remove" | "reopen_source" | "replace_credential" | "restart" | "resume" | "retry" | "rollback" | "scale" | "start_run" | "stop_run" | "suspend" | "undo_copies" | "uninstall" | "uninstall_stack";
+                kind?: "accept_share" | "adopt" | "apply_set" | "autoscale" | "back_up" | "build_model" | "change" | "change_copies" | "change_stack" | "delete_volume" | "drill" | "end_share" | "finish" | "freeze_model" | "heal" | "install" | "install_stack" | "move" | "prepare_share" | "procedure" | "promote_standby" | "publish" | "refresh" | "refresh_repository" | "register" | "remove" | "reopen_source" | "replace_credential" | "restart" | "resume" | "retry" | "rollback" | "scale" | "start_run" | "stop_run" | "suspend" | "undo_copies" | "uninstall" | "uninstall_stack";
                 /** @description Rows per page, 50 by default. More than 200 means 200; `limit` of the page is the value used. */
                 limit?: number;
                 /** @description An id or a name. */
@@ -17377,7 +17498,7 @@ export interface operations {
         parameters: {
             query: {
                 /** @description The tool that reads the file. */
-                to: "argocd" | "flux" | "helm" | "terraform";
+                to: "anywhere" | "argocd" | "flux" | "helm" | "terraform";
             };
             header?: never;
             path: {
