@@ -227,6 +227,543 @@ paths:
               schema:
                 $ref: '#/components/schemas/Problem'
           description: A refusal, with a stable code.
+  /api/v1/admin/audit/:
+    get:
+      operationId: admin_audit_list
+      description: Return a page of entries, newest first.
+      parameters:
+      - in: query
+        name: action
+        schema:
+          type: array
+          items:
+            type: string
+        description: What was done, such as `service.install`. May be repeated.
+      - in: query
+        name: actor
+        schema:
+          type: array
+          items:
+            type: string
+        description: E-mail address of the actor. May be repeated.
+      - in: query
+        name: cursor
+        schema:
+          type: string
+        description: '`next` or `previous` of a page, or the cursor in it.'
+      - in: query
+        name: limit
+        schema:
+          type: integer
+          minimum: 1
+        description: Rows per page, 50 by default. More than 200 means 200; `limit`
+          of the page is the value used.
+      - in: query
+        name: q
+        schema:
+          type: array
+          items:
+            type: string
+        description: Words that must all occur in the actor, action, target name or
+          detail. May be repeated.
+      - in: query
+        name: since
+        schema:
+          type: string
+          format: date-time
+        description: Only entries from this time on.
+      - in: query
+        name: subject
+        schema:
+          type: array
+          items:
+            type: string
+        description: Kind of the target, such as `service`. May be repeated.
+      tags:
+      - accounts
+      security:
+      - token: []
+      - cookieAuth: []
+      responses:
+        '200':
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/AuditPage'
+          description: ''
+        default:
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+          description: A refusal, with a stable code.
+  /api/v1/admin/audit/export/:
+    get:
+      operationId: admin_audit_export
+      description: Return all matching entries as JSON Lines, oldest first.
+      parameters:
+      - in: query
+        name: action
+        schema:
+          type: array
+          items:
+            type: string
+        description: What was done, such as `service.install`. May be repeated.
+      - in: query
+        name: actor
+        schema:
+          type: array
+          items:
+            type: string
+        description: E-mail address of the actor. May be repeated.
+      - in: query
+        name: q
+        schema:
+          type: array
+          items:
+            type: string
+        description: Words that must all occur in the actor, action, target name or
+          detail. May be repeated.
+      - in: query
+        name: since
+        schema:
+          type: string
+          format: date-time
+        description: Only entries from this time on.
+      - in: query
+        name: subject
+        schema:
+          type: array
+          items:
+            type: string
+        description: Kind of the target, such as `service`. May be repeated.
+      tags:
+      - accounts
+      security:
+      - token: []
+      - cookieAuth: []
+      responses:
+        '200':
+          content:
+            application/x-ndjson:
+              schema:
+                type: string
+          description: One entry per line, as in the list.
+        default:
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+          description: A refusal, with a stable code.
+  /api/v1/admin/mail/:
+    get:
+      operationId: admin_mail_show
+      description: Return the mail server, if there is one.
+      tags:
+      - accounts
+      security:
+      - token: []
+      - cookieAuth: []
+      responses:
+        '200':
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/PortalMail'
+          description: ''
+        default:
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+          description: A refusal, with a stable code.
+    put:
+      operationId: admin_mail_set
+      description: Set the mail server; no restart is needed.
+      parameters:
+      - in: header
+        name: If-Match
+        schema:
+          type: string
+        description: The ETag of this resource or, for an action, of its parent resource.
+          If the ETag has changed, the response is 412.
+      tags:
+      - accounts
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: '#/components/schemas/MailServerRequest'
+        required: true
+      security:
+      - token: []
+      - cookieAuth: []
+      responses:
+        '200':
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/PortalMail'
+          description: ''
+        default:
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+          description: A refusal, with a stable code.
+    delete:
+      operationId: admin_mail_remove
+      description: Remove the mail server.
+      parameters:
+      - in: header
+        name: If-Match
+        schema:
+          type: string
+        description: The ETag of this resource or, for an action, of its parent resource.
+          If the ETag has changed, the response is 412.
+      tags:
+      - accounts
+      security:
+      - token: []
+      - cookieAuth: []
+      responses:
+        '204':
+          description: No response body
+        default:
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+          description: A refusal, with a stable code.
+  /api/v1/admin/mail/test/:
+    post:
+      operationId: admin_mail_test
+      description: Send a mail now; a refusal has the server's reason.
+      tags:
+      - accounts
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: '#/components/schemas/MailTestRequest'
+      security:
+      - token: []
+      - cookieAuth: []
+      responses:
+        '204':
+          description: No response body
+        default:
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+          description: A refusal, with a stable code.
+  /api/v1/admin/organizations/:
+    get:
+      operationId: admin_organizations_list
+      description: Return a page of organizations, by slug.
+      parameters:
+      - in: query
+        name: cursor
+        schema:
+          type: string
+        description: '`next` or `previous` of a page, or the cursor in it.'
+      - in: query
+        name: limit
+        schema:
+          type: integer
+          minimum: 1
+        description: Rows per page, 50 by default. More than 200 means 200; `limit`
+          of the page is the value used.
+      - in: query
+        name: q
+        schema:
+          type: string
+        description: A part of the name, address or slug.
+      tags:
+      - accounts
+      security:
+      - token: []
+      - cookieAuth: []
+      responses:
+        '200':
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/PortalOrganizationPage'
+          description: ''
+        default:
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+          description: A refusal, with a stable code.
+  /api/v1/admin/organizations/{org}/:
+    get:
+      operationId: admin_organizations_show
+      description: Return the organization with its owners.
+      parameters:
+      - in: path
+        name: org
+        schema:
+          type: string
+        required: true
+      tags:
+      - accounts
+      security:
+      - token: []
+      - cookieAuth: []
+      responses:
+        '200':
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/PortalOrganization'
+          description: ''
+        default:
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+          description: A refusal, with a stable code.
+    delete:
+      operationId: admin_organizations_delete
+      description: Delete an empty organization.
+      parameters:
+      - in: header
+        name: If-Match
+        schema:
+          type: string
+        description: The ETag of this resource or, for an action, of its parent resource.
+          If the ETag has changed, the response is 412.
+      - in: path
+        name: org
+        schema:
+          type: string
+        required: true
+      tags:
+      - accounts
+      security:
+      - token: []
+      - cookieAuth: []
+      responses:
+        '204':
+          description: No response body
+        default:
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+          description: A refusal, with a stable code.
+  /api/v1/admin/organizations/{org}/owner/:
+    post:
+      operationId: admin_organizations_appoint_owner
+      description: Make a person the owner; refused while the organization has an
+        active one.
+      parameters:
+      - in: header
+        name: Idempotency-Key
+        schema:
+          type: string
+          minLength: 1
+          maxLength: 200
+          pattern: ^[ -~]+$
+        description: The same key with the same body replays the first response, for
+          24 hours.
+      - in: header
+        name: If-Match
+        schema:
+          type: string
+        description: The ETag of this resource or, for an action, of its parent resource.
+          If the ETag has changed, the response is 412.
+      - in: path
+        name: org
+        schema:
+          type: string
+        required: true
+      tags:
+      - accounts
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: '#/components/schemas/AppointOwnerRequest'
+        required: true
+      security:
+      - token: []
+      - cookieAuth: []
+      responses:
+        '200':
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/PortalOrganization'
+          description: ''
+        default:
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+          description: A refusal, with a stable code.
+  /api/v1/admin/people/:
+    get:
+      operationId: admin_people_list
+      description: Return a page of people, by address.
+      parameters:
+      - in: query
+        name: cursor
+        schema:
+          type: string
+        description: '`next` or `previous` of a page, or the cursor in it.'
+      - in: query
+        name: limit
+        schema:
+          type: integer
+          minimum: 1
+        description: Rows per page, 50 by default. More than 200 means 200; `limit`
+          of the page is the value used.
+      - in: query
+        name: q
+        schema:
+          type: string
+        description: A part of the name, address or slug.
+      tags:
+      - accounts
+      security:
+      - token: []
+      - cookieAuth: []
+      responses:
+        '200':
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/PortalPersonPage'
+          description: ''
+        default:
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+          description: A refusal, with a stable code.
+  /api/v1/admin/people/{id}/:
+    get:
+      operationId: admin_people_show
+      description: Return the account.
+      parameters:
+      - in: path
+        name: id
+        schema:
+          type: string
+          format: uuid
+        required: true
+      tags:
+      - accounts
+      security:
+      - token: []
+      - cookieAuth: []
+      responses:
+        '200':
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/PortalPerson'
+          description: ''
+        default:
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+          description: A refusal, with a stable code.
+    patch:
+      operationId: admin_people_change
+      description: Disable or enable the account, confirm its address, or set whether
+        it is an administrator.
+      parameters:
+      - in: header
+        name: If-Match
+        schema:
+          type: string
+        description: The ETag of this resource or, for an action, of its parent resource.
+          If the ETag has changed, the response is 412.
+      - in: path
+        name: id
+        schema:
+          type: string
+          format: uuid
+        required: true
+      tags:
+      - accounts
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: '#/components/schemas/ChangePersonRequest'
+      security:
+      - token: []
+      - cookieAuth: []
+      responses:
+        '200':
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/PortalPerson'
+          description: ''
+        default:
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+          description: A refusal, with a stable code.
+  /api/v1/admin/people/{id}/reset-link/:
+    post:
+      operationId: admin_people_reset_link
+      description: Return a one-time link to pass on to the person. Their password
+        works until they use it.
+      parameters:
+      - in: header
+        name: Idempotency-Key
+        schema:
+          type: string
+          minLength: 1
+          maxLength: 200
+          pattern: ^[ -~]+$
+        description: The same key with the same body replays the first response, for
+          24 hours.
+      - in: header
+        name: If-Match
+        schema:
+          type: string
+        description: The ETag of this resource or, for an action, of its parent resource.
+          If the ETag has changed, the response is 412.
+      - in: path
+        name: id
+        schema:
+          type: string
+          format: uuid
+        required: true
+      tags:
+      - accounts
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: '#/components/schemas/EmptyRequest'
+      security:
+      - token: []
+      - cookieAuth: []
+      responses:
+        '200':
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/ResetLink'
+          description: ''
+        default:
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+          description: A refusal, with a stable code.
   /api/v1/alerts/{id}/:
     get:
       operationId: alerts_show
@@ -389,6 +926,63 @@ paths:
               schema:
                 $ref: '#/components/schemas/Problem'
           description: A refusal, with a stable code.
+  /api/v1/auth/invitation/accept/:
+    post:
+      operationId: invitations_accept_link
+      description: Join the organization, as the signed-in account with the invited
+        address or as a new account.
+      tags:
+      - accounts
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: '#/components/schemas/AcceptLinkRequest'
+        required: true
+      security:
+      - token: []
+      - cookieAuth: []
+      - {}
+      responses:
+        '200':
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/OwnOrganization'
+          description: ''
+        default:
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+          description: A refusal, with a stable code.
+  /api/v1/auth/invitation/inspect/:
+    post:
+      operationId: invitations_inspect_link
+      description: Return the invitation; the link stays valid.
+      tags:
+      - accounts
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: '#/components/schemas/LinkSecretRequest'
+        required: true
+      security:
+      - {}
+      responses:
+        '200':
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/LinkedInvitation'
+          description: ''
+        default:
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+          description: A refusal, with a stable code.
   /api/v1/auth/job/:
     post:
       operationId: tokens_sign_in_job
@@ -409,6 +1003,57 @@ paths:
               schema:
                 $ref: '#/components/schemas/NewScopedToken'
           description: ''
+        default:
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+          description: A refusal, with a stable code.
+  /api/v1/auth/password-reset/:
+    post:
+      operationId: password_reset_request
+      description: Mail a link if the address has an account.
+      tags:
+      - accounts
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: '#/components/schemas/ResetMailRequest'
+        required: true
+      security:
+      - {}
+      responses:
+        '200':
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/ResetMail'
+          description: ''
+        default:
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+          description: A refusal, with a stable code.
+  /api/v1/auth/password-reset/confirm/:
+    post:
+      operationId: password_reset_confirm
+      description: Set the password; this revokes the account's tokens and ends its
+        sessions. Second factors stay.
+      tags:
+      - accounts
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: '#/components/schemas/ResetPasswordRequest'
+        required: true
+      security:
+      - {}
+      responses:
+        '204':
+          description: No response body
         default:
           content:
             application/problem+json:
@@ -2736,6 +3381,35 @@ paths:
               schema:
                 $ref: '#/components/schemas/Problem'
           description: A refusal, with a stable code.
+    delete:
+      operationId: organizations_delete
+      description: Delete an empty organization with its settings and history.
+      parameters:
+      - in: header
+        name: If-Match
+        schema:
+          type: string
+        description: The ETag of this resource or, for an action, of its parent resource.
+          If the ETag has changed, the response is 412.
+      - in: path
+        name: org
+        schema:
+          type: string
+        required: true
+      tags:
+      - accounts
+      security:
+      - token: []
+      - cookieAuth: []
+      responses:
+        '204':
+          description: No response body
+        default:
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+          description: A refusal, with a stable code.
   /api/v1/organizations/{org}/alerts/:
     get:
       operationId: alerts_list
@@ -3136,6 +3810,12 @@ paths:
         description: Words that must all occur in the actor, action, target name or
           detail. May be repeated.
       - in: query
+        name: since
+        schema:
+          type: string
+          format: date-time
+        description: Only entries from this time on.
+      - in: query
         name: subject
         schema:
           type: array
@@ -3154,6 +3834,69 @@ paths:
               schema:
                 $ref: '#/components/schemas/AuditPage'
           description: ''
+        default:
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+          description: A refusal, with a stable code.
+  /api/v1/organizations/{org}/audit/export/:
+    get:
+      operationId: audit_export
+      description: Return all matching entries as JSON Lines, oldest first.
+      parameters:
+      - in: query
+        name: action
+        schema:
+          type: array
+          items:
+            type: string
+        description: What was done, such as `service.install`. May be repeated.
+      - in: query
+        name: actor
+        schema:
+          type: array
+          items:
+            type: string
+        description: E-mail address of the actor. May be repeated.
+      - in: path
+        name: org
+        schema:
+          type: string
+        required: true
+      - in: query
+        name: q
+        schema:
+          type: array
+          items:
+            type: string
+        description: Words that must all occur in the actor, action, target name or
+          detail. May be repeated.
+      - in: query
+        name: since
+        schema:
+          type: string
+          format: date-time
+        description: Only entries from this time on.
+      - in: query
+        name: subject
+        schema:
+          type: array
+          items:
+            type: string
+        description: Kind of the target, such as `service`. May be repeated.
+      tags:
+      - accounts
+      security:
+      - token: []
+      - cookieAuth: []
+      responses:
+        '200':
+          content:
+            application/x-ndjson:
+              schema:
+                type: string
+          description: One entry per line, as in the list.
         default:
           content:
             application/problem+json:
@@ -4038,8 +4781,8 @@ paths:
           description: A refusal, with a stable code.
     post:
       operationId: members_add
-      description: Invite a person, who becomes a member on accepting; `state` says
-        whether they are invited or a member.
+      description: Invite any address. `link` is shown only now; the invitation is
+        also mailed if there is a mail server.
       parameters:
       - in: header
         name: Idempotency-Key
@@ -4121,7 +4864,8 @@ paths:
           description: A refusal, with a stable code.
     patch:
       operationId: members_change_role
-      description: Change the person's role.
+      description: Change the person's direct role; a team or a sign-on provider may
+        still give a higher one.
       parameters:
       - in: header
         name: If-Match
@@ -4194,6 +4938,60 @@ paths:
       responses:
         '204':
           description: No response body
+        default:
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+          description: A refusal, with a stable code.
+  /api/v1/organizations/{org}/members/{id}/link/:
+    post:
+      operationId: members_renew_link
+      description: Replace the link, and mail the invitation again.
+      parameters:
+      - in: header
+        name: Idempotency-Key
+        schema:
+          type: string
+          minLength: 1
+          maxLength: 200
+          pattern: ^[ -~]+$
+        description: The same key with the same body replays the first response, for
+          24 hours.
+      - in: header
+        name: If-Match
+        schema:
+          type: string
+        description: The ETag of this resource or, for an action, of its parent resource.
+          If the ETag has changed, the response is 412.
+      - in: path
+        name: id
+        schema:
+          type: string
+          format: uuid
+        required: true
+      - in: path
+        name: org
+        schema:
+          type: string
+        required: true
+      tags:
+      - accounts
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: '#/components/schemas/EmptyRequest'
+      security:
+      - token: []
+      - cookieAuth: []
+      responses:
+        '200':
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/Member'
+          description: ''
         default:
           content:
             application/problem+json:
@@ -5578,6 +6376,207 @@ paths:
               schema:
                 $ref: '#/components/schemas/Operation'
           description: ''
+        default:
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+          description: A refusal, with a stable code.
+  /api/v1/organizations/{org}/teams/:
+    get:
+      operationId: teams_list
+      description: Return a page of teams, by name.
+      parameters:
+      - in: query
+        name: cursor
+        schema:
+          type: string
+        description: '`next` or `previous` of a page, or the cursor in it.'
+      - in: query
+        name: limit
+        schema:
+          type: integer
+          minimum: 1
+        description: Rows per page, 50 by default. More than 200 means 200; `limit`
+          of the page is the value used.
+      - in: path
+        name: org
+        schema:
+          type: string
+        required: true
+      tags:
+      - accounts
+      security:
+      - token: []
+      - cookieAuth: []
+      responses:
+        '200':
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/TeamPage'
+          description: ''
+        default:
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+          description: A refusal, with a stable code.
+    post:
+      operationId: teams_create
+      description: Create a team.
+      parameters:
+      - in: header
+        name: Idempotency-Key
+        schema:
+          type: string
+          minLength: 1
+          maxLength: 200
+          pattern: ^[ -~]+$
+        description: The same key with the same body replays the first response, for
+          24 hours.
+      - in: header
+        name: If-Match
+        schema:
+          type: string
+        description: The ETag of this resource or, for an action, of its parent resource.
+          If the ETag has changed, the response is 412.
+      - in: path
+        name: org
+        schema:
+          type: string
+        required: true
+      tags:
+      - accounts
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: '#/components/schemas/TeamRequest'
+        required: true
+      security:
+      - token: []
+      - cookieAuth: []
+      responses:
+        '201':
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/Team'
+          description: ''
+        default:
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+          description: A refusal, with a stable code.
+  /api/v1/organizations/{org}/teams/{id}/:
+    get:
+      operationId: teams_show
+      description: Return the team.
+      parameters:
+      - in: path
+        name: id
+        schema:
+          type: string
+          format: uuid
+        required: true
+      - in: path
+        name: org
+        schema:
+          type: string
+        required: true
+      tags:
+      - accounts
+      security:
+      - token: []
+      - cookieAuth: []
+      responses:
+        '200':
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/Team'
+          description: ''
+        default:
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+          description: A refusal, with a stable code.
+    patch:
+      operationId: teams_change
+      description: Change the team; the roles of its members follow at once.
+      parameters:
+      - in: header
+        name: If-Match
+        schema:
+          type: string
+        description: The ETag of this resource or, for an action, of its parent resource.
+          If the ETag has changed, the response is 412.
+      - in: path
+        name: id
+        schema:
+          type: string
+          format: uuid
+        required: true
+      - in: path
+        name: org
+        schema:
+          type: string
+        required: true
+      tags:
+      - accounts
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: '#/components/schemas/ChangeTeamRequest'
+      security:
+      - token: []
+      - cookieAuth: []
+      responses:
+        '200':
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/Team'
+          description: ''
+        default:
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+          description: A refusal, with a stable code.
+    delete:
+      operationId: teams_delete
+      description: Delete the team; its members stay in the organization.
+      parameters:
+      - in: header
+        name: If-Match
+        schema:
+          type: string
+        description: The ETag of this resource or, for an action, of its parent resource.
+          If the ETag has changed, the response is 412.
+      - in: path
+        name: id
+        schema:
+          type: string
+          format: uuid
+        required: true
+      - in: path
+        name: org
+        schema:
+          type: string
+        required: true
+      tags:
+      - accounts
+      security:
+      - token: []
+      - cookieAuth: []
+      responses:
+        '204':
+          description: No response body
         default:
           content:
             application/problem+json:
@@ -13397,6 +14396,26 @@ components:
       - notices
       - disk
       type: string
+    AcceptLinkRequest:
+      type: object
+      description: An invitation's link; with a name and a password for an address
+        that has no account yet.
+      properties:
+        secret:
+          type: string
+          minLength: 1
+          description: The part of the link after `#`.
+          maxLength: 200
+        name:
+          type: string
+          maxLength: 120
+        password:
+          type: string
+          minLength: 1
+          maxLength: 500
+      required:
+      - secret
+      additionalProperties: false
     AcceptRequest:
       type: object
       description: '`kept` accepts the present value, `ignored` any value of the field,
@@ -13994,6 +15013,17 @@ components:
           description: Only return the plan.
       required:
       - files
+      additionalProperties: false
+    AppointOwnerRequest:
+      type: object
+      description: The address of an existing account.
+      properties:
+        email:
+          type: string
+          minLength: 1
+          maxLength: 254
+      required:
+      - email
       additionalProperties: false
     ApprovalDecisionRequest:
       type: object
@@ -14834,6 +15864,19 @@ components:
           type: boolean
       minProperties: 1
       additionalProperties: false
+    ChangePersonRequest:
+      type: object
+      description: Changes of an account. Disabling it revokes its tokens and ends
+        its sessions; its roles stay.
+      properties:
+        is_active:
+          type: boolean
+        is_administrator:
+          type: boolean
+        is_address_confirmed:
+          type: boolean
+      minProperties: 1
+      additionalProperties: false
     ChangePolicyRequest:
       type: object
       description: The whole new spec of a policy.
@@ -14877,6 +15920,25 @@ components:
           minimum: 1
           description: How long each hook of the chart may run, for this service from
             now on.
+      additionalProperties: false
+    ChangeTeamRequest:
+      type: object
+      description: A team's new name, role, or whole list of members.
+      properties:
+        name:
+          type: string
+          minLength: 1
+          maxLength: 80
+        role:
+          $ref: '#/components/schemas/RoleEnum'
+        members:
+          type: array
+          items:
+            type: string
+            minLength: 1
+            maxLength: 254
+          maxItems: 1000
+      minProperties: 1
       additionalProperties: false
     ChangedMeanwhile:
       type: object
@@ -17608,6 +18670,16 @@ components:
         invited_at:
           type: string
           format: date-time
+        link_expires_at:
+          type: string
+          format: date-time
+          nullable: true
+          description: When its one-time link stops working.
+        mail_state:
+          $ref: '#/components/schemas/MailStateEnum'
+        mail_error:
+          type: string
+          description: Why the mail failed.
         link:
           type: string
           format: uri
@@ -17618,6 +18690,9 @@ components:
       - invited_at
       - invited_by
       - link
+      - link_expires_at
+      - mail_error
+      - mail_state
       - organization
       - role
     InvitationPage:
@@ -18086,6 +19161,43 @@ components:
       required:
       - title
       - url
+    LinkSecretRequest:
+      type: object
+      description: A one-time link.
+      properties:
+        secret:
+          type: string
+          minLength: 1
+          description: The part of the link after `#`.
+          maxLength: 200
+      required:
+      - secret
+      additionalProperties: false
+    LinkedInvitation:
+      type: object
+      description: What an invitation's link offers.
+      properties:
+        organization:
+          $ref: '#/components/schemas/OrganizationName'
+        email:
+          type: string
+          format: email
+        role:
+          $ref: '#/components/schemas/RoleEnum'
+        invited_by:
+          type: string
+          format: email
+        has_account:
+          type: boolean
+          description: Return whether the address has an account, which must be signed
+            in to accept.
+          readOnly: true
+      required:
+      - email
+      - has_account
+      - invited_by
+      - organization
+      - role
     Listing:
       type: object
       description: 'A package''s visibility: its provider''s organization, everybody,
@@ -18390,6 +19502,90 @@ components:
       - containers
       - id
       - lines
+    MailSecurityEnum:
+      enum:
+      - starttls
+      - tls
+      - 'off'
+      type: string
+    MailServer:
+      type: object
+      description: A mail server, without its password.
+      properties:
+        host:
+          type: string
+        port:
+          type: integer
+        security:
+          $ref: '#/components/schemas/MailSecurityEnum'
+        username:
+          type: string
+        sender:
+          type: string
+      required:
+      - host
+      - port
+      - security
+      - sender
+      - username
+    MailServerRequest:
+      type: object
+      description: A mail server. The password may be omitted if only the sender changes.
+      properties:
+        host:
+          type: string
+          minLength: 1
+          maxLength: 253
+          pattern: ^([A-Za-z0-9._-]+|[0-9A-Fa-f]*:[0-9A-Fa-f]*:[0-9A-Fa-f:.]+)$
+        port:
+          type: integer
+          maximum: 65535
+          minimum: 1
+        security:
+          $ref: '#/components/schemas/MailSecurityEnum'
+        username:
+          oneOf:
+          - type: string
+            default: ''
+            maxLength: 254
+            pattern: ^[ -~]*$
+          - type: string
+            maxLength: 0
+        password:
+          oneOf:
+          - type: string
+            maxLength: 1000
+            pattern: ^[ -~]*$
+          - type: string
+            maxLength: 0
+        sender:
+          type: string
+          minLength: 1
+          description: Such as `Anywhere <anywhere@example.org>`.
+          maxLength: 254
+      required:
+      - host
+      - port
+      - security
+      - sender
+      additionalProperties: false
+    MailStateEnum:
+      enum:
+      - none
+      - sending
+      - sent
+      - failed
+      type: string
+    MailTestRequest:
+      type: object
+      description: Who gets the test mail; by default the current user.
+      properties:
+        to:
+          type: string
+          format: email
+          minLength: 1
+          maxLength: 254
+      additionalProperties: false
     MajorUpgrade:
       type: object
       description: The upgrade that is offered, or the way back from the last one.
@@ -18556,13 +19752,28 @@ components:
           format: uri
           nullable: true
           readOnly: true
+        mail_state:
+          allOf:
+          - $ref: '#/components/schemas/MailStateEnum'
+          default: none
+        is_disabled:
+          type: boolean
+          description: Return whether an administrator has disabled the member's account.
+          readOnly: true
+        sources:
+          type: array
+          items:
+            $ref: '#/components/schemas/RoleSource'
+          readOnly: true
       required:
       - email
       - id
+      - is_disabled
       - joined_at
       - link
       - name
       - role
+      - sources
       - state
     MemberPage:
       type: object
@@ -18612,6 +19823,7 @@ components:
           type: string
           format: email
           minLength: 1
+          maxLength: 254
         role:
           $ref: '#/components/schemas/RoleEnum'
         name:
@@ -21124,6 +22336,129 @@ components:
       - critical
       - warning
       type: string
+    PortalMail:
+      type: object
+      description: How the portal sends mail.
+      properties:
+        server:
+          allOf:
+          - $ref: '#/components/schemas/MailServer'
+          nullable: true
+        is_from_environment:
+          type: boolean
+          description: If true, only ANYWHERE_EMAIL_URL changes the server.
+        secrets_version:
+          type: string
+          description: Changes when the stored password does.
+      required:
+      - is_from_environment
+      - secrets_version
+      - server
+    PortalOrganization:
+      type: object
+      description: An organization, without its contents.
+      properties:
+        slug:
+          type: string
+        name:
+          type: string
+        created_at:
+          type: string
+          format: date-time
+        member_count:
+          type: integer
+        owners:
+          type: array
+          items:
+            type: string
+          description: Return the addresses of the owners who are not disabled.
+          readOnly: true
+      required:
+      - created_at
+      - member_count
+      - name
+      - owners
+      - slug
+    PortalOrganizationPage:
+      type: object
+      description: A page of PortalOrganizationOut.
+      properties:
+        results:
+          type: array
+          items:
+            $ref: '#/components/schemas/PortalOrganization'
+        next:
+          type: string
+          nullable: true
+        previous:
+          type: string
+          nullable: true
+        limit:
+          type: integer
+          description: The maximum number of rows per page.
+      required:
+      - limit
+      - next
+      - previous
+      - results
+    PortalPerson:
+      type: object
+      description: A person's account.
+      properties:
+        id:
+          type: string
+          format: uuid
+        email:
+          type: string
+          format: email
+        name:
+          type: string
+        is_active:
+          type: boolean
+        is_administrator:
+          type: boolean
+        is_address_confirmed:
+          type: boolean
+          description: False if only an organization vouches for the address.
+        last_signed_in_at:
+          type: string
+          format: date-time
+          nullable: true
+        organizations:
+          type: array
+          items:
+            $ref: '#/components/schemas/OwnOrganization'
+      required:
+      - email
+      - id
+      - is_active
+      - is_address_confirmed
+      - is_administrator
+      - last_signed_in_at
+      - name
+      - organizations
+    PortalPersonPage:
+      type: object
+      description: A page of PortalPersonOut.
+      properties:
+        results:
+          type: array
+          items:
+            $ref: '#/components/schemas/PortalPerson'
+        next:
+          type: string
+          nullable: true
+        previous:
+          type: string
+          nullable: true
+        limit:
+          type: integer
+          description: The maximum number of rows per page.
+      required:
+      - limit
+      - next
+      - previous
+      - results
     PortalProcess:
       type: object
       description: A process of the portal.
@@ -22722,6 +24057,56 @@ components:
       - memory
       - pods
       - storage
+    ResetLink:
+      type: object
+      description: A one-time link with which a person chooses a new password.
+      properties:
+        link:
+          type: string
+          format: uri
+        expires_at:
+          type: string
+          format: date-time
+      required:
+      - expires_at
+      - link
+    ResetMail:
+      type: object
+      description: The same for every address, with or without an account.
+      properties:
+        can_mail:
+          type: boolean
+          description: If false, ask an administrator of the portal for a link.
+      required:
+      - can_mail
+    ResetMailRequest:
+      type: object
+      description: The address of an account.
+      properties:
+        email:
+          type: string
+          minLength: 1
+          maxLength: 254
+      required:
+      - email
+      additionalProperties: false
+    ResetPasswordRequest:
+      type: object
+      description: A reset link and the new password.
+      properties:
+        secret:
+          type: string
+          minLength: 1
+          description: The part of the link after `#`.
+          maxLength: 200
+        new_password:
+          type: string
+          minLength: 1
+          maxLength: 500
+      required:
+      - new_password
+      - secret
+      additionalProperties: false
     ResourceEnum:
       enum:
       - cpu
@@ -22954,6 +24339,22 @@ components:
       required:
       - role
       additionalProperties: false
+    RoleSource:
+      type: object
+      description: A reason for a role.
+      properties:
+        via:
+          type: string
+          description: '`direct`, `team` or `sso`.'
+        team:
+          type: string
+          default: ''
+          description: The name of the team.
+        role:
+          $ref: '#/components/schemas/RoleEnum'
+      required:
+      - role
+      - via
     RollbackRequest:
       type: object
       description: The revision to roll back to.
@@ -25328,6 +26729,71 @@ components:
       - name
       - rows
       - size
+    Team:
+      type: object
+      description: A team, whose members have at least its role.
+      properties:
+        id:
+          type: string
+          format: uuid
+        name:
+          type: string
+        role:
+          $ref: '#/components/schemas/RoleEnum'
+        members:
+          type: array
+          items:
+            type: string
+          description: Return the addresses of its members.
+          readOnly: true
+      required:
+      - id
+      - members
+      - name
+      - role
+    TeamPage:
+      type: object
+      description: A page of TeamOut.
+      properties:
+        results:
+          type: array
+          items:
+            $ref: '#/components/schemas/Team'
+        next:
+          type: string
+          nullable: true
+        previous:
+          type: string
+          nullable: true
+        limit:
+          type: integer
+          description: The maximum number of rows per page.
+      required:
+      - limit
+      - next
+      - previous
+      - results
+    TeamRequest:
+      type: object
+      description: A new team. `members` are addresses of members of the organization.
+      properties:
+        name:
+          type: string
+          minLength: 1
+          maxLength: 80
+        role:
+          $ref: '#/components/schemas/RoleEnum'
+        members:
+          type: array
+          items:
+            type: string
+            minLength: 1
+            maxLength: 254
+          maxItems: 1000
+      required:
+      - name
+      - role
+      additionalProperties: false
     Timeline:
       type: object
       description: Timeline entries, newest first. `kept_days` is the retention of

@@ -22,6 +22,8 @@ PARTS = 1 if os.environ.get("ANYWHERE_TEST_ALL_OPERATIONS") else 4
 SLUG = "checked"  # of the organization and the provider that schemathesis.toml names
 # These would revoke the token that the run uses, or connect to clusters.
 LEFT_OUT = ("account_change_password", "tokens_delete", "clusters_register", "clusters_replace_credential")
+LEFT_OUT += ("admin_mail_set", "admin_mail_test")  # would send mail to made-up hosts
+LEFT_OUT += ("organizations_delete", "admin_organizations_delete")  # would delete the organization of the run
 
 
 @pytest.mark.timeout(2000 // PARTS + 300)

@@ -24,6 +24,10 @@ class Mailbox:
     refuses: str = ""
     on_mail: Callable[[], None] = lambda: None
 
+    def last_link(self) -> str:
+        """Return the link that has a line of its own in the newest mail."""
+        return next(line for line in self.mails[-1].get_content().splitlines() if line.startswith("http"))
+
     async def handle_RCPT(self, server: Any, session: Any, envelope: Any, address: str, options: Any) -> str:  # noqa: N802
         """Accept every address but those of the mailbox `gone`."""
         if address.startswith("gone@"):

@@ -75,6 +75,180 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/admin/audit/": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** @description Return a page of entries, newest first. */
+        get: operations["admin_audit_list"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/admin/audit/export/": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** @description Return all matching entries as JSON Lines, oldest first. */
+        get: operations["admin_audit_export"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/admin/mail/": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** @description Return the mail server, if there is one. */
+        get: operations["admin_mail_show"];
+        /** @description Set the mail server; no restart is needed. */
+        put: operations["admin_mail_set"];
+        post?: never;
+        /** @description Remove the mail server. */
+        delete: operations["admin_mail_remove"];
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/admin/mail/test/": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** @description Send a mail now; a refusal has the server's reason. */
+        post: operations["admin_mail_test"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/admin/organizations/": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** @description Return a page of organizations, by slug. */
+        get: operations["admin_organizations_list"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/admin/organizations/{org}/": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** @description Return the organization with its owners. */
+        get: operations["admin_organizations_show"];
+        put?: never;
+        post?: never;
+        /** @description Delete an empty organization. */
+        delete: operations["admin_organizations_delete"];
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/admin/organizations/{org}/owner/": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** @description Make a person the owner; refused while the organization has an active one. */
+        post: operations["admin_organizations_appoint_owner"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/admin/people/": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** @description Return a page of people, by address. */
+        get: operations["admin_people_list"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/admin/people/{id}/": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** @description Return the account. */
+        get: operations["admin_people_show"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        /** @description Disable or enable the account, confirm its address, or set whether it is an administrator. */
+        patch: operations["admin_people_change"];
+        trace?: never;
+    };
+    "/api/v1/admin/people/{id}/reset-link/": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** @description Return a one-time link to pass on to the person. Their password works until they use it. */
+        post: operations["admin_people_reset_link"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/alerts/{id}/": {
         parameters: {
             query?: never;
@@ -160,6 +334,40 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/auth/invitation/accept/": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** @description Join the organization, as the signed-in account with the invited address or as a new account. */
+        post: operations["invitations_accept_link"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/auth/invitation/inspect/": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** @description Return the invitation; the link stays valid. */
+        post: operations["invitations_inspect_link"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/auth/job/": {
         parameters: {
             query?: never;
@@ -171,6 +379,40 @@ export interface paths {
         put?: never;
         /** @description Exchange a trusted CI job's OIDC token for a token of a service account that lasts 15 minutes. */
         post: operations["tokens_sign_in_job"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/auth/password-reset/": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** @description Mail a link if the address has an account. */
+        post: operations["password_reset_request"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/auth/password-reset/confirm/": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** @description Set the password; this revokes the account's tokens and ends its sessions. Second factors stay. */
+        post: operations["password_reset_confirm"];
         delete?: never;
         options?: never;
         head?: never;
@@ -882,7 +1124,8 @@ export interface paths {
         get: operations["organizations_show"];
         put?: never;
         post?: never;
-        delete?: never;
+        /** @description Delete an empty organization with its settings and history. */
+        delete: operations["organizations_delete"];
         options?: never;
         head?: never;
         /** @description Change the organization's name, who may open consoles, or whether an approval takes two people. */
@@ -1021,6 +1264,23 @@ export interface paths {
         };
         /** @description Return a page of entries, newest first. */
         get: operations["audit_list"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/organizations/{org}/audit/export/": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** @description Return all matching entries as JSON Lines, oldest first. */
+        get: operations["audit_export"];
         put?: never;
         post?: never;
         delete?: never;
@@ -1300,7 +1560,7 @@ export interface paths {
         /** @description Return a page of members. */
         get: operations["members_list"];
         put?: never;
-        /** @description Invite a person, who becomes a member on accepting; `state` says whether they are invited or a member. */
+        /** @description Invite any address. `link` is shown only now; the invitation is also mailed if there is a mail server. */
         post: operations["members_add"];
         delete?: never;
         options?: never;
@@ -1323,8 +1583,25 @@ export interface paths {
         delete: operations["members_remove"];
         options?: never;
         head?: never;
-        /** @description Change the person's role. */
+        /** @description Change the person's direct role; a team or a sign-on provider may still give a higher one. */
         patch: operations["members_change_role"];
+        trace?: never;
+    };
+    "/api/v1/organizations/{org}/members/{id}/link/": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** @description Replace the link, and mail the invitation again. */
+        post: operations["members_renew_link"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
         trace?: never;
     };
     "/api/v1/organizations/{org}/mutes/": {
@@ -1621,6 +1898,43 @@ export interface paths {
         options?: never;
         head?: never;
         patch?: never;
+        trace?: never;
+    };
+    "/api/v1/organizations/{org}/teams/": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** @description Return a page of teams, by name. */
+        get: operations["teams_list"];
+        put?: never;
+        /** @description Create a team. */
+        post: operations["teams_create"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/organizations/{org}/teams/{id}/": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** @description Return the team. */
+        get: operations["teams_show"];
+        put?: never;
+        post?: never;
+        /** @description Delete the team; its members stay in the organization. */
+        delete: operations["teams_delete"];
+        options?: never;
+        head?: never;
+        /** @description Change the team; the roles of its members follow at once. */
+        patch: operations["teams_change"];
         trace?: never;
     };
     "/api/v1/organizations/{org}/uploads/": {
@@ -4120,6 +4434,13 @@ export interface components {
     schemas: {
         /** @enum {string} */
         AboutEnum: "processes" | "queue" | "clusters" | "database" | "notices" | "disk";
+        /** @description An invitation's link; with a name and a password for an address that has no account yet. */
+        AcceptLinkRequest: {
+            /** @description The part of the link after `#`. */
+            secret: string;
+            name?: string;
+            password?: string;
+        };
         /** @description `kept` accepts the present value, `ignored` any value of the field, and `open` takes either back. */
         AcceptRequest: {
             differences: string[];
@@ -4353,6 +4674,10 @@ export interface components {
             take_over?: boolean;
             /** @description Only return the plan. */
             dry_run?: boolean;
+        };
+        /** @description The address of an existing account. */
+        AppointOwnerRequest: {
+            email: string;
         };
         /** @description What the requester and the audit trail are told. */
         ApprovalDecisionRequest: {
@@ -4698,6 +5023,12 @@ export interface components {
             consoles?: components["schemas"]["ConsolesEnum"];
             needs_second_person?: boolean;
         };
+        /** @description Changes of an account. Disabling it revokes its tokens and ends its sessions; its roles stay. */
+        ChangePersonRequest: {
+            is_active?: boolean;
+            is_administrator?: boolean;
+            is_address_confirmed?: boolean;
+        };
         /** @description The whole new spec of a policy. */
         ChangePolicyRequest: {
             /** @description The fields of its kind, as docs/how-to/automate-a-service.md lists them. */
@@ -4719,6 +5050,12 @@ export interface components {
             sizes?: components["schemas"]["SizesEnum"];
             /** @description How long each hook of the chart may run, for this service from now on. */
             hook_seconds?: number;
+        };
+        /** @description A team's new name, role, or whole list of members. */
+        ChangeTeamRequest: {
+            name?: string;
+            role?: components["schemas"]["RoleEnum"];
+            members?: string[];
         };
         /** @description The error for a change to a service that was modified since the client read it, with the edits made since. */
         ChangedMeanwhile: {
@@ -5756,6 +6093,14 @@ export interface components {
             readonly invited_by: string | null;
             /** Format: date-time */
             invited_at: string;
+            /**
+             * Format: date-time
+             * @description When its one-time link stops working.
+             */
+            link_expires_at: string | null;
+            mail_state: components["schemas"]["MailStateEnum"];
+            /** @description Why the mail failed. */
+            mail_error: string;
             /** Format: uri */
             readonly link: string;
         };
@@ -5956,6 +6301,22 @@ export interface components {
             title: string;
             url: string;
         };
+        /** @description A one-time link. */
+        LinkSecretRequest: {
+            /** @description The part of the link after `#`. */
+            secret: string;
+        };
+        /** @description What an invitation's link offers. */
+        LinkedInvitation: {
+            organization: components["schemas"]["OrganizationName"];
+            /** Format: email */
+            email: string;
+            role: components["schemas"]["RoleEnum"];
+            /** Format: email */
+            invited_by: string;
+            /** @description Return whether the address has an account, which must be signed in to accept. */
+            readonly has_account: boolean;
+        };
         /** @description A package's visibility: its provider's organization, everybody, or `requested` while awaiting approval. */
         Listing: {
             name: string;
@@ -6068,6 +6429,33 @@ export interface components {
             containers: components["schemas"]["LogContainer"][];
             id: string;
         };
+        /** @enum {string} */
+        MailSecurityEnum: "starttls" | "tls" | "off";
+        /** @description A mail server, without its password. */
+        MailServer: {
+            host: string;
+            port: number;
+            security: components["schemas"]["MailSecurityEnum"];
+            username: string;
+            sender: string;
+        };
+        /** @description A mail server. The password may be omitted if only the sender changes. */
+        MailServerRequest: {
+            host: string;
+            port: number;
+            security: components["schemas"]["MailSecurityEnum"];
+            username?: string;
+            password?: string;
+            /** @description Such as `Anywhere <anywhere@example.org>`. */
+            sender: string;
+        };
+        /** @enum {string} */
+        MailStateEnum: "none" | "sending" | "sent" | "failed";
+        /** @description Who gets the test mail; by default the current user. */
+        MailTestRequest: {
+            /** Format: email */
+            to?: string;
+        };
         /** @description The upgrade that is offered, or the way back from the last one. */
         MajorUpgrade: {
             upgrade: components["schemas"]["Conversion"] | null;
@@ -6135,6 +6523,11 @@ export interface components {
             readonly joined_at: string | null;
             /** Format: uri */
             readonly link: string | null;
+            /** @default none */
+            mail_state?: components["schemas"]["MailStateEnum"];
+            /** @description Return whether an administrator has disabled the member's account. */
+            readonly is_disabled: boolean;
+            readonly sources: components["schemas"]["RoleSource"][];
         };
         /** @description A page of MemberOut. */
         MemberPage: {
@@ -7118,6 +7511,55 @@ export interface components {
         };
         /** @enum {string} */
         PortalFindingSeverityEnum: "critical" | "warning";
+        /** @description How the portal sends mail. */
+        PortalMail: {
+            server: components["schemas"]["MailServer"] | null;
+            /** @description If true, only ANYWHERE_EMAIL_URL changes the server. */
+            is_from_environment: boolean;
+            /** @description Changes when the stored password does. */
+            secrets_version: string;
+        };
+        /** @description An organization, without its contents. */
+        PortalOrganization: {
+            slug: string;
+            name: string;
+            /** Format: date-time */
+            created_at: string;
+            member_count: number;
+            /** @description Return the addresses of the owners who are not disabled. */
+            readonly owners: string[];
+        };
+        /** @description A page of PortalOrganizationOut. */
+        PortalOrganizationPage: {
+            results: components["schemas"]["PortalOrganization"][];
+            next: string | null;
+            previous: string | null;
+            /** @description The maximum number of rows per page. */
+            limit: number;
+        };
+        /** @description A person's account. */
+        PortalPerson: {
+            /** Format: uuid */
+            id: string;
+            /** Format: email */
+            email: string;
+            name: string;
+            is_active: boolean;
+            is_administrator: boolean;
+            /** @description False if only an organization vouches for the address. */
+            is_address_confirmed: boolean;
+            /** Format: date-time */
+            last_signed_in_at: string | null;
+            organizations: components["schemas"]["OwnOrganization"][];
+        };
+        /** @description A page of PortalPersonOut. */
+        PortalPersonPage: {
+            results: components["schemas"]["PortalPerson"][];
+            next: string | null;
+            previous: string | null;
+            /** @description The maximum number of rows per page. */
+            limit: number;
+        };
         /** @description A process of the portal. */
         PortalProcess: {
             name: string;
@@ -7801,6 +8243,28 @@ export interface components {
             storage: number;
             pods: number;
         };
+        /** @description A one-time link with which a person chooses a new password. */
+        ResetLink: {
+            /** Format: uri */
+            link: string;
+            /** Format: date-time */
+            expires_at: string;
+        };
+        /** @description The same for every address, with or without an account. */
+        ResetMail: {
+            /** @description If false, ask an administrator of the portal for a link. */
+            can_mail: boolean;
+        };
+        /** @description The address of an account. */
+        ResetMailRequest: {
+            email: string;
+        };
+        /** @description A reset link and the new password. */
+        ResetPasswordRequest: {
+            /** @description The part of the link after `#`. */
+            secret: string;
+            new_password: string;
+        };
         /** @enum {string} */
         ResourceEnum: "cpu" | "memory";
         /** @description How to restore: install the same package, version and plan in the same namespace, with these values. */
@@ -7894,6 +8358,17 @@ export interface components {
         RoleEnum: "viewer" | "operator" | "member" | "owner";
         /** @description A new role. */
         RoleRequest: {
+            role: components["schemas"]["RoleEnum"];
+        };
+        /** @description A reason for a role. */
+        RoleSource: {
+            /** @description `direct`, `team` or `sso`. */
+            via: string;
+            /**
+             * @description The name of the team.
+             * @default
+             */
+            team?: string;
             role: components["schemas"]["RoleEnum"];
         };
         /** @description The revision to roll back to. */
@@ -8815,6 +9290,29 @@ export interface components {
             /** @description As PostgreSQL estimates it. */
             rows: number;
         };
+        /** @description A team, whose members have at least its role. */
+        Team: {
+            /** Format: uuid */
+            id: string;
+            name: string;
+            role: components["schemas"]["RoleEnum"];
+            /** @description Return the addresses of its members. */
+            readonly members: string[];
+        };
+        /** @description A page of TeamOut. */
+        TeamPage: {
+            results: components["schemas"]["Team"][];
+            next: string | null;
+            previous: string | null;
+            /** @description The maximum number of rows per page. */
+            limit: number;
+        };
+        /** @description A new team. `members` are addresses of members of the organization. */
+        TeamRequest: {
+            name: string;
+            role: components["schemas"]["RoleEnum"];
+            members?: string[];
+        };
         /** @description Timeline entries, newest first. `kept_days` is the retention of each kind; null means unlimited. */
         Timeline: {
             /** Format: date-time */
@@ -9464,6 +9962,490 @@ export interface operations {
             };
         };
     };
+    admin_audit_list: {
+        parameters: {
+            query?: {
+                /** @description What was done, such as `service.install`. May be repeated. */
+                action?: string[];
+                /** @description E-mail address of the actor. May be repeated. */
+                actor?: string[];
+                /** @description `next` or `previous` of a page, or the cursor in it. */
+                cursor?: string;
+                /** @description Rows per page, 50 by default. More than 200 means 200; `limit` of the page is the value used. */
+                limit?: number;
+                /** @description Words that must all occur in the actor, action, target name or detail. May be repeated. */
+                q?: string[];
+                /** @description Only entries from this time on. */
+                since?: string;
+                /** @description Kind of the target, such as `service`. May be repeated. */
+                subject?: string[];
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["AuditPage"];
+                };
+            };
+            /** @description A refusal, with a stable code. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    admin_audit_export: {
+        parameters: {
+            query?: {
+                /** @description What was done, such as `service.install`. May be repeated. */
+                action?: string[];
+                /** @description E-mail address of the actor. May be repeated. */
+                actor?: string[];
+                /** @description Words that must all occur in the actor, action, target name or detail. May be repeated. */
+                q?: string[];
+                /** @description Only entries from this time on. */
+                since?: string;
+                /** @description Kind of the target, such as `service`. May be repeated. */
+                subject?: string[];
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description One entry per line, as in the list. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/x-ndjson": string;
+                };
+            };
+            /** @description A refusal, with a stable code. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    admin_mail_show: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["PortalMail"];
+                };
+            };
+            /** @description A refusal, with a stable code. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    admin_mail_set: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description The ETag of this resource or, for an action, of its parent resource. If the ETag has changed, the response is 412. */
+                "If-Match"?: string;
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["MailServerRequest"];
+            };
+        };
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["PortalMail"];
+                };
+            };
+            /** @description A refusal, with a stable code. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    admin_mail_remove: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description The ETag of this resource or, for an action, of its parent resource. If the ETag has changed, the response is 412. */
+                "If-Match"?: string;
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description No response body */
+            204: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+            /** @description A refusal, with a stable code. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    admin_mail_test: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: {
+            content: {
+                "application/json": components["schemas"]["MailTestRequest"];
+            };
+        };
+        responses: {
+            /** @description No response body */
+            204: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+            /** @description A refusal, with a stable code. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    admin_organizations_list: {
+        parameters: {
+            query?: {
+                /** @description `next` or `previous` of a page, or the cursor in it. */
+                cursor?: string;
+                /** @description Rows per page, 50 by default. More than 200 means 200; `limit` of the page is the value used. */
+                limit?: number;
+                /** @description A part of the name, address or slug. */
+                q?: string;
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["PortalOrganizationPage"];
+                };
+            };
+            /** @description A refusal, with a stable code. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    admin_organizations_show: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                org: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["PortalOrganization"];
+                };
+            };
+            /** @description A refusal, with a stable code. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    admin_organizations_delete: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description The ETag of this resource or, for an action, of its parent resource. If the ETag has changed, the response is 412. */
+                "If-Match"?: string;
+            };
+            path: {
+                org: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description No response body */
+            204: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+            /** @description A refusal, with a stable code. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    admin_organizations_appoint_owner: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description The same key with the same body replays the first response, for 24 hours. */
+                "Idempotency-Key"?: string;
+                /** @description The ETag of this resource or, for an action, of its parent resource. If the ETag has changed, the response is 412. */
+                "If-Match"?: string;
+            };
+            path: {
+                org: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["AppointOwnerRequest"];
+            };
+        };
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["PortalOrganization"];
+                };
+            };
+            /** @description A refusal, with a stable code. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    admin_people_list: {
+        parameters: {
+            query?: {
+                /** @description `next` or `previous` of a page, or the cursor in it. */
+                cursor?: string;
+                /** @description Rows per page, 50 by default. More than 200 means 200; `limit` of the page is the value used. */
+                limit?: number;
+                /** @description A part of the name, address or slug. */
+                q?: string;
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["PortalPersonPage"];
+                };
+            };
+            /** @description A refusal, with a stable code. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    admin_people_show: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["PortalPerson"];
+                };
+            };
+            /** @description A refusal, with a stable code. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    admin_people_change: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description The ETag of this resource or, for an action, of its parent resource. If the ETag has changed, the response is 412. */
+                "If-Match"?: string;
+            };
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: {
+            content: {
+                "application/json": components["schemas"]["ChangePersonRequest"];
+            };
+        };
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["PortalPerson"];
+                };
+            };
+            /** @description A refusal, with a stable code. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    admin_people_reset_link: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description The same key with the same body replays the first response, for 24 hours. */
+                "Idempotency-Key"?: string;
+                /** @description The ETag of this resource or, for an action, of its parent resource. If the ETag has changed, the response is 412. */
+                "If-Match"?: string;
+            };
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: {
+            content: {
+                "application/json": components["schemas"]["EmptyRequest"];
+            };
+        };
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["ResetLink"];
+                };
+            };
+            /** @description A refusal, with a stable code. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
     alerts_show: {
         parameters: {
             query?: never;
@@ -9636,6 +10618,70 @@ export interface operations {
             };
         };
     };
+    invitations_accept_link: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["AcceptLinkRequest"];
+            };
+        };
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["OwnOrganization"];
+                };
+            };
+            /** @description A refusal, with a stable code. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    invitations_inspect_link: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["LinkSecretRequest"];
+            };
+        };
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["LinkedInvitation"];
+                };
+            };
+            /** @description A refusal, with a stable code. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
     tokens_sign_in_job: {
         parameters: {
             query?: never;
@@ -9656,6 +10702,69 @@ export interface operations {
                 content: {
                     "application/json": components["schemas"]["NewScopedToken"];
                 };
+            };
+            /** @description A refusal, with a stable code. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    password_reset_request: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["ResetMailRequest"];
+            };
+        };
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["ResetMail"];
+                };
+            };
+            /** @description A refusal, with a stable code. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    password_reset_confirm: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["ResetPasswordRequest"];
+            };
+        };
+        responses: {
+            /** @description No response body */
+            204: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
             };
             /** @description A refusal, with a stable code. */
             default: {
@@ -11701,6 +12810,38 @@ export interface operations {
             };
         };
     };
+    organizations_delete: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description The ETag of this resource or, for an action, of its parent resource. If the ETag has changed, the response is 412. */
+                "If-Match"?: string;
+            };
+            path: {
+                org: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description No response body */
+            204: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+            /** @description A refusal, with a stable code. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
     organizations_change: {
         parameters: {
             query?: never;
@@ -12020,6 +13161,8 @@ export interface operations {
                 limit?: number;
                 /** @description Words that must all occur in the actor, action, target name or detail. May be repeated. */
                 q?: string[];
+                /** @description Only entries from this time on. */
+                since?: string;
                 /** @description Kind of the target, such as `service`. May be repeated. */
                 subject?: string[];
             };
@@ -12037,6 +13180,48 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["AuditPage"];
+                };
+            };
+            /** @description A refusal, with a stable code. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    audit_export: {
+        parameters: {
+            query?: {
+                /** @description What was done, such as `service.install`. May be repeated. */
+                action?: string[];
+                /** @description E-mail address of the actor. May be repeated. */
+                actor?: string[];
+                /** @description Words that must all occur in the actor, action, target name or detail. May be repeated. */
+                q?: string[];
+                /** @description Only entries from this time on. */
+                since?: string;
+                /** @description Kind of the target, such as `service`. May be repeated. */
+                subject?: string[];
+            };
+            header?: never;
+            path: {
+                org: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description One entry per line, as in the list. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/x-ndjson": string;
                 };
             };
             /** @description A refusal, with a stable code. */
@@ -12941,6 +14126,46 @@ export interface operations {
         requestBody: {
             content: {
                 "application/json": components["schemas"]["RoleRequest"];
+            };
+        };
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Member"];
+                };
+            };
+            /** @description A refusal, with a stable code. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    members_renew_link: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description The same key with the same body replays the first response, for 24 hours. */
+                "Idempotency-Key"?: string;
+                /** @description The ETag of this resource or, for an action, of its parent resource. If the ETag has changed, the response is 412. */
+                "If-Match"?: string;
+            };
+            path: {
+                id: string;
+                org: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: {
+            content: {
+                "application/json": components["schemas"]["EmptyRequest"];
             };
         };
         responses: {
@@ -13878,6 +15103,182 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["Operation"];
+                };
+            };
+            /** @description A refusal, with a stable code. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    teams_list: {
+        parameters: {
+            query?: {
+                /** @description `next` or `previous` of a page, or the cursor in it. */
+                cursor?: string;
+                /** @description Rows per page, 50 by default. More than 200 means 200; `limit` of the page is the value used. */
+                limit?: number;
+            };
+            header?: never;
+            path: {
+                org: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["TeamPage"];
+                };
+            };
+            /** @description A refusal, with a stable code. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    teams_create: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description The same key with the same body replays the first response, for 24 hours. */
+                "Idempotency-Key"?: string;
+                /** @description The ETag of this resource or, for an action, of its parent resource. If the ETag has changed, the response is 412. */
+                "If-Match"?: string;
+            };
+            path: {
+                org: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["TeamRequest"];
+            };
+        };
+        responses: {
+            201: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Team"];
+                };
+            };
+            /** @description A refusal, with a stable code. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    teams_show: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: string;
+                org: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Team"];
+                };
+            };
+            /** @description A refusal, with a stable code. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    teams_delete: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description The ETag of this resource or, for an action, of its parent resource. If the ETag has changed, the response is 412. */
+                "If-Match"?: string;
+            };
+            path: {
+                id: string;
+                org: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description No response body */
+            204: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+            /** @description A refusal, with a stable code. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    teams_change: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description The ETag of this resource or, for an action, of its parent resource. If the ETag has changed, the response is 412. */
+                "If-Match"?: string;
+            };
+            path: {
+                id: string;
+                org: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: {
+            content: {
+                "application/json": components["schemas"]["ChangeTeamRequest"];
+            };
+        };
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Team"];
                 };
             };
             /** @description A refusal, with a stable code. */

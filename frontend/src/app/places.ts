@@ -104,10 +104,14 @@ export const administrationContext: Context = {
   name: 'Administration',
   places: [
     { label: 'Status', icon: 'shield', link: { to: '/admin/status' }, names: ['portal status'] },
+    { label: 'People', icon: 'user', link: { to: '/admin/people' }, names: ['disable', 'reset password'] },
+    { label: 'Organizations', icon: 'home', link: { to: '/admin/organizations' } },
     { label: 'Approvals', icon: 'check', link: { to: '/admin/approvals' } },
+    { label: 'Mail', icon: 'bell', link: { to: '/admin/mail' }, names: ['smtp'] },
+    { label: 'Audit trail', icon: 'clock', link: { to: '/admin/audit' }, names: ['sign-ins'] },
   ],
   foot: [],
-  onPhone: ['Status', 'Approvals'],
+  onPhone: ['Status', 'People', 'Approvals'],
 }
 
 export function settingsSections(org: string): Place[] {
@@ -120,6 +124,7 @@ export function settingsSections(org: string): Place[] {
       names: ['rename', 'consoles', 'pause'],
     },
     { label: 'Members', icon: 'user', link: { to: '/o/$org/settings/members', params }, names: ['people', 'invite'] },
+    { label: 'Teams', icon: 'user', link: { to: '/o/$org/settings/teams', params }, names: ['groups'] },
     {
       label: 'Quotas',
       icon: 'meter',

@@ -1,13 +1,15 @@
 /** Registers all feature routes. A new feature adds its import and one entry in its parent's list. */
 import { createRoute, redirect } from '@tanstack/react-router'
 import { accountRoutes, organizationSettingsRoutes, organizationsRoutes } from '../features/account/routes'
-import { activityRoutes } from '../features/activity/routes'
+import { activityRoutes, portalAuditRoute } from '../features/activity/routes'
+import { administrationRoutes } from '../features/administration/routes'
 import { alertsRoute, channelsRoute } from '../features/alerts/routes'
 import { authRoutes } from '../features/auth/routes'
 import { catalogRoutes } from '../features/catalog/routes'
 import { clusterRoutes, quotasRoute } from '../features/clusters/routes'
 import { homeRoutes } from '../features/home/routes'
 import { installRoutes, launchRoute } from '../features/install/routes'
+import { linkRoutes } from '../features/links/routes'
 import { deviceRoute, serviceAccountsRoute } from '../features/machines/routes'
 import { operationRoutes } from '../features/operations/routes'
 import { packageRoutes } from '../features/package/routes'
@@ -45,12 +47,15 @@ const administrationRoute = createRoute({
 export const routeTree = rootRoute.addChildren([
   ...authRoutes,
   launchRoute,
+  ...linkRoutes,
   appRoute.addChildren([
     startRoute,
     deviceRoute,
     ...organizationsRoutes,
     accountRoute.addChildren(accountRoutes),
     administrationRoute,
+    ...administrationRoutes,
+    portalAuditRoute,
     approvalsRoute,
     statusRoute,
     orgRoute.addChildren([

@@ -119,6 +119,11 @@ def change_password(user: User, current: str, new: str) -> None:
     """Set the new password. This revokes all the person's tokens and ends their other sessions."""
     if not user.check_password(current):
         raise errors.wrong_password()
+    replace_password(user, new, "account.change_password")
+
+
+def replace_password(user: User, new: str, action: str) -> None:
+    """Set the password, revoke the person's tokens and audit that as `action`; raise WeakPassword."""
     try:
         validate_password(new, user)
     except ValidationError as exc:
@@ -127,7 +132,7 @@ def change_password(user: User, current: str, new: str) -> None:
         user.set_password(new)
         user.save(update_fields=["password"])
         ended, _ = ApiToken.objects.filter(user=user).delete()
-        write_account_audit(user, "account.change_password", detail={"tokens_ended": ended})
+        write_account_audit(user, action, detail={"tokens_ended": ended})
 
 
 def change_account(user: User, **changes: str) -> User:
@@ -174,13 +179,13 @@ def change_organization(organization: Organization, actor: User, **changes: str 
     return organization
 
 
-def new_person(email: str, name: str, password: str) -> User:
+def new_person(email: str, name: str, password: str, *, is_address_confirmed: bool = True) -> User:
     """Create and return an account; raise WeakPassword if the initial password fails validation."""
     try:
         validate_password(password, User(email=email, name=name))
     except ValidationError as exc:
         raise errors.WeakPassword(exc.messages[0], fields={"password": exc.messages}) from None
-    return User.objects.create_user(email, password, name=name)
+    return User.objects.create_user(email, password, name=name, is_address_confirmed=is_address_confirmed)
 
 
 def delete_old_records() -> int:

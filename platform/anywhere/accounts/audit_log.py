@@ -1,8 +1,8 @@
-"""The audit trail of an organization, searched and filtered."""
+"""The audit trail of an organization or, without one, of the portal, searched and filtered."""
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
 
 from django.db.models import Q, QuerySet, TextField
 from django.db.models.functions import Cast
@@ -10,6 +10,7 @@ from django.db.models.functions import Cast
 from anywhere.accounts.models import AuditEntry, Organization
 
 MAX_WORDS = 8
+BATCH = 1000
 FILTERS = {
     "actor": "E-mail address of the actor.",
     "action": "What was done, such as `service.install`.",
@@ -18,7 +19,7 @@ FILTERS = {
 }
 
 
-def entries(organization: Organization, **filters: Sequence[str]) -> QuerySet[AuditEntry]:
+def entries(organization: Organization | None, **filters: Sequence[str]) -> QuerySet[AuditEntry]:
     """Return the entries that match all given `FILTERS`; `actor`, `action` and `subject` match any of their values."""
     rows = AuditEntry.objects.filter(organization=organization).select_related("actor")
     for name, column in (("actor", "actor__email"), ("action", "action"), ("subject", "subject_type")):
@@ -35,3 +36,12 @@ def entries(organization: Organization, **filters: Sequence[str]) -> QuerySet[Au
             | Q(detail_text__icontains=word)
         )
     return rows
+
+
+def oldest_first(rows: QuerySet[AuditEntry]) -> Iterator[list[AuditEntry]]:
+    """Yield all entries in batches; each is one short query, so a slow reader holds no transaction open."""
+    remaining = ordered = rows.order_by("created_at", "id")
+    while batch := list(remaining[:BATCH]):
+        yield batch
+        last = batch[-1]
+        remaining = ordered.filter(created_at__gte=last.created_at).exclude(created_at=last.created_at, id__lte=last.id)

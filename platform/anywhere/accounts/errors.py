@@ -46,6 +46,21 @@ def administrators_only() -> ForbiddenFault:
     return ForbiddenFault("Only an administrator of the portal can do this.")
 
 
+def reserved_address() -> UserFault:
+    """Return the error for an address that no person can have."""
+    return UserFault.of_field("email", "No person has an address that ends in .invalid.")
+
+
+def mail_password_needed() -> UserFault:
+    """Return the error for a changed mail server without its password."""
+    return UserFault.of_field("password", "Enter the password. A stored one is not used for another server or user.")
+
+
+def mail_username_needed() -> UserFault:
+    """Return the error for a mail server's password without a user name."""
+    return UserFault.of_field("username", "Enter the user name that belongs to the password.")
+
+
 def invalid_slug() -> UserFault:
     """Return the error for an invalid organization slug."""
     return UserFault.of_field("slug", "Use at most 40 lowercase letters, digits and dashes.")
@@ -131,6 +146,155 @@ def last_owner() -> LastOwner:
     return LastOwner("Make another member an owner first.")
 
 
+class OrganizationHasOwner(ConflictFault):
+    """Administrators appoint an owner only where there is none."""
+
+    code = "organization.has_owner"
+    title = "The organization has an owner"
+
+
+def has_owner() -> OrganizationHasOwner:
+    """Return the error for appointing a further owner."""
+    return OrganizationHasOwner("Ask one of its owners to invite the person.")
+
+
+class OrganizationNotEmpty(ConflictFault):
+    """Only an empty organization can be deleted."""
+
+    code = "organization.not_empty"
+    title = "The organization is not empty"
+
+
+def organization_not_empty(left: list[str]) -> OrganizationNotEmpty:
+    """Return the error for an organization that still has these contents."""
+    return OrganizationNotEmpty(f"Nothing was deleted. It still has {', '.join(left)}.")
+
+
+class LinkNotValid(NotFoundFault):
+    """The one-time link is incomplete, was used or replaced, or has expired."""
+
+    code = "link.not_valid"
+    title = "This link does not work"
+
+
+def invitation_link_not_valid() -> LinkNotValid:
+    """Return the error for an invitation's link."""
+    return LinkNotValid("It is incomplete, used or expired. Ask an owner of the organization for a new one.")
+
+
+def reset_link_not_valid() -> LinkNotValid:
+    """Return the error for a reset link."""
+    return LinkNotValid("It is incomplete, used or expired, or you have signed in since. Ask for a new one.")
+
+
+class InvitationNeedsSignIn(ConflictFault):
+    """An invitation's link never opens an existing account."""
+
+    code = "member.sign_in_needed"
+    title = "This address has an account"
+
+
+def invitation_needs_sign_in(email: str) -> InvitationNeedsSignIn:
+    """Return the error for a link that is used without the invited account."""
+    return InvitationNeedsSignIn(f"Sign in as {email}, then accept the invitation.")
+
+
+class OwnAccount(ConflictFault):
+    """Administrators cannot disable or demote themselves."""
+
+    code = "account.own"
+    title = "This is your own account"
+
+
+def own_account() -> OwnAccount:
+    """Return the error for an administrator who would lock themselves out."""
+    return OwnAccount("Ask another administrator to do this.")
+
+
+class PersonDisabled(ConflictFault):
+    """An administrator has disabled the account."""
+
+    code = "account.disabled"
+    title = "The account is disabled"
+
+
+def person_disabled() -> PersonDisabled:
+    """Return the error for an action that needs an active account."""
+    return PersonDisabled("Enable it first.")
+
+
+class AddressUnconfirmed(ConflictFault):
+    """Only an organization vouches for the account's address."""
+
+    code = "account.address_unconfirmed"
+    title = "The address is not confirmed"
+
+
+def address_unconfirmed(email: str) -> AddressUnconfirmed:
+    """Return the error for giving rights to an account that may be somebody else's."""
+    return AddressUnconfirmed(f"Check that the owner of {email} uses this account, then confirm the address.")
+
+
+class TeamNameTaken(ConflictFault):
+    """Another team of the organization has this name."""
+
+    code = "team.name_taken"
+    title = "A team has this name already"
+
+
+def team_name_taken() -> TeamNameTaken:
+    """Return the error for a duplicate name."""
+    return TeamNameTaken.of_field("name", "A team has this name already. Choose another.")
+
+
+class TooManyTeams(ConflictFault):
+    """The organization has reached the maximum number of teams."""
+
+    code = "team.too_many"
+    title = "There are too many teams"
+
+
+def too_many_teams(limit: int) -> TooManyTeams:
+    """Return the error for exceeding the limit of teams."""
+    return TooManyTeams(f"An organization has at most {limit} teams. Delete some first.")
+
+
+class NotMembers(ConflictFault):
+    """A team consists of members of its organization."""
+
+    code = "team.not_members"
+    title = "Only members can be in a team"
+
+
+def not_members(addresses: list[str]) -> NotMembers:
+    """Return the error for people who have not joined the organization."""
+    return NotMembers.of_field("members", f"These have to join the organization first: {', '.join(addresses[:10])}.")
+
+
+class MailFromEnvironment(ConflictFault):
+    """ANYWHERE_EMAIL_URL takes precedence over a stored mail server."""
+
+    code = "mail.from_environment"
+    title = "The portal's environment sets the mail server"
+
+
+def mail_from_environment() -> MailFromEnvironment:
+    """Return the error for changing such a server."""
+    return MailFromEnvironment("Change or remove ANYWHERE_EMAIL_URL, and restart the portal.")
+
+
+class MailNotSent(UserFault):
+    """There is no mail server, it cannot be reached, or it refused the mail."""
+
+    code = "mail.not_sent"
+    title = "The mail was not sent"
+    http_status = 422
+
+    def __init__(self, detail: str, *, retryable: bool = False) -> None:
+        super().__init__(detail)
+        self.retryable = retryable
+
+
 class AlreadyMember(ConflictFault):
     """The person is in the organization already."""
 
@@ -152,7 +316,7 @@ class AlreadyInvited(ConflictFault):
 
 def already_invited() -> AlreadyInvited:
     """Return the error for a duplicate invitation."""
-    return AlreadyInvited.of_field("email", "This person is invited already, and can accept under Invitations.")
+    return AlreadyInvited.of_field("email", "This person is invited already. Renew the link to send it again.")
 
 
 class TooManyInvitations(ConflictFault):
@@ -176,4 +340,4 @@ class UnknownPerson(UserFault):
 
 def unknown_person() -> UnknownPerson:
     """Return the error for an e-mail address without an account."""
-    return UnknownPerson.of_field("email", "This address has no account. Give an initial password to create one.")
+    return UnknownPerson.of_field("email", "No active account has this address.")

@@ -4,34 +4,35 @@ from __future__ import annotations
 
 from django.db import transaction
 
-from anywhere.accounts import errors
+from anywhere.accounts import errors, invitation_links
 from anywhere.accounts.access import found
 from anywhere.accounts.actions import new_person, write_audit
-from anywhere.accounts.models import Invitation, Membership, Organization, Role, User
+from anywhere.accounts.memberships import changing_members, update_role
+from anywhere.accounts.models import DIRECT, Invitation, Membership, Organization, Role, User
+from anywhere.lib.locks import lock_until_commit
 
 MAX_INVITATIONS = 500  # pending in one organization
 
 
 def invite(
     organization: Organization, actor: User, email: str, role: Role, *, name: str = "", password: str = ""
-) -> Invitation | Membership:
-    """Invite an address and return the invitation; its owner becomes a member by accepting it.
+) -> tuple[Invitation | Membership, str]:
+    """Invite any address; return the invitation and its one-time link, which cannot be retrieved again.
 
-    Only a portal administrator learns that the address has no account (UnknownPerson), and creates one by giving its
-    initial password: the new person is then a member at once. Raise AlreadyMember, AlreadyInvited, TooManyInvitations
-    or WeakPassword.
+    A portal administrator who gives a password for an address without an account creates a member at once, and gets no
+    link. Raise AlreadyMember, AlreadyInvited, TooManyInvitations or WeakPassword.
     """
     address = email.strip().lower()
+    if address.endswith(".invalid"):  # the domain of service accounts
+        raise errors.reserved_address()
     with transaction.atomic():
-        if actor.is_staff and not User.objects.filter(email=address).exists():
-            if not password:
-                raise errors.unknown_person()
+        if actor.is_staff and password and not User.objects.filter(email=address).exists():
             organization.invitations.filter(email=address).delete()
             joined = Membership.objects.create(
                 organization=organization, user=new_person(address, name, password), role=role
             )
             write_audit(organization, actor, "member.add", ("member", joined.pk, address), {"role": role.label})
-            return joined
+            return joined, ""
         if Membership.objects.filter(organization=organization, user__email=address).exists():
             raise errors.already_member()
         if organization.invitations.count() >= MAX_INVITATIONS:
@@ -42,18 +43,50 @@ def invite(
         if not is_new:
             raise errors.already_invited()
         write_audit(organization, actor, "member.invite", ("member", invitation.pk, address), {"role": role.label})
-    return invitation
+        return invitation, invitation_links.issue(invitation, actor)
+
+
+def renew_link(invitation: Invitation, actor: User) -> tuple[Invitation, str]:
+    """Mail the invitation again, and return it with a new link; the earlier links stop working."""
+    with transaction.atomic():
+        current = found(Invitation.objects.select_for_update().filter(pk=invitation.pk))
+        write_audit(current.organization, actor, "member.renew_invitation", ("member", current.pk, current.email))
+        return current, invitation_links.issue(current, actor)
+
+
+def accept_link(signed_in: User | None, secret: str, name: str = "", password: str = "") -> Membership:
+    """Accept the invitation of a link, and create the account if the address has none.
+
+    The link never opens an existing account: that must be signed in. An inviter can use their own link, so an address
+    is confirmed only by the mailed link, or for a new account by an administrator's.
+    """
+    with transaction.atomic():
+        lock_until_commit(f"account:{invitation_links.invitation_of(secret).email}")
+        invitation = invitation_links.invitation_of(secret)  # it may have been used while waiting
+        was_mailed = invitation_links.was_mailed(invitation, secret)
+        person = User.objects.filter(email=invitation.email).first()
+        if person is None:
+            is_vouched_for = invitation.invited_by is not None and invitation.invited_by.is_staff
+            person = new_person(invitation.email, name, password, is_address_confirmed=was_mailed or is_vouched_for)
+            subject = ("user", person.pk, person.email)
+            write_audit(None, person, "account.create", subject, {"invited_by": str(invitation.invited_by)})
+        elif person != signed_in:
+            raise errors.invitation_needs_sign_in(invitation.email)
+        elif was_mailed:
+            User.objects.filter(pk=person.pk).update(is_address_confirmed=True)
+        return accept(invitation, person)
 
 
 def accept(invitation: Invitation, person: User) -> Membership:
     """Accept the invitation and return the membership; raise NotFoundFault if it was withdrawn meanwhile."""
-    with transaction.atomic():
-        found(Invitation.objects.select_for_update().filter(pk=invitation.pk))
+    with changing_members(invitation.organization):
+        invitation = found(Invitation.objects.select_for_update().filter(pk=invitation.pk))
         membership, _ = Membership.objects.get_or_create(
             organization=invitation.organization,
             user=person,
             defaults={"id": invitation.pk, "role": invitation.role},
         )
+        update_role(membership, {DIRECT: invitation.role} | membership.granted, person)  # if sign-on was first
         subject = ("member", membership.pk, person.email)
         write_audit(invitation.organization, person, "member.join", subject, {"role": Role(membership.role).label})
         Invitation.objects.filter(pk=invitation.pk).delete()

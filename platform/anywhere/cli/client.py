@@ -186,6 +186,18 @@ class Client:
         except httpx.TransportError as exc:
             raise errors.server_unreachable(self.config.server, exc, FAILED) from None
 
+    def download(self, path: str, **params: Any) -> Iterator[str]:
+        """Yield the text of a GET as it arrives; raise CliError for a problem, or if the response breaks off."""
+        try:
+            with self.http.stream("GET", path, params=params) as response:
+                if not response.is_success:
+                    response.read()
+                    self._read(response)
+                    raise errors.not_anywhere(response.status_code)
+                yield from response.iter_text()
+        except httpx.TransportError as exc:
+            raise errors.server_unreachable(self.config.server, exc, FAILED) from None
+
     def act(self, service: dict[str, Any], verb: str, body: Any = None) -> Any:
         """Request an action on a service and return the operation; refused if the service changed since it was read."""
         return self.post(f"services/{service['id']}/{verb}/", body, seen=service["desired"]["generation"])

@@ -62,6 +62,14 @@ COMMANDS = {
     "releases": "helm_releases.app",
     "operations": "operations.app",
     "organizations": "organizations.app",
+    "teams": "teams.app",
+    "reset-password": "links.reset_password",
+    "organizations join": "links.join",
+    "admin": "administration.app",
+    "admin people": "administration.people_app",
+    "admin organizations": "administration.organizations_app",
+    "admin mail": "mail.app",
+    "admin audit": "audit.portal_audit",
 }
 
 

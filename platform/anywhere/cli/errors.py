@@ -131,6 +131,16 @@ def organization_needed(names: Iterable[str]) -> CliError:
     return CliError("Choose an organization", f"Choose one with --org: {', '.join(names) or 'none'}.", USAGE)
 
 
+def invalid_link() -> CliError:
+    """Return the error for a text that is not a one-time link; it is not repeated, since it may be a secret."""
+    return CliError("This is not a one-time link", "Paste the whole link, with the part after #.", USAGE)
+
+
+def no_reset_mail() -> CliError:
+    """Return the error for a password reset on a portal that cannot send mail."""
+    return CliError("This portal cannot send mail", "Ask an administrator for a reset link.", FAILED)
+
+
 def invitation_not_found(organization: str) -> CliError:
     """Return the error for an organization that has not invited the person."""
     return CliError("There is no such invitation", f"{organization} has not invited you.", NOT_FOUND)

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from typing import Annotated, Any
+from urllib.parse import quote
 
 import typer
 
@@ -11,7 +12,9 @@ from anywhere.cli.auth import connected
 from anywhere.cli.client import Client
 
 app = typer.Typer(no_args_is_help=True, help="See your organizations and their people, invite, accept an invitation.")
-Role = Annotated[str, typer.Option(help="viewer, member or owner.")]
+Role = Annotated[str, typer.Option(help="viewer, operator, member or owner.")]
+Slug = Annotated[str, typer.Argument(help="The short name of the organization.")]
+Yes = Annotated[bool, typer.Option("--yes", "-y", help="Do not ask.")]
 
 
 @app.command("list")
@@ -27,6 +30,20 @@ def create(name: str) -> None:
     output.result(made, f"Created {made['slug']}. Work in it: anywhere --org {made['slug']} …")
 
 
+@app.command("delete")
+def delete(slug: Slug, yes: Yes = False) -> None:
+    """Delete an empty organization that you own."""
+    delete_below("organizations/", slug, yes)
+
+
+def delete_below(parent: str, slug: str, is_confirmed: bool) -> None:
+    """Delete the organization at this path of the API, after asking."""
+    if not is_confirmed:
+        output.confirm(f"Delete {slug}", "Its settings, packages, backup recovery key and audit trail are lost.")
+    connected().call("DELETE", f"{parent}{quote(slug, safe='')}/")
+    output.result(None, f"Deleted {slug}.")
+
+
 @app.command("approvals")
 def approvals(
     second_person: Annotated[bool, typer.Option("--second-person/--one-person", help="How many must approve.")],
@@ -40,23 +57,42 @@ def approvals(
 @app.command("people")
 def people() -> None:
     """List the people of the organization, and who is invited."""
-    _table(_people(connected()), ("email", "name", "role", "state"), "There are no members.")
+    output.listing(_people(connected()), ("EMAIL", "NAME", "ROLE", "STATE"), _person_row, "There are no members.")
+
+
+def _person_row(person: dict[str, Any]) -> tuple[str, ...]:
+    state = "disabled" if person.get("is_disabled") else person["state"]
+    if error := person.get("mail_error"):
+        state += f", not mailed: {error}"
+    return person["email"], person["name"], person["role"], state
 
 
 @app.command("invite")
 def invite(email: str, role: Role = "member") -> None:
-    """Invite a person by their address; they are a member once they accept."""
+    """Invite any address, and print its one-time link; the person is a member once they accept."""
     client = connected()
-    made = client.post(f"{client.org}members/", {"email": email, "role": role})
-    output.result(made, f"{email} is invited. They accept at {made['link']} or with: anywhere organizations accept")
+    _print_link(client.post(f"{client.org}members/", {"email": email, "role": role}))
+
+
+@app.command("renew-link")
+def renew_link(email: str) -> None:
+    """Replace the link of an invitation, and mail it again."""
+    client = connected()
+    _print_link(client.post(f"{_member_address(client, email)}link/"))
+
+
+def _print_link(invited: dict[str, Any]) -> None:
+    mail = "A mail is on its way; you can also" if invited.get("mail_state") == "sending" else "No mail is sent, so"
+    output.result(invited, f"{invited['email']} is invited. {mail} pass on this one-time link:\n{invited['link']}")
 
 
 @app.command("role")
-def change_role(email: str, role: Annotated[str, typer.Argument(help="viewer, member or owner.")]) -> None:
+def change_role(email: str, role: Annotated[str, typer.Argument(help="viewer, operator, member or owner.")]) -> None:
     """Change the role of a member, or of somebody who is invited."""
     client = connected()
     changed = client.save("PATCH", _member_address(client, email), {"role": role})
-    output.result(changed, f"{changed['email']} has the role {changed['role']}.")
+    reason = "" if changed["role"] == role else f" through a team or single sign-on; without that, {role}"
+    output.result(changed, f"{changed['email']} has the role {changed['role']}{reason}.")
 
 
 @app.command("remove")

@@ -40,6 +40,8 @@ OF_TASK = {
     "alerts.send_notices": NOTICES,
     "alerts.repeat_open_alerts_to": NOTICES,
     "alerts.send_heartbeat": NOTICES,
+    "accounts.mail_invitation": OUTBOUND,
+    "accounts.mail_password_reset": OUTBOUND,
     "clusters.renew_due_credentials": OUTBOUND,
     "clusters.refresh_due_inventories": OUTBOUND,
     "clusters.upgrade_agents": OUTBOUND,

@@ -128,6 +128,7 @@ AUTH_PASSWORD_VALIDATORS = [
     {"NAME": "django.contrib.auth.password_validation.MinimumLengthValidator", "OPTIONS": {"min_length": 10}},
     {"NAME": "django.contrib.auth.password_validation.CommonPasswordValidator"},
 ]
+PASSWORD_RESET_TIMEOUT = 4 * 3600
 SESSION_ENGINE = "anywhere.accounts.sessions"
 SESSION_COOKIE_HTTPONLY = True
 SESSION_COOKIE_SAMESITE = "Lax"
@@ -182,6 +183,7 @@ SPECTACULAR_SETTINGS = {
         "DeploymentTriggerEnum": "services.builds.api.serializers.TRIGGERS",
         "DifferenceStateEnum": "services.healing.api.views.STATES",
         "FailoverStateEnum": "catalog.rules.management.FAILOVER_MODES",
+        "MailSecurityEnum": "anywhere.accounts.models.MailSecurity",
         "ModelStageEnum": "services.promotions.models.ModelStage",
         "NoticeStateEnum": "anywhere.alerts.models.NoticeState",
         "OperationStateEnum": "anywhere.operations.models.State",

@@ -41,7 +41,7 @@ def invited(alice, bob, settings):
 def test_an_invited_person_is_no_member_yet(alice, bob, invited):
     me = factories.client(bob)
     assert (invited["state"], invited["joined_at"]) == ("invited", None)
-    assert invited["link"] == "https://anywhere.example.org/invitations"
+    assert invited["link"].startswith("https://anywhere.example.org/invitation#")
     assert me.get(ACME).status_code == 404
     assert [row["slug"] for row in me.get("/api/v1/organizations/").json()["results"]] == ["zoo"]
     assert me.get("/api/v1/account/").json()["invitations"] == 1
@@ -56,7 +56,7 @@ def test_the_answer_does_not_tell_whether_an_address_has_an_account(alice, invit
         for email in ("carol@example.com", "dan@example.com")
     )
     assert (known.status_code, unknown.status_code) == (201, 201)
-    assert {**known.json(), "id": "", "email": ""} == {**unknown.json(), "id": "", "email": ""}
+    assert {**known.json(), "id": "", "email": "", "link": ""} == {**unknown.json(), "id": "", "email": "", "link": ""}
     assert "Carol" not in client.get(f"{ACME}members/{known.json()['id']}/").text
 
 

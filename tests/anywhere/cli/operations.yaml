@@ -2,6 +2,17 @@
 # provider_packages_* are packages_* under another path.
 commands:
   account: [account_show, account_change]
+  admin audit: [admin_audit_list, admin_audit_export]
+  admin mail remove: [admin_mail_remove]
+  admin mail set: [admin_mail_set]
+  admin mail show: [admin_mail_show]
+  admin mail test: [admin_mail_test]
+  admin organizations appoint-owner: [admin_organizations_appoint_owner]
+  admin organizations delete: [admin_organizations_delete]
+  admin organizations list: [admin_organizations_list]
+  admin people disable: [admin_people_show, admin_people_change]
+  admin people list: [admin_people_list]
+  admin people reset-link: [admin_people_reset_link]
   alerts ack: [alerts_acknowledge]
   alerts channels: [channels_list]
   alerts channels add: [channels_create]
@@ -12,7 +23,7 @@ commands:
   alerts mutes: [mutes_list]
   alerts quiet: [channels_show, channels_change]
   alerts unmute: [mutes_delete]
-  audit: [audit_list]
+  audit: [audit_list, audit_export]
   backups create: [backups_create]
   backups drill: [backups_drill]
   backups hooks: [backups_hooks, backups_set_hooks, backups_remove_hooks]
@@ -60,11 +71,14 @@ commands:
   organizations approvals: [organizations_change]
   organizations create: [organizations_create]
   organizations decline: [invitations_decline]
+  organizations delete: [organizations_delete]
   organizations invitations: [invitations_list]
   organizations invite: [members_add]
+  organizations join: [invitations_inspect_link, invitations_accept_link]
   organizations list: [organizations_list]
   organizations people: [members_list, organizations_invitations]
   organizations remove: [members_remove]
+  organizations renew-link: [members_renew_link]
   organizations role: [members_show, members_change_role]
   services move: [services_plan_move, services_move]
   apply: [sets_apply]
@@ -127,6 +141,7 @@ commands:
   repositories remove: [repositories_remove]
   repositories show: [repositories_show]
   repositories suggestions: [repositories_suggestions]
+  reset-password: [password_reset_request, password_reset_confirm]
   rollouts continue: [rollouts_continue]
   rollouts everybody: [rollouts_offer_to_everybody]
   rollouts list: [providers_rollouts]
@@ -170,6 +185,10 @@ commands:
   support end: [support_end]
   support show: [support_list]
   support write: [support_write]
+  teams change: [teams_show, teams_change]
+  teams create: [teams_create]
+  teams delete: [teams_delete]
+  teams list: [teams_list]
   timeline: [services_timeline]
   service-accounts create: [service_accounts_create]
   service-accounts delete: [service_accounts_delete]
@@ -186,7 +205,7 @@ commands:
   volumes list: [volumes_list]
 exceptions:
   a command lists them with all their fields: [tokens_show, alerts_show, invitations_show, mutes_show,
-    organizations_show, support_show, volumes_show, providers_show_job,
+    organizations_show, admin_organizations_show, support_show, volumes_show, providers_show_job,
     packages_show_channel, packages_show_share, prices_show, rollouts_show, policies_show]
   it serves a page of the browser app: [session_show, session_sign_in, session_sign_out, organizations_events,
     organizations_overview, operations_summaries, services_summaries,

@@ -68,11 +68,7 @@ function InvitationsCard(): ReactElement {
           </div>
         }
         isEmpty={(list) => list.length === 0}
-        empty={
-          <div className="pad dim">
-            No invitations for {me.email}. Sign in with another address to see its invitations.
-          </div>
-        }
+        empty={<div className="pad dim">No invitations for {me.email}. If you were sent a link, open it.</div>}
       >
         {(list) => (
           <table className="flat">

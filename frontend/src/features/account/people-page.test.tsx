@@ -7,7 +7,7 @@ import { answer, listOf, problem, session } from '../../test/server'
 const people = [
   { id: 'm1', email: 'mira@tern.example', name: 'Mira Koch', role: 'owner', joined_at: '2026-11-01T00:00:00Z' },
   { id: 'm2', email: 'bob@tern.example', name: '', role: 'viewer', joined_at: '2026-11-01T00:00:00Z' },
-]
+].map((person) => ({ ...person, sources: [{ via: 'direct', team: '', role: person.role }] }))
 const invitation = {
   id: 'i1',
   organization: { slug: 'tern', name: 'Tern Logistics' },
@@ -57,7 +57,7 @@ test('an invited person is shown as invited, with a link to send', async () => {
   await user.click(within(dialog).getByRole('button', { name: 'Invite' }))
   expect(await screen.findByText(invitation.link)).toBeInTheDocument()
   expect(calls[0]?.body).toEqual({ email: invitation.email, role: 'member' })
-  await user.click(screen.getAllByRole('button', { name: 'Close' }).at(-1) as HTMLElement)
+  await user.click(screen.getByRole('button', { name: 'Done' }))
   expect(
     await screen.findByRole('button', { name: `Withdraw the invitation of ${invitation.email}` }),
   ).toBeInTheDocument()

@@ -36,6 +36,11 @@ export const organizationSettingsRoutes = [
     path: '/members',
     component: lazyRouteComponent(() => import('./people-page'), 'PeoplePage'),
   }),
+  createRoute({
+    getParentRoute: () => settingsRoute,
+    path: '/teams',
+    component: lazyRouteComponent(() => import('./teams-page'), 'TeamsPage'),
+  }),
 ] as const
 
 const organizationsRoute = createRoute({
@@ -44,7 +49,7 @@ const organizationsRoute = createRoute({
   component: lazyRouteComponent(() => import('./organizations-page'), 'OrganizationsPage'),
 })
 
-/** The link that is sent to an invited person. */
+/** Where a signed-in person answers invitations without their links. */
 const invitationsRoute = createRoute({
   getParentRoute: () => appRoute,
   path: '/invitations',

@@ -1,94 +1,24 @@
 /** The Activity page: the audit trail, searched and filtered on the server, with the states of its operations. */
 import '../../styles/ops.css'
 import { useInfiniteQuery, useQuery } from '@tanstack/react-query'
-import { Link, useNavigate, useParams, useSearch } from '@tanstack/react-router'
+import { useNavigate, useParams, useSearch } from '@tanstack/react-router'
 import type { ReactElement } from 'react'
-import type { AuditEntry, OperationState } from '../../api/types'
+import { apiUrl } from '../../api/client'
+import type { OperationState } from '../../api/types'
 import { Button } from '../../components/button'
 import { FilterMenu } from '../../components/filter-menu'
-import { Icon } from '../../components/icon'
 import { ProblemPanel } from '../../components/problem-panel'
 import { SearchField } from '../../components/search-field'
 import { Empty, Loading, SkeletonCard } from '../../components/states'
-import { useNow } from '../../components/time'
-import { OperationBadge } from '../../components/verdict'
-import { clock, fullTime } from '../../lib/format'
 import { useLastError } from '../../lib/last-error'
 import { membersQuery } from '../../lib/members'
 import { joinValues, valuesOf } from '../../lib/service-filters'
-import { auditQuery } from './api/list-audit'
+import { auditParameters, auditQuery } from './api/list-audit'
 import { operationsQuery } from './api/list-operations'
 import { ActivityHead } from './components/activity-head'
+import { AuditDays, ExportLink } from './components/audit-entries'
 import { type ActivityFilters, subjects } from './rules/filters'
-import { type ActivityLine, actionIcon, byDay, dayTitle, operationOf } from './rules/lines'
-import { SUBJECT, sentenceOf } from './rules/sentences'
 import { activityTexts } from './rules/texts'
-
-function Subject({ entry, org }: { entry: AuditEntry; org: string }): ReactElement {
-  const { type, id, name } = entry.subject
-  if (id === null) return <b>{name}</b>
-  if (type === 'service')
-    return (
-      <Link to="/o/$org/services/$id" params={{ org, id }}>
-        {name}
-      </Link>
-    )
-  if (type === 'stack')
-    return (
-      <Link to="/o/$org/stacks/$id" params={{ org, id }}>
-        {name}
-      </Link>
-    )
-  if (type === 'cluster')
-    return (
-      <Link to="/o/$org/clusters/$id" params={{ org, id }}>
-        {name}
-      </Link>
-    )
-  if (type === 'operation')
-    return (
-      <Link to="/o/$org/operations/$id" params={{ org, id }}>
-        {name || 'an operation'}
-      </Link>
-    )
-  return <b>{name}</b>
-}
-
-/** `state` is that of the operation that the entry started, if it is known. */
-function Entry({ line, org, state }: { line: ActivityLine; org: string; state?: OperationState }): ReactElement {
-  const { entry, times, since, actor } = line
-  const [before, after] = sentenceOf(entry).split(SUBJECT)
-  const operation = operationOf(entry.detail)
-  return (
-    <li>
-      <time dateTime={entry.at} title={fullTime(entry.at)}>
-        {clock(entry.at).slice(0, 5)}
-      </time>
-      <Icon name={actionIcon(entry.action)} />
-      <div className="entry-sentence">
-        <span className="break grow">
-          {before}
-          {after !== undefined && <Subject entry={entry} org={org} />}
-          {after}
-          {times > 1 && (
-            <>
-              {' '}
-              <span className="tag num" title={`First at ${fullTime(since)}`}>
-                {times} times
-              </span>
-            </>
-          )}
-        </span>
-        {operation && (
-          <Link className="small plain-link" to="/o/$org/operations/$id" params={{ org, id: operation }}>
-            {state ? <OperationBadge state={state} /> : 'View operation'}
-          </Link>
-        )}
-        {actor && <span className="small dim break">{actor}</span>}
-      </div>
-    </li>
-  )
-}
 
 function Filters({
   org,
@@ -120,6 +50,9 @@ function Filters({
         chosen={valuesOf(filters.subject)}
         onChange={(values) => go({ ...filters, subject: joinValues(values) })}
       />
+      <ExportLink
+        href={apiUrl('/organizations/{org}/audit/export/', { path: { org }, query: auditParameters(filters) })}
+      />
     </div>
   )
 }
@@ -128,7 +61,6 @@ export function ActivityPage(): ReactElement {
   const { org } = useParams({ from: '/app/o/$org/activity' })
   const filters = useSearch({ from: '/app/o/$org/activity' })
   const navigate = useNavigate()
-  const now = useNow()
   const query = useInfiniteQuery(auditQuery(org, filters))
   const error = useLastError(query)
   const entries = query.data?.pages.flatMap((page) => page.results) ?? []
@@ -164,21 +96,7 @@ export function ActivityPage(): ReactElement {
           )}
         </section>
       )}
-      {!operations.isLoading &&
-        byDay(entries).map((day) => (
-          <section className="card" key={day.key} aria-label={dayTitle(day.key, now)}>
-            <header>
-              <h2>{dayTitle(day.key, now)}</h2>
-            </header>
-            <div className="pad">
-              <ol className="time">
-                {day.lines.map((line) => (
-                  <Entry key={line.entry.id} line={line} org={org} state={states.get(operationOf(line.entry.detail))} />
-                ))}
-              </ol>
-            </div>
-          </section>
-        ))}
+      {!operations.isLoading && <AuditDays entries={entries} org={org} states={states} />}
       {query.hasNextPage && (
         <div>
           <Button busy={query.isFetchingNextPage} onClick={showEarlier}>

@@ -1,6 +1,6 @@
-/** /o/<org>/activity and its views of operations and approvals. */
+/** /o/<org>/activity with its views of operations and approvals, and /admin/audit. */
 import { createRoute, lazyRouteComponent } from '@tanstack/react-router'
-import { orgRoute } from '../../lib/parent-routes'
+import { appRoute, orgRoute } from '../../lib/parent-routes'
 import { readActivityFilters } from './rules/filters'
 
 export const activityRoute = createRoute({
@@ -8,6 +8,13 @@ export const activityRoute = createRoute({
   path: '/activity',
   validateSearch: readActivityFilters,
   component: lazyRouteComponent(() => import('./activity-page'), 'ActivityPage'),
+})
+
+export const portalAuditRoute = createRoute({
+  getParentRoute: () => appRoute,
+  path: '/admin/audit',
+  validateSearch: readActivityFilters,
+  component: lazyRouteComponent(() => import('./portal-audit-page'), 'PortalAuditPage'),
 })
 
 const word = (value: unknown): string | undefined => (typeof value === 'string' && value !== '' ? value : undefined)

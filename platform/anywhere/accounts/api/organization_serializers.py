@@ -10,7 +10,7 @@ from rest_framework import serializers
 
 from anywhere.accounts.actions import SLUG
 from anywhere.accounts.api.serializers import RoleField
-from anywhere.accounts.models import ConsoleUsers, Invitation, Membership, Organization, Role
+from anywhere.accounts.models import DIRECT, ConsoleUsers, Invitation, MailState, Membership, Organization, Role
 from anywhere.lib.api.serializers import In, Out, PartialIn
 
 
@@ -48,6 +48,14 @@ class ChangeOrganizationIn(PartialIn):
     needs_second_person = serializers.BooleanField(required=False)
 
 
+class RoleSourceOut(Out):
+    """A reason for a role."""
+
+    via = serializers.CharField(help_text="`direct`, `team` or `sso`.")
+    team = serializers.CharField(default="", help_text="The name of the team.")
+    role = RoleField()
+
+
 class MemberOut(Out):
     """A member of an organization, or an invited person who has not answered yet."""
 
@@ -58,6 +66,22 @@ class MemberOut(Out):
     state = serializers.SerializerMethodField()
     joined_at = serializers.SerializerMethodField()
     link = serializers.SerializerMethodField()
+    mail_state = serializers.ChoiceField(choices=MailState.choices, default=MailState.NONE.value)
+    is_disabled = serializers.SerializerMethodField()
+    sources = serializers.SerializerMethodField()
+
+    def get_is_disabled(self, row: Membership | Invitation) -> bool:
+        """Return whether an administrator has disabled the member's account."""
+        return isinstance(row, Membership) and not row.user.is_active
+
+    @extend_schema_field(RoleSourceOut(many=True))
+    def get_sources(self, row: Membership | Invitation) -> Any:
+        """Return the roles that the person was given; `role` is the highest."""
+        if isinstance(row, Invitation):
+            return RoleSourceOut([{"via": DIRECT, "role": row.role}], many=True).data
+        given = [{"via": source.partition(":")[0], "role": role} for source, role in sorted(row.granted.items())]
+        given += [{"via": "team", "team": team.name, "role": team.role} for team in sorted(row.teams.all(), key=str)]
+        return RoleSourceOut(given, many=True).data
 
     @extend_schema_field(serializers.EmailField())
     def get_email(self, row: Membership | Invitation) -> str:
@@ -80,8 +104,8 @@ class MemberOut(Out):
 
     @extend_schema_field(serializers.URLField(allow_null=True))
     def get_link(self, row: Membership | Invitation) -> str | None:
-        """Return the link to send to the invited person so that they can accept; null for a member."""
-        return invitations_page() if isinstance(row, Invitation) else None
+        """Return the one-time link when it is created, later the page of invitations; null for a member."""
+        return self.context.get("link", invitations_page()) if isinstance(row, Invitation) else None
 
 
 def invitations_page() -> str:
@@ -105,6 +129,9 @@ class InvitationOut(Out):
     role = RoleField()
     invited_by = serializers.SerializerMethodField()
     invited_at = serializers.DateTimeField(source="created_at")
+    link_expires_at = serializers.DateTimeField(allow_null=True, help_text="When its one-time link stops working.")
+    mail_state = serializers.ChoiceField(choices=MailState.choices)
+    mail_error = serializers.CharField(help_text="Why the mail failed.")
     link = serializers.SerializerMethodField()
 
     @extend_schema_field(serializers.EmailField(allow_null=True))
@@ -114,14 +141,14 @@ class InvitationOut(Out):
 
     @extend_schema_field(serializers.URLField())
     def get_link(self, row: Invitation) -> str:
-        """Return the link to send to the invited person so that they can answer."""
+        """Return the page where an account with a confirmed address answers; this is not the one-time link."""
         return invitations_page()
 
 
 class MemberIn(In):
     """A person to invite. Administrators of the portal can pass `password` to create an account for a new person."""
 
-    email = serializers.EmailField()
+    email = serializers.EmailField(max_length=254)
     role = RoleField()
     name = serializers.CharField(max_length=120, required=False, allow_blank=True)
     password = serializers.CharField(max_length=500, required=False, trim_whitespace=False)

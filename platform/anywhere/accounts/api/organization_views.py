@@ -4,14 +4,15 @@ from __future__ import annotations
 
 from uuid import UUID
 
-from drf_spectacular.utils import OpenApiParameter, extend_schema
+from drf_spectacular.utils import extend_schema
 from rest_framework.response import Response
 
-from anywhere.accounts import access, actions, audit_log, invitations, memberships
+from anywhere.accounts import access, actions, invitations, memberships
 from anywhere.accounts.api import organization_serializers as shapes
 from anywhere.accounts.api.serializers import OwnOrganizationOut
 from anywhere.accounts.models import Invitation, Membership, Organization
-from anywhere.accounts.selectors import invitations_for, invitations_of, organizations_of
+from anywhere.accounts.organization_removal import delete_organization
+from anywhere.accounts.selectors import invitations_for, invitations_of, members_of, organizations_of
 from anywhere.lib.api.serializers import EmptyIn, page_of
 from anywhere.lib.api.views import ApiRequest, ApiView
 
@@ -55,25 +56,32 @@ class OneOrganization(ApiView):
         body = self.read(shapes.ChangeOrganizationIn)
         return self.show(shapes.OrganizationOut, actions.change_organization(organization, request.user, **body))
 
+    @extend_schema(operation_id="organizations_delete", responses={204: None})
+    def delete(self, request: ApiRequest, org: str) -> Response:
+        """Delete an empty organization with its settings and history."""
+        delete_organization(access.get_organization(request.user, org, to="own"), request.user)
+        return Response(status=204)
+
 
 class OrganizationMembers(ApiView):
     """The members of an organization."""
 
     is_paged = True
     ordering = ("created_at", "id")
+    keep_answers = "sealed"
 
     @extend_schema(operation_id="members_list", responses=page_of(shapes.MemberOut))
     def get(self, request: ApiRequest, org: str) -> Response:
         """Return a page of members."""
         organization = access.get_organization(request.user, org)
-        return self.page(organization.memberships.select_related("user"), shapes.MemberOut)
+        return self.page(members_of(organization), shapes.MemberOut)
 
     @extend_schema(operation_id="members_add", request=shapes.MemberIn, responses={201: shapes.MemberOut})
     def post(self, request: ApiRequest, org: str) -> Response:
-        """Invite a person, who becomes a member on accepting; `state` says whether they are invited or a member."""
+        """Invite any address. `link` is shown only now; the invitation is also mailed if there is a mail server."""
         organization = access.get_organization(request.user, org, to="own")
-        made = invitations.invite(organization, request.user, **self.read(shapes.MemberIn))
-        return self.show(shapes.MemberOut, made, status=201)
+        member, link = invitations.invite(organization, request.user, **self.read(shapes.MemberIn))
+        return self.show(shapes.MemberOut, member, status=201, link=link)
 
 
 class Member(ApiView):
@@ -82,8 +90,7 @@ class Member(ApiView):
     def _member(self, request: ApiRequest, org: str, id: UUID, to: access.To) -> Membership | Invitation:
         organization = access.get_organization(request.user, org, to=to)
         invited = invitations_of(organization).filter(pk=id).first()
-        rows = Membership.objects.select_related("user", "organization")
-        return invited or access.found(rows.filter(organization=organization, pk=id))
+        return invited or access.found(members_of(organization).filter(pk=id))
 
     @extend_schema(operation_id="members_show", responses=shapes.MemberOut)
     def get(self, request: ApiRequest, org: str, id: UUID) -> Response:
@@ -92,7 +99,7 @@ class Member(ApiView):
 
     @extend_schema(operation_id="members_change_role", request=shapes.RoleIn, responses=shapes.MemberOut)
     def patch(self, request: ApiRequest, org: str, id: UUID) -> Response:
-        """Change the person's role."""
+        """Change the person's direct role; a team or a sign-on provider may still give a higher one."""
         member = self._member(request, org, id, "own")
         role = self.read(shapes.RoleIn)["role"]
         if isinstance(member, Invitation):
@@ -103,13 +110,27 @@ class Member(ApiView):
     def delete(self, request: ApiRequest, org: str, id: UUID) -> Response:
         """Remove the person, or withdraw the invitation; everybody may remove themselves."""
         member = self._member(request, org, id, "view")
-        if (member.email if isinstance(member, Invitation) else member.user.email) != request.user.email:
+        if isinstance(member, Invitation) or member.user != request.user:
             access.require(request.user, member.organization, "own")
         if isinstance(member, Invitation):
             invitations.withdraw(member, request.user)
         else:
             memberships.remove_member(member, request.user)
         return Response(status=204)
+
+
+class InvitationLink(ApiView):
+    """The one-time link of an invited person."""
+
+    keep_answers = "sealed"
+
+    @extend_schema(operation_id="members_renew_link", request=EmptyIn, responses=shapes.MemberOut)
+    def post(self, request: ApiRequest, org: str, id: UUID) -> Response:
+        """Replace the link, and mail the invitation again."""
+        invitation = access.found(invitations_of(access.get_organization(request.user, org, to="own")).filter(pk=id))
+        self.read(EmptyIn)
+        renewed, link = invitations.renew_link(invitation, request.user)
+        return self.show(shapes.MemberOut, renewed, link=link)
 
 
 class OrganizationInvitations(ApiView):
@@ -164,23 +185,3 @@ class DeclineInvitation(ApiView):
         self.read(EmptyIn)
         invitations.decline(invitation, request.user)
         return Response(status=204)
-
-
-class Audit(ApiView):
-    """The audit trail of an organization."""
-
-    is_paged = True
-
-    @extend_schema(
-        operation_id="audit_list",
-        parameters=[
-            OpenApiParameter(name, str, many=True, description=f"{help_text} May be repeated.")
-            for name, help_text in audit_log.FILTERS.items()
-        ],
-        responses=page_of(shapes.AuditOut),
-    )
-    def get(self, request: ApiRequest, org: str) -> Response:
-        """Return a page of entries, newest first."""
-        organization = access.get_organization(request.user, org)
-        given = {name: [text for text in request.query_params.getlist(name) if text] for name in audit_log.FILTERS}
-        return self.page(audit_log.entries(organization, **given), shapes.AuditOut)

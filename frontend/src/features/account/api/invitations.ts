@@ -8,6 +8,7 @@ export const invitedQuery = (org: string) =>
     queryKey: ['org', org, 'invitations'],
     queryFn: async ({ signal }) =>
       (await api.get('/organizations/{org}/invitations/', { path: { org }, query: { limit: 200 }, signal })).results,
+    refetchInterval: ({ state }) => state.data?.some(({ mail_state }) => mail_state === 'sending') && 2000,
   })
 
 export const ownInvitationsQuery = queryOptions({

@@ -4,21 +4,27 @@ import { api } from '../../../api/client'
 import type { Member, Role } from '../../../api/types'
 import { membersQuery } from '../../../lib/members'
 import { saveForm } from '../../../lib/save-form'
+import { sessionQuery } from '../../../lib/session'
 
 export { membersQuery }
 
-export function useMembers(org: string) {
+/** Reads members, invitations, teams and the user's own role again: a change of one can change the others. */
+export function useRefreshPeople(org: string): () => Promise<unknown> {
   const queryClient = useQueryClient()
-  const done = {
-    onSuccess: async () => {
-      await queryClient.invalidateQueries({ queryKey: membersQuery(org).queryKey })
-      await queryClient.invalidateQueries({ queryKey: ['org', org, 'invitations'] })
-    },
-  }
+  const keys = [sessionQuery.queryKey, ...['members', 'invitations', 'teams'].map((list) => ['org', org, list])]
+  return () => Promise.all(keys.map((queryKey) => queryClient.invalidateQueries({ queryKey })))
+}
+
+export function useMembers(org: string) {
+  const done = { onSuccess: useRefreshPeople(org) }
   return {
     add: useMutation({
-      mutationFn: (member: { email: string; role: Role; name?: string; password?: string }) =>
+      mutationFn: (member: { email: string; role: Role }) =>
         api.post('/organizations/{org}/members/', { path: { org }, body: member }),
+      ...done,
+    }),
+    renewLink: useMutation({
+      mutationFn: (id: string) => api.post('/organizations/{org}/members/{id}/link/', { path: { org, id } }),
       ...done,
     }),
     setRole: useMutation({

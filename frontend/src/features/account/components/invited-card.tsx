@@ -3,7 +3,6 @@ import { useQuery } from '@tanstack/react-query'
 import { type ReactElement, useState } from 'react'
 import type { Invitation } from '../../../api/types'
 import { Button } from '../../../components/button'
-import { CopyButton } from '../../../components/copy-button'
 import { ConfirmDialog } from '../../../components/dialog'
 import { ProblemPanel } from '../../../components/problem-panel'
 import { TableHead } from '../../../components/table-head'
@@ -11,11 +10,19 @@ import { TimeAgo } from '../../../components/time'
 import { useRole } from '../../../lib/session'
 import { invitedQuery } from '../api/invitations'
 import { useMembers } from '../api/members'
+import { InvitationLinkDialog } from './invite-dialog'
+
+function linkState({ link_expires_at, mail_state, mail_error }: Invitation): string {
+  if (!link_expires_at || Date.parse(link_expires_at) < Date.now()) return 'The link has expired'
+  return { none: 'Not mailed', sending: 'Being mailed', sent: 'Mailed', failed: `Not mailed. ${mail_error}` }[
+    mail_state
+  ]
+}
 
 export function InvitedCard({ org }: { org: string }): ReactElement | null {
   const isOwner = useRole() === 'owner'
   const { data, error } = useQuery(invitedQuery(org))
-  const { remove } = useMembers(org)
+  const { remove, renewLink } = useMembers(org)
   const [ending, setEnding] = useState<Invitation | null>(null)
   if (error && !data) return <ProblemPanel problem={error} />
   if (!data?.length) return null
@@ -32,6 +39,7 @@ export function InvitedCard({ org }: { org: string }): ReactElement | null {
             <tr key={invitation.id}>
               <td>
                 <b className="break">{invitation.email}</b>
+                <div className="small dim break">{linkState(invitation)}</div>
               </td>
               <td data-l="Role">{invitation.role}</td>
               <td data-l="Invited">
@@ -42,7 +50,16 @@ export function InvitedCard({ org }: { org: string }): ReactElement | null {
               </td>
               <td className="right">
                 <span className="row end-row">
-                  <CopyButton text={invitation.link} label="Copy link" />
+                  {isOwner && (
+                    <Button
+                      small
+                      aria-label={`Renew link of ${invitation.email}`}
+                      busy={renewLink.isPending && renewLink.variables === invitation.id}
+                      onClick={() => renewLink.mutate(invitation.id)}
+                    >
+                      Renew link
+                    </Button>
+                  )}
                   {isOwner && (
                     <Button
                       small
@@ -59,6 +76,12 @@ export function InvitedCard({ org }: { org: string }): ReactElement | null {
           ))}
         </tbody>
       </table>
+      {renewLink.error && (
+        <div className="pad">
+          <ProblemPanel problem={renewLink.error} alert />
+        </div>
+      )}
+      {renewLink.data && <InvitationLinkDialog org={org} invited={renewLink.data} onClose={renewLink.reset} />}
       {ending && (
         <ConfirmDialog
           title={`Withdraw the invitation of ${ending.email}`}

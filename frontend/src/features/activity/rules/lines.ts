@@ -69,7 +69,7 @@ const icons: [RegExp, IconName][] = [
   [/rollback|retry|refresh/, 'restart'],
   [/reveal|credential|token/, 'key'],
   [/cluster/, 'cluster'],
-  [/member|session|password/, 'user'],
+  [/member|team|account|session|password/, 'user'],
   [/change|rename/, 'edit'],
 ]
 

@@ -40,6 +40,8 @@ const modelMoves: Record<string, string> = {
   superseded: 'Skipped',
 }
 
+const listed = (value: unknown) => (Array.isArray(value) ? value.join(', ') : '')
+const teamMembers = (d: Detail) => `${part('; added ', listed(d.added))}${part('; removed ', listed(d.removed))}`
 const isRestore = (d: Detail) => String(d.summary).startsWith('Restore')
 const install = (d: Detail) =>
   isRestore(d) ? `Started restoring ${it}${on(d)}` : `Started installing ${it}${part(' (', asked(d), ')')}${on(d)}`
@@ -157,6 +159,8 @@ const sentences: Record<string, (detail: Detail) => string> = {
   'channel.delete': () => `Deleted the notification channel ${it}`,
 
   'organization.create': () => `Created the organization ${it}`,
+  'organization.delete': () => `Deleted the organization ${it}`,
+  'organization.appoint_owner': (d) => `Appointed ${d.owner} as owner of ${it}`,
   'organization.set_build_settings': () => `Changed the build settings of ${it}`,
   'organization.set_backup_storage': (d) => `Set the backup storage of ${it}${part(' to the bucket ', d.bucket)}`,
   'organization.reveal_recovery_key': () => `Revealed the recovery key of the backups of ${it}`,
@@ -165,12 +169,25 @@ const sentences: Record<string, (detail: Detail) => string> = {
   'organization.require_second_person': (d) =>
     `${d.is_required ? 'Required' : 'Stopped requiring'} a second person for approvals in ${it}`,
   'member.invite': (d) => `Invited ${it}${part(' as ', d.role)}`,
+  'member.renew_invitation': () => `Renewed the invitation of ${it}`,
   'member.add': (d) => `Added ${it}${part(' as ', d.role)}`,
   'member.join': (d) => `Accepted the invitation for ${it}${part(' as ', d.role)}`,
   'member.decline': () => `Declined the invitation for ${it}`,
   'member.withdraw_invitation': () => `Withdrew the invitation of ${it}`,
   'member.change_role': (d) => `Changed the role of ${it}${part(' from ', d.before)}${part(' to ', d.role)}`,
   'member.remove': () => `Removed ${it} from the organization`,
+  'team.create': (d) => `Created the team ${it} with the role ${d.role}${teamMembers(d)}`,
+  'team.change': (d) => `Changed the team ${it}, which has the role ${d.role}${teamMembers(d)}`,
+  'team.delete': () => `Deleted the team ${it}`,
+  'account.create': (d) => `Created the account ${it}${part(' on the invitation of ', d.invited_by)}`,
+  'account.create_reset_link': () => `Created a link that resets the password of ${it}`,
+  'account.reset_password': () => `Reset the password of ${it}`,
+  'account.disable': () => `Disabled the account ${it}`,
+  'account.enable': () => `Enabled the account ${it}`,
+  'account.confirm_address': (d) => `${d.on ? 'Confirmed' : 'Withdrew the confirmation of'} the address ${it}`,
+  'account.set_administrator': (d) => (d.on ? `Made ${it} an administrator` : `Removed ${it} as administrator`),
+  'mail.set': () => `Set the mail server to ${it}`,
+  'mail.remove': () => `Removed the mail server ${it}`,
   'token.create': () => `Created the API token ${it}`,
   'token.delete': () => `Revoked the API token ${it}`,
   'account.change_password': () => `Changed the password of ${it}`,

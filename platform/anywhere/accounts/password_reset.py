@@ -1,0 +1,82 @@
+"""Resetting a forgotten password by a link, which is mailed or passed on by an administrator. It signs nobody in."""
+
+from __future__ import annotations
+
+from uuid import UUID
+
+from django.conf import settings
+from django.contrib.auth.tokens import default_token_generator
+from django.core.cache import cache
+from django.db import transaction
+from django.dispatch import Signal
+
+from anywhere.accounts import errors, mail
+from anywhere.accounts.actions import replace_password, write_account_audit
+from anywhere.accounts.models import User
+from anywhere.accounts.selectors import people
+
+MAIL_TASK = "accounts.mail_password_reset"
+MAIL_INTERVAL = 300  # seconds between two mails to one account
+MAIL_TEXT = """\
+Somebody asked to reset the password of {email} on Anywhere.
+
+Choose a new password:
+{link}
+
+The link works once, for {hours} hours. If you did not ask for it, ignore this mail: your password stays.
+"""
+
+# Sent with `user` when the password of an account with an unconfirmed address is reset: it may be changing hands.
+unconfirmed_account_reset = Signal()
+
+
+def request_reset_mail(email: str) -> bool:
+    """Return whether the portal can send mail. A worker looks the address up, so timing reveals no account."""
+    return mail.server() is not None and mail.enqueue(MAIL_TASK, email.strip().lower())
+
+
+def mail_reset_link(email: str) -> None:
+    """Mail a link if the address has an active account with a password; raise MailNotSent."""
+    person = people().filter(email=email, is_active=True).first()
+    if person is None or not person.has_usable_password():
+        return
+    mailed = f"password-reset:{person.pk}"
+    if not cache.add(mailed, 1, MAIL_INTERVAL):
+        return
+    link = _link(person)
+    text = MAIL_TEXT.format(email=person.email, link=link, hours=settings.PASSWORD_RESET_TIMEOUT // 3600)
+    try:
+        mail.send_text(person.email, "Reset your Anywhere password", text, link.partition("#")[2])
+    except errors.MailNotSent:
+        cache.delete(mailed)
+        raise
+
+
+def create_reset_link(person: User, administrator: User) -> str:
+    """Return a link for an administrator to pass on; the person's organizations see that in their audit trails."""
+    if not person.is_active:
+        raise errors.person_disabled()
+    write_account_audit(person, "account.create_reset_link", actor=administrator)
+    return _link(person)
+
+
+def reset_password(secret: str, new_password: str) -> User:
+    """Set the password, revoke the person's tokens and end their sessions; raise LinkNotValid or WeakPassword."""
+    key, _, token = secret.partition(".")
+    try:
+        rows = people().filter(pk=UUID(key), is_active=True)
+    except ValueError:
+        raise errors.reset_link_not_valid() from None
+    with transaction.atomic():
+        person = rows.select_for_update(no_key=True).first()
+        if person is None or not default_token_generator.check_token(person, token):
+            raise errors.reset_link_not_valid()
+        replace_password(person, new_password, "account.reset_password")
+        if not person.is_address_confirmed:
+            unconfirmed_account_reset.send(User, user=person)
+    return person
+
+
+def _link(person: User) -> str:
+    token = default_token_generator.make_token(person)
+    return f"{settings.PUBLIC_URL.rstrip('/')}/reset-password#{person.pk.hex}.{token}"
