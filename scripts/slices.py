@@ -80,7 +80,7 @@ SUITES = (
         Slice("path-life", path("life")),
         Slice("path-kills", path("faults", "replicas")),
         Slice("path-others", ("tests/cluster/",)),
-        Slice("path-agent", path("agent", "hidden_cluster"), "jupyter"),
+        Slice("path-agent", path("agent", "hidden_cluster", "revocation"), "jupyter"),
         Slice("path-outages", path("outages", "kafka")),
         Slice("path-clients", path("console", "forward"), "cassandra"),
         Slice("path-routes", path("gateway", "https", "monitoring", "apply"), "prometheus", "traefik"),
