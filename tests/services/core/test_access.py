@@ -40,7 +40,7 @@ def test_an_operator_has_no_code_of_their_own_rendered_or_installed(operator, sh
         (f"{ACME}preflight/", {"package": own.name}),
         (f"{ACME}preflight/", {"package": "shared"}),
         (f"{service}retry/", {"ways": ["adopt"]}),
-        (f"{service}policies/", {"kind": "update", "spec": {}}),
+        (f"{service}policies/", {"kind": "updates", "spec": {}}),
     ]
     client = factories.client(operator)
     assert [request for request in refused if client.post(*request).status_code != 403] == []

@@ -41,7 +41,8 @@ async def until_revoked(user_id: UUID, check: Check) -> AppError:
                 wait = FALLBACK_SECONDS
             await asyncio.sleep(PAUSE_SECONDS)
             with suppress(TimeoutError):
-                await asyncio.wait_for(announced.wait(), wait)
+                async with asyncio.timeout(wait):  # on Python 3.11, `wait_for` can swallow a cancellation
+                    await announced.wait()
             await hub().reconnect()
 
 
