@@ -8,7 +8,8 @@ from uuid import UUID
 
 from django.db.models import Q, QuerySet
 
-from anywhere.accounts.models import Membership, User
+from anywhere.accounts.access import open_memberships
+from anywhere.accounts.models import User
 from catalog import installs
 from catalog.models import Listing, Package, PackageShare, Provider
 from catalog.references import PORTAL
@@ -27,7 +28,7 @@ class Visibility:
     @classmethod
     def of(cls, user: User) -> Visibility:
         """Load the visibility of a person: that of their organizations."""
-        return cls.of_organizations(list(Membership.objects.filter(user=user).values_list("organization", flat=True)))
+        return cls.of_organizations(list(open_memberships(user).values_list("organization", flat=True)))
 
     @classmethod
     def of_organizations(cls, organizations: Collection[UUID]) -> Visibility:

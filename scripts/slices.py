@@ -67,7 +67,11 @@ def alerts(*packages: str) -> tuple[str, ...]:
 
 # Every long test begins with "tests/", so a new file is in a slice before anybody has placed it.
 SUITES = (
-    [Slice("browser", ("tests/browser/",)), Slice("browser-pages", ("tests/browser/test_pages.py",))],
+    [
+        Slice("browser", ("tests/browser/",)),
+        Slice("browser-pages", ("tests/browser/test_pages.py",)),
+        Slice("sign-on", ("tests/browser/test_sign_on.py",), programs="openjdk"),
+    ],
     [Slice("portal", ("tests/",)), Slice("commands", ("tests/anywhere/cli/", "tests/browser/test_rollout.py"))],
     [
         Slice("valkey-sentinels", charts("valkey_survives"), "haproxy"),

@@ -91,6 +91,110 @@ paths:
               schema:
                 $ref: '#/components/schemas/Problem'
           description: A refusal, with a stable code.
+  /api/v1/account/security/:
+    get:
+      operationId: account_security
+      description: Return the person's second factors, and the identity providers
+        of the portal and their organizations.
+      tags:
+      - accounts
+      security:
+      - token: []
+      - cookieAuth: []
+      responses:
+        '200':
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/AccountSecurity'
+          description: ''
+        default:
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+          description: A refusal, with a stable code.
+  /api/v1/account/security/factors/:
+    post:
+      operationId: account_add_factor
+      description: Add a factor or replace the recovery codes. The first factor ends
+        the person's other sessions.
+      tags:
+      - accounts
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: '#/components/schemas/NewFactorRequest'
+        required: true
+      security:
+      - token: []
+      - cookieAuth: []
+      responses:
+        '201':
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/NewFactor'
+          description: ''
+        default:
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+          description: A refusal, with a stable code.
+  /api/v1/account/security/factors/{number}/:
+    delete:
+      operationId: account_remove_factor
+      description: Remove the factor.
+      parameters:
+      - in: path
+        name: number
+        schema:
+          type: integer
+        required: true
+      tags:
+      - accounts
+      security:
+      - token: []
+      - cookieAuth: []
+      responses:
+        '204':
+          description: No response body
+        default:
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+          description: A refusal, with a stable code.
+  /api/v1/account/security/setup/:
+    post:
+      operationId: account_set_up_factor
+      description: Return a key for an authenticator app, or the options for `navigator.credentials.create`.
+      tags:
+      - accounts
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: '#/components/schemas/FactorSetupRequest'
+        required: true
+      security:
+      - token: []
+      - cookieAuth: []
+      responses:
+        '200':
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/FactorSetup'
+          description: ''
+        default:
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+          description: A refusal, with a stable code.
   /api/v1/account/tokens/:
     get:
       operationId: tokens_list
@@ -349,6 +453,102 @@ paths:
               schema:
                 type: string
           description: One entry per line, as in the list.
+        default:
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+          description: A refusal, with a stable code.
+  /api/v1/admin/authentication/:
+    get:
+      operationId: admin_authentication_show
+      description: Return the provider, the mappings, the requirements and the last
+        test.
+      tags:
+      - accounts
+      security:
+      - token: []
+      - cookieAuth: []
+      responses:
+        '200':
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/SignOnSettings'
+          description: ''
+        default:
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+          description: A refusal, with a stable code.
+    patch:
+      operationId: admin_authentication_change
+      description: Change the settings; omitted fields keep their values.
+      parameters:
+      - in: header
+        name: If-Match
+        schema:
+          type: string
+        description: The ETag of this resource or, for an action, of its parent resource.
+          If the ETag has changed, the response is 412.
+      tags:
+      - accounts
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: '#/components/schemas/PortalSignOnRequest'
+      security:
+      - token: []
+      - cookieAuth: []
+      responses:
+        '200':
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/SignOnSettings'
+          description: ''
+        default:
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+          description: A refusal, with a stable code.
+  /api/v1/admin/authentication/recover/:
+    post:
+      operationId: admin_authentication_recover
+      description: Remove another person's second factors, or stop requiring single
+        sign-on in an organization.
+      parameters:
+      - in: header
+        name: Idempotency-Key
+        schema:
+          type: string
+          minLength: 1
+          maxLength: 200
+          pattern: ^[ -~]+$
+        description: The same key with the same body replays the first response, for
+          24 hours.
+      - in: header
+        name: If-Match
+        schema:
+          type: string
+        description: The ETag of this resource or, for an action, of its parent resource.
+          If the ETag has changed, the response is 412.
+      tags:
+      - accounts
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: '#/components/schemas/SignInRecoveryRequest'
+      security:
+      - token: []
+      - cookieAuth: []
+      responses:
+        '204':
+          description: No response body
         default:
           content:
             application/problem+json:
@@ -1009,6 +1209,34 @@ paths:
               schema:
                 $ref: '#/components/schemas/Problem'
           description: A refusal, with a stable code.
+  /api/v1/auth/passkey-challenge/:
+    post:
+      operationId: session_challenge
+      description: Return the options for `navigator.credentials.get`.
+      tags:
+      - accounts
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: '#/components/schemas/EmptyRequest'
+      security:
+      - token: []
+      - cookieAuth: []
+      - {}
+      responses:
+        '200':
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/FactorSetup'
+          description: ''
+        default:
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+          description: A refusal, with a stable code.
   /api/v1/auth/password-reset/:
     post:
       operationId: password_reset_request
@@ -1085,7 +1313,8 @@ paths:
           description: A refusal, with a stable code.
     post:
       operationId: session_sign_in
-      description: Sign in by e-mail and password.
+      description: Sign in by e-mail and password; after `auth.second_factor_needed`,
+        go on at `auth/sign-in/`.
       tags:
       - accounts
       requestBody:
@@ -1113,7 +1342,7 @@ paths:
           description: A refusal, with a stable code.
     delete:
       operationId: session_sign_out
-      description: Sign out.
+      description: Sign out, or abandon a sign-in.
       tags:
       - accounts
       security:
@@ -1123,6 +1352,87 @@ paths:
       responses:
         '204':
           description: No response body
+        default:
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+          description: A refusal, with a stable code.
+  /api/v1/auth/sign-in/:
+    get:
+      operationId: session_steps
+      description: Return the portal's provider, and what the sign-in waits for.
+      tags:
+      - accounts
+      security:
+      - token: []
+      - cookieAuth: []
+      - {}
+      responses:
+        '200':
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/SignInSteps'
+          description: ''
+        default:
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+          description: A refusal, with a stable code.
+    post:
+      operationId: session_send_factor
+      description: Finish the sign-in with a code or a passkey, or sign in with a
+        passkey alone.
+      tags:
+      - accounts
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: '#/components/schemas/FactorProofRequest'
+      security:
+      - token: []
+      - cookieAuth: []
+      - {}
+      responses:
+        '200':
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/Session'
+          description: ''
+        default:
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+          description: A refusal, with a stable code.
+  /api/v1/auth/sso/:
+    post:
+      operationId: session_start_sso
+      description: Return the URL of the provider's sign-in page, which this browser
+        has to open within ten minutes.
+      tags:
+      - accounts
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: '#/components/schemas/SignOnStartRequest'
+        required: true
+      security:
+      - token: []
+      - cookieAuth: []
+      - {}
+      responses:
+        '200':
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/SignOnStart'
+          description: ''
         default:
           content:
             application/problem+json:
@@ -3897,6 +4207,73 @@ paths:
               schema:
                 type: string
           description: One entry per line, as in the list.
+        default:
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+          description: A refusal, with a stable code.
+  /api/v1/organizations/{org}/authentication/:
+    get:
+      operationId: authentication_show
+      description: Return the provider, the mappings, the requirements and the last
+        test.
+      parameters:
+      - in: path
+        name: org
+        schema:
+          type: string
+        required: true
+      tags:
+      - accounts
+      security:
+      - token: []
+      - cookieAuth: []
+      responses:
+        '200':
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/SignOnSettings'
+          description: ''
+        default:
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+          description: A refusal, with a stable code.
+    patch:
+      operationId: authentication_change
+      description: Change the settings; omitted fields keep their values.
+      parameters:
+      - in: header
+        name: If-Match
+        schema:
+          type: string
+        description: The ETag of this resource or, for an action, of its parent resource.
+          If the ETag has changed, the response is 412.
+      - in: path
+        name: org
+        schema:
+          type: string
+        required: true
+      tags:
+      - accounts
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: '#/components/schemas/OrganizationSignOnRequest'
+      security:
+      - token: []
+      - cookieAuth: []
+      responses:
+        '200':
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/SignOnSettings'
+          description: ''
         default:
           content:
             application/problem+json:
@@ -14479,6 +14856,27 @@ components:
           description: Such as Europe/Berlin. The person's quiet hours follow it.
           maxLength: 60
       additionalProperties: false
+    AccountSecurity:
+      type: object
+      description: The ways in which a person signs in.
+      properties:
+        has_password:
+          type: boolean
+        factors:
+          type: array
+          items:
+            $ref: '#/components/schemas/SecondFactor'
+        recovery_codes_left:
+          type: integer
+        providers:
+          type: array
+          items:
+            $ref: '#/components/schemas/OwnProvider'
+      required:
+      - factors
+      - has_password
+      - providers
+      - recovery_codes_left
     AcknowledgeRequest:
       type: object
       description: Whether the alert is acknowledged.
@@ -17895,6 +18293,45 @@ components:
       required:
       - badges
       - categories
+    FactorProofRequest:
+      type: object
+      description: A code of an authenticator app, a recovery code, or a passkey's
+        `PublicKeyCredential` as JSON.
+      properties:
+        code:
+          type: string
+          default: ''
+          maxLength: 40
+        passkey:
+          type: object
+          additionalProperties: {}
+      additionalProperties: false
+    FactorSetup:
+      type: object
+      description: The key for an authenticator app, or WebAuthn options.
+      properties:
+        secret:
+          type: string
+        qr_code:
+          type: string
+          description: A data URL.
+        options:
+          type: object
+          additionalProperties: {}
+    FactorSetupKindEnum:
+      enum:
+      - totp
+      - passkey
+      type: string
+    FactorSetupRequest:
+      type: object
+      description: The kind of factor to add.
+      properties:
+        kind:
+          $ref: '#/components/schemas/FactorSetupKindEnum'
+      required:
+      - kind
+      additionalProperties: false
     FailEnum:
       enum:
       - image_pull
@@ -18310,6 +18747,40 @@ components:
       required:
       - preferred
       - results
+    GroupMapping:
+      type: object
+      description: The role of a group in an organization.
+      properties:
+        organization:
+          type: string
+        role:
+          $ref: '#/components/schemas/RoleEnum'
+        group:
+          type: string
+      required:
+      - group
+      - organization
+      - role
+    GroupMappingRequest:
+      type: object
+      description: The role of a group in an organization; the group `*` is everybody
+        at the provider.
+      properties:
+        group:
+          type: string
+          minLength: 1
+          maxLength: 300
+        organization:
+          type: string
+          minLength: 1
+          maxLength: 40
+        role:
+          $ref: '#/components/schemas/RoleEnum'
+      required:
+      - group
+      - organization
+      - role
+      additionalProperties: false
     Healing:
       type: object
       description: What a service needs repaired now.
@@ -18474,6 +18945,76 @@ components:
       - next
       - previous
       - results
+    IdentityProvider:
+      type: object
+      description: An OpenID Connect provider, without its secret.
+      properties:
+        name:
+          type: string
+        issuer:
+          type: string
+        client_id:
+          type: string
+        scopes:
+          type: string
+        groups_claim:
+          type: string
+        max_age_days:
+          type: integer
+        secrets_version:
+          type: string
+          description: Return a digest that changes with the client secret.
+          readOnly: true
+        check_problem:
+          type: string
+          description: Why the last check for removed people failed, if it did.
+      required:
+      - check_problem
+      - client_id
+      - groups_claim
+      - issuer
+      - max_age_days
+      - name
+      - scopes
+      - secrets_version
+    IdentityProviderRequest:
+      type: object
+      description: An OpenID Connect provider; omitted fields keep their values.
+      properties:
+        name:
+          type: string
+          minLength: 1
+          maxLength: 60
+        issuer:
+          type: string
+          minLength: 1
+          description: It cannot change once people are linked to it.
+          maxLength: 300
+        client_id:
+          type: string
+          minLength: 1
+          maxLength: 300
+        client_secret:
+          type: string
+          maxLength: 2000
+        scopes:
+          type: string
+          description: 'Empty: profile, email and offline_access.'
+          maxLength: 300
+        groups_claim:
+          type: string
+          minLength: 1
+          maxLength: 200
+        max_age_days:
+          type: integer
+          maximum: 365
+          minimum: 1
+          description: How long access lasts without the provider's confirmation.
+      required:
+      - client_id
+      - issuer
+      - name
+      additionalProperties: false
     IngressClass:
       type: object
       description: An ingress class.
@@ -19647,6 +20188,17 @@ components:
       - failover
       - failover_plans
       - has_alert_rules
+    MappedRole:
+      type: object
+      description: A role in an organization.
+      properties:
+        organization:
+          type: string
+        role:
+          $ref: '#/components/schemas/RoleEnum'
+      required:
+      - organization
+      - role
     Mark:
       type: object
       description: An operation or a change of health in the plotted time range.
@@ -20486,6 +21038,44 @@ components:
       required:
       - name
       - services
+    NewFactor:
+      type: object
+      description: Recovery codes, shown only once; empty if the earlier ones stay
+        valid.
+      properties:
+        recovery_codes:
+          type: array
+          items:
+            type: string
+      required:
+      - recovery_codes
+    NewFactorKindEnum:
+      enum:
+      - totp
+      - passkey
+      - recovery_codes
+      type: string
+    NewFactorRequest:
+      type: object
+      description: A new factor, with the answer to its setup.
+      properties:
+        code:
+          type: string
+          default: ''
+          maxLength: 40
+        passkey:
+          type: object
+          additionalProperties: {}
+        kind:
+          $ref: '#/components/schemas/NewFactorKindEnum'
+        name:
+          type: string
+          minLength: 1
+          default: Passkey
+          maxLength: 60
+      required:
+      - kind
+      additionalProperties: false
     NewJoin:
       type: object
       description: A new join with its command, which is shown only once.
@@ -21337,6 +21927,26 @@ components:
       required:
       - name
       additionalProperties: false
+    OrganizationSignOnRequest:
+      type: object
+      description: A change of an organization's sign-in settings.
+      properties:
+        provider:
+          allOf:
+          - $ref: '#/components/schemas/IdentityProviderRequest'
+          nullable: true
+          description: Null removes it.
+        mappings:
+          type: array
+          items:
+            $ref: '#/components/schemas/GroupMappingRequest'
+          maxItems: 500
+        requires_sso:
+          type: boolean
+        requires_second_factor:
+          type: boolean
+      minProperties: 1
+      additionalProperties: false
     Override:
       type: object
       description: A value that a policy has put over the person's. Changing the value
@@ -21387,10 +21997,31 @@ components:
           type: string
         role:
           $ref: '#/components/schemas/RoleEnum'
+        needs:
+          type: array
+          items:
+            type: string
+          description: 'What the organization requires and this session or token lacks,
+            if anything: second_factor, sso.'
       required:
       - name
       - role
       - slug
+    OwnProvider:
+      type: object
+      description: An identity provider to which the person can link their account.
+      properties:
+        name:
+          type: string
+        organization:
+          type: string
+          nullable: true
+        is_linked:
+          type: boolean
+      required:
+      - is_linked
+      - name
+      - organization
     Package:
       type: object
       description: The details of a package, for one version.
@@ -21997,6 +22628,18 @@ components:
       required:
       - paused
       additionalProperties: false
+    PendingLink:
+      type: object
+      description: An existing account that the person has to prove before a provider's
+        sign-in counts for it.
+      properties:
+        email:
+          type: string
+        provider:
+          type: string
+      required:
+      - email
+      - provider
     Plan:
       type: object
       description: 'A plan: values that override the chart''s defaults.'
@@ -22483,6 +23126,29 @@ components:
       - name
       - seen_at
       - version
+    PortalSignOnRequest:
+      type: object
+      description: A change of the portal's sign-in settings.
+      properties:
+        provider:
+          allOf:
+          - $ref: '#/components/schemas/IdentityProviderRequest'
+          nullable: true
+          description: Null removes it.
+        mappings:
+          type: array
+          items:
+            $ref: '#/components/schemas/GroupMappingRequest'
+          maxItems: 500
+        requires_sso:
+          type: boolean
+        break_glass:
+          type: string
+          minLength: 1
+          description: The address of the administrator whose password keeps working.
+          maxLength: 254
+      minProperties: 1
+      additionalProperties: false
     PortalStatus:
       type: object
       description: The state of the portal itself.
@@ -23193,6 +23859,12 @@ components:
       - next
       - previous
       - results
+    PurposeEnum:
+      enum:
+      - sign_in
+      - link
+      - test
+      type: string
     PushReceipt:
       type: object
       description: What a push has started; null if it concerns another branch, is
@@ -24768,6 +25440,31 @@ components:
       - deploy
       - credentials
       type: string
+    SecondFactor:
+      type: object
+      description: An authenticator app or a passkey.
+      properties:
+        number:
+          type: integer
+        kind:
+          type: string
+          description: Return totp or passkey.
+          readOnly: true
+        name:
+          type: string
+          default: Authenticator app
+        created_at:
+          type: string
+          format: date-time
+        last_used_at:
+          type: string
+          format: date-time
+          nullable: true
+      required:
+      - created_at
+      - kind
+      - last_used_at
+      - number
     SecretKeyRequest:
       type: object
       description: A key of a Secret.
@@ -25818,6 +26515,20 @@ components:
       - pod
       - repair
       - text
+    SignInRecoveryRequest:
+      type: object
+      description: Who is locked out.
+      properties:
+        email:
+          type: string
+          minLength: 1
+          maxLength: 254
+        organization:
+          type: string
+          minLength: 1
+          maxLength: 40
+      minProperties: 1
+      additionalProperties: false
     SignInRequest:
       type: object
       description: Email and password.
@@ -25834,6 +26545,36 @@ components:
       - email
       - password
       additionalProperties: false
+    SignInSteps:
+      type: object
+      description: What the sign-in page offers.
+      properties:
+        provider:
+          type: string
+          nullable: true
+          description: The name of the portal's identity provider.
+        requires_sso:
+          type: boolean
+        factors:
+          type: array
+          items:
+            type: string
+          description: If not empty, one of them is awaited.
+        linking:
+          allOf:
+          - $ref: '#/components/schemas/PendingLink'
+          nullable: true
+        failure:
+          allOf:
+          - $ref: '#/components/schemas/Problem'
+          nullable: true
+          description: Why the last single sign-on failed.
+      required:
+      - factors
+      - failure
+      - linking
+      - provider
+      - requires_sso
     SignInTokenRequest:
       type: object
       description: Email and password, for a new token.
@@ -25857,6 +26598,10 @@ components:
           minimum: 1
           nullable: true
           default: 90
+        code:
+          type: string
+          description: Of an authenticator app, or a recovery code.
+          maxLength: 40
       required:
       - email
       - password
@@ -25876,6 +26621,109 @@ components:
       - comment
       - created_at
       - email
+    SignOnSettings:
+      type: object
+      description: How people sign in to an organization or to the portal.
+      properties:
+        redirect_uri:
+          type: string
+          description: To register at the provider.
+        provider:
+          allOf:
+          - $ref: '#/components/schemas/IdentityProvider'
+          nullable: true
+        mappings:
+          type: array
+          items:
+            $ref: '#/components/schemas/GroupMapping'
+        requires_sso:
+          type: boolean
+        requires_second_factor:
+          type: boolean
+        break_glass:
+          type: string
+          nullable: true
+        has_signed_on:
+          type: boolean
+          description: Whether this session or token went through the provider.
+        people_not_linked:
+          type: integer
+        people_without_factor:
+          type: integer
+        last_test:
+          allOf:
+          - $ref: '#/components/schemas/SignOnTest'
+          nullable: true
+      required:
+      - break_glass
+      - has_signed_on
+      - last_test
+      - mappings
+      - people_not_linked
+      - people_without_factor
+      - provider
+      - redirect_uri
+      - requires_second_factor
+      - requires_sso
+    SignOnStart:
+      type: object
+      description: The provider's sign-in page.
+      properties:
+        url:
+          type: string
+      required:
+      - url
+    SignOnStartRequest:
+      type: object
+      description: A visit to the provider of an organization, or of the portal.
+      properties:
+        organization:
+          type: string
+          default: ''
+          maxLength: 40
+        purpose:
+          $ref: '#/components/schemas/PurposeEnum'
+        next:
+          type: string
+          minLength: 1
+          default: /
+          description: The path to open afterwards.
+          maxLength: 1000
+      required:
+      - purpose
+      additionalProperties: false
+    SignOnTest:
+      type: object
+      description: The claims of a test sign-in, and the roles that the current mappings
+        give them.
+      properties:
+        at:
+          type: string
+          format: date-time
+        email:
+          type: string
+        claims:
+          type: object
+          additionalProperties: {}
+        groups:
+          type: array
+          items:
+            type: string
+        roles:
+          type: array
+          items:
+            $ref: '#/components/schemas/MappedRole'
+        warnings:
+          type: array
+          items:
+            type: string
+      required:
+      - at
+      - claims
+      - email
+      - groups
+      - roles
+      - warnings
     Size:
       type: object
       description: 'A size in the service''s custom values that overrides a plan:

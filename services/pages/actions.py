@@ -5,7 +5,6 @@ from __future__ import annotations
 import secrets
 from datetime import timedelta
 
-from django.contrib.auth import get_user
 from django.db import IntegrityError, transaction
 from django.http import HttpRequest
 from django.utils import timezone
@@ -99,5 +98,4 @@ def _signed_in(session_key: str) -> User | None:
     """Return the user of a session; None once the session has ended, for example by a password change."""
     request = HttpRequest()
     request.session = sessions.by_stored_key(session_key)
-    user = get_user(request)
-    return user if isinstance(user, User) else None
+    return sessions.user_of(request)

@@ -123,6 +123,20 @@ CASES: dict[tuple[str, str], str] = {
     ("service-accounts/<uuid:machine>/jobs/", "post"): OWN,
     ("service-accounts/<uuid:machine>/jobs/<uuid:machine_job>/", "get"): OWN,
     ("service-accounts/<uuid:machine>/jobs/<uuid:machine_job>/", "delete"): OWN,
+    # sign-on
+    ("auth/sign-in/", "get"): PUBLIC,
+    ("auth/sign-in/", "post"): PUBLIC,
+    ("auth/passkey-challenge/", "post"): PUBLIC,
+    ("auth/sso/", "post"): PUBLIC,
+    ("account/security/", "get"): SIGNED_IN,
+    ("account/security/setup/", "post"): SIGNED_IN,
+    ("account/security/factors/", "post"): SIGNED_IN,
+    ("account/security/factors/<int:factor>/", "delete"): SIGNED_IN,
+    ("organizations/<slug:org>/authentication/", "get"): OWN,
+    ("organizations/<slug:org>/authentication/", "patch"): OWN,
+    ("admin/authentication/", "get"): ADMINISTRATOR,
+    ("admin/authentication/", "patch"): ADMINISTRATOR,
+    ("admin/authentication/recover/", "post"): ADMINISTRATOR,
     # operations
     ("organizations/<slug:org>/operations/", "get"): VIEW,
     ("organizations/<slug:org>/operations/summaries/", "get"): VIEW,
@@ -422,6 +436,7 @@ def build() -> World:
         "file_name": "web-1.0.0.tgz",
         "version": "1.0.0",
         "release_channel": package.release_channels.create(name="stable", version=package.latest).name,
+        "factor": "987654",
         "token": "00000000-0000-4000-8000-000000000000",
     }
     machine = machines.create_account(acme, people["owner"], "ci")

@@ -29,6 +29,7 @@ CHANGES = [
     pytest.param(path, method, id=f"{method} {path}")
     for (path, method), kind in EVERY.items()
     if method != "get" and kind != PUBLIC and not path.endswith(READ_FROM_A_CLUSTER)
+    if not path.startswith("account/security/")  # a token cannot change second factors
     if method != "post" or not path.endswith(NOTHING_READABLE_CHANGES)
 ]
 

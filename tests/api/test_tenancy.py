@@ -9,7 +9,7 @@ from typing import Any
 import pytest
 from django.urls import URLPattern, get_resolver
 
-from anywhere.accounts.models import Role
+from anywhere.accounts.models import SECOND_FACTOR, Organization, Role
 from tests.api.cases import ADMINISTRATOR, CHANGE, EVERY, INVITED, OPERATE, OWN, PUBLIC, REVEAL, SIGNED_IN, VIEW
 from tests.support import factories
 
@@ -108,10 +108,19 @@ def test_a_sufficient_role_is_allowed(world, path, method):
     assert answer.status_code not in (401, 403, 404, 405, 500), getattr(answer, "content", b"")[:500]
 
 
+def test_a_token_that_does_not_meet_the_sign_in_requirements_reaches_nothing(world):
+    Organization.objects.update(required_proofs=[SECOND_FACTOR])
+    cases = [case for case, kind in EVERY.items() if kind in LOWEST]
+    statuses = {
+        (path, method): ask(world.people["owner"], method, path, world.names).status_code for path, method in cases
+    }
+    assert {case: status for case, status in statuses.items() if status not in (403, 404)} == {}
+
+
 @pytest.mark.parametrize(("path", "method"), pick(SIGNED_IN))
 def test_any_signed_in_user_is_allowed(world, path, method):
     answer = ask(world.people["stranger"], method, path, world.names)
-    expected = (404,) if "<uuid:token>" in path else (200, 201, 204, 400)
+    expected = (404,) if "<uuid:token>" in path or "<int:factor>" in path else (200, 201, 204, 400)
     assert answer.status_code in expected, answer.content[:500]
 
 

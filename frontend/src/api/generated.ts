@@ -39,6 +39,74 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/account/security/": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** @description Return the person's second factors, and the identity providers of the portal and their organizations. */
+        get: operations["account_security"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/account/security/factors/": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** @description Add a factor or replace the recovery codes. The first factor ends the person's other sessions. */
+        post: operations["account_add_factor"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/account/security/factors/{number}/": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        post?: never;
+        /** @description Remove the factor. */
+        delete: operations["account_remove_factor"];
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/account/security/setup/": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** @description Return a key for an authenticator app, or the options for `navigator.credentials.create`. */
+        post: operations["account_set_up_factor"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/account/tokens/": {
         parameters: {
             query?: never;
@@ -103,6 +171,41 @@ export interface paths {
         get: operations["admin_audit_export"];
         put?: never;
         post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/admin/authentication/": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** @description Return the provider, the mappings, the requirements and the last test. */
+        get: operations["admin_authentication_show"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        /** @description Change the settings; omitted fields keep their values. */
+        patch: operations["admin_authentication_change"];
+        trace?: never;
+    };
+    "/api/v1/admin/authentication/recover/": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** @description Remove another person's second factors, or stop requiring single sign-on in an organization. */
+        post: operations["admin_authentication_recover"];
         delete?: never;
         options?: never;
         head?: never;
@@ -385,6 +488,23 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/auth/passkey-challenge/": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** @description Return the options for `navigator.credentials.get`. */
+        post: operations["session_challenge"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/auth/password-reset/": {
         parameters: {
             query?: never;
@@ -429,10 +549,45 @@ export interface paths {
         /** @description Return the signed-in user, if any. */
         get: operations["session_show"];
         put?: never;
-        /** @description Sign in by e-mail and password. */
+        /** @description Sign in by e-mail and password; after `auth.second_factor_needed`, go on at `auth/sign-in/`. */
         post: operations["session_sign_in"];
-        /** @description Sign out. */
+        /** @description Sign out, or abandon a sign-in. */
         delete: operations["session_sign_out"];
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/auth/sign-in/": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** @description Return the portal's provider, and what the sign-in waits for. */
+        get: operations["session_steps"];
+        put?: never;
+        /** @description Finish the sign-in with a code or a passkey, or sign in with a passkey alone. */
+        post: operations["session_send_factor"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/auth/sso/": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** @description Return the URL of the provider's sign-in page, which this browser has to open within ten minutes. */
+        post: operations["session_start_sso"];
+        delete?: never;
         options?: never;
         head?: never;
         patch?: never;
@@ -1287,6 +1442,24 @@ export interface paths {
         options?: never;
         head?: never;
         patch?: never;
+        trace?: never;
+    };
+    "/api/v1/organizations/{org}/authentication/": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** @description Return the provider, the mappings, the requirements and the last test. */
+        get: operations["authentication_show"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        /** @description Change the settings; omitted fields keep their values. */
+        patch: operations["authentication_change"];
         trace?: never;
     };
     "/api/v1/organizations/{org}/automation/": {
@@ -4464,6 +4637,13 @@ export interface components {
             /** @description Such as Europe/Berlin. The person's quiet hours follow it. */
             time_zone?: string;
         };
+        /** @description The ways in which a person signs in. */
+        AccountSecurity: {
+            has_password: boolean;
+            factors: components["schemas"]["SecondFactor"][];
+            recovery_codes_left: number;
+            providers: components["schemas"]["OwnProvider"][];
+        };
         /** @description Whether the alert is acknowledged. */
         AcknowledgeRequest: {
             acknowledged: boolean;
@@ -5789,6 +5969,29 @@ export interface components {
             categories: components["schemas"]["Category"][];
             badges: components["schemas"]["Badge"][];
         };
+        /** @description A code of an authenticator app, a recovery code, or a passkey's `PublicKeyCredential` as JSON. */
+        FactorProofRequest: {
+            /** @default  */
+            code?: string;
+            passkey?: {
+                [key: string]: unknown;
+            };
+        };
+        /** @description The key for an authenticator app, or WebAuthn options. */
+        FactorSetup: {
+            secret?: string;
+            /** @description A data URL. */
+            qr_code?: string;
+            options?: {
+                [key: string]: unknown;
+            };
+        };
+        /** @enum {string} */
+        FactorSetupKindEnum: "totp" | "passkey";
+        /** @description The kind of factor to add. */
+        FactorSetupRequest: {
+            kind: components["schemas"]["FactorSetupKindEnum"];
+        };
         /** @enum {string} */
         FailEnum: "image_pull" | "quota" | "crash_loop" | "slow" | "command" | "lost_disk" | "unreachable";
         /** @description A channel whose messages do not arrive. */
@@ -5955,6 +6158,18 @@ export interface components {
             results: components["schemas"]["Gateway"][];
             preferred: string;
         };
+        /** @description The role of a group in an organization. */
+        GroupMapping: {
+            organization: string;
+            role: components["schemas"]["RoleEnum"];
+            group: string;
+        };
+        /** @description The role of a group in an organization; the group `*` is everybody at the provider. */
+        GroupMappingRequest: {
+            group: string;
+            organization: string;
+            role: components["schemas"]["RoleEnum"];
+        };
         /** @description What a service needs repaired now. */
         Healing: {
             differences: components["schemas"]["Difference"][];
@@ -6025,6 +6240,32 @@ export interface components {
             previous: string | null;
             /** @description The maximum number of rows per page. */
             limit: number;
+        };
+        /** @description An OpenID Connect provider, without its secret. */
+        IdentityProvider: {
+            name: string;
+            issuer: string;
+            client_id: string;
+            scopes: string;
+            groups_claim: string;
+            max_age_days: number;
+            /** @description Return a digest that changes with the client secret. */
+            readonly secrets_version: string;
+            /** @description Why the last check for removed people failed, if it did. */
+            check_problem: string;
+        };
+        /** @description An OpenID Connect provider; omitted fields keep their values. */
+        IdentityProviderRequest: {
+            name: string;
+            /** @description It cannot change once people are linked to it. */
+            issuer: string;
+            client_id: string;
+            client_secret?: string;
+            /** @description Empty: profile, email and offline_access. */
+            scopes?: string;
+            groups_claim?: string;
+            /** @description How long access lasts without the provider's confirmation. */
+            max_age_days?: number;
         };
         /** @description An ingress class. */
         IngressClass: {
@@ -6480,6 +6721,11 @@ export interface components {
             failover_plans: string[];
             has_alert_rules: boolean;
         };
+        /** @description A role in an organization. */
+        MappedRole: {
+            organization: string;
+            role: components["schemas"]["RoleEnum"];
+        };
         /** @description An operation or a change of health in the plotted time range. */
         Mark: {
             /** @description In seconds since 1970. */
@@ -6809,6 +7055,23 @@ export interface components {
             name: string;
             services: number;
         };
+        /** @description Recovery codes, shown only once; empty if the earlier ones stay valid. */
+        NewFactor: {
+            recovery_codes: string[];
+        };
+        /** @enum {string} */
+        NewFactorKindEnum: "totp" | "passkey" | "recovery_codes";
+        /** @description A new factor, with the answer to its setup. */
+        NewFactorRequest: {
+            /** @default  */
+            code?: string;
+            passkey?: {
+                [key: string]: unknown;
+            };
+            kind: components["schemas"]["NewFactorKindEnum"];
+            /** @default Passkey */
+            name?: string;
+        };
         /** @description A new join with its command, which is shown only once. */
         NewJoin: {
             /** Format: uuid */
@@ -7134,6 +7397,14 @@ export interface components {
             name: string;
             slug?: string;
         };
+        /** @description A change of an organization's sign-in settings. */
+        OrganizationSignOnRequest: {
+            /** @description Null removes it. */
+            provider?: components["schemas"]["IdentityProviderRequest"] | null;
+            mappings?: components["schemas"]["GroupMappingRequest"][];
+            requires_sso?: boolean;
+            requires_second_factor?: boolean;
+        };
         /** @description A value that a policy has put over the person's. Changing the value ends it. */
         Override: {
             path: string;
@@ -7154,6 +7425,14 @@ export interface components {
             slug: string;
             name: string;
             role: components["schemas"]["RoleEnum"];
+            /** @description What the organization requires and this session or token lacks, if anything: second_factor, sso. */
+            needs?: string[];
+        };
+        /** @description An identity provider to which the person can link their account. */
+        OwnProvider: {
+            name: string;
+            organization: string | null;
+            is_linked: boolean;
         };
         /** @description The details of a package, for one version. */
         Package: {
@@ -7370,6 +7649,11 @@ export interface components {
         PauseRequest: {
             paused: boolean;
         };
+        /** @description An existing account that the person has to prove before a provider's sign-in counts for it. */
+        PendingLink: {
+            email: string;
+            provider: string;
+        };
         /** @description A plan: values that override the chart's defaults. */
         Plan: {
             name: string;
@@ -7571,6 +7855,15 @@ export interface components {
             seen_at: string;
             /** @description Seen within the last minute. */
             is_alive: boolean;
+        };
+        /** @description A change of the portal's sign-in settings. */
+        PortalSignOnRequest: {
+            /** @description Null removes it. */
+            provider?: components["schemas"]["IdentityProviderRequest"] | null;
+            mappings?: components["schemas"]["GroupMappingRequest"][];
+            requires_sso?: boolean;
+            /** @description The address of the administrator whose password keeps working. */
+            break_glass?: string;
         };
         /** @description The state of the portal itself. */
         PortalStatus: {
@@ -7860,6 +8153,8 @@ export interface components {
             /** @description The maximum number of rows per page. */
             limit: number;
         };
+        /** @enum {string} */
+        PurposeEnum: "sign_in" | "link" | "test";
         /** @description What a push has started; null if it concerns another branch, is known already, or has to wait. */
         PushReceipt: {
             /** Format: uuid */
@@ -8523,6 +8818,18 @@ export interface components {
         };
         /** @enum {string} */
         ScopesEnum: "read" | "operate" | "deploy" | "credentials";
+        /** @description An authenticator app or a passkey. */
+        SecondFactor: {
+            number: number;
+            /** @description Return totp or passkey. */
+            readonly kind: string;
+            /** @default Authenticator app */
+            name?: string;
+            /** Format: date-time */
+            created_at: string;
+            /** Format: date-time */
+            last_used_at: string | null;
+        };
         /** @description A key of a Secret. */
         SecretKeyRequest: {
             /** @description A Secret; {release} stands for the release's name. */
@@ -8917,10 +9224,26 @@ export interface components {
             /** @description The node that must be off before the repair. */
             node: string;
         };
+        /** @description Who is locked out. */
+        SignInRecoveryRequest: {
+            email?: string;
+            organization?: string;
+        };
         /** @description Email and password. */
         SignInRequest: {
             email: string;
             password: string;
+        };
+        /** @description What the sign-in page offers. */
+        SignInSteps: {
+            /** @description The name of the portal's identity provider. */
+            provider: string | null;
+            requires_sso: boolean;
+            /** @description If not empty, one of them is awaited. */
+            factors: string[];
+            linking: components["schemas"]["PendingLink"] | null;
+            /** @description Why the last single sign-on failed. */
+            failure: components["schemas"]["Problem"] | null;
         };
         /** @description Email and password, for a new token. */
         SignInTokenRequest: {
@@ -8930,6 +9253,8 @@ export interface components {
             name?: string;
             /** @default 90 */
             expires_in_days?: number | null;
+            /** @description Of an authenticator app, or a recovery code. */
+            code?: string;
         };
         /** @description One person's approval. */
         SignOff: {
@@ -8937,6 +9262,48 @@ export interface components {
             comment: string;
             /** Format: date-time */
             created_at: string;
+        };
+        /** @description How people sign in to an organization or to the portal. */
+        SignOnSettings: {
+            /** @description To register at the provider. */
+            redirect_uri: string;
+            provider: components["schemas"]["IdentityProvider"] | null;
+            mappings: components["schemas"]["GroupMapping"][];
+            requires_sso: boolean;
+            requires_second_factor: boolean;
+            break_glass: string | null;
+            /** @description Whether this session or token went through the provider. */
+            has_signed_on: boolean;
+            people_not_linked: number;
+            people_without_factor: number;
+            last_test: components["schemas"]["SignOnTest"] | null;
+        };
+        /** @description The provider's sign-in page. */
+        SignOnStart: {
+            url: string;
+        };
+        /** @description A visit to the provider of an organization, or of the portal. */
+        SignOnStartRequest: {
+            /** @default  */
+            organization?: string;
+            purpose: components["schemas"]["PurposeEnum"];
+            /**
+             * @description The path to open afterwards.
+             * @default /
+             */
+            next?: string;
+        };
+        /** @description The claims of a test sign-in, and the roles that the current mappings give them. */
+        SignOnTest: {
+            /** Format: date-time */
+            at: string;
+            email: string;
+            claims: {
+                [key: string]: unknown;
+            };
+            groups: string[];
+            roles: components["schemas"]["MappedRole"][];
+            warnings: string[];
         };
         /** @description A size in the service's custom values that overrides a plan: `now` is the current size, `plan` the plan's. */
         Size: {
@@ -9830,6 +10197,127 @@ export interface operations {
             };
         };
     };
+    account_security: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["AccountSecurity"];
+                };
+            };
+            /** @description A refusal, with a stable code. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    account_add_factor: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["NewFactorRequest"];
+            };
+        };
+        responses: {
+            201: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["NewFactor"];
+                };
+            };
+            /** @description A refusal, with a stable code. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    account_remove_factor: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                number: number;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description No response body */
+            204: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+            /** @description A refusal, with a stable code. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    account_set_up_factor: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["FactorSetupRequest"];
+            };
+        };
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["FactorSetup"];
+                };
+            };
+            /** @description A refusal, with a stable code. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
     tokens_list: {
         parameters: {
             query?: {
@@ -10033,6 +10521,105 @@ export interface operations {
                 content: {
                     "application/x-ndjson": string;
                 };
+            };
+            /** @description A refusal, with a stable code. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    admin_authentication_show: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["SignOnSettings"];
+                };
+            };
+            /** @description A refusal, with a stable code. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    admin_authentication_change: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description The ETag of this resource or, for an action, of its parent resource. If the ETag has changed, the response is 412. */
+                "If-Match"?: string;
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: {
+            content: {
+                "application/json": components["schemas"]["PortalSignOnRequest"];
+            };
+        };
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["SignOnSettings"];
+                };
+            };
+            /** @description A refusal, with a stable code. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    admin_authentication_recover: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description The same key with the same body replays the first response, for 24 hours. */
+                "Idempotency-Key"?: string;
+                /** @description The ETag of this resource or, for an action, of its parent resource. If the ETag has changed, the response is 412. */
+                "If-Match"?: string;
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: {
+            content: {
+                "application/json": components["schemas"]["SignInRecoveryRequest"];
+            };
+        };
+        responses: {
+            /** @description No response body */
+            204: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
             };
             /** @description A refusal, with a stable code. */
             default: {
@@ -10714,6 +11301,38 @@ export interface operations {
             };
         };
     };
+    session_challenge: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: {
+            content: {
+                "application/json": components["schemas"]["EmptyRequest"];
+            };
+        };
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["FactorSetup"];
+                };
+            };
+            /** @description A refusal, with a stable code. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
     password_reset_request: {
         parameters: {
             query?: never;
@@ -10852,6 +11471,98 @@ export interface operations {
                     [name: string]: unknown;
                 };
                 content?: never;
+            };
+            /** @description A refusal, with a stable code. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    session_steps: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["SignInSteps"];
+                };
+            };
+            /** @description A refusal, with a stable code. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    session_send_factor: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: {
+            content: {
+                "application/json": components["schemas"]["FactorProofRequest"];
+            };
+        };
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Session"];
+                };
+            };
+            /** @description A refusal, with a stable code. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    session_start_sso: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["SignOnStartRequest"];
+            };
+        };
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["SignOnStart"];
+                };
             };
             /** @description A refusal, with a stable code. */
             default: {
@@ -13222,6 +13933,73 @@ export interface operations {
                 };
                 content: {
                     "application/x-ndjson": string;
+                };
+            };
+            /** @description A refusal, with a stable code. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    authentication_show: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                org: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["SignOnSettings"];
+                };
+            };
+            /** @description A refusal, with a stable code. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    authentication_change: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description The ETag of this resource or, for an action, of its parent resource. If the ETag has changed, the response is 412. */
+                "If-Match"?: string;
+            };
+            path: {
+                org: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: {
+            content: {
+                "application/json": components["schemas"]["OrganizationSignOnRequest"];
+            };
+        };
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["SignOnSettings"];
                 };
             };
             /** @description A refusal, with a stable code. */

@@ -107,6 +107,7 @@ export const administrationContext: Context = {
     { label: 'People', icon: 'user', link: { to: '/admin/people' }, names: ['disable', 'reset password'] },
     { label: 'Organizations', icon: 'home', link: { to: '/admin/organizations' } },
     { label: 'Approvals', icon: 'check', link: { to: '/admin/approvals' } },
+    { label: 'Sign-in', icon: 'key', link: { to: '/admin/sign-in' }, names: ['sso', 'single sign-on'] },
     { label: 'Mail', icon: 'bell', link: { to: '/admin/mail' }, names: ['smtp'] },
     { label: 'Audit trail', icon: 'clock', link: { to: '/admin/audit' }, names: ['sign-ins'] },
   ],
@@ -125,6 +126,12 @@ export function settingsSections(org: string): Place[] {
     },
     { label: 'Members', icon: 'user', link: { to: '/o/$org/settings/members', params }, names: ['people', 'invite'] },
     { label: 'Teams', icon: 'user', link: { to: '/o/$org/settings/teams', params }, names: ['groups'] },
+    {
+      label: 'Authentication',
+      icon: 'shield',
+      link: { to: '/o/$org/settings/authentication', params },
+      names: ['sso', 'single sign-on', 'second factor'],
+    },
     {
       label: 'Quotas',
       icon: 'meter',
@@ -160,7 +167,7 @@ export function settingsSections(org: string): Place[] {
 
 export const accountSections: Place[] = [
   { label: 'Profile', icon: 'user', link: { to: '/account' }, names: ['account', 'time zone'] },
-  { label: 'Security', icon: 'shield', link: { to: '/account/security' }, names: ['password'] },
+  { label: 'Security', icon: 'shield', link: { to: '/account/security' }, names: ['password', 'passkey', '2fa'] },
   { label: 'Tokens', icon: 'key', link: { to: '/account/tokens' }, names: ['api token'] },
   { label: 'Appearance', icon: 'theme', link: { to: '/account/appearance' } },
 ]

@@ -1,10 +1,10 @@
 /** Registers all feature routes. A new feature adds its import and one entry in its parent's list. */
-import { createRoute, redirect } from '@tanstack/react-router'
+import { createRoute, lazyRouteComponent, redirect } from '@tanstack/react-router'
 import { accountRoutes, organizationSettingsRoutes, organizationsRoutes } from '../features/account/routes'
 import { activityRoutes, portalAuditRoute } from '../features/activity/routes'
 import { administrationRoutes } from '../features/administration/routes'
 import { alertsRoute, channelsRoute } from '../features/alerts/routes'
-import { authRoutes } from '../features/auth/routes'
+import { authenticationRoute, authRoutes, portalSignInRoute } from '../features/auth/routes'
 import { catalogRoutes } from '../features/catalog/routes'
 import { clusterRoutes, quotasRoute } from '../features/clusters/routes'
 import { homeRoutes } from '../features/home/routes'
@@ -44,6 +44,12 @@ const administrationRoute = createRoute({
   },
 })
 
+const securityRoute = createRoute({
+  getParentRoute: () => accountRoute,
+  path: '/security',
+  component: lazyRouteComponent(() => import('./security-page'), 'SecurityPage'),
+})
+
 export const routeTree = rootRoute.addChildren([
   ...authRoutes,
   launchRoute,
@@ -52,12 +58,13 @@ export const routeTree = rootRoute.addChildren([
     startRoute,
     deviceRoute,
     ...organizationsRoutes,
-    accountRoute.addChildren(accountRoutes),
+    accountRoute.addChildren([...accountRoutes, securityRoute]),
     administrationRoute,
     ...administrationRoutes,
     portalAuditRoute,
     approvalsRoute,
     statusRoute,
+    portalSignInRoute,
     orgRoute.addChildren([
       ...homeRoutes,
       ...serviceRoutes,
@@ -74,6 +81,7 @@ export const routeTree = rootRoute.addChildren([
       ...installRoutes,
       settingsRoute.addChildren([
         ...organizationSettingsRoutes,
+        authenticationRoute,
         serviceAccountsRoute,
         quotasRoute,
         backupStorageRoute,

@@ -1,12 +1,12 @@
 /** The app shell: sidebar on desktop, bottom bar on mobile, and the top bar. */
-import { Outlet } from '@tanstack/react-router'
+import { Outlet, useParams } from '@tanstack/react-router'
 import { lazy, type ReactElement, Suspense, useEffect, useState } from 'react'
 import { ConnectionLost } from '../components/connection-lost'
 import { Crumbs } from '../components/crumbs'
 import { Icon } from '../components/icon'
 import { useFillTimeZone } from '../lib/account'
 import { useFollowOrganization } from '../lib/follow-organization'
-import { rememberOrg, useOrg } from '../lib/session'
+import { rememberOrg, useMe, useOrg } from '../lib/session'
 import { BottomBar } from './bottom-bar'
 import { useFocusInView } from './focus-in-view'
 import { paletteKey, useKeys } from './keys'
@@ -16,13 +16,16 @@ import { SideBar } from './side-bar'
 import { useContexts } from './use-contexts'
 
 const CommandPalette = lazy(() => import('./command-palette'))
+const RequirementPage = lazy(() => import('../features/auth/requirement-page'))
 const KeyList = lazy(() => import('./key-list'))
 
 export function Shell(): ReactElement {
   const org = useOrg()
-  const inOrganization = useContexts().current?.kind === 'Organization'
+  const needs = useMe().organizations.find(({ slug }) => slug === org)?.needs
+  const isOrgPage = useParams({ strict: false, select: (params) => 'org' in params })
+  const inOrganization = useContexts().current?.kind === 'Organization' && !needs
   const [open, setOpen] = useState<'palette' | 'keys' | null>(null)
-  const line = useFollowOrganization(org)
+  const line = useFollowOrganization(needs ? '' : org)
   useEffect(() => rememberOrg(org), [org])
   useFocusInView()
   useFillTimeZone()
@@ -51,7 +54,13 @@ export function Shell(): ReactElement {
         </header>
         <main className="main" id="main">
           {line === 'lost' && <ConnectionLost />}
-          <Outlet />
+          {needs && isOrgPage ? (
+            <Suspense>
+              <RequirementPage org={org} needs={needs} />
+            </Suspense>
+          ) : (
+            <Outlet />
+          )}
         </main>
       </div>
       <BottomBar />

@@ -13,11 +13,16 @@ export function isSignedOut(error: unknown): boolean {
   return error instanceof Problem && error.status === 401 && error.code !== 'auth.invalid_credentials'
 }
 
+/** After these, the session says what the organization has begun to require. */
+const unmetRequirements = ['auth.sso_required', 'auth.second_factor_required']
+
 export function createQueryClient(onSignedOut: () => void = () => undefined): QueryClient {
   const onError = (error: unknown) => {
     if (isSignedOut(error)) onSignedOut()
+    if (error instanceof Problem && unmetRequirements.includes(error.code))
+      void client.invalidateQueries({ queryKey: ['session'] })
   }
-  return new QueryClient({
+  const client: QueryClient = new QueryClient({
     queryCache: new QueryCache({ onError }),
     mutationCache: new MutationCache({ onError }),
     defaultOptions: {
@@ -25,4 +30,5 @@ export function createQueryClient(onSignedOut: () => void = () => undefined): Qu
       mutations: { retry: false },
     },
   })
+  return client
 }

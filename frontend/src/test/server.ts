@@ -47,6 +47,12 @@ const always = [
         headers: { 'Content-Type': 'text/event-stream' },
       }),
   ),
+  http.get('*/api/v1/auth/sign-in/', () =>
+    HttpResponse.json({ provider: null, requires_sso: false, factors: [], linking: null, failure: null }),
+  ),
+  http.get('*/api/v1/account/security/', () =>
+    HttpResponse.json({ has_password: true, factors: [], recovery_codes_left: 0, providers: [] }),
+  ),
   http.get('*/api/v1/providers/', () => HttpResponse.json(page([]))),
   http.get('*/api/v1/providers/:provider/installs/', () => HttpResponse.json(page([]))),
   http.get('*/api/v1/providers/:provider/adoption/', () => HttpResponse.json(page([]))),

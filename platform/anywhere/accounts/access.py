@@ -11,7 +11,7 @@ from django.db.models import Model, QuerySet, Subquery
 from django.utils import timezone
 
 from anywhere.accounts import errors
-from anywhere.accounts.models import ApiToken, Membership, Organization, Role, TokenScope, User
+from anywhere.accounts.models import SECOND_FACTOR, ApiToken, Membership, Organization, Role, TokenScope, User
 from anywhere.lib.api.faults import SignInNeeded
 from anywhere.lib.errors import UserFault
 
@@ -33,11 +33,23 @@ USE_INTERVAL = timedelta(minutes=5)
 SWITCH_INTERVAL = timedelta(seconds=30)  # keeps open pages of two organizations from writing on each request
 
 
+def open_memberships(user: User) -> QuerySet[Membership]:
+    """Return the user's memberships in organizations whose sign-in requirements their session or token meets."""
+    rows = Membership.objects.filter(user=user)
+    return rows if user.proofs is None else rows.filter(organization__required_proofs__contained_by=user.proofs)
+
+
+def unmet_requirements(user: User, organization: Organization) -> list[str]:
+    """Return which of "second_factor" and "sso" the organization requires and the session or token lacks."""
+    missing = set() if user.proofs is None else set(organization.required_proofs) - set(user.proofs)
+    return sorted(proof.partition(":")[0] for proof in missing)
+
+
 def role_of(user: User | None, organization: Organization | UUID) -> Role | None:
     """Return the person's role in the organization, or None."""
     if user is None or not user.is_active:
         return None
-    role = Membership.objects.filter(user=user, organization=organization).values_list("role", flat=True).first()
+    role = open_memberships(user).filter(organization=organization).values_list("role", flat=True).first()
     return None if role is None else Role(role)
 
 
@@ -122,6 +134,8 @@ def get_organization(
     rows = own.select_related("organization").annotate(newest_use=Subquery(newest))
     membership = found(rows.filter(organization__slug=slug))
     organization: Organization = membership.organization
+    if unmet := unmet_requirements(_signed_in(user), organization):
+        raise errors.second_factor_required() if unmet == [SECOND_FACTOR] else errors.sso_required()
     if refusal := _refusal(user, Role(membership.role), to):
         raise refusal
     if not applies_limit:
@@ -161,7 +175,7 @@ def visible_to(
     if user is None:
         return rows.none()
     rows = rows if applies_limit else within_limit(rows, user)
-    return rows.filter(**{f"{through}__in": Membership.objects.filter(user=user).values("organization")})
+    return rows.filter(**{f"{through}__in": open_memberships(user).values("organization")})
 
 
 def get_row(

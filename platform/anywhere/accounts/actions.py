@@ -102,6 +102,7 @@ def create_token(user: User, name: str, expires_in_days: int | None) -> tuple[Ap
             name=name,
             prefix=token[:PREFIX_LENGTH],
             digest=digest(token),
+            proofs=user.proofs or [],
             expires_at=timezone.now() + timedelta(days=expires_in_days) if expires_in_days else None,
         )
         write_account_audit(user, "token.create", row, {"prefix": row.prefix})

@@ -91,6 +91,30 @@ def too_many_attempts(wait: int) -> TooManyAttempts:
     return TooManyAttempts(f"Wait {wait} s, then retry.", retry_after=wait)
 
 
+class SecondFactorRequired(ForbiddenFault):
+    """The organization admits only sessions and personal tokens that were opened with a second factor."""
+
+    code = "auth.second_factor_required"
+    title = "This organization requires a second factor"
+
+
+def second_factor_required() -> SecondFactorRequired:
+    """Return the error for a session or token without a second factor."""
+    return SecondFactorRequired("Add one in the browser under Account, Security. Then get a new token: anywhere login")
+
+
+class SignOnRequired(ForbiddenFault):
+    """The organization admits only sessions and personal tokens that went through its identity provider."""
+
+    code = "auth.sso_required"
+    title = "This organization requires single sign-on"
+
+
+def sso_required() -> SignOnRequired:
+    """Return the error for a session or token that did not go through the provider."""
+    return SignOnRequired("Open the organization in the browser. Then get a new token: anywhere login")
+
+
 class WrongPassword(UserFault):
     """The current password is incorrect."""
 

@@ -11,6 +11,7 @@ from django.db.models.functions import Lower
 from anywhere.lib.encryption import Sealed, SealedField
 from anywhere.lib.models import Row
 
+SECOND_FACTOR = "second_factor"  # a proof; the others name an identity provider
 DIRECT = "direct"  # the source of a role that an owner gave to the person
 
 
@@ -43,6 +44,7 @@ class User(Row, AbstractBaseUser, PermissionsMixin):
     is_service_account = models.BooleanField(default=False, db_default=False)
 
     token: ApiToken | None = None  # that authenticated the request; not stored
+    proofs: list[str] | None = None  # how the person of the request signed in; None for machines and background work
 
     objects = UserManager()
     USERNAME_FIELD = "email"
@@ -86,6 +88,7 @@ class Organization(Row):
         max_length=10, choices=ConsoleUsers.choices, default=ConsoleUsers.MEMBERS, db_default=ConsoleUsers.MEMBERS
     )
     needs_second_person = models.BooleanField(default=False, db_default=False)  # for each approval
+    required_proofs = models.JSONField(default=list, db_default=models.Value([], models.JSONField()))
 
     def __str__(self) -> str:
         return self.slug
@@ -188,6 +191,7 @@ class ApiToken(TokenRights):
     user = models.ForeignKey(User, on_delete=models.CASCADE, related_name="api_tokens")
     name = models.CharField(max_length=80)
     prefix = models.CharField(max_length=12)
+    proofs = models.JSONField(default=list, db_default=models.Value([], models.JSONField()))  # of its creator
     digest = models.CharField(max_length=64, unique=True)
     expires_at = models.DateTimeField(null=True, blank=True)
     last_used_at = models.DateTimeField(null=True, blank=True)

@@ -2,14 +2,24 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterable
 from typing import Any
+from uuid import UUID
 
 from asgiref.sync import sync_to_async
+from django.contrib.auth import SESSION_KEY, get_user
+from django.contrib.auth.middleware import AuthenticationMiddleware
+from django.contrib.auth.models import AnonymousUser
 from django.contrib.sessions.backends import db
+from django.contrib.sessions.models import Session
+from django.http import HttpRequest
 from django.utils import timezone
+from django.utils.functional import SimpleLazyObject
 
+from anywhere.accounts.models import User
 from anywhere.accounts.tokens import digest
 
+PROOFS = "proofs"
 KEY_LENGTH = 40  # length of Django's session key column; a cookie has 32 characters
 
 
@@ -21,6 +31,37 @@ def stored_key(cookie: str) -> str:
 def by_stored_key(key: str) -> db.SessionStore:
     """Return the session stored under a key, for code that has no cookie; never pass a key from a request."""
     return db.SessionStore(key)
+
+
+def user_of(request: HttpRequest) -> User | None:
+    """Return the person of the request's session, with the proofs of how they signed in."""
+    user = get_user(request)
+    if not isinstance(user, User):
+        return None
+    user.proofs = request.session.get(PROOFS, [])
+    return user
+
+
+def add_proofs(request: HttpRequest, user: User, proofs: Iterable[str]) -> None:
+    """Record what the person of the session has just proven."""
+    user.proofs = request.session[PROOFS] = sorted({*request.session.get(PROOFS, ()), *proofs})
+
+
+def end(user_ids: Iterable[UUID], proofs: Iterable[str] = (), *, but: HttpRequest | None = None) -> None:
+    """End these people's sessions that have all of `proofs`, except that of one request. It reads every session."""
+    ids, own = {str(pk) for pk in user_ids}, stored_key(but.session.session_key or "") if but else ""
+    for row in Session.objects.filter(expire_date__gt=timezone.now()).exclude(session_key=own):
+        data = row.get_decoded()
+        if data.get(SESSION_KEY) in ids and set(proofs) <= set(data.get(PROOFS, ())):
+            row.delete()
+
+
+class SessionUserMiddleware(AuthenticationMiddleware):
+    """Sets `request.user` by `user_of`."""
+
+    def process_request(self, request: HttpRequest) -> None:
+        """Load the person on first use."""
+        request.user = SimpleLazyObject(lambda: user_of(request) or AnonymousUser())  # type: ignore[assignment]
 
 
 class SessionStore(db.SessionStore):

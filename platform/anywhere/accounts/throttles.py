@@ -91,9 +91,9 @@ def _count(name: str, limit: FailureLimit) -> None:
 class Attempts:
     """Counts the attempts to sign in to one account from one IP address."""
 
-    def __init__(self, request: Request, email: str) -> None:
+    def __init__(self, request: Request, email: str, method: str = "password") -> None:
         ip = BaseThrottle().get_ident(request) or "unknown"
-        account = hashlib.sha256(email.strip().lower().encode()).hexdigest()[:32]
+        account = hashlib.sha256(f"{method}:{email.strip().lower()}".encode()).hexdigest()[:32]
         self.here = f"sign-in:failed:{account}:{ip}"
         self.everywhere = f"sign-in:failed:{account}"
         self.known = f"sign-in:known:{account}:{ip}"

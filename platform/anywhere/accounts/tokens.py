@@ -78,4 +78,5 @@ def _signed_in(token: str) -> tuple[User, ApiToken]:
     if found.last_used_at is None or found.last_used_at < now - USE_INTERVAL:
         ApiToken.objects.filter(pk=found.pk).update(last_used_at=now)
     found.user.token = found
+    found.user.proofs = None if found.user.is_service_account else found.proofs
     return found.user, found

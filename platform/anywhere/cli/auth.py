@@ -29,7 +29,8 @@ def login(
     server: Annotated[str, typer.Option(help="The portal, such as https://anywhere.example.org; else the last.")] = "",
     email: Annotated[str, typer.Option(help="Sign in with this address and a password instead.")] = "",
     password_stdin: Annotated[
-        bool, typer.Option("--password-stdin", help="Read the password from standard input.")
+        bool,
+        typer.Option("--password-stdin", help="Read the password, and on a second line any code, from standard input."),
     ] = False,
     service_account: Annotated[
         str, typer.Option(help="In a trusted CI job: act as ORGANIZATION/NAME for 15 minutes.")
@@ -64,10 +65,20 @@ def login(
 
 
 def _token_for_password(client: Client, name: str, email: str, password_stdin: bool) -> Any:
-    password = files.read_password() if password_stdin else typer.prompt("Password", hide_input=True)
+    if password_stdin:
+        password, code, *_ = [*files.read("-", "The password cannot be read").splitlines(), "", ""]
+    else:
+        password, code = typer.prompt("Password", hide_input=True), ""
     if not password:
         raise errors.password_missing()
-    return client.post("auth/tokens/", {"email": email, "password": password, "name": name})
+    body = {"email": email, "password": password, "name": name}
+    try:
+        return client.post("auth/tokens/", body)
+    except CliError as refused:
+        if refused.problem.get("code") != "auth.second_factor_needed" or (password_stdin and not code):
+            raise
+    code = code or typer.prompt("Code of your authenticator app, or a recovery code", hide_input=True)
+    return client.post("auth/tokens/", body | {"code": code})
 
 
 def _token_for_job(client: Client, service_account: str) -> Any:

@@ -57,6 +57,7 @@ COMMANDS = {
     "alerts": "alerts.app",
     "alerts channels": "channels.app",
     "support": "support.app",
+    "authentication": "sign_on.app",
     "tokens": "tokens.app",
     "service-accounts": "service_accounts.app",
     "releases": "helm_releases.app",

@@ -47,6 +47,7 @@ OF_TASK = {
     "clusters.upgrade_agents": OUTBOUND,
     "services.evaluate_alert_rules_of": OUTBOUND,
     "policies.sweep_cluster": OUTBOUND,
+    "signon.check": OUTBOUND,
     "builds.check": OUTBOUND,
     "runs.record": OUTBOUND,
     "promotions.look": OUTBOUND,

@@ -28,6 +28,7 @@ CSRF_TRUSTED_ORIGINS = [origin.rstrip("/") for origin in env.word_list("ANYWHERE
 APPS = [  # ours: the routes, tasks and operations of each are found from this list
     "anywhere.accounts",
     "anywhere.operations",
+    "anywhere.signon",
     "anywhere.alerts",
     "anywhere.clusters",
     "anywhere.machines",
@@ -68,6 +69,9 @@ INSTALLED_APPS = [
     "django.contrib.staticfiles",
     "rest_framework",
     "drf_spectacular",
+    "allauth.account",
+    "allauth.mfa",
+    "allauth.socialaccount",
     *APPS,
 ]
 MIDDLEWARE = [
@@ -83,7 +87,8 @@ MIDDLEWARE = [
     "django.contrib.sessions.middleware.SessionMiddleware",
     "django.middleware.common.CommonMiddleware",
     "django.middleware.csrf.CsrfViewMiddleware",
-    "django.contrib.auth.middleware.AuthenticationMiddleware",
+    "anywhere.accounts.sessions.SessionUserMiddleware",
+    "allauth.account.middleware.AccountMiddleware",
     "django.middleware.clickjacking.XFrameOptionsMiddleware",
 ]
 ROOT_URLCONF = "anywhere.web.urls"
@@ -139,6 +144,17 @@ SECURE_PROXY_SSL_HEADER = ("HTTP_X_FORWARDED_PROTO", "https")  # set by the reve
 SECURE_REFERRER_POLICY = "same-origin"
 X_FRAME_OPTIONS = "DENY"
 DATA_UPLOAD_MAX_MEMORY_SIZE = 2 * 1024 * 1024
+
+# allauth speaks OpenID Connect and verifies second factors for anywhere.signon; none of its views is routed.
+ACCOUNT_USER_MODEL_USERNAME_FIELD = None
+ACCOUNT_LOGIN_METHODS = {"email"}
+ACCOUNT_SIGNUP_FIELDS = ["email*"]
+SOCIALACCOUNT_ADAPTER = "anywhere.signon.adapters.SignOnAdapter"
+MFA_ADAPTER = "anywhere.signon.adapters.FactorAdapter"
+MFA_TOTP_ISSUER = "Anywhere"
+MFA_TOTP_TOLERANCE = 1  # periods of 30 s
+MFA_RECOVERY_CODE_DIGITS = 12
+SSO_CHECK_SECONDS = env.number("ANYWHERE_SSO_CHECK_SECONDS", 300)
 
 STATIC_URL = "/assets/"
 STATIC_ROOT = HOME / "static"

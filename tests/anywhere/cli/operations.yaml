@@ -24,6 +24,10 @@ commands:
   alerts quiet: [channels_show, channels_change]
   alerts unmute: [mutes_delete]
   audit: [audit_list, audit_export]
+  authentication factors: [account_security]
+  authentication reset-factors: [admin_authentication_recover]
+  authentication set-provider: [authentication_change, admin_authentication_change]
+  authentication show: [authentication_show, admin_authentication_show]
   backups create: [backups_create]
   backups drill: [backups_drill]
   backups hooks: [backups_hooks, backups_set_hooks, backups_remove_hooks]
@@ -212,6 +216,8 @@ exceptions:
     services_totals, services_names, services_objects, packages_icon,
     packages_preview_corrections, channels_kinds, clusters_options,
     clusters_inspect, services_consoles]
+  it needs the session of a browser: [session_steps, session_send_factor, session_challenge, session_start_sso,
+    account_set_up_factor, account_add_factor, account_remove_factor]
   other programs call it: [alerts_receive, builds_webhook, providers_chart, providers_chart_index]
   '`services change` sends a patch instead': [services_change]
   '`anywhere api` is the way': [account_change_password, clusters_replace_credential,

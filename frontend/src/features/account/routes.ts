@@ -10,11 +10,6 @@ export const accountRoutes = [
   }),
   createRoute({
     getParentRoute: () => accountRoute,
-    path: '/security',
-    component: lazyRouteComponent(() => import('./components/password-card'), 'PasswordCard'),
-  }),
-  createRoute({
-    getParentRoute: () => accountRoute,
     path: '/tokens',
     component: lazyRouteComponent(() => import('./components/tokens-card'), 'TokensCard'),
   }),

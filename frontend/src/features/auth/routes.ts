@@ -1,13 +1,27 @@
-/** /sign-in. */
+/** /sign-in, and the sign-in settings of an organization and of the portal. */
 import { createRoute, lazyRouteComponent } from '@tanstack/react-router'
-import { rootRoute } from '../../lib/parent-routes'
+import { appRoute, rootRoute, settingsRoute } from '../../lib/parent-routes'
 
 export const signInRoute = createRoute({
   getParentRoute: () => rootRoute,
   path: '/sign-in',
-  validateSearch: (search: Record<string, unknown>): { next?: string } =>
-    typeof search.next === 'string' && /^\/(?![/\\])/.test(search.next) ? { next: search.next } : {},
+  validateSearch: ({ next, failed }: Record<string, unknown>): { next?: string; failed?: true } => ({
+    next: typeof next === 'string' && /^\/(?![/\\\s])/.test(next) ? next : undefined,
+    failed: failed === true || undefined,
+  }),
   component: lazyRouteComponent(() => import('./sign-in-page'), 'SignInPage'),
 })
 
 export const authRoutes = [signInRoute] as const
+
+export const authenticationRoute = createRoute({
+  getParentRoute: () => settingsRoute,
+  path: '/authentication',
+  component: lazyRouteComponent(() => import('./settings-pages'), 'AuthenticationPage'),
+})
+
+export const portalSignInRoute = createRoute({
+  getParentRoute: () => appRoute,
+  path: '/admin/sign-in',
+  component: lazyRouteComponent(() => import('./settings-pages'), 'PortalSignInPage'),
+})

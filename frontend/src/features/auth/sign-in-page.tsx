@@ -1,116 +1,101 @@
-/** Sign in with email and password, then return to the requested URL. */
-
-import { useNavigate, useRouter, useSearch } from '@tanstack/react-router'
-import { type FormEvent, type ReactElement, useRef, useState } from 'react'
-import { asProblem } from '../../api/client'
+/** Sign in, in as many steps as the account needs, then return to the requested URL. */
+import { useQuery } from '@tanstack/react-query'
+import { useRouter, useSearch } from '@tanstack/react-router'
+import { type ReactElement, useState } from 'react'
+import { asProblem, type Output, toProblem } from '../../api/client'
 import { Button } from '../../components/button'
-import { Logo, VerdictIcon } from '../../components/icon'
+import { Logo } from '../../components/icon'
 import { useTitle } from '../../components/page'
-import { useSignIn } from './api/sign-in'
+import { QueryView, Skeleton } from '../../components/states'
+import { passkeyObstacle } from './api/passkeys'
+import { type Attempt, stepsQuery, useSignIn, useVisitProvider } from './api/sign-in'
+import { useSignOut } from './api/sign-out'
+import { CodeForm, OrganizationForm, PasswordForm } from './components/sign-in-forms'
+import { SignInProblem } from './components/sign-in-problem'
 import { authTexts } from './rules/texts'
+
+function Steps({ steps, next }: { steps: Output<'get', '/auth/sign-in/'>; next: string }): ReactElement {
+  const { provider, linking, factors } = steps
+  const router = useRouter()
+  const signIn = useSignIn()
+  const signOut = useSignOut()
+  const visit = useVisitProvider('sign_in', next)
+  const [breaksGlass, setBreaksGlass] = useState(false)
+  const onAttempt = (attempt: Attempt, retry?: HTMLInputElement) =>
+    signIn.mutate(attempt, {
+      // A service's page is outside this app.
+      onSuccess: () => (next.startsWith('/open/') ? window.location.assign(next) : router.history.push(next)),
+      onError: () => {
+        retry?.focus()
+        retry?.select()
+      },
+    })
+  const form = { busy: signIn.isPending, onAttempt }
+  const needsFactor = factors.length > 0
+  const isUnderWay = needsFactor || linking !== null
+  const hasForm = isUnderWay || breaksGlass || !steps.requires_sso
+  const offersPasskey = needsFactor ? factors.includes('passkey') : hasForm
+  const isNextStep = needsFactor && asProblem(signIn.error).code === 'auth.second_factor_needed'
+  return (
+    <>
+      <SignInProblem error={isNextStep ? null : (signIn.error ?? visit.error)} />
+      {linking && !needsFactor && <p className="break">{authTexts.linking(linking.email, linking.provider)}</p>}
+      {provider && !needsFactor && (
+        <Button wide variant={hasForm ? 'plain' : 'main'} busy={visit.isPending} onClick={() => visit.mutate('')}>
+          Continue with {provider}
+        </Button>
+      )}
+      {needsFactor && <CodeForm hasApp={factors.includes('totp')} {...form} />}
+      {!needsFactor && hasForm && <PasswordForm known={linking?.email} {...form} />}
+      {offersPasskey && !passkeyObstacle() && (
+        <Button wide disabled={signIn.isPending} onClick={() => onAttempt('passkey')}>
+          Use a passkey
+        </Button>
+      )}
+      {!isUnderWay && !steps.requires_sso && <OrganizationForm next={next} />}
+      {!hasForm && (
+        <Button wide variant="quiet" onClick={() => setBreaksGlass(true)}>
+          Break-glass administrator
+        </Button>
+      )}
+      {isUnderWay && (
+        <Button wide variant="quiet" onClick={() => signOut.mutate(undefined, { onSettled: () => location.reload() })}>
+          Start again
+        </Button>
+      )}
+      {!isUnderWay && !provider && <p className="small faint">{authTexts.firstAccount}</p>}
+    </>
+  )
+}
 
 export function SignInPage(): ReactElement {
   useTitle('Sign in')
-  const { next } = useSearch({ from: '/sign-in' })
-  const router = useRouter()
-  const navigate = useNavigate()
-  const signIn = useSignIn()
-  const password = useRef<HTMLInputElement>(null)
-  const [missing, setMissing] = useState<{ email?: string; password?: string }>({})
-
-  const onSubmit = (event: FormEvent<HTMLFormElement>) => {
-    event.preventDefault()
-    const form = new FormData(event.currentTarget)
-    const email = String(form.get('email') ?? '').trim()
-    const secret = String(form.get('password') ?? '')
-    const gaps = {
-      email: email ? undefined : authTexts.noEmail,
-      password: secret ? undefined : authTexts.noPassword,
-    }
-    setMissing(gaps)
-    if (gaps.email || gaps.password) {
-      event.currentTarget.querySelector<HTMLInputElement>(gaps.email ? '#email' : '#password')?.focus()
-      return
-    }
-    signIn.mutate(
-      { email, password: secret },
-      {
-        onSuccess: () => {
-          if (next?.startsWith('/open/'))
-            window.location.assign(next) // a service's page, outside this app
-          else if (next) router.history.push(next)
-          else void navigate({ to: '/' })
-        },
-        onError: () => {
-          password.current?.focus()
-          password.current?.select()
-        },
-      },
-    )
-  }
-
-  const problem = signIn.error ? asProblem(signIn.error) : null
+  const { next = '/', failed } = useSearch({ from: '/sign-in' })
+  const query = useQuery({ ...stepsQuery, placeholderData: (previous) => previous })
   return (
     <main className="sign-in" id="main">
       <div className="card sign-in-card">
-        <form className="pad stack" onSubmit={onSubmit} noValidate>
+        <div className="pad stack">
           <div className="logo sign-in-logo">
             <Logo />
             Anywhere
           </div>
           <h1>Sign in</h1>
-          {problem && (
-            <div className="note v-failed" role="alert">
-              <VerdictIcon verdict="failed" />
-              <div>
-                <p>
-                  <b>{problem.title}</b>
-                </p>
-                {problem.detail && problem.detail !== problem.title && <p>{problem.detail}</p>}
-              </div>
-            </div>
-          )}
-          <div className={`field${missing.email ? ' err' : ''}`}>
-            <label htmlFor="email">Email</label>
-            <input
-              className="in"
-              id="email"
-              name="email"
-              type="email"
-              autoComplete="username"
-              // biome-ignore lint/a11y/noAutofocus: this form is the only content of the page
-              autoFocus
-              aria-invalid={Boolean(missing.email)}
-              aria-describedby="email-help"
-            />
-            <span className="help" id="email-help">
-              {missing.email}
-            </span>
-          </div>
-          <div className={`field${missing.password ? ' err' : ''}`}>
-            <label htmlFor="password">Password</label>
-            <input
-              ref={password}
-              className="in"
-              id="password"
-              name="password"
-              type="password"
-              autoComplete="current-password"
-              aria-invalid={Boolean(missing.password)}
-              aria-describedby="password-help"
-            />
-            <span className="help" id="password-help">
-              {missing.password}
-            </span>
-          </div>
-          <Button type="submit" variant="main" wide busy={signIn.isPending}>
-            Sign in
-          </Button>
-          <p className="small faint">
-            The first administrator's password was shown when the portal started for the first time. Other accounts are
-            created by an administrator.
-          </p>
-        </form>
+          <QueryView query={query} what="the ways to sign in" skeleton={<Skeleton height="22rem" />}>
+            {(steps) =>
+              failed ? (
+                <>
+                  <SignInProblem error={toProblem(409, steps.failure ?? authTexts.expired)} />
+                  <a className="btn wide" href={next}>
+                    Go back
+                  </a>
+                </>
+              ) : (
+                <Steps steps={steps} next={next} />
+              )
+            }
+          </QueryView>
+        </div>
       </div>
     </main>
   )

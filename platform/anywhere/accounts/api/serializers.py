@@ -7,6 +7,7 @@ from typing import Any
 from drf_spectacular.utils import extend_schema_field
 from rest_framework import serializers
 
+from anywhere.accounts.access import unmet_requirements
 from anywhere.accounts.models import ApiToken, Role, User
 from anywhere.accounts.selectors import invitations_for, last_used
 from anywhere.lib.api.clock_fields import TimeZoneField
@@ -37,6 +38,11 @@ class OwnOrganizationOut(Out):
     slug = serializers.CharField(source="organization.slug")
     name = serializers.CharField(source="organization.name")
     role = RoleField()
+    needs = serializers.ListField(
+        child=serializers.CharField(),
+        required=False,
+        help_text="What the organization requires and this session or token lacks, if anything: second_factor, sso.",
+    )
 
 
 class MeOut(Out):
@@ -55,6 +61,9 @@ class MeOut(Out):
     def get_organizations(self, user: User) -> Any:
         """Return the person's organizations, by name."""
         rows = user.memberships.select_related("organization").order_by("organization__name", "id")
+        for row in rows:
+            if unmet := unmet_requirements(user, row.organization):
+                row.needs = unmet  # type: ignore[attr-defined]
         return OwnOrganizationOut(rows, many=True).data
 
     @extend_schema_field(serializers.CharField(allow_null=True))
@@ -99,6 +108,10 @@ class TokenIn(In):
 
 class SignInTokenIn(SignInIn, TokenIn):
     """Email and password, for a new token."""
+
+    code = serializers.CharField(
+        max_length=40, required=False, allow_blank=True, help_text="Of an authenticator app, or a recovery code."
+    )
 
 
 class TokenOut(Out):

@@ -9,8 +9,6 @@ from anywhere.accounts.api import audit_views, link_views, team_views, views
 from anywhere.accounts.api import organization_views as organizations
 
 urlpatterns = [
-    path("auth/session/", views.Session.as_view()),
-    path("auth/tokens/", views.SignInTokens.as_view()),
     path("account/", views.Account.as_view()),
     path("account/password/", views.Password.as_view()),
     path("account/tokens/", views.Tokens.as_view()),

@@ -1,102 +1,20 @@
-"""API views for accounts: signing in, tokens, name and password."""
+"""API views for accounts: tokens, name and password."""
 
 from __future__ import annotations
 
-from typing import Any
 from uuid import UUID
 
-from django.conf import settings
-from django.contrib.auth import login, logout, update_session_auth_hash
-from django.middleware.csrf import get_token
-from django.utils.decorators import method_decorator
-from django.views.decorators.csrf import csrf_protect
+from django.contrib.auth import update_session_auth_hash
 from drf_spectacular.utils import extend_schema
-from rest_framework.exceptions import AuthenticationFailed
-from rest_framework.permissions import AllowAny
 from rest_framework.response import Response
 
 from anywhere.accounts import access, actions
 from anywhere.accounts.api import serializers as shapes
-from anywhere.accounts.errors import InvalidCredentials, WrongPassword
-from anywhere.accounts.models import ApiToken, User
+from anywhere.accounts.errors import WrongPassword
+from anywhere.accounts.models import ApiToken
 from anywhere.accounts.throttles import Attempts
 from anywhere.lib.api.serializers import page_of
 from anywhere.lib.api.views import ApiRequest, ApiView
-
-NO_STORE = {"Cache-Control": "no-store"}
-
-
-@method_decorator(csrf_protect, name="dispatch")
-class Session(ApiView):
-    """The browser's session."""
-
-    permission_classes = [AllowAny]
-    keep_answers = "no"
-    has_etag = False
-
-    def perform_authentication(self, request: Any) -> None:
-        """Accept every request; treat one with an invalid token as anonymous."""
-        try:
-            super().perform_authentication(request)
-        except AuthenticationFailed:
-            request.user = None
-
-    def _answer(self, request: ApiRequest, user: User | None) -> Response:
-        features = {
-            "loopback_clusters": settings.ALLOW_LOOPBACK_CLUSTERS,
-            "insecure_tls": settings.ALLOW_INSECURE_TLS,
-            "practice": settings.PRACTICE_ENABLED,
-        }
-        body = {"user": user, "csrf_token": get_token(request._request), "features": features}
-        return Response(shapes.SessionOut(body).data, headers=NO_STORE)
-
-    @extend_schema(operation_id="session_show", responses=shapes.SessionOut)
-    def get(self, request: ApiRequest) -> Response:
-        """Return the signed-in user, if any."""
-        return self._answer(request, request.user)
-
-    @extend_schema(operation_id="session_sign_in", request=shapes.SignInIn, responses=shapes.SessionOut)
-    def post(self, request: ApiRequest) -> Response:
-        """Sign in by e-mail and password."""
-        user = _sign_in(request, self.read(shapes.SignInIn))
-        login(request._request, user)
-        return self._answer(request, user)
-
-    @extend_schema(operation_id="session_sign_out", responses={204: None})
-    def delete(self, request: ApiRequest) -> Response:
-        """Sign out."""
-        logout(request._request)
-        return Response(status=204)
-
-
-def _sign_in(request: ApiRequest, body: dict[str, Any]) -> User:
-    attempts = Attempts(request, body["email"])
-    attempts.check()
-    try:
-        user = actions.sign_in(request._request, body["email"], body["password"])
-    except InvalidCredentials:
-        attempts.failed()
-        raise
-    attempts.succeeded()
-    return user
-
-
-class SignInTokens(ApiView):
-    """Issues tokens to programs in exchange for an e-mail address and a password."""
-
-    permission_classes = [AllowAny]
-    authentication_classes = []
-    keep_answers = "no"
-
-    @extend_schema(
-        operation_id="tokens_sign_in", request=shapes.SignInTokenIn, responses={201: shapes.NewTokenOut}, auth=[]
-    )
-    def post(self, request: ApiRequest) -> Response:
-        """Create and return a token."""
-        body = self.read(shapes.SignInTokenIn)
-        user = _sign_in(request, body)
-        row, token = actions.create_token(user, body["name"], body["expires_in_days"])
-        return self.show(shapes.NewTokenOut, row, status=201, token=token)
 
 
 class Tokens(ApiView):

@@ -9,13 +9,12 @@ from collections.abc import AsyncGenerator, AsyncIterator, Callable, Coroutine
 from typing import Any
 
 from asgiref.sync import sync_to_async
-from django.contrib.auth import get_user
 from django.db import close_old_connections
 from django.http import HttpRequest, HttpResponse, StreamingHttpResponse
 from rest_framework.exceptions import APIException
 
 from anywhere.accounts.models import User
-from anywhere.accounts.sessions import SessionStore
+from anywhere.accounts.sessions import SessionStore, user_of
 from anywhere.accounts.tokens import TokenAuthentication
 from anywhere.lib.api.errors import as_app_error
 from anywhere.lib.api.faults import as_response
@@ -41,8 +40,7 @@ def authenticated_user(request: HttpRequest) -> User | None:
     if found:
         return found[0]
     request.session = SessionStore(request.session.session_key)
-    user = get_user(request)
-    return user if isinstance(user, User) else None
+    return user_of(request)
 
 
 def _allowed(request: HttpRequest, operation_id: str) -> User:

@@ -11,8 +11,8 @@ from rest_framework import serializers
 from rest_framework.response import Response
 
 from anywhere import __version__
-from anywhere.accounts.access import check_administrator
-from anywhere.accounts.models import Membership, User
+from anywhere.accounts.access import check_administrator, open_memberships
+from anywhere.accounts.models import User
 from anywhere.alerts.models import Channel, Notice, NoticeState
 from anywhere.lib.api.serializers import Out
 from anywhere.lib.api.views import ApiRequest, ApiView
@@ -146,7 +146,7 @@ class StatusView(ApiView):
 
 def state_of(now: datetime, user: User) -> dict[str, object]:
     """Return the data for PortalStatusOut; names are included only for the user's own organizations."""
-    own = set(Membership.objects.filter(user=user).values_list("organization_id", flat=True))
+    own = set(open_memberships(user).values_list("organization_id", flat=True))
     processes, waiting = process_heartbeats.processes(), queue(now)
     clusters, sizes, disk = watched.clusters(now, own), database.database(), disk_of(settings.HOME)
     failing = list(

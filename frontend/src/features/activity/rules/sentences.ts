@@ -18,6 +18,19 @@ const on = (d: Detail) => part(' on ', d.cluster)
 /** What an operation's summary says beyond its verb, such as "brokers from 3 to 5". */
 const asked = (d: Detail) => summaryDetail(String(d.summary ?? ''))
 const lasted = (d: Detail) => (typeof d.seconds === 'number' ? ` after ${duration(d.seconds)}` : '')
+const signInMethods: Record<string, string> = {
+  password: 'a password',
+  sso: 'single sign-on',
+  passkey: 'a passkey',
+  second_factor: 'a second factor',
+}
+const signInDetail = (method: unknown, address: unknown) =>
+  part(' with ', signInMethods[String(method)]) + part(' from ', String(address ?? ''))
+const factorKinds: Record<string, string> = {
+  totp: 'an authenticator app',
+  passkey: 'a passkey',
+  recovery_codes: 'new recovery codes',
+}
 const consoleUsers: Record<string, string> = { members: 'members and owners', owners: 'only owners', nobody: 'nobody' }
 const stopReasons: Record<string, string> = {
   failures: ' because upgrades failed',
@@ -191,6 +204,22 @@ const sentences: Record<string, (detail: Detail) => string> = {
   'token.create': () => `Created the API token ${it}`,
   'token.delete': () => `Revoked the API token ${it}`,
   'account.change_password': () => `Changed the password of ${it}`,
+
+  'account.sign_in': (d) => `Signed in as ${it}${signInDetail(d.method, d.address)}`,
+  'account.sign_in_failed': (d) => `Failed to sign in as ${it}${signInDetail(d.method, d.address)}`,
+  'account.add_factor': (d) => `Added ${factorKinds[String(d.kind)] ?? 'a second factor'} to ${it}`,
+  'account.remove_factor': (d) => `Removed ${factorKinds[String(d.kind)] ?? 'a second factor'} from ${it}`,
+  'account.reset_factors': () => `Removed the second factors of ${it}`,
+  'account.link_identity': (d) => `Linked ${it}${part(' to ', d.provider)}`,
+  'account.end_identity': (d) =>
+    `Ended the single sign-on of ${it}${part(' at ', d.provider)}, with its roles, sessions and tokens`,
+  'organization.require_second_factor': (d) =>
+    `${d.is_required ? 'Required' : 'Stopped requiring'} a second factor in ${it}`,
+  'sso.require': (d) => `${d.is_required ? 'Required' : 'Stopped requiring'} single sign-on for ${it}`,
+  'sso.save_provider': (d) => `Saved the identity provider ${it}${part(' at ', d.issuer)}`,
+  'sso.remove_provider': () => `Removed the identity provider ${it}`,
+  'sso.map_groups': () => `Changed the roles of the groups of ${it}`,
+  'sso.set_break_glass': () => `Made ${it} the break-glass administrator`,
 
   'repository.add': (d) => `Added the repository ${it}${part(' at ', d.url)}${d.everybody ? ' for everybody' : ''}`,
   'repository.change': () => `Changed the repository ${it}`,

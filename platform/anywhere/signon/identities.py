@@ -1,0 +1,103 @@
+"""Links people to a provider, and keeps their roles and credentials in line with what it says."""
+
+from __future__ import annotations
+
+from datetime import timedelta
+
+from django.core.exceptions import ValidationError
+from django.core.validators import validate_email
+from django.db import transaction
+from django.utils import timezone
+
+from anywhere.accounts import memberships, sessions
+from anywhere.accounts.actions import write_account_audit
+from anywhere.accounts.models import ApiToken, Invitation, Organization, Role, User
+from anywhere.lib.locks import lock_until_commit
+from anywhere.signon import selectors
+from anywhere.signon.errors import SignOnRefused
+from anywhere.signon.models import IdentityProvider, LinkedIdentity
+from anywhere.signon.rules import ProviderAnswer
+
+MAX_EMAIL = 254
+
+
+def lock(organization_id: object) -> None:
+    """Serialize the changes of an organization's provider, or the portal's, and of its identities."""
+    lock_until_commit(f"sign-on:{organization_id}")
+
+
+def create_account(provider: IdentityProvider, answer: ProviderAnswer) -> LinkedIdentity:
+    """Create an account without a password for a person who has a mapped group or an invitation."""
+    no_address = SignOnRefused("The provider sent no valid email address, which a new account needs.")
+    try:
+        validate_email(answer.email)
+    except ValidationError:
+        raise no_address from None
+    if len(answer.email) > MAX_EMAIL or answer.email.endswith(".invalid"):  # the domain of service accounts
+        raise no_address
+    invitations = Invitation.objects.filter(email=answer.email)
+    if provider.organization:
+        invitations = invitations.filter(organization=provider.organization)
+    if not selectors.roles_for(provider, answer.groups or ()) and not invitations.exists():
+        cause = "The provider left out your groups" if answer.groups is None else "None of your groups has a role here"
+        raise SignOnRefused(f"{cause}. Ask an owner to map a group or to invite you.")
+    is_confirmed = provider.organization is None and answer.is_email_verified
+    name = str(answer.claims.get("name") or "")[:120]
+    user = User.objects.create_user(answer.email, None, name=name, is_address_confirmed=is_confirmed)
+    return provider.identities.create(user=user, subject=answer.subject, has_created_account=True)
+
+
+@transaction.atomic
+def link(provider: IdentityProvider, user: User, answer: ProviderAnswer) -> None:
+    """Record that a person who has proven their account is this subject at the provider."""
+    lock(provider.organization_id)
+    if provider.identities.filter(subject=answer.subject).exclude(user=user).exists():
+        raise SignOnRefused(f"This account at {provider.name} is linked to another person here.")
+    others = provider.identities.filter(user=user).exclude(subject=answer.subject)
+    if others.filter(ended_at=None).exists():
+        raise SignOnRefused(f"You are linked to another account at {provider.name}. Sign out there, then use that one.")
+    others.delete()
+    identity, is_new = provider.identities.get_or_create(user=user, subject=answer.subject)
+    confirm(identity, answer)
+    if is_new:
+        write_account_audit(user, "account.link_identity", detail={"provider": provider.name})
+
+
+def confirm(identity: LinkedIdentity, answer: ProviderAnswer) -> None:
+    """Store what the provider has just said about a person, and give them the roles of their groups."""
+    now = timezone.now()
+    identity.confirmed_at, identity.checked_at, identity.ended_at = now, now, None
+    identity.refresh_token = answer.refresh_token or None
+    identity.refresh_expires_at = now + timedelta(seconds=answer.refresh_seconds) if answer.refresh_seconds else None
+    if answer.groups is not None:
+        identity.groups = answer.groups
+    identity.save()
+    apply_roles(identity)
+
+
+def apply_roles(identity: LinkedIdentity) -> None:
+    """Make the roles that the person has from the provider match its mappings."""
+    provider, user = identity.provider, identity.user
+    has_access = provider.is_active and not identity.ended_at and not identity.is_stale
+    roles = selectors.roles_for(provider, identity.groups) if has_access else {}
+    current = Organization.objects.filter(memberships__user=user, memberships__sources__has_key=provider.proof)
+    for organization in sorted({*roles, *current}, key=lambda row: row.pk):
+        role = roles.get(organization)
+        memberships.grant(organization, user, provider.proof, Role(role) if role else None)
+
+
+def end(identity: LinkedIdentity, reason: str) -> None:
+    """Take away the roles, tokens and sessions that rest on an identity; the account stays.
+
+    A provider that opens the account ends all its tokens and sessions, another those that went through it.
+    """
+    user, provider = identity.user, identity.provider
+    proofs = [] if selectors.opens_account(identity) else [provider.proof]
+    tokens = ApiToken.objects.filter(user=user, proofs__contains=proofs)
+    detail = {"provider": provider.name, "reason": reason, "tokens_ended": tokens.count()}
+    write_account_audit(user, "account.end_identity", detail=detail)
+    tokens.delete()
+    sessions.end([user.pk], proofs)
+    identity.ended_at, identity.refresh_token, identity.groups = timezone.now(), None, []
+    identity.save()
+    apply_roles(identity)

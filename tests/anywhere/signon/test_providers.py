@@ -1,0 +1,190 @@
+"""Single sign-on: who gets in, and what happens when a provider forgets somebody, fails or misbehaves."""
+
+from __future__ import annotations
+
+from datetime import timedelta
+
+import pytest
+from django.utils import timezone
+
+from anywhere.accounts import password_reset
+from anywhere.accounts.models import AuditEntry, User
+from anywhere.signon import tasks
+from anywhere.signon.models import IdentityProvider, LinkedIdentity
+from tests.support import factories
+
+ACME, PORTAL = "/api/v1/organizations/acme/authentication/", "/api/v1/admin/authentication/"
+OPS = {"group": "ops", "organization": "acme", "role": "member"}
+
+
+@pytest.fixture
+def provider(directory):
+    return {"name": "Staff", "issuer": directory.address, "client_id": "portal", "client_secret": "client-secret"}
+
+
+@pytest.fixture(autouse=True)
+def owner(visitor, directory, provider):
+    person = factories.user("olga@example.com", is_staff=True)
+    factories.organization("acme", owner=person)
+    directory.add("olga")
+    directory.add("ana", "ops")
+    browser = visitor(person)
+    assert browser.patch(ACME, {"provider": provider, "mappings": [OPS]}).status_code == 200
+    return browser
+
+
+@pytest.fixture
+def ana(owner, visitor, directory):
+    browser = visitor()
+    assert browser.through(directory, "ana") == ""
+    return browser
+
+
+def recheck():
+    for row in IdentityProvider.objects.all():
+        tasks.check_identities(str(row.pk))
+
+
+def role(client):
+    return client.read("organizations/acme/").get("role")
+
+
+def test_a_removed_person_loses_sessions_tokens_and_roles(ana, directory):
+    token = ana.new_token()
+    recheck()
+    assert role(token) == "member"
+    del directory.people["ana"]
+    recheck()
+    assert (ana.email, token.email) == (None, None)
+    assert not User.objects.get(email="ana@example.com", is_address_confirmed=False).memberships.exists()
+    assert AuditEntry.objects.get(action="account.end_identity", organization__slug="acme").detail["tokens_ended"] == 1
+
+
+@pytest.mark.parametrize(
+    "failing", [{"/token": (503, "")}, {"/token": (401, {"error": "invalid_client"})}, {"/userinfo": (200, [])}]
+)
+def test_a_failing_provider_removes_nobody_before_the_maximum_age(owner, ana, directory, failing):
+    for state in (failing, {}, failing):
+        directory.failing = state
+        recheck()
+        assert (role(ana), bool(owner.get(ACME).json()["provider"]["check_problem"])) == ("member", bool(state))
+    LinkedIdentity.objects.update(confirmed_at=timezone.now() - timedelta(days=8))
+    recheck()
+    assert ana.email is None
+
+
+def test_withheld_groups_change_no_role(ana, directory):
+    directory.people["ana"] = {"_claim_names": {"groups": "src1"}}
+    recheck()
+    assert role(ana) == "member"
+
+
+def test_a_mapping_applies_at_once_and_only_to_its_own_organization(owner, ana):
+    owner.patch(ACME, {"mappings": [OPS | {"role": "viewer"}]})
+    assert owner.patch(ACME, {"mappings": [OPS | {"organization": factories.organization().slug}]}).status_code == 400
+    assert role(ana) == "viewer"
+
+
+def test_an_issuer_is_fixed_and_a_removed_provider_can_come_back(owner, ana, provider):
+    moved = owner.patch(ACME, {"provider": provider | {"issuer": f"{provider['issuer']}/other"}})
+    assert list(moved.json()["fields"]) == ["provider.issuer"]
+    owner.patch(ACME, {"provider": None})
+    assert role(ana) is None
+    assert "client-secret" not in owner.patch(ACME, {"provider": provider}).content.decode()
+    assert role(ana) == "member"
+
+
+def test_an_organizations_provider_never_opens_an_existing_account(visitor, directory):
+    person = factories.user("ana@example.com")
+    for _ in ("before the link", "after it"):
+        browser = visitor()
+        browser.through(directory, "ana")
+        assert browser.email is None
+        browser.with_password(person)
+        assert role(browser) == "member"
+    by_password, by_provider = visitor(person).new_token(), browser.new_token()
+    del directory.people["ana"]
+    recheck()
+    assert (by_password.email, role(by_password), by_provider.email) == (person.email, None, None)
+
+
+def test_a_second_factor_follows_the_provider(visitor, ana, directory):
+    _, codes = ana.add_app()
+    browser = visitor()
+    browser.through(directory, "ana")
+    assert browser.email is None
+    browser.send("auth/sign-in/", code=codes[0])
+    assert role(browser) == "member"
+
+
+def test_a_disabled_person_stays_out(visitor, ana, directory):
+    User.objects.filter(email=ana.email).update(is_active=False)
+    assert "disabled" in visitor().through(directory, "ana")
+
+
+def test_a_test_shows_roles_and_creates_no_account(owner, visitor, directory):
+    owner.through(directory, "ana", purpose="test")
+    assert owner.get(ACME).json()["last_test"]["roles"] == [{"organization": "acme", "role": "member"}]
+    assert (owner.email, User.objects.count()) == ("olga@example.com", 1)
+    assert visitor(factories.user()).send("auth/sso/", organization="acme", purpose="test").status_code == 404
+
+
+def test_a_callback_works_once_in_its_browser_and_stays_on_the_portal(visitor, directory):
+    browser = visitor()
+    url = browser.callback(directory, "ana", next="//example.com/")
+    assert "failed" in visitor().get(url).url
+    assert browser.get(url).url == "/"
+    assert "failed" in browser.get(url).url
+
+
+def test_a_token_that_is_not_for_this_sign_in_opens_nothing(visitor, directory):
+    for directory.id_token in (
+        {"aud": "other"}, {"iss": "other"}, {"exp": 1}, {"nonce": "other"}, {"sub": "other"}, {"name": "\0"},
+        {"email": "none"}, {"email": ["a"]}, {"groups": ["sales"]},
+    ):  # fmt: skip
+        assert visitor().through(directory, "ana"), directory.id_token
+    directory.id_token, directory.tokens = {}, {"id_token": None}
+    assert "no ID token" in visitor().through(directory, "ana")
+    assert User.objects.count() == 1
+
+
+def test_discovery_is_checked_and_follows_the_outgoing_policy(visitor, directory, settings):
+    for directory.discovery in ({"issuer": "other"}, {"issuer": 1}, {"authorization_endpoint": "javascript:1"}):
+        assert visitor().send("auth/sso/", organization="acme", purpose="sign_in").json()["code"] == "sso.failed"
+    directory.discovery, settings.ALLOW_LOOPBACK_CLUSTERS = {}, False
+    assert "own machine" in visitor().send("auth/sso/", organization="acme", purpose="sign_in").json()["detail"]
+
+
+def test_an_organization_requires_its_provider_until_an_administrator_unlocks_it(owner, directory):
+    token = owner.new_token()
+    assert owner.patch(ACME, {"requires_sso": True}).json()["code"] == "sso.would_lock_out"
+    owner.through(directory, "olga", purpose="link")
+    owner.patch(ACME, {"requires_sso": True})
+    assert (role(owner), token.read("organizations/acme/")["code"]) == ("owner", "auth.sso_required")
+    token.send("admin/authentication/recover/", organization="acme")
+    assert role(token) == "owner"
+
+
+def test_a_portal_that_requires_its_provider_has_one_other_way_in(owner, visitor, directory, provider):
+    other = factories.user(is_staff=True)
+    browser = visitor(other)
+    token = browser.new_token()
+    owner.patch(PORTAL, {"provider": provider})
+    owner.through(directory, "olga", "", "link")
+    assert owner.patch(PORTAL, {"requires_sso": True}).json()["code"] == "sso.would_lock_out"
+    owner.patch(PORTAL, {"requires_sso": True, "break_glass": owner.email})
+    assert (browser.email, token.email) == (None, None)
+    assert visitor().with_password(other).json()["code"] == "auth.only_sso"
+    assert "through Staff first" in visitor().through(directory, "ana")
+    assert visitor(User.objects.get(email=owner.email)).email == owner.email
+
+
+def test_a_reset_takes_an_unconfirmed_account_from_whoever_created_it(owner, ana, visitor, directory, provider):
+    owner.patch(PORTAL, {"provider": provider})
+    assert ana.through(directory, "ana", "", "link") == ""
+    person = User.objects.get(email=ana.email)
+    password_reset.reset_password(password_reset.create_reset_link(person, person).split("#")[1], factories.PASSWORD)
+    for organization in ("acme", ""):
+        browser = visitor()
+        browser.through(directory, "ana", organization)
+        assert browser.email is None
