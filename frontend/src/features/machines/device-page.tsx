@@ -6,9 +6,10 @@ import { api, asProblem } from '../../api/client'
 import { Button } from '../../components/button'
 import { Field } from '../../components/field'
 import { PageHead } from '../../components/page'
-import { ProblemPanel } from '../../components/problem-panel'
 import { TimeAgo } from '../../components/time'
 import { useMe } from '../../lib/session'
+
+const messageOf = (error: Error) => asProblem(error).detail || asProblem(error).title
 
 function Review({ code }: { code: string }): ReactElement {
   const { email } = useMe()
@@ -49,9 +50,8 @@ function Review({ code }: { code: string }): ReactElement {
           maxLength={40}
           autoComplete="off"
           defaultValue={code}
-          help="The eight letters that anywhere login shows."
+          help="The eight letters that anywhere login shows." errors={query.error ? [messageOf(query.error)] : []}
         />
-        {query.error && <ProblemPanel problem={asProblem(query.error)} alert />}
         <div>
           <Button type="submit" variant="main" busy={query.isFetching}>
             Continue
@@ -77,7 +77,7 @@ function Review({ code }: { code: string }): ReactElement {
         It will act as <b>{email}</b>, with all your permissions, for 90 days. Approve only if your own terminal shows
         this code. If somebody sent you this link, deny.
       </p>
-      {decide.error && <ProblemPanel problem={asProblem(decide.error)} alert />}
+      {decide.error && <p className="note v-failed" role="alert">{messageOf(decide.error)}</p>}
       <div className="row">
         <Button variant="main" busy={decide.isPending} onClick={() => decide.mutate(true)}>
           Approve
@@ -95,7 +95,7 @@ export function DevicePage(): ReactElement {
   return (
     <>
       <PageHead title="Authorize the command line" />
-      <div className="card" style={{ maxWidth: '36rem' }}>
+      <div className="card">
         <Review key={code} code={code} />
       </div>
     </>

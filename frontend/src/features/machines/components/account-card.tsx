@@ -67,7 +67,7 @@ function rowsOf({ id, tokens, jobs }: ServiceAccount) {
     })),
     ...jobs.map((job) => ({
       ...job,
-      name: job.workflow,
+      name: job.workflow.replace('.github/workflows/', ''),
       detail: [`Repository ${job.repository_id}`, job.branch || 'any branch', job.environment]
         .filter(Boolean)
         .join(' · '),
