@@ -43,11 +43,17 @@ class ServiceTables(AppConfig):
     name, label, default_auto_field = "services.core", "services", "django.db.models.BigAutoField"
 
 
-def set_up() -> None:
+class ApprovalTables(AppConfig):
+    """The tables of approvals, which the gate reads before it serves a page."""
+
+    name, label, default_auto_field = "services.approvals", "approvals", "django.db.models.BigAutoField"
+
+
+def set_up(*more: type[AppConfig]) -> None:
     """Set up Django with the models only, which halves its memory use."""
     own = [
         f"{__name__}.{one.__name__}"
-        for one in (AccountTables, OperationTables, AlertTables, ClusterTables, CatalogTables, ServiceTables)
+        for one in (AccountTables, OperationTables, AlertTables, ClusterTables, CatalogTables, ServiceTables, *more)
     ]
     django_apps = ("auth", "contenttypes", "sessions")
     settings.INSTALLED_APPS = [*(f"django.contrib.{name}" for name in django_apps), *own]

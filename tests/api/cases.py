@@ -367,7 +367,7 @@ CASES: dict[tuple[str, str], str] = {
     ("services/<uuid:service>/objects/", "get"): VIEW,
 }
 # What a role allows and no scope does.
-PEOPLE_ONLY: set[tuple[str, str]] = set()
+PEOPLE_ONLY = {("services/<uuid:service>/model-versions/approve/", "post")}
 PEOPLE_ONLY |= {(f"organizations/<slug:org>/approvals/<uuid:held>/{verb}/", "post") for verb in ("approve", "reject")}
 BY_NAME, BY_PROVIDER = "catalog/packages/<slug:package>/", "providers/<slug:provider>/packages/<slug:package>/"
 # The same views also serve the URLs that include the provider.

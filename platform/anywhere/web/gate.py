@@ -52,9 +52,9 @@ def main() -> None:
     options = parser.parse_args()
 
     os.environ.setdefault("DJANGO_SETTINGS_MODULE", "anywhere.web.settings")
-    from services.watcher.tables import set_up
+    from services.watcher.tables import ApprovalTables, set_up
 
-    set_up()
+    set_up(ApprovalTables)
     from anywhere.web import heartbeats
     from anywhere.web.tunnels import Tunnels
 

@@ -8,6 +8,7 @@ from django.utils import timezone
 from drf_spectacular.utils import OpenApiParameter, extend_schema
 from rest_framework.response import Response
 
+from anywhere.accounts.access import check_person
 from anywhere.lib.api.views import ApiRequest, ApiView
 from services.core.access import get_service
 from services.promotions import actions, live, selectors
@@ -36,6 +37,7 @@ class ApproveModel(ApiView):
     def post(self, request: ApiRequest, id: UUID) -> Response:
         """Approve a version. With enough approvals it is built, and gets traffic as a canary."""
         service = get_service(request.user, id, to="change")
+        check_person(request.user)
         actions.approve(service, request.user, **self.read(ApproveModelIn))
         return self.show(ModelVersionsOut, selectors.overview(service))
 

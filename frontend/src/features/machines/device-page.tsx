@@ -50,7 +50,8 @@ function Review({ code }: { code: string }): ReactElement {
           maxLength={40}
           autoComplete="off"
           defaultValue={code}
-          help="The eight letters that anywhere login shows." errors={query.error ? [messageOf(query.error)] : []}
+          help="The eight letters that anywhere login shows."
+          errors={query.error ? [messageOf(query.error)] : []}
         />
         <div>
           <Button type="submit" variant="main" busy={query.isFetching}>
@@ -77,7 +78,11 @@ function Review({ code }: { code: string }): ReactElement {
         It will act as <b>{email}</b>, with all your permissions, for 90 days. Approve only if your own terminal shows
         this code. If somebody sent you this link, deny.
       </p>
-      {decide.error && <p className="note v-failed" role="alert">{messageOf(decide.error)}</p>}
+      {decide.error && (
+        <p className="note v-failed" role="alert">
+          {messageOf(decide.error)}
+        </p>
+      )}
       <div className="row">
         <Button variant="main" busy={decide.isPending} onClick={() => decide.mutate(true)}>
           Approve

@@ -158,12 +158,12 @@ function given(over: Partial<Service> = {}): void {
 /** Stubs the operation with a 404, since these tests do not cover the operation page. */
 const swallowOperation = (id: string) => answer('get', `operations/${id}/`, problem('x', 'On the way', ''), 404)
 
-function asViewer(): void {
-  const viewer = {
+function asRole(role: string): void {
+  const person = {
     ...session,
-    user: session.user && { ...session.user, organizations: [{ slug: 'tern', name: 'Tern', role: 'viewer' }] },
+    user: session.user && { ...session.user, organizations: [{ slug: 'tern', name: 'Tern', role }] },
   }
-  server.use(http.get('*/api/v1/auth/session/', () => HttpResponse.json(viewer as unknown as JsonBodyType)))
+  server.use(http.get('*/api/v1/auth/session/', () => HttpResponse.json(person as unknown as JsonBodyType)))
 }
 
 // Compiling a lazy page can take longer than a test waits for it.
@@ -331,7 +331,7 @@ describe('the overview', () => {
     expect(within(dialog).getByRole('button', { name: 'Scale to 5' })).toBeDisabled()
   })
   test('a viewer sees who may scale', async () => {
-    asViewer()
+    asRole('viewer')
     given()
     renderAt('/o/tern/services/s1/settings/plan')
     expect(await screen.findByText(serviceTexts.whoMayScale)).toBeInTheDocument()
@@ -595,12 +595,20 @@ describe('connect', () => {
     expect(await screen.findByRole('alert')).toHaveTextContent('prod-eu is unreachable')
   })
   test('a viewer is told who can see the credentials', async () => {
-    asViewer()
+    asRole('viewer')
     given()
     renderAt('/o/tern/services/s1/connect')
     expect(await screen.findByText(serviceTexts.whoSeesCredentials)).toBeInTheDocument()
     expect(screen.queryByText(serviceTexts.localAccess)).not.toBeInTheDocument()
   })
+})
+
+test('an operator restarts a service and is offered no credentials', async () => {
+  asRole('operator')
+  given()
+  renderAt('/o/tern/services/s1/connect?do=restart')
+  expect(await screen.findByRole('dialog', { name: /Restart/ })).toBeInTheDocument()
+  expect(await screen.findByText(serviceTexts.whoSeesCredentials)).toBeInTheDocument()
 })
 
 test('each tab shows the health, and the old events URL redirects to the activity', async () => {
