@@ -38,6 +38,7 @@ from services.core.models import ReleaseState, Service
 from services.core.operations import binding, desired_release, ownership, plan, recovery, rendering
 from services.core.operations.apply_desired_state import save_revision
 from services.core.operations.live_objects import read_live_objects
+from services.core.operations.preflight import INSTALL_REFUSALS
 from services.core.rules import found_secrets
 from services.core.selectors import effective_values, free_names
 
@@ -168,6 +169,9 @@ def _save(
         free_names.lock_namespace(cluster, release.namespace)
         if taken := free_names.name_conflict(cluster, release.namespace, [release.name]):
             raise taken
+        for find in INSTALL_REFUSALS:
+            if refusal := find(cluster, [service.package], [service.name]):
+                raise refusal
         service.save(force_insert=True)
         save_revision(run, service)
         detail = {"cluster": cluster.name, "namespace": release.namespace, "operation": str(run.operation.pk)}

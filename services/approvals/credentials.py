@@ -13,21 +13,22 @@ from services.core.models import Service
 COVERS = "For one hour: credentials, consoles, web pages and forwarded ports. A password that was seen stays valid."
 
 
-def _is_allowed(service: Service, user: User | None) -> bool:
+def is_allowed(service: Service, user: User | None) -> bool:
+    """Return whether the cluster needs no approval, or the user has one for the service."""
     granted = HeldRequest.objects.filter(state=ApprovalState.APPROVED, expires_at__gt=timezone.now())
     return not service.cluster.needs_approval or granted.filter(service=service, requested_by=user).exists()
 
 
 def require(service: Service, user: User) -> None:
     """Raise ApprovalRequired unless the user has access; an API view then files the request."""
-    if not _is_allowed(service, user):
+    if not is_allowed(service, user):
         step = PlannedStep(service.cluster.name, service.name, "Reveal credentials", [COVERS])
         raise actions.hold(service.cluster, user, [step], service=service)
 
 
 def check(service: Service, user: User | None) -> None:
     """Raise ApprovalRequired unless the user has access, and file nothing: open connections ask repeatedly."""
-    if not _is_allowed(service, user):
+    if not is_allowed(service, user):
         raise errors.ApprovalRequired(
             f"Ask for an hour of access to {service.name}: reveal its credentials on its Connect tab, "
             f"or run `anywhere connect {service.name} --show`."

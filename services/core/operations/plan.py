@@ -40,9 +40,10 @@ from services.core.operations.rendering import may_differ_each_time, render
 from services.core.operations.uninstall_scope import applied_objects
 from services.core.operations.volume_expansion import HELM_FIELD_MANAGER, check_storage_classes
 from services.core.rules import admission, changes, demands, domains, edits, found_secrets, preflight, regenerated
-from services.core.selectors import effective_values
+from services.core.selectors import effective_values, previews
 
 UNKNOWN = "What changes in the cluster cannot be shown before the missing permission is granted."
+WITHHELD = "What changes in the cluster is not shown: before an approval, new templates could read its Secrets."
 
 
 @dataclass(frozen=True)
@@ -52,7 +53,7 @@ class Comparison:
     changes: list[changes.ObjectChange]
     refusals: list[dict[str, str]]
     warnings: list[dict[str, str]] = field(default_factory=list)
-    is_known: bool = True  # False when the chart cannot be rendered before a permission is granted
+    why_unknown: str = ""  # set when the chart was not rendered
     objects: Sequence[Object] = field(default=(), repr=False)  # as rendered
 
 
@@ -68,7 +69,7 @@ def plan(run: Run) -> None:
     found = [change for answer in answers for change in answer.changes]
     refused = [one for part, answer in zip(parts, answers, strict=True) for one in _of_member(part, answer.refusals)]
     warned = [one for part, answer in zip(parts, answers, strict=True) for one in _of_member(part, answer.warnings)]
-    summary = changes.summary(found) if all(answer.is_known for answer in answers) else UNKNOWN
+    summary = next((answer.why_unknown for answer in answers if answer.why_unknown), changes.summary(found))
     run.result = {
         "values": [one for part in parts for one in _with_member(part, "values_changed")],
         "sizes": [one for part in parts for one in _with_member(part, "sizes")],
@@ -102,6 +103,8 @@ def _compare_part(run: Run, request: dict[str, Any]) -> Comparison:
     choice = Choice(version, request["plan"], request["values"], request["secrets"])
     if refused := service_choices.guard_problems(service, choice):
         return Comparison([], refused)
+    if previews.is_withheld(service.cluster, run.operation.requested_by, version, after.values, service):
+        return Comparison([], [], why_unknown=WITHHELD)
     with run.connect(access_of(service.cluster)) as gateways:
         compared = compare(service, after, gateways)
     found = effective_values.secrets_among(version, request["values"], compared.objects)
@@ -128,7 +131,7 @@ def compare(service: Service, after: DesiredRelease, gateways: Gateways) -> Comp
             raise rendered.refusal
     except InvalidChart as exc:
         if isinstance(exc, failures.LookupForbidden) and admission.denied_permission(exc.detail):
-            return Comparison([], [], [_waits_for_permissions(exc.detail)], is_known=False)
+            return Comparison([], [], [_waits_for_permissions(exc.detail)], UNKNOWN)
         return Comparison([], [_refusal(exc.code, exc.detail)])
     objects = [obj for obj in rendered.objects if not is_hook(obj)]
     wanted = [_with_namespace(gateways.kubernetes, obj, service.namespace) for obj in objects]

@@ -48,7 +48,7 @@ from services.core.rules.admission import DryRunResult
 from services.core.rules.connection import binding_secret
 from services.core.rules.preflight import Facts, Part
 from services.core.rules.stacks import bound_names
-from services.core.selectors import free_names
+from services.core.selectors import free_names, previews
 
 CLUSTERS_AT_ONCE = 4
 # Features add functions that say why a cluster takes no new services of these packages and names.
@@ -365,6 +365,8 @@ def _check_cluster(run: Run, cluster: Cluster, parts: Parts) -> tuple[list[Findi
         package = wanted.version.package
         if problem := names.problem_with_install(package.provider.slug, package.name, wanted.release, wanted.namespace):
             return [preflight_findings.name_invalid(*problem)], {}
+        if previews.is_withheld(cluster, run.operation.requested_by, wanted.version, wanted.values):
+            return [preflight_findings.after_approval()], {}
     with run.connect(access_of(cluster)) as gateways:
         if len(parts) == 1:
             checked = check(cluster, gateways, parts[0][1])

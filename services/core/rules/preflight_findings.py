@@ -27,6 +27,12 @@ def cluster_fault(code: str, title: str, detail: str) -> Finding:
     return Finding("error", code, title, detail, _OTHER_CLUSTER, "cluster")
 
 
+def after_approval() -> Finding:
+    """Return the finding of a preview that is not rendered on a cluster that needs approval."""
+    detail = "The templates of these values or of this package could read the cluster's Secrets."
+    return Finding("warning", "preflight.after_approval", "It is checked after its approval", detail)
+
+
 def check_timed_out(detail: str) -> Finding:
     """Return the finding of a check that ran out of time in the portal, which says nothing of chart or cluster."""
     return Finding("error", "preflight.timed_out", "The check did not finish in time", detail, "Check again.")

@@ -12,6 +12,7 @@ from anywhere.accounts.access import may
 from anywhere.lib.api.serializers import In, Out
 from anywhere.lib.api.views import ApiRequest, ApiView
 from anywhere.operations.api.serializers import OperationOut
+from services.approvals.credentials import is_allowed
 from services.core.access import get_service
 from services.healing import actions, live, selectors
 from services.healing.rules.playbooks import PLAYBOOKS
@@ -82,7 +83,7 @@ class ServiceHealing(ApiView):
     def get(self, request: ApiRequest, id: UUID) -> Response:
         """Compare its objects with its release, and return what differs or needs a repair."""
         service = get_service(request.user, id)
-        may_reveal = may(request.user, service.organization_id, "reveal")
+        may_reveal = may(request.user, service.organization_id, "reveal") and is_allowed(service, request.user)
         return self.show(HealingOut, live.shown(service, live.read(service), with_values=may_reveal))
 
 
@@ -107,7 +108,7 @@ class Accept(ApiView):
         found = live.read(service)
         actions.set_state(service, request.user, live.chosen(found, body["differences"]), body["state"])
         found.states.update(selectors.states(service, found.differences))
-        may_reveal = may(request.user, service.organization_id, "reveal")
+        may_reveal = may(request.user, service.organization_id, "reveal") and is_allowed(service, request.user)
         return self.show(HealingOut, live.shown(service, found, with_values=may_reveal))
 
 

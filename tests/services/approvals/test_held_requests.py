@@ -10,12 +10,15 @@ from django.utils import timezone
 from anywhere.accounts.models import AuditEntry, Role
 from anywhere.clusters.models import Cluster
 from anywhere.operations.models import Operation
+from catalog.publishing.actions import publish_archive
 from services.approvals import actions, credentials, errors, observations, selectors
 from services.approvals.models import HeldRequest
 from services.consoles.access import get_service_for_console
 from services.core.models import Service
+from services.core.operations.plan import WITHHELD
 from services.pages import actions as pages
-from tests.services.core.operations.conftest import World, cell, world  # noqa: F401
+from tests.catalog.archives import chart
+from tests.services.core.operations.conftest import World, cell, finish, world  # noqa: F401
 from tests.support import factories
 
 pytestmark = pytest.mark.django_db
@@ -167,3 +170,18 @@ def test_the_rule_guards_itself_but_locks_nobody_out(team):
     team.member.delete()
     assert team.alice.post(f"/api/v1/{rule}", {"is_required": False}).status_code == 204
     assert team.alice.post(f"/api/v1/{rule}", {"is_required": True}).json()["code"] == "approval.no_second_person"
+
+
+@pytest.mark.django_db(transaction=True)
+def test_a_preview_runs_no_template_of_the_requester(team):
+    def result(path: str, body: Any) -> Any:
+        return finish(Operation.objects.get(pk=team.bob.post(f"/api/v1/{path}", body).json()["id"])).result
+
+    template = {"values": {"note": "{{ .Values.auth.password | b32enc }}"}}
+    own = publish_archive(factories.provider(factories.organization(owner=team.member.user)), chart())
+    assert result(f"{team.db}plan/", template)["summary"] == WITHHELD
+    for body in ({"package": "store", **template}, {"package": own.package.reference}):
+        [checked] = result(f"{team.org}preflight/", {**body, "clusters": [str(team.world.cluster.pk)]})["clusters"]
+        assert [finding["code"] for finding in checked["findings"]] == ["preflight.after_approval"]
+    assert team.world.cell.calls == []
+    assert result(f"{team.db}plan/", NOTE)["changes"]
