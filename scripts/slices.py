@@ -102,7 +102,7 @@ SUITES = (
         Slice("backup-hooks", path("backup_hooks"), "restic cassandra etcd"),
         Slice("backup-archive", path("archive")),
         Slice("moves", path("move"), "restic cassandra"),
-        Slice("sharing", path("sharing")),
+        Slice("sharing", path("sharing"), "restic"),
     ],
     [
         Slice("postgresql-failures", charts("postgresql_survives"), "postgres-earlier"),

@@ -91,7 +91,8 @@ def note(
 
 def steps_of(record: CallRecord, options: Mapping[str, Any]) -> list[tuple[Cluster, PlannedStep]]:
     """Return each step with its cluster; `options` are the call's fields that say more about a single service."""
-    edited, steps = dict(record.edited), []
+    edited = dict(record.edited)
+    steps: list[tuple[Cluster, PlannedStep]] = []
     for entry in record.entries:
         if not _is_routine(entry):
             steps += _of_entry(record, entry, options, edited.pop(entry.subject_id, None))

@@ -33,11 +33,13 @@ def request_offer(host: Cluster, user: User, guest: str, namespace: str, terms: 
     """Return the operation that prepares a new namespace; the guest sees the offer when it has succeeded."""
     check_cluster(host)
     if host.is_practice:
-        raise errors.CannotShare("A practice cluster has no admission policies to confine a guest. Connect a real one.")
+        raise errors.CannotShareCluster(
+            "A practice cluster has no admission policies to confine a guest. Connect a real one."
+        )
     if host.access_mode != "cluster":
-        raise errors.CannotShare(f"The access to {host.name} is restricted to the namespace {host.namespace}.")
+        raise errors.CannotShareCluster(f"The access to {host.name} is restricted to the namespace {host.namespace}.")
     if host.shares.count() >= MAX_SHARES:
-        raise errors.CannotShare(f"A cluster has at most {MAX_SHARES} shares. End one first.")
+        raise errors.CannotShareCluster(f"A cluster has at most {MAX_SHARES} shares. End one first.")
     organization = Organization.objects.filter(slug=guest).first()
     if organization is None:
         raise InvalidRequest.of_field("guest", f"No organization has the short name {guest}. Ask one of its members.")

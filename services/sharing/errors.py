@@ -5,7 +5,7 @@ from __future__ import annotations
 from anywhere.lib.errors import ConflictFault, ForbiddenFault
 
 
-class CannotShare(ConflictFault):
+class CannotShareCluster(ConflictFault):
     """Sharing needs a real cluster that the organization has connected as a whole."""
 
     code = "share.not_possible"

@@ -61,6 +61,8 @@ PAGES = {
     "adopt without a cluster": "/o/{empty}/adopt",
     "stacks": "/o/{org}/stacks",
     "backups of all services": "/o/{org}/backups",
+    "quotas": "/o/{org}/settings/quotas",
+    "held requests": "/o/{org}/activity/approvals",
     "backup storage": "/o/{org}/settings/backup-storage",
     "service accounts": "/o/{org}/settings/service-accounts",
     "sign-in of the command line": "/device",

@@ -11,7 +11,9 @@ import pytest
 from playwright.sync_api import expect
 
 from tests.cluster.path.foreign import SHELL
+from tests.cluster.path.test_backups import done, first_backup
 from tests.support.browser import chromium, seat, sign_in
+from tests.support.command_line import CommandLine
 from tests.support.waiting import PATIENCE, wait_for
 
 pytestmark = [pytest.mark.cluster, pytest.mark.slow]
@@ -79,8 +81,8 @@ def guests(aw, api, kubectl, name) -> Iterator[tuple[str, str]]:
 def refusal(user: str, *arguments: str, stdin: str = "") -> str:
     """Return why the cluster refuses a command of this account; "" if it does not."""
     command = ["kubectl", f"--as=system:serviceaccount:{user}", *arguments]
-    done = subprocess.run(command, input=stdin, capture_output=True, text=True, timeout=PATIENCE, check=False)
-    return done.stderr if done.returncode else ""
+    ended = subprocess.run(command, input=stdin, capture_output=True, text=True, timeout=PATIENCE, check=False)
+    return ended.stderr if ended.returncode else ""
 
 
 def offer_and_accept_in_the_browser(address: str, guest: str) -> None:
@@ -164,3 +166,21 @@ def test_guests_neither_see_nor_touch_nor_exhaust_each_other(aw, portal, kubectl
     assert aw.json("--org", red, "clusters", "list") == []
     assert aw.json("--org", blue, "services", "show", "db")["health"]["verdict"] == "healthy"
     aw.run("shares", "end", blue, "--confirm", blue)
+
+
+def test_a_guest_has_backups_and_approvals(aw, api, portal, guests, tmp_path):
+    red, email, password = guests[0], "second@example.com", "wrong-horse-battery"
+    aw.run("shares", "change", red, "--packages", "", "--memory", "4Gi")
+    aw.run("shares", "accept", red, "--org", red)
+    api.call("POST", f"organizations/{red}/members/", {"email": email, "password": password, "role": "owner"})
+    guest = CommandLine(portal, tmp_path)
+    guest.run("login", "--server", portal.address, "--email", email, "--password-stdin", stdin=password)
+    guest.env["ANYWHERE_ORGANIZATION"] = red
+    done(guest, "install", "object-store", "store")
+    guest.run("backups", "storage", "set", "--service", "store")
+    guest.run("approvals", "require", "real")
+    for command in (("install", "valkey", "cache"), ("connect", "cache", "--show")):
+        request = guest.json(*command, code=4)["error"]["approval"]["id"]
+        aw.run("approvals", "approve", request, "--yes", "--wait", "--org", red)
+    assert guest.json("connect", "cache", "--show")["credentials"]["password"]
+    first_backup(guest, "cache")
