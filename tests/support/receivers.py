@@ -53,10 +53,10 @@ class _Controller(Controller):
 
 
 @contextmanager
-def mailbox() -> Iterator[Mailbox]:
-    """Return a running mail server."""
+def mailbox(**options: Any) -> Iterator[Mailbox]:
+    """Return a running mail server; `options` are those of aiosmtpd."""
     box = Mailbox()
-    controller = _Controller(box, hostname="127.0.0.1", port=0)
+    controller = _Controller(box, hostname="127.0.0.1", port=0, **options)
     controller.start()
     box.port = controller.port
     try:

@@ -6,11 +6,13 @@ import json
 from datetime import timedelta
 
 import pytest
+from aiosmtpd.smtp import AuthResult
 from django.db import connection
 from django.utils import timezone
 
 from anywhere.accounts import audit_log
 from anywhere.accounts.models import AuditEntry, MailSettings, Organization
+from practice.certificates import server_context
 from tests.support import factories, receivers
 
 pytestmark = pytest.mark.django_db
@@ -73,11 +75,13 @@ def test_an_organization_is_deleted_once_only_its_history_is_left(admin, alice, 
     client = factories.client(alice)
     factories.service(acme, package=factories.package(owner=factories.provider(acme), listing="private"))
     factories.stack(acme)
+    machine = factories.machine_client(acme, "deploy")
     assert "services, clusters" in client.delete(ACME).json()["detail"]
     acme.services.update(state="uninstalled")
     acme.clusters.update(state="removed")
     assert client.delete(ACME).status_code == 204
     connection.check_constraints()
+    assert machine.get(ACME).status_code == 401
     assert not Organization.objects.filter(slug="acme").exists()
     assert [entry["action"] for entry in exported(admin, ADMIN)] == ["organization.delete"]
 
@@ -111,6 +115,27 @@ def test_a_stored_mail_server_sends_and_a_wrong_setting_is_named(admin):
     assert [mail["From"] for mail in box.mails] == [SERVER["sender"]]
     admin.delete(MAIL)
     assert "No mail server" in admin.post(f"{MAIL}test/").json()["detail"]
+
+
+@pytest.mark.filterwarnings("ignore:Session.login_data")
+@pytest.mark.parametrize(("security", "option"), [("starttls", "tls_context"), ("tls", "ssl_context")])
+def test_the_password_goes_only_to_a_server_with_a_trusted_certificate(admin, tmp_path, monkeypatch, security, option):
+    passwords = []
+
+    def check(server, session, envelope, mechanism, login):
+        passwords.append(login.password)
+        return AuthResult(success=login.password == b"right one", handled=False)
+
+    tls = {option: server_context(tmp_path, ["127.0.0.1"])}
+    with receivers.mailbox(authenticator=check, auth_require_tls=security == "starttls", **tls) as box:
+        server = SERVER | {"port": box.port, "security": security, "username": "portal"}
+        admin.put(MAIL, server | {"password": "wrong one"})
+        assert "not trusted" in admin.post(f"{MAIL}test/").json()["detail"]
+        assert passwords == []
+        monkeypatch.setenv("SSL_CERT_FILE", str(tmp_path / "ca.crt"))
+        assert "535" in admin.post(f"{MAIL}test/").json()["detail"]
+        admin.put(MAIL, server | {"password": "right one"})
+        assert (admin.post(f"{MAIL}test/").status_code, len(box.mails)) == (204, 1)
 
 
 def test_the_mail_password_is_never_shown_nor_kept_for_another_server(admin):
