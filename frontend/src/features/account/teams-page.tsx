@@ -57,17 +57,15 @@ export function TeamsPage(): ReactElement {
       >
         {(teams) => (
           <table className="flat">
-            <TableHead columns={['Team', 'Role', 'Members']} />
+            <TableHead columns={['Team', 'Role']} />
             <tbody>
               {teams.map((team) => (
                 <tr key={team.id}>
                   <td>
                     <b className="break">{team.name}</b>
+                    <div className="small dim break">{team.members.join(', ') || 'No members yet'}</div>
                   </td>
                   <td data-l="Role">{team.role}</td>
-                  <td data-l="Members">
-                    <span className="break">{team.members.join(', ') || 'Nobody yet'}</span>
-                  </td>
                   <td className="right">
                     {isOwner && (
                       <span className="row end-row">

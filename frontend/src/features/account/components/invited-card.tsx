@@ -45,7 +45,7 @@ export function InvitedCard({ org }: { org: string }): ReactElement | null {
               <td data-l="Invited">
                 <span>
                   <TimeAgo at={invitation.invited_at} />
-                  {invitation.invited_by && <span className="small dim"> by {invitation.invited_by}</span>}
+                  {invitation.invited_by && <span className="small dim break"> by {invitation.invited_by}</span>}
                 </span>
               </td>
               <td className="right">
