@@ -89,7 +89,7 @@ test('an administrator switches to a provider and to the administration, each wi
       .join(' ')
   }
   expect(await placesOf('Acme')).toBe('Overview Packages Installs Rollouts Support Usage Settings')
-  expect(await placesOf('Administration')).toBe('Status Approvals')
+  expect(await placesOf('Administration')).toBe('Status People Organizations Approvals Sign-in Mail Audit trail')
 })
 
 test('the account keeps the organization that was open before it', async () => {
