@@ -52,6 +52,11 @@ FROM ${BASE}
 LABEL org.opencontainers.image.title="Anywhere" \
       org.opencontainers.image.description="An app store of managed open-source services for any Kubernetes cluster" \
       org.opencontainers.image.licenses="Apache-2.0"
+# PgBouncer with its libraries only: installing the package would add Perl and a self-signed key.
+RUN cd /tmp && apt-get update -qq && apt-get download -qq pgbouncer && dpkg -x pgbouncer_*.deb pgbouncer && \
+    apt-get install -qqy --no-install-recommends $(apt-cache depends pgbouncer | sed -n 's/^  Depends: lib/lib/p') && \
+    mv pgbouncer/usr/sbin/pgbouncer /usr/local/bin && mv pgbouncer/usr/share/doc/pgbouncer /usr/share/doc && \
+    rm -rf pgbouncer* /var/lib/apt/lists/* && pgbouncer --version
 COPY --from=packages /opt/anywhere /opt/anywhere
 WORKDIR /opt/anywhere/app
 COPY --from=code /code ./

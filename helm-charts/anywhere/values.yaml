@@ -17,6 +17,10 @@ database:
   url: ""
   existingSecret: ""
   existingSecretKey: uri
+  # The threads of each pod share its `connections` through PgBouncer.
+  pooled: true
+  # What PostgreSQL allows the portal; the chart refuses replicas that need more. Not checked when 0.
+  maxConnections: 0
 
 # Valkey or Redis: broker and live events; it can be flushed at any time.
 redis:
@@ -57,20 +61,23 @@ pages:
   url: ""
   tlsSecret: ""
 
-# The processes. web and events serve requests, worker runs operations; these and gate scale by replicas.
+# The processes. web and events serve requests, worker runs operations; all but beat scale by replicas.
 web:
   replicas: 2
+  connections: 6
   resources:
     requests: {cpu: 100m, memory: 192Mi}
     limits: {memory: 512Mi}
 events:
   replicas: 2
+  connections: 3
   resources:
     requests: {cpu: 50m, memory: 128Mi}
     limits: {memory: 384Mi}
 # Agents of clusters that the portal cannot reach connect here, and the web pages of services are served here.
 gate:
   replicas: 2
+  connections: 2
   # Where agents connect; publicUrl when empty, whose ingress routes /agent/ here.
   url: ""
   resources:
@@ -78,16 +85,21 @@ gate:
     limits: {memory: 512Mi}
 worker:
   replicas: 2
+  connections: 10
   # How long an operation may take to reach a safe point when a worker is replaced.
   terminationGracePeriodSeconds: 120
   resources:
     requests: {cpu: 100m, memory: 512Mi}
     limits: {memory: 2Gi}
 beat:
+  replicas: 2
+  connections: 1
   resources:
     requests: {cpu: 20m, memory: 96Mi}
     limits: {memory: 256Mi}
 watcher:
+  replicas: 2
+  connections: 4
   resources:
     requests: {cpu: 50m, memory: 128Mi}
     limits: {memory: 512Mi}

@@ -80,12 +80,29 @@ def test_each_process_is_a_deployment_of_its_own(helm: Path) -> None:
     assert deployments == PROCESSES
 
 
-def test_all_but_beat_and_watcher_scale_by_replicas(helm: Path) -> None:
+def test_processes_scale_by_replicas(helm: Path) -> None:
     manifests = rendered(helm, "--set", "web.replicas=5,worker.replicas=7,events.replicas=3,gate.replicas=4")
     replicas = {name: one(manifests, "Deployment", f"-{name}")["spec"]["replicas"] for name in PROCESSES}
-    assert replicas == {"web": 5, "worker": 7, "events": 3, "gate": 4, "beat": 1, "watcher": 1}
-    for name in ("beat", "watcher"):
-        assert one(manifests, "Deployment", f"-{name}")["spec"]["strategy"] == {"type": "Recreate"}
+    assert replicas == {"web": 5, "worker": 7, "events": 3, "gate": 4, "beat": 2, "watcher": 2}
+
+
+def test_the_connection_budget_is_the_sum_of_the_pools_during_an_upgrade(helm: Path) -> None:
+    manifests = rendered(helm, "--set", "worker.replicas=5,database.maxConnections=113")
+    specs = [item["spec"] for item in manifests if item["kind"] == "Deployment"]
+    pools = [environment_of(spec["template"]["spec"])["ANYWHERE_DATABASE_POOL"]["value"] for spec in specs]
+    assert sum((spec["replicas"] + 1) * int(pool) for spec, pool in zip(specs, pools, strict=True)) + 5 == 113
+    assert (
+        "need 113 connections" in helm_template(helm, "--set", "worker.replicas=5,database.maxConnections=112").stderr
+    )
+    assert "DATABASE_POOL" not in str(
+        [one(manifests, "Job", "-migrations"), rendered(helm, "--set", "database.pooled=false")]
+    )
+
+
+def test_reused_values_of_an_earlier_chart_get_the_default_replicas_and_pools(helm: Path) -> None:
+    absent = ["database.pooled", "beat.replicas", "watcher.replicas", *(f"{name}.connections" for name in PROCESSES)]
+    reused = rendered(helm, "--set", ",".join(f"{path}=null" for path in absent), case="full-values")
+    assert reused == rendered(helm, case="full-values")
 
 
 @pytest.mark.parametrize("case", CASES)
@@ -154,7 +171,7 @@ def test_every_long_running_process_that_supports_probes_has_them(helm: Path) ->
 
 def test_a_drain_takes_one_pod_at_a_time(helm: Path) -> None:
     budgets = [item for item in rendered(helm) if item["kind"] == "PodDisruptionBudget"]
-    assert {item["metadata"]["name"].rsplit("-", 1)[1] for item in budgets} == {"web", "events", "gate", "worker"}
+    assert {item["metadata"]["name"].rsplit("-", 1)[1] for item in budgets} == PROCESSES
     assert all(item["spec"]["maxUnavailable"] == 1 for item in budgets)
 
 

@@ -153,21 +153,19 @@ volumeMounts:
   emptyDir: {}
 {{- end }}
 
-{{/* A Deployment of one process: (dict "root" $ "component" "web" "replicas" 2 "settings" .Values.web …) */}}
+{{/* A Deployment of one process: (dict "root" $ "component" "web" "settings" .Values.web …) */}}
 {{- define "anywhere.deployment" -}}
 {{- $root := .root }}
+{{- $size := get (include "anywhere.sizes" $root | fromYaml) .component }}
+{{- $pool := and (include "anywhere.isPooled" $root) (printf "- {name: ANYWHERE_DATABASE_POOL, value: '%v'}" $size.connections) }}
 apiVersion: apps/v1
 kind: Deployment
 metadata:
   name: {{ include "anywhere.fullname" $root }}-{{ .component }}
   labels: {{- include "anywhere.labels" . | nindent 4 }}
 spec:
-  replicas: {{ .replicas }}
-  {{- if .alone }}
-  strategy: {type: Recreate}
-  {{- else }}
+  replicas: {{ $size.replicas }}
   strategy: {type: RollingUpdate, rollingUpdate: {maxUnavailable: 0, maxSurge: 1}}
-  {{- end }}
   selector:
     matchLabels: {{- include "anywhere.selector" . | nindent 6 }}
   template:
@@ -180,13 +178,23 @@ spec:
       {{- end }}
     spec:
       {{- include "anywhere.podSecurity" $root | nindent 6 }}
-      {{- if gt (int .replicas) 1 }}
+      {{- if gt (int $size.replicas) 1 }}
       topologySpreadConstraints:
         - maxSkew: 1
           topologyKey: kubernetes.io/hostname
           whenUnsatisfiable: ScheduleAnyway
+          matchLabelKeys: [pod-template-hash]
           labelSelector:
             matchLabels: {{- include "anywhere.selector" . | nindent 14 }}
+      # Not a second constraint: the scheduler would then ignore both on nodes that have no zone.
+      affinity:
+        podAntiAffinity:
+          preferredDuringSchedulingIgnoredDuringExecution:
+            - weight: 50
+              podAffinityTerm:
+                topologyKey: topology.kubernetes.io/zone
+                labelSelector:
+                  matchLabels: {{- include "anywhere.selector" . | nindent 20 }}
       {{- end }}
       terminationGracePeriodSeconds: {{ .grace | default 30 }}
       {{- if .charts }}
@@ -195,7 +203,7 @@ spec:
         - {{- include "anywhere.container" (dict "root" $root "name" "charts" "process" "charts" "resources" .settings.resources) | nindent 10 }}
       {{- end }}
       containers:
-        - {{- include "anywhere.container" (dict "root" $root "name" .component "process" .component "resources" .settings.resources) | nindent 10 }}
+        - {{- include "anywhere.container" (dict "root" $root "name" .component "process" .component "resources" .settings.resources "env" $pool) | nindent 10 }}
           {{- if .port }}
           ports:
             - {name: http, containerPort: 8000}

@@ -2,3 +2,8 @@
 {{- if not (or .Values.database.url .Values.database.existingSecret) }}{{ fail "database: give url, or existingSecret with the address of a PostgreSQL" }}{{ end }}
 {{- if not (or .Values.redis.url .Values.redis.existingSecret) }}{{ fail "redis: give url, or existingSecret with the address of a Valkey or Redis" }}{{ end }}
 {{- if and (has .Values.image.registry (list "docker.io" "index.docker.io" "registry-1.docker.io")) (eq .Values.image.repository "anywhere/anywhere") (ne .Values.image.pullPolicy "Never") }}{{ fail "image: none is published, and anywhere/anywhere on Docker Hub is not this project's. Build the Dockerfile, push it to your registry, and give image.registry and image.repository" }}{{ end }}
+{{- $budget := include "anywhere.connectionBudget" . | int }}
+{{- with .Values.database.maxConnections }}
+{{- if not (include "anywhere.isPooled" $) }}{{ fail "database.maxConnections: nothing keeps to it without database.pooled" }}{{ end }}
+{{- if gt $budget (int .) }}{{ fail (printf "database.maxConnections: these replicas need %d connections. Raise it with max_connections of PostgreSQL, or lower replicas or connections of a process" $budget) }}{{ end }}
+{{- end }}

@@ -15,7 +15,7 @@ readinessProbe:
 lifecycle:
   preStop: {exec: {command: [sleep, "5"]}}
 {{- end }}
-{{- include "anywhere.deployment" (dict "root" . "component" "events" "replicas" .Values.events.replicas "settings" .Values.events "port" true "probes" (include "anywhere.eventsProbes" .)) }}
+{{- include "anywhere.deployment" (dict "root" . "component" "events" "settings" .Values.events "port" true "probes" (include "anywhere.eventsProbes" .)) }}
 ---
 # The address of the portal: event streams end here, everything else goes on to web.
 apiVersion: v1

@@ -1,4 +1,4 @@
-{{- include "anywhere.deployment" (dict "root" . "component" "gate" "replicas" .Values.gate.replicas "settings" .Values.gate "port" true "tunnels" true "probes" (include "anywhere.eventsProbes" .)) }}
+{{- include "anywhere.deployment" (dict "root" . "component" "gate" "settings" .Values.gate "port" true "tunnels" true "probes" (include "anywhere.eventsProbes" .)) }}
 ---
 # Agents of clusters dial in here, and the web pages of services are served here.
 apiVersion: v1

@@ -1,5 +1,5 @@
 {{- if .Values.podDisruptionBudget.enabled }}
-{{- range $component := list "web" "events" "gate" "worker" }}
+{{- range $component := list "web" "events" "gate" "worker" "watcher" "beat" }}
 ---
 apiVersion: policy/v1
 kind: PodDisruptionBudget

@@ -11,4 +11,4 @@ livenessProbe:
   timeoutSeconds: 20
   failureThreshold: 3
 {{- end }}
-{{- include "anywhere.deployment" (dict "root" . "component" "watcher" "replicas" 1 "alone" true "settings" .Values.watcher "probes" (include "anywhere.watcherProbes" .)) }}
+{{- include "anywhere.deployment" (dict "root" . "component" "watcher" "settings" .Values.watcher "probes" (include "anywhere.watcherProbes" .)) }}

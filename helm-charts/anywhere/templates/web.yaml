@@ -15,7 +15,7 @@ readinessProbe:
 lifecycle:
   preStop: {exec: {command: [sleep, "5"]}}
 {{- end }}
-{{- include "anywhere.deployment" (dict "root" . "component" "web" "replicas" .Values.web.replicas "settings" .Values.web "port" true "charts" true "grace" 40 "probes" (include "anywhere.webProbes" .)) }}
+{{- include "anywhere.deployment" (dict "root" . "component" "web" "settings" .Values.web "port" true "charts" true "grace" 40 "probes" (include "anywhere.webProbes" .)) }}
 ---
 apiVersion: v1
 kind: Service

@@ -12,4 +12,4 @@ readinessProbe:
   exec: {command: [test, -f, /var/lib/anywhere/run/beacon-{{ .kind }}]}
   periodSeconds: 5
 {{- end }}
-{{- include "anywhere.deployment" (dict "root" . "component" "worker" "replicas" .Values.worker.replicas "settings" .Values.worker "charts" true "grace" .Values.worker.terminationGracePeriodSeconds "probes" (include "anywhere.beaconProbes" (dict "kind" "worker"))) }}
+{{- include "anywhere.deployment" (dict "root" . "component" "worker" "settings" .Values.worker "charts" true "grace" .Values.worker.terminationGracePeriodSeconds "probes" (include "anywhere.beaconProbes" (dict "kind" "worker"))) }}

@@ -11,10 +11,12 @@ import sys
 from collections.abc import Mapping, Sequence
 from pathlib import Path
 
+from anywhere.launcher import pool
 from anywhere.launcher.commands import ListenConfig, commands
 from anywhere.launcher.keys import load_keys
 from anywhere.launcher.options import TUNNELS
 from anywhere.launcher.paths import Home, write_private
+from anywhere.lib import env
 
 USAGE = (
     "usage: python -m anywhere.launcher.process web|events|worker|beat|watcher|gate|practice|charts|prepare [--keys]"
@@ -68,6 +70,8 @@ def main(arguments: Sequence[str]) -> int:
     if "--keys" in arguments:
         make_key_files(home)
     os.environ.setdefault("DJANGO_SETTINGS_MODULE", "anywhere.web.settings")
+    if size := env.number("ANYWHERE_DATABASE_POOL", 0):
+        pool.start(size)
     os.execv(command[0], command)
 
 

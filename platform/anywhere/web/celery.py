@@ -18,6 +18,7 @@ app = Celery("anywhere")
 app.config_from_object("django.conf:settings", namespace="CELERY")
 app.autodiscover_tasks()  # of every installed app
 app.conf.beat_schedule = BEAT_SCHEDULE
+app.conf.beat_scheduler = "anywhere.web.beat_scheduler:SharedScheduler"
 app.conf.task_queues = {name: {"routing_key": name} for name in QUEUES}
 app.conf.task_routes = {task: {"queue": queue.name} for task, queue in {**OF_TASK, "*": CONTROL}.items()}
 app.conf.worker_concurrency = sum(queue.threads for queue in QUEUES.values())

@@ -5,6 +5,7 @@ from __future__ import annotations
 import re
 import ssl
 from dataclasses import dataclass
+from typing import Any
 from urllib.parse import parse_qsl, unquote, urlencode, urlsplit, urlunsplit
 
 from anywhere.lib.env import BadEnvironment
@@ -19,7 +20,7 @@ CERTIFICATE_CHECKS = {
 }  # fmt: skip
 
 
-def database_settings(url: str) -> dict[str, object]:
+def database_settings(url: str) -> dict[str, Any]:
     """Return Django's settings of a PostgreSQL URL; its query holds options of libpq, as `sslmode=verify-full`.
 
     Nothing is sent in the start-up packet that a pooler such as PgBouncer refuses: time limits are set on the open
@@ -45,6 +46,7 @@ def database_settings(url: str) -> dict[str, object]:
         "PORT": port,
         "CONN_MAX_AGE": 600,
         "CONN_HEALTH_CHECKS": True,
+        "DISABLE_SERVER_SIDE_CURSORS": True,  # behind a pooler, the next fetch may reach another session
         "OPTIONS": {"connect_timeout": 5, **options},
     }
 

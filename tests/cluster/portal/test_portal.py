@@ -7,9 +7,9 @@ import json
 import os
 import secrets
 import shutil
-import subprocess
 import time
 from collections.abc import Iterator
+from concurrent.futures import ThreadPoolExecutor
 from dataclasses import dataclass
 from functools import partial
 from pathlib import Path
@@ -27,6 +27,23 @@ from tests.support.waiting import wait_for
 
 pytestmark = [pytest.mark.cluster, pytest.mark.portal]
 HOST = "portal.test"
+# Prints the statement timeout of each session that 20 clients reach, after PgBouncer was killed.
+POOL_CLIENT = """
+import concurrent.futures, os, pathlib, psycopg2, time
+variables = dict(one.split("=", 1) for one in open("/proc/1/environ").read().split(chr(0)) if one)
+(pool,) = [int(one.parent.name) for one in pathlib.Path("/proc").glob("[0-9]*/comm") if "pgbouncer" in one.read_text()]
+os.kill(pool, 9)
+def session(_):
+    for _ in range(60):
+        time.sleep(1)
+        try:
+            with psycopg2.connect(variables["DATABASE_URL"]) as connection, connection.cursor() as cursor:
+                cursor.execute("SELECT pg_backend_pid(), current_setting('statement_timeout') FROM pg_sleep(0.3)")
+                return cursor.fetchone()
+        except psycopg2.OperationalError:
+            continue
+print(*dict(concurrent.futures.ThreadPoolExecutor(20).map(session, range(20))).values())
+"""
 
 
 @dataclass(frozen=True)
@@ -79,8 +96,11 @@ def place(image: str, tmp_path_factory: pytest.TempPathFactory) -> Iterator[Plac
 @pytest.fixture(scope="module")
 def portal(place: Place) -> Place:
     """Return the portal installed from its image, on a database and a broker from our own charts."""
-    for name, chart in (("portal-db", "postgresql"), ("portal-broker", "valkey")):
-        place.install(name, place.charts / chart, "-f", str(place.charts / chart / "plans" / "small.yaml"))
+    for name, chart, *more in (
+        ("portal-db", "postgresql", "--set=settings.maxConnections=100"),
+        ("portal-broker", "valkey"),
+    ):
+        place.install(name, place.charts / chart, "-f", str(place.charts / chart / "plans" / "small.yaml"), *more)
     settings = {
         "publicUrl": f"http://{HOST}",
         "image.registry": "registry.test",
@@ -88,7 +108,7 @@ def portal(place: Place) -> Place:
         "database.existingSecret": "portal-db-binding",
         "redis.existingSecret": "portal-broker-binding",
         "ingress.enabled": "true",
-        "worker.replicas": "1",
+        "database.maxConnections": "90",
     }
     arguments = [part for name, value in settings.items() for part in ("--set", f"{name}={value}")]
     place.install("anywhere", ROOT / "helm-charts" / "anywhere", *arguments)
@@ -130,7 +150,7 @@ def cluster(client: httpx.Client, organization: str) -> dict[str, Any]:
 def test_every_part_runs_and_the_database_is_up_to_date(client: httpx.Client, portal: Place) -> None:
     pods = portal.get("pods", "-l", "app.kubernetes.io/name=anywhere")["items"]
     components = [pod["metadata"]["labels"]["app.kubernetes.io/component"] for pod in pods]
-    assert sorted(components) == ["beat", "events", "events", "gate", "gate", "watcher", "web", "web", "worker"]
+    assert sorted(components) == sorted(["beat", "events", "gate", "watcher", "web", "worker"] * 2)
     assert {name for name, check in client.get("/readyz").json()["checks"].items() if check["ok"]} == {
         "database", "broker", "migrations", "worker", "queues",
     }  # fmt: skip
@@ -172,18 +192,45 @@ def test_the_portal_installs_valkey_on_its_own_cluster_and_a_client_uses_it(
         run(portal.kubectl, "delete", "namespace", space, "--ignore-not-found", "--wait=false")
 
 
-def test_web_and_worker_scale_by_replicas_and_stay_reachable_meanwhile(client: httpx.Client, portal: Place) -> None:
-    failures = []
-    process = subprocess.Popen(
-        [portal.helm, "upgrade", "anywhere", str(ROOT / "helm-charts" / "anywhere"), "-n", portal.namespace,
-         "--reuse-values", "--set", "web.replicas=1,worker.replicas=2", "--wait", "--timeout", "9m"],
-        stdout=subprocess.DEVNULL, stderr=subprocess.PIPE, text=True,
-    )  # fmt: skip
-    while process.poll() is None:
-        answer = client.get("/api/v1/account/")
-        failures += [answer.status_code] if answer.status_code != 200 else []
-        time.sleep(0.3)
-    assert process.returncode == 0, process.stderr and process.stderr.read()
-    assert failures == []
-    workers = portal.get("pods", "-l", "app.kubernetes.io/component=worker")["items"]
-    assert len([pod for pod in workers if not pod["metadata"].get("deletionTimestamp")]) == 2
+def test_threads_share_the_pool_with_time_limits_and_a_killed_pool_starts_again(portal: Place) -> None:
+    printed = run(
+        portal.kubectl, "-n", portal.namespace, "exec", "deploy/anywhere-gate", "--", "python", "-c", POOL_CLIENT
+    )
+    assert printed.split() == ["15s", "15s"]
+
+
+@pytest.mark.timeout(900)
+def test_an_upgrade_that_replaces_every_pod_loses_no_request_and_no_operation(
+    client: httpx.Client, cluster: dict[str, Any], organization: str, portal: Place
+) -> None:
+    def pods() -> set[str]:
+        return {pod["metadata"]["name"] for pod in portal.get("pods", "-l", "app.kubernetes.io/name=anywhere")["items"]}
+
+    def install(name: str) -> Any:
+        body = {"package": "valkey", "plan": "small", "cluster": cluster["id"], "namespace": portal.namespace}
+        answer = client.post(f"/api/v1/organizations/{organization}/services/", json={**body, "name": name})
+        assert answer.status_code == 202, answer.text
+        return answer.json()
+
+    former, operations, requests = pods(), [], 0
+    with ThreadPoolExecutor(1) as beside:
+        changes = "--reuse-values", "--set=podAnnotations.upgraded=yes,web.replicas=1"
+        upgrade = beside.submit(portal.install, "anywhere", ROOT / "helm-charts" / "anywhere", *changes)
+        while not upgrade.done() or (not upgrade.exception() and former & pods()):
+            states = [
+                client.get(f"/api/v1/operations/{one['id']}/").raise_for_status().json()["state"]
+                for one in operations[-1:]
+            ]
+            if states in ([], ["succeeded"]) and len(operations) < 20:  # so one is always in progress
+                operations.append(install(f"during-{len(operations)}"))
+            requests += 1
+            time.sleep(0.3)
+    upgrade.result()
+    for number, operation in enumerate(operations):
+        service = f"/api/v1/services/{finished(client, operation)['subject']['id']}/"
+        wait_for(lambda service=service: client.get(service).json()["health"]["verdict"] == "healthy", seconds=90)
+        assert len(portal.get("secrets", "-l", f"owner=helm,name=during-{number}")["items"]) == 1
+    logs = run(portal.kubectl, "-n", portal.namespace, "logs", "-l", "app.kubernetes.io/name=anywhere", "--tail=-1")
+    print(f"{len(operations)} installs, {requests} requests", client.get("/api/v1/status/").json()["database"])
+    assert len(operations) > 1
+    assert [line for line in logs.splitlines() if "psycopg2" in line or "not pooled" in line] == []

@@ -1,0 +1,87 @@
+"""A PgBouncer beside a container's process, whose threads then share a fixed number of database connections."""
+
+from __future__ import annotations
+
+import os
+import shutil
+import subprocess
+import sys
+import tempfile
+import time
+from collections.abc import Mapping
+from pathlib import Path
+
+from anywhere.launcher.paths import write_private
+from anywhere.lib import env
+from anywhere.lib.statements import LIMITS
+from anywhere.web.connections import database_settings
+
+START_SECONDS = 30
+LOGIN = {"HOST": "host", "PORT": "port", "NAME": "dbname", "USER": "user", "PASSWORD": "password"}
+SETTING_OF_OPTION = {
+    "connect_timeout": "server_connect_timeout",
+    "sslmode": "server_tls_sslmode",
+    "sslrootcert": "server_tls_ca_file",
+    "sslcert": "server_tls_cert_file",
+    "sslkey": "server_tls_key_file",
+}
+SETTINGS = {
+    "auth_type": "any",  # it has only a socket, in a private folder
+    "pool_mode": "transaction",
+    "max_client_conn": 500,
+    "query_wait_timeout": 15,
+    "server_tls_sslmode": "prefer",  # as libpq
+    "server_idle_timeout": 60,
+    "server_login_retry": 1,
+    "dns_nxdomain_ttl": 1,
+    "tcp_user_timeout": 20_000,
+    "log_connections": 0,
+    "log_disconnections": 0,
+    "log_stats": 0,
+}
+
+
+class CannotPool(Exception):
+    """PgBouncer would not connect as libpq does; the message names the cause."""
+
+
+def configuration(url: str, size: int, folder: Path, environment: Mapping[str, str]) -> str:
+    """Return pgbouncer.ini for a database's URL."""
+    database = database_settings(url)
+    options = database["OPTIONS"]
+    unknown = [name for name, value in options.items() if name not in SETTING_OF_OPTION or value == "system"]
+    if unknown := unknown + [name for name in environment if name.startswith("PG")]:
+        raise CannotPool(", ".join(unknown))
+    login = {name: database[key] for key, name in LOGIN.items() if database[key]}
+    if not {"host", "user"} <= login.keys() or "," in login["host"] or not "".join(login.values()).isprintable():
+        raise CannotPool("this host or login")
+    if options.get("sslmode") == "require" and "sslrootcert" in options:
+        options["sslmode"] = "verify-ca"  # as libpq
+    login["connect_query"] = "; ".join(f"SET {name} = '{value}'" for name, value in LIMITS.items())
+    target = " ".join("{}='{}'".format(name, value.replace("'", "''")) for name, value in login.items())
+    settings = {**SETTINGS, "default_pool_size": size, "unix_socket_dir": folder}
+    settings |= {SETTING_OF_OPTION[name]: value for name, value in options.items()}
+    return f"[databases]\npool = {target}\n[pgbouncer]\n" + "".join(f"{key} = {settings[key]}\n" for key in settings)
+
+
+def start(size: int) -> None:
+    """Start the pool, which ends with the container, and point DATABASE_URL to it; or print why there is none."""
+    folder = Path(tempfile.mkdtemp(prefix="pool-"))
+    file = folder / "pgbouncer.ini"
+    try:
+        write_private(file, configuration(env.text("DATABASE_URL"), size, folder, os.environ))
+    except CannotPool as cause:
+        print(f"Database connections are not pooled, since PgBouncer cannot use {cause}.", file=sys.stderr)
+        return
+    command = ["pgbouncer", str(file)]
+    if os.geteuid() == 0:  # it refuses to run as root
+        shutil.chown(folder, "nobody")
+        command.append("--user=nobody")
+    subprocess.Popen(["sh", "-c", 'while :; do "$@"; sleep 1; done', "pool", *command])
+    deadline = time.monotonic() + START_SECONDS
+    while not (folder / ".s.PGSQL.6432").exists():
+        if time.monotonic() > deadline:
+            raise env.BadEnvironment("PgBouncer did not start. Set ANYWHERE_DATABASE_POOL=0 to connect without it.")
+        time.sleep(0.05)
+    os.environ.pop("DATABASE_URL_FILE", None)
+    os.environ["DATABASE_URL"] = f"postgresql://pool@:6432/pool?host={folder}"

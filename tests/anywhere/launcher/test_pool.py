@@ -1,0 +1,30 @@
+"""The pool connects as libpq would, or not at all. tests/cluster/portal runs it."""
+
+from pathlib import Path
+
+import pytest
+
+from anywhere.launcher.pool import CannotPool, configuration
+
+
+def test_the_login_is_quoted_and_the_certificate_is_still_verified():
+    text = configuration("postgres://me:it's%20%23@db/shop?sslmode=require&sslrootcert=/ca", 7, Path("/run"), {})
+    assert "host='db' dbname='shop' user='me' password='it''s #' " in text
+    assert {"server_tls_sslmode = verify-ca", "server_tls_ca_file = /ca", "default_pool_size = 7"} <= {
+        *text.split("\n")
+    }
+
+
+@pytest.mark.parametrize(
+    ("rest", "environment", "cause"),
+    [
+        ("@db/shop?channel_binding=require", {}, "channel_binding"),
+        ("@db/shop?sslrootcert=system", {}, "sslrootcert"),
+        ("@db/shop", {"PGSSLMODE": "verify-full"}, "PGSSLMODE"),
+        ("@one,two/shop", {}, "this host or login"),
+        ("%0A@db/shop", {}, "this host or login"),
+    ],
+)
+def test_what_pgbouncer_cannot_do_is_named(rest, environment, cause):
+    with pytest.raises(CannotPool, match=f"^{cause}$"):
+        configuration(f"postgresql://me:hush{rest}", 1, Path("/run"), environment)
