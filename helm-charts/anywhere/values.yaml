@@ -85,7 +85,7 @@ gate:
     limits: {memory: 512Mi}
 worker:
   replicas: 2
-  connections: 10
+  connections: 12
   # How long an operation may take to reach a safe point when a worker is replaced.
   terminationGracePeriodSeconds: 120
   resources:

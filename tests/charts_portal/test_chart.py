@@ -87,12 +87,12 @@ def test_processes_scale_by_replicas(helm: Path) -> None:
 
 
 def test_the_connection_budget_is_the_sum_of_the_pools_during_an_upgrade(helm: Path) -> None:
-    manifests = rendered(helm, "--set", "worker.replicas=5,database.maxConnections=113")
+    manifests = rendered(helm, "--set", "worker.replicas=5,database.maxConnections=189")
     specs = [item["spec"] for item in manifests if item["kind"] == "Deployment"]
     pools = [environment_of(spec["template"]["spec"])["ANYWHERE_DATABASE_POOL"]["value"] for spec in specs]
-    assert sum((spec["replicas"] + 1) * int(pool) for spec, pool in zip(specs, pools, strict=True)) + 5 == 113
+    assert sum(2 * spec["replicas"] * int(pool) for spec, pool in zip(specs, pools, strict=True)) + 5 == 189
     assert (
-        "need 113 connections" in helm_template(helm, "--set", "worker.replicas=5,database.maxConnections=112").stderr
+        "need 189 connections" in helm_template(helm, "--set", "worker.replicas=5,database.maxConnections=188").stderr
     )
     assert "DATABASE_POOL" not in str(
         [one(manifests, "Job", "-migrations"), rendered(helm, "--set", "database.pooled=false")]

@@ -13,6 +13,7 @@ class SharedScheduler(PersistentScheduler):
 
     def apply_async(self, entry: Any, *args: Any, **kwargs: Any) -> Any:
         """Send a due task. The claim ends a little early, so that it never blocks this beat's next turn."""
-        if cache.add(f"beat:{entry.name}", 1, 0.9 * entry.schedule.seconds):
+        seconds = getattr(entry.schedule, "seconds", 60)  # Celery adds a crontab of its own
+        if cache.add(f"beat:{entry.name}", 1, 0.9 * seconds):
             return super().apply_async(entry, *args, **kwargs)
         return None

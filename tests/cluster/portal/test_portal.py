@@ -19,14 +19,20 @@ import httpx2 as httpx
 import pytest
 import redis
 
+from tests.bench.cluster import publish
 from tests.charts.chart import ROOT as CHARTS
 from tests.charts.chart import find_helm
 from tests.cluster.portal.conftest import ROOT, finished, run
+from tests.support.charts import deployment, write_chart
 from tests.support.ingress import gateway
 from tests.support.waiting import wait_for
 
 pytestmark = [pytest.mark.cluster, pytest.mark.portal]
 HOST = "portal.test"
+RESTRICTED = {
+    "runAsUser": 1000, "runAsNonRoot": True, "allowPrivilegeEscalation": False, "capabilities": {"drop": ["ALL"]},
+    "seccompProfile": {"type": "RuntimeDefault"},
+}  # fmt: skip
 # Prints the statement timeout of each session that 20 clients reach, after PgBouncer was killed.
 POOL_CLIENT = """
 import concurrent.futures, os, pathlib, psycopg2, time
@@ -108,7 +114,6 @@ def portal(place: Place) -> Place:
         "database.existingSecret": "portal-db-binding",
         "redis.existingSecret": "portal-broker-binding",
         "ingress.enabled": "true",
-        "database.maxConnections": "90",
     }
     arguments = [part for name, value in settings.items() for part in ("--set", f"{name}={value}")]
     place.install("anywhere", ROOT / "helm-charts" / "anywhere", *arguments)
@@ -201,17 +206,21 @@ def test_threads_share_the_pool_with_time_limits_and_a_killed_pool_starts_again(
 
 @pytest.mark.timeout(900)
 def test_an_upgrade_that_replaces_every_pod_loses_no_request_and_no_operation(
-    client: httpx.Client, cluster: dict[str, Any], organization: str, portal: Place
+    client: httpx.Client, cluster: dict[str, Any], organization: str, portal: Place, tmp_path: Path
 ) -> None:
     def pods() -> set[str]:
         return {pod["metadata"]["name"] for pod in portal.get("pods", "-l", "app.kubernetes.io/name=anywhere")["items"]}
 
-    def install(name: str) -> Any:
-        body = {"package": "valkey", "plan": "small", "cluster": cluster["id"], "namespace": portal.namespace}
+    def install(name: str, package: str = "valkey") -> Any:
+        body = {"package": package, "cluster": cluster["id"], "namespace": portal.namespace}
         answer = client.post(f"/api/v1/organizations/{organization}/services/", json={**body, "name": name})
         assert answer.status_code == 202, answer.text
         return answer.json()
 
+    main = {"image": "busybox:1.38.0", "command": ["sleep", "inf"], "securityContext": RESTRICTED}
+    gate = {**main, "name": "gate", "command": ["sh", "-c", "until [ -e /tmp/open ]; do sleep 1; done; sleep 1"]}
+    publish(client, write_chart(tmp_path, "gated", {"main.yaml": deployment(main, initContainers=[gate])}))
+    spanning = install("spanning", "gated")
     former, operations, requests = pods(), [], 0
     with ThreadPoolExecutor(1) as beside:
         changes = "--reuse-values", "--set=podAnnotations.upgraded=yes,web.replicas=1"
@@ -221,11 +230,14 @@ def test_an_upgrade_that_replaces_every_pod_loses_no_request_and_no_operation(
                 client.get(f"/api/v1/operations/{one['id']}/").raise_for_status().json()["state"]
                 for one in operations[-1:]
             ]
-            if states in ([], ["succeeded"]) and len(operations) < 20:  # so one is always in progress
+            if states in ([], ["succeeded"]) and len(operations) < 12:
                 operations.append(install(f"during-{len(operations)}"))
             requests += 1
-            time.sleep(0.3)
+            time.sleep(1)
     upgrade.result()
+    assert client.get(f"/api/v1/operations/{spanning['id']}/").json()["state"] in ("running", "verifying")
+    run(portal.kubectl, "-n", portal.namespace, "exec", "deploy/spanning", "-c", "gate", "--", "touch", "/tmp/open")
+    finished(client, spanning)
     for number, operation in enumerate(operations):
         service = f"/api/v1/services/{finished(client, operation)['subject']['id']}/"
         wait_for(lambda service=service: client.get(service).json()["health"]["verdict"] == "healthy", seconds=90)
