@@ -269,3 +269,24 @@ class Sighting(Row):
 
     def __str__(self) -> str:
         return self.reason
+
+
+class WatcherLease(models.Model):
+    """A running watcher. It holds its clusters until `expires_at`, which it keeps extending."""
+
+    holder = models.TextField(primary_key=True)
+    expires_at = models.DateTimeField()
+
+    def __str__(self) -> str:
+        return self.holder
+
+
+class ClusterLease(models.Model):
+    """Which watcher may write a cluster's health. It is free unless `holder` has a current WatcherLease."""
+
+    cluster = models.UUIDField(primary_key=True)  # no foreign key: only watchers lock and delete these rows
+    holder = models.TextField(default="")
+    epoch = models.BigIntegerField(default=0)  # raised with each change of holder
+
+    def __str__(self) -> str:
+        return str(self.cluster)

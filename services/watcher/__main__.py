@@ -3,14 +3,21 @@
 from __future__ import annotations
 
 import asyncio
+import asyncio.sslproto
 import contextlib
 import os
+import resource
 import signal
 
+from django.conf import settings
+
+from services.watcher.identity import reserved_name
 from services.watcher.tables import set_up
 
+TLS_BUFFER = 8192
 
-async def _watch() -> None:
+
+async def _watch(name: str) -> None:
     from services.watcher.alerts import evaluate_as_fallback
     from services.watcher.main import Watcher
 
@@ -20,15 +27,26 @@ async def _watch() -> None:
         asyncio.get_running_loop().add_signal_handler(number, task.cancel)
     with contextlib.suppress(asyncio.CancelledError):
         async with asyncio.TaskGroup() as tasks:
-            tasks.create_task(Watcher().run())
+            tasks.create_task(Watcher(name=name).run())
             tasks.create_task(evaluate_as_fallback())
 
 
+def _allow_many_connections() -> None:
+    """Prepare the process for eleven connections to each cluster."""
+    _, limit = resource.getrlimit(resource.RLIMIT_NOFILE)
+    with contextlib.suppress(ValueError):  # macOS refuses "unlimited"
+        resource.setrlimit(resource.RLIMIT_NOFILE, (limit, limit))
+    # asyncio keeps a buffer of 256 KiB for each TLS connection, 2.8 MB for a cluster, and has no option for its size.
+    asyncio.sslproto.SSLProtocol.max_size = TLS_BUFFER
+
+
 def main() -> None:
-    """Watch all clusters until the process is stopped."""
+    """Watch a share of the clusters until the process is stopped."""
     os.environ.setdefault("DJANGO_SETTINGS_MODULE", "anywhere.web.settings")
     set_up()
-    asyncio.run(_watch())
+    _allow_many_connections()
+    with reserved_name(settings.HOME / "watchers") as name:
+        asyncio.run(_watch(name))
 
 
 if __name__ == "__main__":

@@ -89,6 +89,7 @@ class ClusterWatch:
         self._fetching: dict[UUID, asyncio.Task[None]] = {}
         self._slots = asyncio.Semaphore(FETCHES)
         self.evaluated = 0
+        self.has_caught_up = False  # every service was evaluated at least once
         self.sources: list[ObjectSource] = []  # the sources followed on this connection
         self._followed_kinds: set[tuple[str, str]] = set()  # kinds of releases that were read on this connection
 
@@ -280,6 +281,7 @@ class ClusterWatch:
                 if self._new_namespaces:
                     await self._list_new_namespaces()
                 await self._evaluate_dirty()
+                self.has_caught_up |= not self._fetching and not self.cache.dirty
 
     async def _list_new_namespaces(self) -> None:
         """List the objects that existed in a namespace before it had a service."""

@@ -9,7 +9,9 @@ from dataclasses import dataclass
 class Intervals:
     """Seconds. An unreachable cluster is shown within probe + 2 × probe_timeout + probe_retry + write."""
 
-    sync: float = 2.0  # between reads of the clusters and services from the database
+    sync: float = 2.0  # between renewals of the lease and reads of the change log
+    lease: float = 10.0  # without a renewal, until other watchers take the clusters
+    no_access: float = 60.0  # before a credential that could not be read is tried again
     write: float = 0.2  # between writes of changes; a change to a worse verdict is written immediately
     probe: float = 10.0  # between probes of a cluster
     probe_timeout: float = 5.0

@@ -4,18 +4,21 @@ from __future__ import annotations
 
 import asyncio
 import logging
+import time
 from collections.abc import Callable
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import suppress
 from datetime import UTC, datetime
+from itertools import islice
 from typing import Any, TypeVar
-from uuid import UUID
+from uuid import UUID, uuid4
 
 from django.db import Error as DatabaseError
-from django.db import connections
+from django.db import close_old_connections, connections
 
 from anywhere.lib.errors import AppError
-from services.watcher import records, writer
+from services.watcher import leases, records, writer
+from services.watcher.change_feed import ChangeFeed
 from services.watcher.cluster import ClusterWatch
 from services.watcher.health_updates import HealthUpdate
 from services.watcher.intervals import DEFAULT, Intervals
@@ -28,30 +31,45 @@ logger = logging.getLogger(__name__)
 T = TypeVar("T")
 
 BATCH = 500
+STEP = 20  # clusters that are claimed, read or marked as observed at a time
+MAX_EVENTS = 20_000  # queued; further ones are dropped
+CALM_SECONDS = 0.02  # a timer that is less late than this shows that the event loop keeps up
 REACHABILITY_SECONDS = 20.0  # an unchanged reachability is written this often
 
 
 class Watcher:
-    """Watches every registered cluster. Database work runs on one thread of its own, never on the loop."""
+    """Watches its share of the clusters. Database work runs on one thread of its own, never on the loop."""
 
-    def __init__(self, release_cache: ReleaseCache | None = None, intervals: Intervals = DEFAULT) -> None:
+    def __init__(
+        self, release_cache: ReleaseCache | None = None, intervals: Intervals = DEFAULT, name: str = ""
+    ) -> None:
+        self.name = name or uuid4().hex
+        self.epochs: leases.Epochs = {}  # replaced, never changed: a write in progress keeps those it began with
         self.intervals = intervals
         self.release_cache = release_cache or ReleaseCache()
         self.database = ThreadPoolExecutor(max_workers=1, thread_name_prefix="database")
         self.watches: dict[UUID, ClusterWatch] = {}
         self.tasks: dict[UUID, asyncio.Task[None]] = {}
         self.stamps: dict[UUID, str] = {}
-        self._services = ""
+        self._feed = ChangeFeed()
+        self._stale: dict[UUID, None] = {}  # clusters to read again, in order
+        self._are_clusters_registered = False
+        self._started_at: dict[UUID, float] = {}
+        self._marked_at: dict[UUID, float] = {}
         self._updates: dict[UUID, HealthUpdate] = {}
         self._urgent = asyncio.Event()
         self._cache_entries: dict[UUID, tuple[Manifest, str]] = {}
         self._events: list[ServiceEvent] = []
         self._reachability: dict[UUID, Reachability] = {}
         self._last_reachability: dict[UUID, Reachability] = {}
-        self._marked_at = self._heartbeat_at = self._cleanup_at = 0.0
+        self._heartbeat_at = self._cleanup_at = 0.0
 
     async def _db(self, call: Callable[..., T], *args: Any) -> T:
-        return await asyncio.get_running_loop().run_in_executor(self.database, call, *args)
+        def connected() -> T:
+            close_old_connections()
+            return call(*args)
+
+        return await asyncio.get_running_loop().run_in_executor(self.database, connected)
 
     # updates of clusters
 
@@ -70,7 +88,10 @@ class Watcher:
 
     def on_event(self, event: ServiceEvent) -> None:
         """Queue an event about a service."""
-        self._events.append(event)
+        if len(self._events) < MAX_EVENTS:
+            self._events.append(event)
+            if len(self._events) == MAX_EVENTS:
+                logger.warning("watcher.event_queue_full")
 
     def on_reachability(self, reachability: Reachability) -> None:
         """Queue a cluster's reachability; an unchanged state is written only periodically."""
@@ -92,37 +113,66 @@ class Watcher:
             for task in self.tasks.values():
                 task.cancel()
             await asyncio.gather(*self.tasks.values(), return_exceptions=True)
-            await self._write()
+            with suppress(DatabaseError):  # the next holder observes the same
+                await self._write()
+            with suppress(DatabaseError):  # the lease expires
+                await self._db(leases.release, self.name)
             await self._db(connections.close_all)
             self.database.shutdown(wait=True)
 
     async def _keep_syncing(self) -> None:
         while True:
             try:
-                await self.sync()
+                while await self.sync():
+                    await self._wait_until_calm()
             except DatabaseError as error:
                 logger.warning("watcher.database_away", extra={"error": type(error).__name__})
             await asyncio.sleep(self.intervals.sync)
 
-    async def sync(self) -> None:
-        """Start and stop watches, so that exactly the clusters and services in the database are watched."""
-        targets = {target.id: target for target in await self._db(records.targets)}
-        for gone in (set(self.tasks) | set(self.watches)) - set(targets):
-            await self._stop(gone)
-        new = [t for t in targets.values() if self.stamps.get(t.id) != t.stamp or not self._is_running(t.id)]
-        for target in new:
-            await self._prepare(target)
-        for id_, watch in self.watches.items():
-            if id_ in targets:
-                watch.zones = targets[id_].zones
-        stamp = await self._db(records.stamp_of_services)
-        if stamp != self._services or new:
-            await self._assign_services()
-            self._services = stamp
-        for id_, watch in self.watches.items():
-            if id_ not in self.tasks:
-                self.tasks[id_] = asyncio.create_task(watch.run(), name=f"cluster {id_}")
-                self.tasks[id_].add_done_callback(_log_crash)
+    async def _wait_until_calm(self) -> None:
+        """Let the new watches read their clusters: hundreds at once would make probes time out."""
+        deadline, calm = time.monotonic() + self.intervals.sync, 0
+        while calm < 3 and (before := time.monotonic()) < deadline:
+            await asyncio.sleep(CALM_SECONDS)
+            calm = calm + 1 if time.monotonic() - before < 2 * CALM_SECONDS else 0
+
+    async def sync(self) -> bool:
+        """Renew the lease and update the watches of some new or changed clusters; return whether more may wait."""
+        await self._read_changes()
+        epochs = await self._db(leases.balance, self.name, self.intervals.lease, STEP)
+        lost = [cluster for cluster, epoch in self.epochs.items() if epochs.get(cluster) != epoch]
+        await asyncio.gather(*map(self._stop, lost))
+        self.epochs = epochs
+        idle = [cluster for cluster in epochs if not self._is_running(cluster)]
+        self._stale = {cluster: None for cluster in (*self._stale, *idle) if cluster in epochs}
+        batch = list(islice(self._stale, STEP))
+        if batch:
+            await self._refresh(batch)
+        for cluster in batch:
+            del self._stale[cluster]
+        return len(batch) == STEP
+
+    async def _read_changes(self) -> None:
+        changed = await self._db(self._feed.read)
+        self._stale |= dict.fromkeys(self.epochs if changed is None else changed)
+        if changed is None or changed or not self._are_clusters_registered:
+            self._are_clusters_registered = False  # stays so if the database fails
+            await self._db(leases.register_clusters)
+            self._are_clusters_registered = True
+
+    async def _refresh(self, clusters: list[UUID]) -> None:
+        for target in await self._db(records.targets, clusters):
+            if self.stamps.get(target.id) != target.stamp or not self._is_running(target.id):
+                await self._prepare(target)
+            if target.id in self.watches:
+                self.watches[target.id].zones = target.zones
+        watched = [cluster for cluster in clusters if cluster in self.watches]
+        await self._assign_services(watched)
+        for cluster in watched:
+            if cluster not in self.tasks:
+                self._started_at[cluster] = time.monotonic()
+                self.tasks[cluster] = asyncio.create_task(self.watches[cluster].run(), name=f"cluster {cluster}")
+                self.tasks[cluster].add_done_callback(_log_crash)
 
     def _is_running(self, cluster: UUID) -> bool:
         return cluster in self.tasks and not self.tasks[cluster].done()
@@ -133,23 +183,26 @@ class Watcher:
         self.stamps[target.id] = target.stamp
         if isinstance(access, AppError):
             logger.warning("watcher.no_access", extra={"cluster": str(target.id), "code": access.code})
-            self.tasks[target.id] = asyncio.create_task(asyncio.sleep(60))
+            self.tasks[target.id] = asyncio.create_task(asyncio.sleep(self.intervals.no_access))
             return
         seen = (target.reachable, target.reachable_since)
         watch = ClusterWatch(target.id, access, self, namespace=target.namespace, seen=seen, intervals=self.intervals)
         self.watches[target.id] = watch
 
     async def _stop(self, cluster: UUID) -> None:
-        task = self.tasks.pop(cluster, None)
-        self.watches.pop(cluster, None)
-        self.stamps.pop(cluster, None)
-        self._last_reachability.pop(cluster, None)
+        """Stop a watch and drop its unwritten health: the next watch starts from what the database has."""
+        task, watch = self.tasks.pop(cluster, None), self.watches.pop(cluster, None)
         if task is not None:
             task.cancel()
             await asyncio.gather(task, return_exceptions=True)
+        for by_cluster in (self.stamps, self._reachability, self._last_reachability, self._started_at, self._marked_at):
+            by_cluster.pop(cluster, None)
+        for service in watch.shown if watch else ():
+            self._updates.pop(service, None)
+            self._cache_entries.pop(service, None)
 
-    async def _assign_services(self) -> None:
-        found = await self._db(records.services_by_cluster, list(self.watches))
+    async def _assign_services(self, clusters: list[UUID]) -> None:
+        found = await self._db(records.services_by_cluster, clusters)
         for cluster, rows in found.items():
             watch = self.watches.get(cluster)
             if watch is None:
@@ -169,7 +222,11 @@ class Watcher:
                     await self._urgent.wait()
             self._urgent.clear()
             try:
-                await self._write()
+                observed, epochs = self._due_for_marking(), self.epochs
+                await self._write()  # first, so that no outdated verdict is marked as fresh
+                if observed:
+                    await self._db(self._mark_observed, observed, epochs)
+                    self._marked_at |= {cluster: time.monotonic() for cluster in observed if cluster in self.watches}
                 await self._do_periodic_work()
             except DatabaseError as error:
                 logger.warning("watcher.not_written", extra={"error": type(error).__name__})
@@ -178,35 +235,45 @@ class Watcher:
     async def _write(self) -> None:
         """Write the queued updates; any that could not be written stay queued."""
         if self._reachability:
-            written = list(self._reachability.values())
-            await self._db(writer.write, written, writer.write_reachability)
-            self._reachability = {id_: one for id_, one in self._reachability.items() if one not in written}
-        while self._updates:
-            batch = list(self._updates.values())[:BATCH]
-            await self._db(writer.write, batch, writer.write_health)
-            for update in batch:
-                if self._updates.get(update.service) is update:
-                    del self._updates[update.service]
-            await self._db(self._cache_manifests, batch)
-        while self._events:
+            sent = dict(self._reachability)
+            await self._db(writer.write_held, list(sent.values()), writer.write_reachability, self.name, self.epochs)
+            self._reachability = {id_: one for id_, one in self._reachability.items() if sent.get(id_) is not one}
+        for _ in range(0, len(self._updates), BATCH):
+            await self._write_health(list(islice(self._updates.values(), BATCH)))
+        for _ in range(0, len(self._events), BATCH):
             events = self._events[:BATCH]
-            await self._db(writer.write, events, writer.write_events)
+            await self._db(writer.write_held, events, writer.write_events, self.name, self.epochs)
             del self._events[: len(events)]
 
-    def _cache_manifests(self, updates: list[HealthUpdate]) -> None:
-        """Cache the manifests from which the written updates were computed."""
-        cached = [one.service for one in updates if one.service in self._cache_entries]
-        self.release_cache.store({service: self._cache_entries.pop(service) for service in cached})
+    async def _write_health(self, batch: list[HealthUpdate]) -> None:
+        """Write updates, and cache the manifests from which the written ones were computed."""
+        entries = {update.service: self._cache_entries.get(update.service) for update in batch}
+        written = await self._db(writer.write_held, batch, writer.write_health, self.name, self.epochs)
+        for update in batch:
+            if self._updates.get(update.service) is update:
+                del self._updates[update.service]
+                self._cache_entries.pop(update.service, None)
+        await self._db(self.release_cache.store, {id_: entry for id_ in written if (entry := entries[id_])})
+
+    def _due_for_marking(self) -> list[UUID]:
+        """Return some clusters whose services need a new `observed_at`; after a takeover it is about to be stale."""
+        before = time.monotonic() - self.intervals.mark_observed
+        due = [cluster for cluster, at in self._marked_at.items() if at < before]
+        for cluster in self._started_at.keys() - self._marked_at.keys():
+            watch = self.watches.get(cluster)
+            if watch and (watch.has_caught_up or self._started_at[cluster] < before):
+                due.append(cluster)
+        return [id_ for id_ in due if (watch := self.watches.get(id_)) and watch.reachable and watch.is_synced][:STEP]
+
+    def _mark_observed(self, clusters: list[UUID], epochs: leases.Epochs) -> None:
+        with leases.fence(self.name, epochs, clusters) as held:
+            writer.mark_observed(list(held), datetime.now(UTC))
 
     async def _do_periodic_work(self) -> None:
         now = asyncio.get_running_loop().time()
         if now - self._heartbeat_at > self.intervals.heartbeat:
             self._heartbeat_at = now
             await self._db(writer.write_heartbeat)
-        if now - self._marked_at > self.intervals.mark_observed:
-            self._marked_at = now
-            well = [id_ for id_, watch in self.watches.items() if watch.reachable and watch.is_synced]
-            await self._db(writer.mark_observed, well, datetime.now(UTC))
         if now - self._cleanup_at > self.intervals.cleanup:
             self._cleanup_at = now
             await self._db(writer.delete_old_heartbeats)

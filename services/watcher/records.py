@@ -1,15 +1,14 @@
-"""Cheap, frequent database queries for the clusters and services to watch."""
+"""Database queries for the clusters and services to watch."""
 
 from __future__ import annotations
 
-from collections.abc import Iterable
+from collections.abc import Collection, Iterable
 from dataclasses import dataclass, field
 from datetime import datetime
 from typing import Any
 from uuid import UUID
 
-from django.db import close_old_connections, connection
-from django.db.models import Exists, OuterRef
+from django.db.models import Exists, OuterRef, QuerySet
 
 from anywhere.clusters.connection import access_of
 from anywhere.clusters.models import Cluster, ClusterState, Credential
@@ -36,27 +35,17 @@ class WatchTarget:
     zones: dict[str, str] = field(default_factory=dict, compare=False)
 
 
-def stamp_of_services() -> str:
-    """Return a string that changes whenever the set of services to watch does; one cheap query."""
-    close_old_connections()
-    with connection.cursor() as cursor:
-        cursor.execute(
-            "SELECT count(*), coalesce(sum(hashtext(s.id::text || s.namespace || s.name || s.cluster_id::text"
-            " || (s.applied_generation > 0)::text || s.release || coalesce(o.id::text, ''))::bigint), 0)"
-            " FROM services_service s"
-            " LEFT JOIN operations_operation o ON o.id = s.operation_id AND o.state = 'failed' AND o.kind IN %s"
-            " AND s.applied_generation = 0 WHERE s.state = %s",
-            [INSTALLS, ServiceState.PRESENT.value],
-        )
-        return str(cursor.fetchone())
-
-
-def targets() -> list[WatchTarget]:
+def watched_clusters() -> QuerySet[Cluster]:
     """Return the registered clusters that have a credential."""
-    close_old_connections()
+    return Cluster.objects.filter(state__in=WATCHED, credentials__purpose="portal")
+
+
+def targets(clusters: Collection[UUID]) -> list[WatchTarget]:
+    """Return those of the clusters that are to be watched."""
+    stored = Credential.objects.filter(purpose="portal", cluster__in=clusters)
     credentials = {
         row["cluster_id"]: f"{row['id']}:{row['renewed_at']}:{row['expires_at']}"
-        for row in Credential.objects.filter(purpose="portal").values("cluster_id", "id", "renewed_at", "expires_at")
+        for row in stored.values("cluster_id", "id", "renewed_at", "expires_at")
     }
     rows = Cluster.objects.filter(state__in=WATCHED, id__in=list(credentials)).values_list(
         "id", "server", "namespace", "access_mode", "reachable", "reachable_since", "insecure_skip_tls_verify",
@@ -72,7 +61,6 @@ def targets() -> list[WatchTarget]:
 
 def access_for(cluster: UUID) -> ClusterAccess | AppError:
     """Return the access to a cluster, or the error that prevents it."""
-    close_old_connections()
     try:
         return access_of(Cluster.objects.get(pk=cluster))
     except AppError as error:
@@ -83,7 +71,6 @@ def access_for(cluster: UUID) -> ClusterAccess | AppError:
 
 def services_by_cluster(clusters: Iterable[UUID]) -> dict[UUID, list[tuple[WatchedService, ShownHealth]]]:
     """Return the services to watch, by cluster, each with its stored health."""
-    close_old_connections()
     found: dict[UUID, list[tuple[WatchedService, ShownHealth]]] = {cluster: [] for cluster in clusters}
     revisions = Revision.objects.filter(service=OuterRef("pk"))
     present = Service.objects.filter(state=ServiceState.PRESENT, cluster_id__in=list(found))

@@ -12,18 +12,17 @@ from datetime import datetime
 from typing import Any, TypeVar
 from uuid import UUID, uuid4
 
-from django.db import DataError, close_old_connections, connection, transaction
+from django.db import DataError, connection, transaction
 from django.utils import timezone
 from psycopg2.extras import execute_values  # type: ignore[import-untyped]
 
-from anywhere.clusters.models import Cluster
 from anywhere.kubernetes.health.sentences import without_empty_reason
 from anywhere.kubernetes.release_health.event_causes import count_of, seen_at
 from anywhere.lib import redact
 from anywhere.lib.encryption import CannotDecrypt
 from anywhere.operations import changes, process_heartbeats
 from services.core.models import Service, ServiceState, Sighting
-from services.watcher import uptime
+from services.watcher import leases, uptime
 from services.watcher.health_updates import HealthUpdate
 
 logger = logging.getLogger(__name__)
@@ -52,6 +51,29 @@ class ServiceEvent:
 
 
 Row = TypeVar("Row", HealthUpdate, ServiceEvent, Reachability)
+
+
+def write_held(
+    rows: Sequence[Row], by: Callable[[Sequence[Row]], None], holder: str, epochs: leases.Epochs
+) -> set[UUID]:
+    """Write the rows about clusters that the watcher still holds; return the services or clusters written."""
+    services = Service.objects.filter(pk__in=[_subject(row) for row in rows if not isinstance(row, Reachability)])
+    clusters = dict(services.values_list("pk", "cluster_id"))
+    clusters.update({row.cluster: row.cluster for row in rows if isinstance(row, Reachability)})
+    written: set[UUID] = set()
+
+    def fenced(batch: Sequence[Row]) -> None:
+        with leases.fence(holder, epochs, set(clusters.values())) as held:
+            allowed = [row for row in batch if clusters.get(_subject(row)) in held]
+            by(allowed)
+        written.update(_subject(row) for row in allowed)
+
+    write(rows, fenced)
+    return written
+
+
+def _subject(row: HealthUpdate | ServiceEvent | Reachability) -> UUID:
+    return row.cluster if isinstance(row, Reachability) else row.service
 
 
 def write(rows: Sequence[Row], by: Callable[[Sequence[Row]], None]) -> None:
@@ -83,7 +105,6 @@ def write_health(updates: Sequence[HealthUpdate]) -> None:
     """Write the health of services, and a sighting for each change of verdict."""
     if not updates:
         return
-    close_old_connections()
     known = _secret_texts(f.service for f in updates)
     updates = [_masked(f, known[f.service]) for f in updates if f.service in known]
     plain = [f for f in updates if f.objects is None]
@@ -111,7 +132,7 @@ def write_health(updates: Sequence[HealthUpdate]) -> None:
         Sighting.objects.bulk_create([_sighting(f) for f in updates if f.verdict_changed])
         Sighting.objects.bulk_create(uptime.readiness(updates))
     if any(update.is_urgent for update in updates):
-        changes.notify_streams()
+        transaction.on_commit(changes.notify_streams)
 
 
 def _secret_texts(services: Iterable[UUID]) -> dict[UUID, set[str]]:
@@ -146,7 +167,6 @@ def write_events(events: Sequence[ServiceEvent]) -> None:
     """Write events as sightings; a repeated event updates the count of its existing row."""
     if not events:
         return
-    close_old_connections()
     newest = {(str(one.service), _uid(one.event)): one for one in events}
     known = _secret_texts(one.service for one in events)
     rows = [_event_row(one, known[one.service]) for (_, uid), one in newest.items() if uid and one.service in known]
@@ -185,20 +205,24 @@ def _event_row(one: ServiceEvent, secrets: set[str]) -> tuple[Any, ...]:
 
 def write_reachability(clusters: Sequence[Reachability]) -> None:
     """Write whether clusters can be reached; `reachable_since` changes only when that does."""
-    close_old_connections()
-    for one in clusters:
-        Cluster.objects.filter(pk=one.cluster).exclude(reachable=one.reachable).update(reachable_since=one.since)
-        Cluster.objects.filter(pk=one.cluster).update(
-            reachable=one.reachable,
-            checked_at=one.at,
-            unreachable_code=one.code[:60],
-            unreachable_reason=redact.text(one.reason, limit=500),
+    rows = [
+        (str(one.cluster), one.reachable, one.since, one.at, one.code[:60], redact.text(one.reason, limit=500))
+        for one in clusters
+    ]
+    with connection.cursor() as cursor, connection.wrap_database_errors:
+        execute_values(
+            cursor.cursor,
+            "UPDATE clusters_cluster c SET reachable = v.reachable, checked_at = v.at, unreachable_code = v.code,"
+            " unreachable_reason = v.reason,"
+            " reachable_since = CASE WHEN c.reachable = v.reachable THEN c.reachable_since ELSE v.since END"
+            " FROM (VALUES %s) AS v(id, reachable, since, at, code, reason) WHERE c.id = v.id",
+            rows,
+            template="(%s::uuid, %s, %s::timestamptz, %s::timestamptz, %s, %s)",
         )
 
 
 def mark_observed(clusters: Sequence[UUID], at: datetime) -> None:
     """Set `observed_at` on the services of continuously watched clusters."""
-    close_old_connections()
     services = Service.objects.filter(cluster_id__in=list(clusters), state=ServiceState.PRESENT)
     with transaction.atomic():
         Sighting.objects.bulk_create(uptime.gaps(services, at), batch_size=1000)
@@ -207,11 +231,9 @@ def mark_observed(clusters: Sequence[UUID], at: datetime) -> None:
 
 def write_heartbeat() -> None:
     """Record a heartbeat for this process."""
-    close_old_connections()
     process_heartbeats.record(f"watcher@{socket.gethostname()}:{os.getpid()}", "watcher")
 
 
 def delete_old_heartbeats() -> None:
     """Delete the heartbeats of processes that ended."""
-    close_old_connections()
     process_heartbeats.delete_old()

@@ -276,6 +276,7 @@ class ClusterStream:
             for line in lines:
                 if line:
                     yield line
+            del chunk, lines  # a quiet watch would keep them for minutes
             await asyncio.sleep(0)
 
 

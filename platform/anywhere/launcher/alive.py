@@ -1,4 +1,4 @@
-"""`python -m anywhere.launcher.alive KIND SECONDS`: exits with 0 when a process of the kind sent a recent heartbeat.
+"""`python -m anywhere.launcher.alive KIND SECONDS`: exits with 0 when this host's process has a recent heartbeat.
 
 For probes of processes without a port. An unreachable database is no reason to restart the probed process.
 """
@@ -6,13 +6,16 @@ For probes of processes without a port. An unreachable database is no reason to 
 from __future__ import annotations
 
 import os
+import socket
 import sys
 
-QUERY = "SELECT count(*) FROM operations_beacon WHERE kind = %s AND seen_at > now() - make_interval(secs => %s)"
+QUERY = (
+    "SELECT count(*) FROM operations_beacon WHERE starts_with(name, %s) AND seen_at > now() - make_interval(secs => %s)"
+)
 
 
 def is_alive(database_url: str, kind: str, seconds: float) -> bool:
-    """Return whether a process of this kind sent a heartbeat within `seconds`; True when the query fails."""
+    """Return whether this host's process of the kind sent a heartbeat within `seconds`; True when the query fails."""
     import psycopg2  # type: ignore[import-untyped]
 
     try:
@@ -21,7 +24,7 @@ def is_alive(database_url: str, kind: str, seconds: float) -> bool:
         return True
     try:
         with connection.cursor() as cursor:
-            cursor.execute(QUERY, (kind, seconds))
+            cursor.execute(QUERY, (f"{kind}@{socket.gethostname()}:", seconds))
             return bool(cursor.fetchone()[0])
     except psycopg2.Error:
         return True

@@ -93,12 +93,12 @@ def since(moment: Moment, organizations: Collection[UUID]) -> list[RowChange]:
 def changes_after(organization: UUID, after: str) -> Changes:
     """Return what changed after the moment that a client gives; everything when it is invalid or too long ago."""
     until, begun = now(), Moment.read(after)
-    if begun is None or not _is_retained(begun, until):
+    if begun is None or not is_retained(begun, until):
         return Changes(until, everything=True)
     return summarize(until, {(row.kind, row.subject) for row in since(begun, [organization])})
 
 
-def _is_retained(begun: Moment, until: Moment) -> bool:
+def is_retained(begun: Moment, until: Moment) -> bool:
     """Return whether all changes since then are still stored; a moment in the future is from another database."""
     return begun.transaction <= until.transaction and until.seconds - begun.seconds < RETENTION.total_seconds() / 2
 

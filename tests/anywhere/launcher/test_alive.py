@@ -10,6 +10,7 @@ from django.conf import settings
 from anywhere.launcher.alive import is_alive
 from anywhere.launcher.ports import free_port
 from anywhere.operations import process_heartbeats
+from services.watcher.writer import write_heartbeat
 
 pytestmark = pytest.mark.django_db(transaction=True)
 
@@ -21,12 +22,13 @@ def database_url() -> str:
 
 
 def test_a_process_with_a_heartbeat_is_alive(database_url: str) -> None:
-    process_heartbeats.record("watcher-1", "watcher")
+    write_heartbeat()
     assert is_alive(database_url, "watcher", 30)
 
 
 def test_a_process_without_a_heartbeat_is_not_alive(database_url: str) -> None:
     process_heartbeats.record("worker-1", "worker")
+    process_heartbeats.record("watcher@another-host:1", "watcher")
     assert not is_alive(database_url, "watcher", 30)
 
 

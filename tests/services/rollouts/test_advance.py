@@ -28,6 +28,7 @@ from services.rollouts.errors import offered_to_nobody
 from services.rollouts.models import Offer, Rollout
 from services.rollouts.observations import stopped_rollouts
 from services.rollouts.operations.advance import advance, unfinished
+from services.watcher.change_feed import WATCHERS
 from tests.support import factories
 
 pytestmark = pytest.mark.django_db
@@ -373,7 +374,7 @@ def test_a_rollout_is_on_the_stream_of_its_provider_and_an_offer_on_that_of_its_
     provider = world.package.provider.organization_id
 
     def announced() -> set[tuple[UUID, str, UUID]]:
-        rows = set(RowChange.objects.values_list("organization", "kind", "subject"))
+        rows = set(RowChange.objects.exclude(organization=WATCHERS).values_list("organization", "kind", "subject"))
         RowChange.objects.all().delete()
         return rows
 

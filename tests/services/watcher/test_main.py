@@ -17,7 +17,7 @@ from anywhere.kubernetes.gateway import Ref
 from anywhere.operations.models import ProcessHeartbeat
 from practice import client
 from services.core.live import connection
-from services.core.models import Service, Sighting
+from services.core.models import ClusterLease, Service, Sighting
 from tests.services.watcher.conftest import QUICK, Place, Running
 from tests.support.charts import DEPLOYMENT, STATEFUL_SET, write_chart
 from tests.support.waiting import wait_for
@@ -239,6 +239,24 @@ def test_only_changes_are_written(
     now = Service.objects.filter(pk=service.pk).values("health_since").get()
     assert now["health_since"] == seen["health_since"]
     assert Sighting.objects.filter(service=service, kind="health", reason="healthy").count() == 1
+
+
+def test_two_watchers_share_the_clusters_and_one_takes_over_from_the_other(
+    place: Callable[..., Place], chart: Path, watch: Callable[..., Running], until: Until
+) -> None:
+    places = [place(), place()]
+    services = [here.install("shop", chart) for here in places]
+    first = watch(replace(QUICK, lease=3600))
+    for service in services:
+        until(service, "healthy")
+    second = watch()
+    wait_for(lambda: all(one.watcher and len(one.watcher.watches) == 1 for one in (first, second)))
+    assert ClusterLease.objects.values("holder").distinct().count() == 2
+    first.stop()
+    for here, service in zip(places, services, strict=True):
+        here.session.call("DELETE", "/apis/apps/v1/namespaces/shop/deployments/shop")
+        until(service, "failed", "objects.missing")
+        assert Sighting.objects.filter(service=service, kind="health", reason="healthy").count() == 1
 
 
 def test_a_deleted_release_is_reported_as_missing(

@@ -10,10 +10,11 @@ import pytest
 from django.db import Error, connection, connections
 
 from anywhere.operations.models import RowChange
-from services.core.models import Service, Sighting
-from services.watcher import writer
+from services.core.models import ClusterLease, Service, Sighting
+from services.watcher import leases, writer
 from services.watcher.health_updates import HealthUpdate
 from services.watcher.main import Watcher
+from services.watcher.object_cache import Manifest
 from services.watcher.writer import Reachability, ServiceEvent
 from tests.support import factories
 
@@ -27,6 +28,7 @@ def services() -> list[Service]:
     """Return three services of one cluster."""
     owner = factories.organization()
     cluster = factories.cluster(owner)
+    ClusterLease.objects.create(cluster=cluster.pk)
     return [factories.service(owner, name, cluster=cluster) for name in ("one", "two", "three")]
 
 
@@ -43,6 +45,7 @@ def event(uid: str, word: str = "") -> dict[str, Any]:
 
 def written(watcher: Watcher) -> None:
     """Wait until the watcher has written the pending updates."""
+    watcher.epochs = watcher.epochs or leases.balance(watcher.name, 60, 1)
 
     async def write() -> None:
         await watcher._write()
@@ -75,6 +78,23 @@ def test_invalid_characters_in_an_event_or_a_refusal_do_not_block_others(service
     assert {s.service_id for s in Sighting.objects.all()} == {service.pk for service in services}
     assert Service.objects.select_related("cluster").get(pk=services[0].pk).cluster.reachable is False
     assert not watcher._events and not watcher._reachability
+
+
+@pytest.mark.parametrize("holders", [["other"], ["other", "late"]])
+def test_nothing_is_written_under_a_lease_that_was_lost_even_if_it_was_regained(services, holders):
+    watcher = Watcher(name="late")
+    watcher.epochs = leases.balance("late", 60, 1)
+    watcher.on_health(finding(services[0]), Manifest(1, "1", ()), "digest")
+    watcher.on_event(ServiceEvent(services[0].pk, event("a")))
+    watcher.on_reachability(Reachability(services[0].cluster_id, False, NOW, NOW))
+    for holder in holders:
+        leases.release(ClusterLease.objects.get().holder)
+        assert leases.balance(holder, 60, 1)
+    written(watcher)
+    watcher._mark_observed(list(watcher.epochs), watcher.epochs)
+    row = Service.objects.get(pk=services[0].pk)
+    assert (row.verdict, row.observed_at, row.cluster.reachable) == ("unknown", None, True)
+    assert not Sighting.objects.exists() and not watcher.release_cache.load([row.pk])
 
 
 def test_a_database_error_while_writing_findings_is_raised(services):

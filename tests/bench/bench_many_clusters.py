@@ -1,0 +1,178 @@
+"""A whole portal with two watchers, at 100 simulated clusters and at ANYWHERE_BENCH_CLUSTERS (default 1 000)."""
+
+from __future__ import annotations
+
+import os
+import resource
+import subprocess
+import sys
+import tempfile
+import time
+from collections.abc import Iterable, Iterator
+from contextlib import contextmanager, suppress
+from pathlib import Path
+from typing import TYPE_CHECKING
+
+import django
+import psutil
+from django.utils import timezone
+
+from anywhere.launcher.inside import environment_of
+from anywhere.launcher.options import read_options
+from anywhere.launcher.paths import ROOT, Home
+from tests.bench.bench_watcher import practice_server
+from tests.bench.memory import resident_mib
+from tests.bench.result import Result, percentile
+from tests.support.portal import Portal, running_portal
+from tests.support.waiting import wait_for
+
+if TYPE_CHECKING:
+    from tests.bench.fleet import Fleet
+
+FEW, MANY = 100, int(os.environ.get("ANYWHERE_BENCH_CLUSTERS", "1000"))
+REST_SECONDS = 60  # the period of most periodic work
+CRASHES = 20
+PATIENCE = 600
+WATCHER = r"-m services\.watcher"
+
+
+def measure() -> Iterator[Result]:
+    """Yield the figures."""
+    _, limit = resource.getrlimit(resource.RLIMIT_NOFILE)
+    resource.setrlimit(resource.RLIMIT_NOFILE, (limit, limit))  # for the practice server
+    with (
+        tempfile.TemporaryDirectory(prefix="anywhere-bench-") as folder,
+        practice_server(Path(folder)) as server,
+        running_portal(is_first_start=True) as portal,
+    ):
+        _use_database_of(portal)
+        from tests.bench.fleet import Fleet
+
+        fleet = Fleet(server, Path(folder))
+        with _second_watcher() as second:
+            watchers = {*portal.find(WATCHER), second.pid}
+            yield from _growth(portal, fleet, watchers)
+            yield _crashes(portal, fleet)
+            yield from _takeover(fleet, second)
+
+
+def _use_database_of(portal: Portal) -> None:
+    for name in ("DATABASE_URL", "REDIS_URL", "ANYWHERE_SECRET_KEY", "ANYWHERE_FIELD_KEYS"):
+        del os.environ[name]
+    os.environ.update(ANYWHERE_HOME=str(portal.home), ANYWHERE_PORT=str(portal.port), ANYWHERE_LOG_LEVEL="WARNING")
+    os.environ.update(environment_of(read_options(), Home(portal.home)))
+    django.setup()
+
+
+@contextmanager
+def _second_watcher() -> Iterator[subprocess.Popen[bytes]]:
+    from services.core.models import WatcherLease
+
+    with subprocess.Popen([sys.executable, "-m", "services.watcher"], cwd=ROOT) as process:
+        try:
+            wait_for(lambda: WatcherLease.objects.count() == 2, "both watchers run")
+            yield process
+        finally:
+            process.kill()
+
+
+def _figure(what: str, ours: float, unit: str, limit: float | None = None, note: str = "") -> Result:
+    goal = "none" if limit is None else f"≤ {limit:.4g} {unit}"
+    return Result(f"many clusters, {what}", ours, None, unit, goal, limit is None or ours <= limit, note)
+
+
+def _growth(portal: Portal, fleet: Fleet, watchers: set[int]) -> Iterator[Result]:
+    from tests.bench.fleet import SERVICES
+
+    base = _memory_when_watched(watchers)
+    fleet.grow(FEW, with_services=False)
+    empty = _memory_when_watched(watchers)
+    yield _figure("memory per empty cluster", (empty - base) / FEW, "MB", 0.7, f"two idle watchers: {base:.0f} MB")
+    for cluster in fleet.clusters:
+        fleet.add_services(cluster)
+    few = _memory_when_watched(watchers)
+    yield _figure("memory per service", (few - empty) * 1024 / FEW / SERVICES, "KB", 40, f"in all: {few:.0f} MB")
+    yield (rest := _at_rest(portal, watchers, FEW, 0.5))
+    if MANY > FEW:
+        fleet.grow(MANY, with_services=True)
+        linear = base + (few - base) * MANY / FEW
+        yield _figure(f"memory of the watchers at {MANY}", _memory_when_watched(watchers), "MB", linear)
+        yield _at_rest(portal, watchers, MANY, min(0.5, rest.ours * MANY / FEW))
+    descriptors = sum(psutil.Process(pid).num_fds() for pid in watchers)
+    yield _figure("file descriptors per cluster", descriptors / len(fleet.clusters), "descriptors", 12)
+
+
+def _memory_when_watched(watchers: set[int]) -> float:
+    from anywhere.clusters.models import Cluster
+    from services.core.models import Service
+
+    clusters, services = Cluster.objects.exclude(reachable=True), Service.objects.exclude(verdict="healthy")
+    wait_for(lambda: not clusters.exists() and not services.exists(), "all are healthy", PATIENCE, longest_pause=2)
+    time.sleep(5)
+    return sum(map(resident_mib, watchers))
+
+
+def _cpu(pids: Iterable[int]) -> float:
+    """Return the CPU seconds of processes and of their children that have ended."""
+    seconds = 0.0
+    for pid in pids:
+        with suppress(psutil.NoSuchProcess):
+            seconds += sum(psutil.Process(pid).cpu_times()[:4])
+    return seconds
+
+
+def _at_rest(portal: Portal, watchers: set[int], clusters: int, limit: float) -> Result:
+    assert portal.process is not None
+    launcher = psutil.Process(portal.process.pid)
+
+    def used() -> list[float]:
+        everything = {launcher.pid, *watchers, *(child.pid for child in launcher.children(recursive=True))}
+        return [_cpu(everything), _cpu(watchers), _cpu(portal.find(r"celery .* worker"))]
+
+    before = used()
+    time.sleep(REST_SECONDS)
+    total, watching, working = ((end - start) / REST_SECONDS for start, end in zip(before, used(), strict=True))
+    note = f"with PostgreSQL and Valkey; watchers {watching:.2f}, worker {working:.2f}"
+    return _figure(f"CPU of the portal at rest at {clusters}", total, "cores", limit, note)
+
+
+def _crashes(portal: Portal, fleet: Fleet) -> Result:
+    with portal.client() as api:
+
+        def until_shown() -> float:
+            started = time.monotonic()
+            path = f"/api/v1/services/{fleet.crash().pk}/"
+            wait_for(lambda: api.get(path).json()["health"]["verdict"] != "healthy", "it shows", longest_pause=0.05)
+            return time.monotonic() - started
+
+        return _figure(
+            "from a crash to the API, p95", percentile([until_shown() for _ in range(CRASHES)], 0.95), "s", 2
+        )
+
+
+def _takeover(fleet: Fleet, victim: subprocess.Popen[bytes]) -> Iterator[Result]:
+    """Kill a watcher, and crash more services before the other takes over."""
+    from anywhere.alerts.models import Alert
+    from services.core.models import ClusterLease, Service, WatcherLease
+    from tests.bench.fleet import SEPARATE
+
+    holders = dict(ClusterLease.objects.values_list("pk", "holder"))
+    victim.kill()
+    victim.wait()
+    started, killed_at = time.monotonic(), timezone.now()
+    crashed = [fleet.crash() for _ in range(SEPARATE)]
+    dead = wait_for(lambda: WatcherLease.objects.filter(expires_at__lt=timezone.now()).first(), "its lease expires")
+    lost = {cluster for cluster, holder in holders.items() if holder == dead.pk}
+    unobserved = Service.objects.filter(cluster__in=lost, observed_at__lt=killed_at)
+    wait_for(lambda: not unobserved.exists(), "its services are observed again", PATIENCE, longest_pause=1)
+    yield _figure(f"until a killed watcher's {len(lost)} clusters are watched", time.monotonic() - started, "s", 30)
+
+    expected = {service.pk for service in fleet.crashed}
+    opened = Alert.objects.filter(state="open", service_id__in=expected)
+    with suppress(AssertionError):
+        wait_for(lambda: opened.count() >= len(expected), "every crash has an alert", 120, longest_pause=1)
+    unwatched = sum(service.cluster_id in lost for service in crashed)
+    note = f"{len(expected)} crashes, {unwatched} of them while nobody watched"
+    yield _figure("lost alerts", len(expected - {alert.service_id for alert in opened}), "alerts", 0, note)
+    false = [alert.code for alert in Alert.objects.exclude(state="pending") if alert.service_id not in expected]
+    yield _figure("false alerts", len(false), "alerts", 0, ", ".join(sorted(set(false))))
