@@ -5,12 +5,16 @@ from __future__ import annotations
 from collections.abc import Iterator
 from datetime import datetime
 
+from django.db.models import Func, IntegerField, Q, QuerySet
+
 from anywhere.alerts.observations import Known, Observation, Subject, source
 from services.backups import selectors
 from services.backups.models import BackupSchedule
 from services.core.models import Service, ServiceState
 
 PREFIX = "backup:"
+AT_ONCE, MAX_ROUNDS, ROUND_SECONDS = 500, 32, 10
+LAST_BYTE = Func("service", template="get_byte(uuid_send(%(expressions)s), 15)", output_field=IntegerField())
 
 
 @source
@@ -19,7 +23,7 @@ def failing_backups(known: Known, now: datetime) -> Iterator[Observation]:
     schedules = BackupSchedule.objects.filter(enabled=True, service__state=ServiceState.PRESENT, service__suspension="")
     problems = {
         schedule.service_id: problem
-        for schedule, repositories in selectors.with_repositories(schedules)
+        for schedule, repositories in selectors.with_repositories(_of_this_round(schedules, known, now))
         if (problem := selectors.problem(schedule, repositories, now))
     }
     for service in Service.objects.filter(pk__in=problems).select_related("cluster", "package"):
@@ -39,3 +43,11 @@ def failing_backups(known: Known, now: datetime) -> Iterator[Observation]:
     for organization, key in known:
         if key.startswith(PREFIX) and key not in failing:
             yield Observation(organization, key, is_failing=False)
+
+
+def _of_this_round(schedules: QuerySet[BackupSchedule], known: Known, now: datetime) -> QuerySet[BackupSchedule]:
+    """Return the schedules to judge now: many take turns, but one with an alert is judged in every round."""
+    rounds = min(BackupSchedule.objects.filter(enabled=True).count() // AT_ONCE + 1, MAX_ROUNDS)
+    alerted = [key.removeprefix(PREFIX) for _, key in known if key.startswith(PREFIX)]
+    has_turn = Q(turn=int(now.timestamp()) // ROUND_SECONDS % rounds)
+    return schedules.alias(turn=LAST_BYTE % rounds).filter(has_turn | Q(service__in=alerted))

@@ -3,12 +3,15 @@
 from __future__ import annotations
 
 import logging
+from uuid import UUID
 
 from celery import shared_task
 from django.utils import timezone
 
+from anywhere.operations import backlog
 from services.core.actions import stack_requests, undo_requests
 from services.core.operations import binding_copies, late_success, retention, stored_secrets
+from services.core.selectors import bindings
 
 logger = logging.getLogger(__name__)
 
@@ -24,14 +27,26 @@ def finish_late() -> None:
 
 @shared_task(name="services.refresh_bindings", ignore_result=True, expires=240)
 def refresh_bindings() -> None:
-    """Bring the copies of bindings in other namespaces up to date."""
-    binding_copies.update_all()
+    """Queue the clusters that may have copies of bindings."""
+    backlog.add(refresh_bindings_of, bindings.clusters_with_copies(), spread_seconds=240)
+
+
+@shared_task(name="services.refresh_bindings_of")
+def refresh_bindings_of(cluster: str) -> None:
+    """Bring a cluster's copies of bindings in other namespaces up to date."""
+    binding_copies.update_all(UUID(cluster))
 
 
 @shared_task(name="services.examine_releases", ignore_result=True, expires=30)
 def examine_releases() -> None:
-    """Find the secrets of services that no operation has examined."""
-    stored_secrets.examine_releases()
+    """Queue the clusters with services that no operation has examined."""
+    backlog.add(examine_releases_of, stored_secrets.clusters_to_examine(), spread_seconds=25)
+
+
+@shared_task(name="services.examine_releases_of")
+def examine_releases_of(cluster: str) -> None:
+    """Find the secrets of a cluster's services that no operation has examined."""
+    stored_secrets.examine_releases(UUID(cluster))
 
 
 @shared_task(name="services.forget_old_history", ignore_result=True, expires=3000)

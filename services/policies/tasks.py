@@ -3,39 +3,30 @@
 from __future__ import annotations
 
 from datetime import timedelta
-from functools import partial
 from uuid import UUID
 
-from celery import current_app, shared_task
+from celery import shared_task
 from django.utils import timezone
 
-from anywhere.operations import shares
-from anywhere.operations.task_queues import OUTBOUND
+from anywhere.clusters.models import Cluster
+from anywhere.operations import backlog
 from services.policies.models import Action
 from services.policies.operations import sweep
 
-SWEEP_TASK = "policies.sweep_cluster"
 KEEP_ACTIONS = timedelta(days=90)
 
 
 @shared_task(name="policies.sweep", ignore_result=True, expires=15)
 def sweep_policies() -> None:
     """Queue the evaluation of due policies, one task per cluster, so that a slow one delays no other."""
-    for organization, cluster in sweep.due_clusters(timezone.now()):
-        _enqueue(str(organization), str(cluster))
+    backlog.add(sweep_cluster, sweep.due_clusters(timezone.now()), spread_seconds=10)
 
 
-def _enqueue(organization: str, cluster: str) -> None:
-    current_app.send_task(SWEEP_TASK, [organization, cluster], ignore_result=True, expires=15)
-
-
-@shared_task(name=SWEEP_TASK, ignore_result=True)
-def sweep_cluster(organization: str, cluster: str) -> None:
+@shared_task(name="policies.sweep_cluster")
+def sweep_cluster(cluster: str) -> None:
     """Evaluate a batch of a cluster's due policies, and queue the next."""
-    again = partial(_enqueue, organization, cluster)
-    with shares.thread_of(OUTBOUND, UUID(organization), f"policies:{cluster}", again) as is_allowed:
-        if is_allowed and sweep.sweep(UUID(cluster), timezone.now()):
-            again()
+    if sweep.sweep(UUID(cluster), timezone.now()):
+        backlog.add(sweep_cluster, Cluster.objects.filter(pk=cluster).values_list("organization", "pk"))
 
 
 @shared_task(name="policies.forget_old_actions", ignore_result=True, expires=600)

@@ -3,30 +3,35 @@
 from __future__ import annotations
 
 import logging
-import time
 
 from celery import shared_task
+from django.db.models import Q
 
 from anywhere.clusters.connection import access_of
 from anywhere.clusters.gateways import open_cluster
 from anywhere.clusters.models import ClusterShare
 from anywhere.lib.errors import AppError
+from anywhere.operations import backlog
 from services.sharing.operations.handlers import apply_limits, own_namespace
 
 logger = logging.getLogger(__name__)
-BUDGET_SECONDS = 30.0
+IN_USE = Q(is_ready=True, is_ending=False, host__reachable=True)
 
 
 @shared_task(name="sharing.reapply_limits", ignore_result=True, expires=60)
 def reapply_limits() -> None:
-    """Apply quotas and network policies again: the addresses of a managed API server change."""
-    shares = ClusterShare.objects.filter(is_ready=True, is_ending=False, host__reachable=True)
-    ends = time.monotonic() + BUDGET_SECONDS
-    for pk in shares.order_by("?").values_list("pk", flat=True):
-        if time.monotonic() < ends and (share := shares.filter(pk=pk).first()):
-            try:
-                with open_cluster(access_of(share.host)) as gateways:
-                    if own_namespace(gateways.kubernetes, share):
-                        apply_limits(gateways.kubernetes, share)
-            except AppError as error:
-                logger.warning("share.not_applied", extra={"share": str(pk), "code": error.code})
+    """Queue each share that is in use."""
+    shares = ClusterShare.objects.filter(IN_USE).values_list("host__organization", "host", "pk")
+    backlog.add(reapply_limits_of, shares, spread_seconds=50)
+
+
+@shared_task(name="sharing.reapply_limits_of")
+def reapply_limits_of(pk: str) -> None:
+    """Apply a share's quota and network policies again: the addresses of a managed API server change."""
+    if share := ClusterShare.objects.filter(IN_USE, pk=pk).first():
+        try:
+            with open_cluster(access_of(share.host)) as gateways:
+                if own_namespace(gateways.kubernetes, share):
+                    apply_limits(gateways.kubernetes, share)
+        except AppError as error:
+            logger.warning("share.not_applied", extra={"share": pk, "code": error.code})

@@ -5,6 +5,7 @@ from __future__ import annotations
 import asyncio
 import logging
 from concurrent.futures import ThreadPoolExecutor
+from uuid import UUID
 
 from django.conf import settings
 from django.db import Error as DatabaseError
@@ -14,6 +15,7 @@ from anywhere.alerts import selectors
 
 logger = logging.getLogger(__name__)
 INTERVAL_SECONDS = 10.0
+SENDERS = 3  # so that a slow channel does not hold up the others
 
 
 async def evaluate_as_fallback() -> None:
@@ -37,6 +39,8 @@ def evaluate_when_late() -> None:
             _evaluate()
     except DatabaseError as error:
         logger.warning("alerts.database_away", extra={"error": type(error).__name__})
+    except Exception:  # it must not end the watches
+        logger.exception("alerts.fallback_failed")
 
 
 def _evaluate() -> None:
@@ -49,5 +53,16 @@ def _evaluate() -> None:
         from services.alerting.selectors import health_observations, received_alerts, rule_observations  # noqa: F401
 
     if evaluate.evaluate():
-        for channel in outbox.channels_with_due_notices():
-            outbox.send_due(channel)
+        with ThreadPoolExecutor(SENDERS, "notices") as senders:
+            sent = [senders.submit(_send, channel) for channel in outbox.channels_with_due_notices()]
+        for future in sent:
+            future.result()
+
+
+def _send(channel: UUID) -> None:
+    from anywhere.alerts.operations import outbox
+
+    try:
+        outbox.send_due(channel)
+    finally:
+        connections.close_all()

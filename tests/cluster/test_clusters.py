@@ -17,7 +17,6 @@ from anywhere.clusters import actions
 from anywhere.clusters.connection import access_of, access_with, endpoint_from_record
 from anywhere.clusters.gateways import connect
 from anywhere.clusters.models import Cluster, Credential
-from anywhere.clusters.operations.periodic import renew_due_credentials
 from anywhere.clusters.rules import kubeconfig as rules
 from anywhere.clusters.rules.access import account_name, only_namespace
 from anywhere.kubernetes.errors import Forbidden, Unauthorized
@@ -25,6 +24,7 @@ from anywhere.kubernetes.gateway import KubernetesGateway, Ref
 from anywhere.operations import runner
 from anywhere.operations.models import Operation
 from tests.support import factories
+from tests.support.periodic import renew_due_credentials
 from tests.support.waiting import wait_for
 
 pytestmark = [pytest.mark.cluster, pytest.mark.django_db(transaction=True)]

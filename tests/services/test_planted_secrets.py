@@ -19,6 +19,7 @@ from anywhere.accounts.models import Role
 from anywhere.alerts.models import Notice
 from anywhere.alerts.operations import evaluate
 from anywhere.lib import helm_yaml
+from anywhere.operations import backlog
 from anywhere.operations.models import Operation
 from catalog.publishing.actions import publish_archive
 from catalog.rules.values import MASK, put
@@ -236,6 +237,7 @@ def test_what_an_earlier_portal_stored_in_plain_text_is_hidden(app, practice):
     stored_secrets.hide_named_values()
     assert shown(app)["databaseUrl"] == MASK
     tasks.examine_releases()
+    backlog.run_due()
     assert_hidden(app)
     assert applied(practice, change(app, {"greeting": "good-morning"}, merge=True)) == planted(1)
     back = factories.client(app.requested_by).post(

@@ -12,7 +12,7 @@ from dataclasses import dataclass, field
 from datetime import datetime
 from uuid import UUID
 
-from django.db import DatabaseError
+from django.db import connection, transaction
 
 logger = logging.getLogger(__name__)
 
@@ -69,14 +69,16 @@ def source(function: Source) -> Source:
     return function
 
 
-def collect(known: Known, now: datetime) -> list[Observation]:
-    """Return the observations of all sources; a source that raises is logged and skipped."""
+def collect(known: Known, now: datetime, on_failure: Callable[[str], None] = lambda name: None) -> list[Observation]:
+    """Return the observations of all sources; a source that raises, also in the database, is logged and skipped."""
     found: list[Observation] = []
     for one in _sources:
         try:
-            found += list(one(known, now))
-        except DatabaseError:  # the transaction is aborted
-            raise
+            with transaction.atomic():
+                found += list(one(known, now))
         except Exception:
+            if connection.needs_rollback:  # the connection is lost
+                raise
             logger.exception("alerts.source_failed", extra={"source": one.__name__})
+            on_failure(one.__name__)
     return found

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterable, Iterator, Sequence
 from datetime import datetime, timedelta
 from uuid import UUID
 
@@ -60,6 +60,20 @@ def waiting_queue(organization: UUID, is_failing: bool) -> Observation:
         detail="The workers are busy, or they receive no tasks.",
         next="Start more workers, or check their logs.",
     )
+
+
+def skipped_parts(names: Sequence[str]) -> Iterator[Observation]:
+    """Yield whether an evaluation had to skip sources or organizations."""
+    for organization in _of_administrators():
+        yield Observation(
+            organization,
+            "portal:evaluation",
+            bool(names),
+            code="portal.evaluation_fails",
+            title="Some alerts are not evaluated",
+            detail=f"The evaluation failed for: {', '.join(names)}.",
+            next="Look for alerts.source_failed and alerts.report_failed in the log of the worker.",
+        )
 
 
 def is_healthy(now: datetime) -> bool:

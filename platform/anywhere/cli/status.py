@@ -41,11 +41,12 @@ def status() -> int:
 
 def _facts(found: dict[str, Any]) -> list[tuple[str, str]]:
     queue, database, disk = found["queue"], found["database"], found["disk"]
-    oldest = f", the first for {output.age(queue['oldest_since'])}" if queue["oldest_since"] else ""
+    periodic = [("Periodic", _waiting(found["periodic"]))] if "periodic" in found else []  # not of an older portal
     clusters = Counter(_state(one) for one in found["clusters"])
     largest = ", ".join(f"{one['name']} {format_measure(one['size'], 'bytes')}" for one in database["tables"][:3])
     return [
-        ("Operations", f"{queue['running']} running, {queue['waiting']} waiting{oldest}"),
+        ("Operations", f"{queue['running']} running, {_waiting(queue)}"),
+        *periodic,
         ("Clusters", ", ".join(f"{number} {state}" for state, number in clusters.items()) or "none"),
         ("Database", f"{format_measure(database['size'], 'bytes')}; {largest}"),
         ("Connections", f"{database['connections']} of {database['max_connections']}"),
@@ -56,6 +57,11 @@ def _facts(found: dict[str, Any]) -> list[tuple[str, str]]:
             f"free in {disk['path']}",
         ),
     ]
+
+
+def _waiting(queue: dict[str, Any]) -> str:
+    oldest = f", the first for {output.age(queue['oldest_since'])}" if queue["oldest_since"] else ""
+    return f"{queue['waiting']} waiting{oldest}"
 
 
 def _state(cluster: dict[str, Any]) -> str:

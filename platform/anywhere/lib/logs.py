@@ -15,7 +15,7 @@ from anywhere.lib import log_context, redact
 from anywhere.lib.times import format_time
 
 FREQUENT_INTERVAL = timedelta(minutes=10)
-OPERATION = "operations.run["
+OPERATION, BACKLOG = "operations.run[", "operations.run_backlog["
 _STANDARD = frozenset(logging.LogRecord("", 0, "", 0, "", (), None).__dict__) | {"message", "asctime", "taskName"}
 
 
@@ -39,7 +39,7 @@ class PeriodicTaskFilter(logging.Filter):
         """Return False for routine records about a periodic task or an operation."""
         if record.levelno > logging.INFO or not record.name.startswith("celery."):
             return True
-        return not any(name in record.getMessage() for name in (*_frequent_tasks(), OPERATION))
+        return not any(name in record.getMessage() for name in (*_frequent_tasks(), OPERATION, BACKLOG))
 
 
 def _frequent_tasks() -> list[str]:

@@ -141,6 +141,23 @@ class RowChange(models.Model):
         return f"{self.kind} {self.subject}"
 
 
+class DueTask(models.Model):
+    """Periodic work on one subject that waits for a thread; see backlog.py."""
+
+    id = models.BigAutoField(primary_key=True)
+    task = models.CharField(max_length=80)
+    subject = models.UUIDField()
+    organization = models.UUIDField()
+    cluster = models.UUIDField()  # what the task may wait for; the subject, if that is no cluster
+    due_at = models.DateTimeField()
+
+    class Meta:
+        constraints = [models.UniqueConstraint(fields=["task", "subject"], name="due_task_once")]
+
+    def __str__(self) -> str:
+        return f"{self.task} {self.subject}"
+
+
 class ProcessHeartbeat(models.Model):
     """The last heartbeat of a portal process, by the database's clock.
 

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from dataclasses import dataclass
 
+BACKLOG_TASK = "operations.run_backlog"
 SENT_AT = "anywhere_sent_at"  # a header of each message, in epoch seconds; earlier versions do not set it
 
 
@@ -42,20 +43,7 @@ OF_TASK = {
     "alerts.send_heartbeat": NOTICES,
     "accounts.mail_invitation": OUTBOUND,
     "accounts.mail_password_reset": OUTBOUND,
-    "clusters.renew_due_credentials": OUTBOUND,
-    "clusters.refresh_due_inventories": OUTBOUND,
-    "clusters.upgrade_agents": OUTBOUND,
-    "services.evaluate_alert_rules_of": OUTBOUND,
-    "policies.sweep_cluster": OUTBOUND,
-    "signon.check": OUTBOUND,
-    "builds.check": OUTBOUND,
-    "runs.record": OUTBOUND,
-    "promotions.look": OUTBOUND,
-    "backups.sync": OUTBOUND,
-    "sharing.reapply_limits": OUTBOUND,
-    "standbys.measure": OUTBOUND,
-    "services.refresh_bindings": OUTBOUND,
-    "services.examine_releases": OUTBOUND,
+    BACKLOG_TASK: OUTBOUND,
     "catalog.refresh_due_repositories": REPOSITORIES,
     "catalog.fetch_due_icons": REPOSITORIES,
 }

@@ -9,8 +9,9 @@ from celery import shared_task
 from celery.signals import worker_ready
 from django.db import DatabaseError, connection
 
-from anywhere.operations import changes, lease, runner, sweeper
+from anywhere.operations import backlog, changes, lease, runner, sweeper
 from anywhere.operations.actions import RUN_TASK
+from anywhere.operations.task_queues import BACKLOG_TASK
 
 logger = logging.getLogger(__name__)
 
@@ -23,8 +24,15 @@ def run_operation(operation_id: str) -> None:
 
 @shared_task(name="operations.sweep", ignore_result=True, expires=30)
 def sweep() -> None:
-    """Send due operations to the workers again."""
+    """Send due operations to the workers again, and wake them for periodic work."""
     sweeper.sweep()
+    backlog.wake_for_due()
+
+
+@shared_task(name=BACKLOG_TASK, ignore_result=True)
+def run_backlog() -> None:
+    """Run the periodic work that is due."""
+    backlog.run_due()
 
 
 @shared_task(name="operations.forget_old_questions", ignore_result=True, expires=300)

@@ -10,7 +10,8 @@ from functools import partial
 from uuid import UUID
 
 from django.db import transaction
-from django.db.models import Q
+from django.db.models import Exists, OuterRef, Q, Window
+from django.db.models.functions import RowNumber
 from django.utils import timezone
 
 from anywhere.clusters.connection import access_of
@@ -33,7 +34,8 @@ SYNC_INTERVAL = timedelta(minutes=10)
 DRILL_INTERVAL = timedelta(days=7)
 FIRST_DRILL_AFTER = timedelta(hours=1)
 RETRY_AFTER = timedelta(hours=1)
-BATCH = 100
+BATCH = 100  # new services of one organization
+SYNC_BATCH = 1250  # every 15 seconds, so 50 000 in an interval
 PodOf = Callable[[str], Object]  # by the name of its Secret
 
 
@@ -150,30 +152,29 @@ def record(repository: VolumeRepository, outcome: job_runs.JobOutcome, at: datet
 
 def turn_on_for_new_services() -> None:
     """Take the first backup of each healthy service with volumes that was installed after its storage was set."""
-    for storage in Storage.objects.only("organization", "created_at"):
-        new = Service.objects.filter(
-            organization=storage.organization_id, state=ServiceState.PRESENT, verdict=Verdict.HEALTHY,
-            created_at__gt=storage.created_at, applied_generation__gt=0, backup_schedule=None,
-            objects_seen__claims__0__isnull=False,
-        ).exclude(revisions__kind="adopt")  # fmt: skip
-        for service in new.select_related("cluster", "version", "package__latest")[:BATCH]:
-            if selectors.why_unsupported(service) or selectors.declared_archive(service.version):  # it would restart
-                undecided = {"enabled": False, "cron": selectors.default_cron(service), "saved_at": timezone.now()}
-                BackupSchedule.objects.get_or_create(service=service, defaults=undecided)
-                continue
-            if pauses(service.organization_id, service.cluster_id).exists():
-                continue
+    storage = Storage.objects.filter(organization=OuterRef("organization"), created_at__lt=OuterRef("created_at"))
+    new = Service.objects.filter(
+        Exists(storage), state=ServiceState.PRESENT, verdict=Verdict.HEALTHY, applied_generation__gt=0,
+        backup_schedule=None, objects_seen__claims__0__isnull=False,
+    ).exclude(revisions__kind="adopt")  # fmt: skip
+    first = new.annotate(turn=Window(RowNumber(), partition_by="organization")).filter(turn__lte=BATCH)
+    services = Service.objects.filter(pk__in=list(first.values_list("pk", flat=True)))
+    for service in services.select_related("cluster", "version", "package__latest"):
+        if selectors.why_unsupported(service) or selectors.declared_archive(service.version):  # it would restart
+            undecided = {"enabled": False, "cron": selectors.default_cron(service), "saved_at": timezone.now()}
+            BackupSchedule.objects.get_or_create(service=service, defaults=undecided)
+        elif not pauses(service.organization_id, service.cluster_id).exists():
             with suppress(ConflictFault):
                 actions.request_backup(service, None)
 
 
-def claim_due(now: datetime) -> list[tuple[UUID, UUID]]:
-    """Return (organization, service) of the schedules to sync now, and move their next sync ahead."""
+def claim_due(now: datetime) -> list[tuple[UUID, UUID, UUID]]:
+    """Return (organization, cluster, service) of the schedules to sync now, and move their next sync ahead."""
     due = BackupSchedule.objects.filter(next_sync_at__lte=now, service__state=ServiceState.PRESENT).order_by(
         "next_sync_at"
     )
-    claimed = list(due.values_list("service__organization", "service")[:BATCH])
-    BackupSchedule.objects.filter(service__in=[service for _, service in claimed]).update(
+    claimed = list(due.values_list("service__organization", "service__cluster", "service")[:SYNC_BATCH])
+    BackupSchedule.objects.filter(service__in=[service for *_, service in claimed]).update(
         next_sync_at=now + SYNC_INTERVAL
     )
     return claimed

@@ -6,6 +6,7 @@ import logging
 from collections.abc import Iterable, Iterator, Mapping
 from contextlib import contextmanager, suppress
 from typing import Any
+from uuid import UUID
 
 from anywhere.accounts.models import Organization
 from anywhere.clusters.connection import access_of
@@ -111,9 +112,10 @@ def update(gateways: Gateways, source: Service) -> list[str]:
     return updated
 
 
-def update_all() -> None:
-    """Bring all copies up to date, also after changes that no operation of the portal made."""
-    for cluster, services in bindings.services_with_copies().items():
+def update_all(cluster_id: UUID) -> None:
+    """Bring a cluster's copies up to date, also after changes that no operation of the portal made."""
+    cluster = Cluster.objects.filter(pk=cluster_id).select_related("organization").defer("inventory").first()
+    if cluster and (services := bindings.services_with_copies(cluster)):
         try:
             with open_cluster(access_of(cluster)) as gateways:
                 for service in services:

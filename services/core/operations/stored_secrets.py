@@ -7,6 +7,7 @@ import time
 from collections.abc import Iterable, Sequence
 from contextlib import suppress
 from typing import Any
+from uuid import UUID
 
 from django.db.models import Q, QuerySet
 
@@ -109,10 +110,19 @@ def hide_named_values() -> None:
             _hide(service, effective_values.secrets_among(service.version, service.values))
 
 
-def examine_releases() -> None:
+def _idle_and_unexamined() -> QuerySet[Service]:
+    return _unexamined().filter(Q(operation=None) | ~Q(operation__state__in=ACTIVE))
+
+
+def clusters_to_examine() -> list[tuple[UUID, UUID]]:
+    """Return (organization, cluster) of the services that no operation has examined."""
+    return list(_idle_and_unexamined().values_list("organization", "cluster").distinct())
+
+
+def examine_releases(cluster_id: UUID) -> None:
     """Find the secrets of services that no operation has examined, for a limited time; the next run continues."""
     ends = time.monotonic() + SWEEP_SECONDS
-    idle = _unexamined().filter(Q(operation=None) | ~Q(operation__state__in=ACTIVE))
+    idle = _idle_and_unexamined().filter(cluster=cluster_id)
     for service in idle.order_by("?")[:200]:  # at random, so that those that keep failing do not block the others
         if time.monotonic() > ends:
             return

@@ -124,21 +124,24 @@ def qualified_names_in(cluster: Cluster, namespace: str, without: Service | None
     return {name for values in rows.values_list("values", flat=True) for name in qualified_names(values)}
 
 
-def services_with_copies() -> dict[Cluster, list[Service]]:
-    """Return the services that others in other namespaces are bound to, by cluster; skip unreachable clusters."""
-    users = (
+def _with_qualified_names() -> QuerySet[Service]:
+    return (
         Service.objects.filter(state=ServiceState.PRESENT, cluster__state=ClusterState.REGISTERED)
         .exclude(cluster__reachable=False)
         .annotate(text=Cast("values", TextField()))
         .filter(text__regex=QUALIFIED_NAME_PATTERN)
-        .values_list("cluster", "values")
     )
-    named: dict[UUID, dict[str, str]] = {}
-    for pk, values in users:
-        named.setdefault(pk, {}).update(qualified_names(values))
-    rows = Cluster.objects.filter(pk__in=named).select_related("organization")
-    found = {row: list(services_by_secret(row, named[row.pk]).values()) for row in rows}
-    return {row: services for row, services in found.items() if services}
+
+
+def clusters_with_copies() -> list[tuple[UUID, UUID]]:
+    """Return (organization, cluster) where a service may be bound across namespaces; skip unreachable clusters."""
+    return list(_with_qualified_names().values_list("organization", "cluster").distinct())
+
+
+def services_with_copies(cluster: Cluster) -> list[Service]:
+    """Return the services that the cluster's services in other namespaces are bound to."""
+    values = list(_with_qualified_names().filter(cluster=cluster).values_list("values", flat=True))
+    return list(services_by_secret(cluster, qualified_names(values)).values())
 
 
 # services that can be bound to

@@ -11,6 +11,7 @@ from django.conf import settings
 from django.db import transaction
 from django.db.models import Q
 
+from anywhere.accounts.models import Organization
 from anywhere.clusters.models import ClusterState
 from anywhere.lib import quantities
 from anywhere.lib.locks import try_lock_until_commit
@@ -20,6 +21,7 @@ from services.core.selectors.kept_volumes import unused_volumes
 from services.metering.models import UsageSpan
 
 LOCK = "metering.record"  # two recorders at once would both open spans
+SHARDS = 16
 
 
 class CurrentUsage(NamedTuple):
@@ -34,18 +36,28 @@ class CurrentUsage(NamedTuple):
     storage: int
 
 
-def record(now: datetime) -> int:
-    """Update the open spans to match current usage; return the number of spans closed or opened."""
+def shards() -> dict[UUID, list[UUID]]:
+    """Return the organizations by the id of their shard; each shard is recorded in a transaction of its own."""
+    by_shard: dict[UUID, list[UUID]] = {}
+    for pk in Organization.objects.values_list("pk", flat=True):
+        by_shard.setdefault(UUID(int=pk.int % SHARDS), []).append(pk)
+    return by_shard
+
+
+def record(now: datetime, shard: UUID | None = None) -> int:
+    """Update the open spans, of one shard or all, to match current usage; return the number closed or opened."""
+    scope = Q(organization__in=shards().get(shard, [])) if shard else Q()
     with transaction.atomic():
-        if not try_lock_until_commit(LOCK):
+        if not try_lock_until_commit(f"{LOCK}:{shard}"):
             return 0
-        taken = _current_usage()
+        taken = _current_usage(scope)
         ended = []
-        for span in UsageSpan.objects.filter(end=None):
-            if taken.get(span.service_id) == _as_usage(span):
-                del taken[span.service_id]
+        spans = UsageSpan.objects.filter(scope, end=None).values_list("pk", "service", *CurrentUsage._fields)
+        for pk, service, *usage in spans:
+            if taken.get(service) == CurrentUsage(*usage):
+                del taken[service]
             else:
-                ended.append(span.pk)
+                ended.append(pk)
         UsageSpan.objects.filter(pk__in=ended).update(end=now)
         fresh = [UsageSpan(service_id=service, start=now, **_columns(one)) for service, one in taken.items()]
         UsageSpan.objects.bulk_create(fresh, batch_size=1000)
@@ -59,21 +71,15 @@ def delete_old_usage(now: datetime) -> int:
     return sum(delete_in_batches(UsageSpan.objects.filter(end__lt=now - timedelta(days=settings.KEEP_USAGE_DAYS))))
 
 
-def _as_usage(span: UsageSpan) -> CurrentUsage:
-    return CurrentUsage(
-        span.organization_id, span.package_id, span.is_installed, span.plan, span.cpu, span.memory, span.storage
-    )
-
-
 def _columns(one: CurrentUsage) -> dict[str, Any]:
     found = one._asdict()
     return {"organization_id": found.pop("organization"), "package_id": found.pop("package"), **found}
 
 
-def _current_usage() -> dict[UUID, CurrentUsage]:
+def _current_usage(scope: Q) -> dict[UUID, CurrentUsage]:
     """Return the current usage of each installed service, and of each uninstalled service with kept volumes."""
     is_installed = ~Q(release=ReleaseState.NONE) | Q(applied_generation__gt=0)
-    rows = Service.objects.filter(is_installed, state=ServiceState.PRESENT)
+    rows = Service.objects.filter(scope, is_installed, state=ServiceState.PRESENT)
     found = {
         key: CurrentUsage(organization, package, True, plan, *_amounts(requested or {}))
         for key, organization, package, plan, requested in rows.values_list(
@@ -81,7 +87,7 @@ def _current_usage() -> dict[UUID, CurrentUsage]:
         )
     }
     # Volumes on a removed cluster are not metered, because nobody can delete them through the portal.
-    there = unused_volumes().exclude(cluster__state=ClusterState.REMOVED)
+    there = unused_volumes().filter(scope).exclude(cluster__state=ClusterState.REMOVED)
     kept = there.values_list("service_id", "organization_id", "service__package_id", "size")
     for key, organization, package, size in kept.order_by():
         row = found.get(key, CurrentUsage(organization, package, False, "", 0.0, 0, 0))

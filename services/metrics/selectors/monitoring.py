@@ -5,7 +5,7 @@ from __future__ import annotations
 from dataclasses import asdict, dataclass
 from typing import Any
 
-from django.db.models import QuerySet
+from django.db.models import Q, QuerySet
 
 from anywhere.clusters import selectors as clusters
 from anywhere.clusters.models import Cluster
@@ -58,6 +58,18 @@ def endpoint_of(cluster: Cluster) -> Endpoint | None:
         return Endpoint(**cluster.prometheus)
     found = _installed(cluster).only("namespace", "name").first()
     return Endpoint(found.namespace, found.name, PORT) if found else None
+
+
+def may_have_endpoint() -> Q:
+    """Return a filter of real clusters that passes all for which `endpoint_of` finds a Prometheus, and few others."""
+    installed = Service.objects.filter(
+        state=ServiceState.PRESENT, package__name=PACKAGE, package__provider__slug=PROVIDER
+    )
+    return (
+        Q(prometheus__isnull=False)
+        | Q(server__in=installed.values("cluster__server"))
+        | Q(identity__in=installed.exclude(cluster__identity="").values("cluster__identity"))
+    )
 
 
 def neighbours(service: Service) -> set[str]:

@@ -4,6 +4,8 @@ from __future__ import annotations
 
 from datetime import UTC, timedelta
 
+from django.db import connection
+
 from anywhere.alerts import observations, portal, tasks
 from anywhere.alerts.models import Alert, Channel, Notice, NoticeEntry
 from anywhere.alerts.operations import outbox
@@ -148,7 +150,7 @@ def test_a_thousand_failures_at_once_are_one_message(world, django_assert_max_nu
     seen = {"verdict": "failed", "observed_at": world.now, "health_since": world.now}
     Service.objects.bulk_create(Service(name=f"s{i:04}", namespace="shop", **facts, **seen) for i in range(1000))
     world.wait(seconds=20)
-    with django_assert_max_num_queries(60):
+    with django_assert_max_num_queries(65 + 2 * len(observations._sources)):  # a savepoint for each
         world.wait(seconds=10)
     notice = Notice.objects.get()
     assert notice.entries.count() == 1000
@@ -269,6 +271,26 @@ def test_a_source_that_breaks_silences_no_other(world, monkeypatch):
     world.see(factories.service(world.organization, "cache"), "failed")
     world.wait(minutes=1)
     assert world.told() == [("opened", "cache has failed")]
+
+
+def test_errors_of_the_database_skip_one_source_or_organization_and_are_reported(world, monkeypatch):
+    other, administrators = factories.organization(), factories.organization(owner=factories.user(is_staff=True))
+
+    def dividing(known, now):
+        connection.cursor().execute("SELECT 1 / 0")
+
+    def unsavable(known, now):
+        yield observations.Observation(other.pk, "test", labels={"text": "\0"})
+
+    with monkeypatch.context() as broken:
+        broken.setattr(observations, "_sources", [dividing, unsavable, *observations._sources])
+        world.see(factories.service(world.organization, "cache"), "failed")
+        world.wait(minutes=1)
+    assert ("opened", "cache has failed") in world.told()
+    alert = Alert.objects.filter(organization=administrators, code="portal.evaluation_fails", state="open")
+    assert f"dividing, organization {other.pk}" in alert.get().detail
+    world.wait(minutes=2)
+    assert not alert.exists()
 
 
 def test_the_heartbeat_stops_when_alerts_are_not_evaluated(world):

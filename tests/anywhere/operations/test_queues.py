@@ -37,7 +37,7 @@ def test_a_worker_without_options_serves_every_queue_and_that_of_earlier_version
 def test_tasks_and_operations_reach_their_queues(db):
     app.send_task("operations.sweep")
     app.send_task("alerts.send_notices", ["a channel"])
-    app.send_task("clusters.refresh_due_inventories")
+    app.send_task(task_queues.BACKLOG_TASK)
     organization = factories.organization()
     operations = [factories.operation(organization, kind=kind) for kind in ("plan", "restart", "refresh_repository")]
     for operation in operations:

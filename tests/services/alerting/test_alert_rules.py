@@ -11,6 +11,9 @@ from anywhere.alerts.models import Alert, Evaluation
 from anywhere.alerts.operations.evaluate import evaluate as evaluate_alerts
 from anywhere.clusters.models import Credential
 from anywhere.kubernetes.errors import Forbidden, Unreachable
+from anywhere.operations import backlog
+from anywhere.operations.models import DueTask
+from services.alerting import tasks
 from services.alerting.live import alert_rules
 from services.alerting.live.alert_rules import NO_PERMISSION
 from services.alerting.models import ActiveRule, RuleRound
@@ -18,6 +21,7 @@ from services.alerting.selectors import alert_rules as selectors
 from services.alerting.selectors.rule_observations import NO_ANSWER, NO_DATA
 from services.core.models import Service
 from services.metrics.rules.shared_disks import ADVICE, SHARES
+from services.metrics.selectors.monitoring import PACKAGE, PROVIDER
 from tests.support import factories, fakes
 from tests.support.prometheus import FakePrometheus
 
@@ -333,3 +337,13 @@ def test_an_alert_opens_although_the_sizes_of_volumes_cannot_be_read(world, monk
     monkeypatch.setattr(alert_rules.QueryBatcher, "ask", without_sizes)
     world.wait(minutes=4)
     assert world.alerts() == {"cache: A volume is full": "open"}
+
+
+def test_only_clusters_with_a_prometheus_are_queued(world):
+    own, without = (factories.cluster(world.organization, server=f"https://{name}.example") for name in "ab")
+    world.install("plain", without)
+    world.install("prometheus", own, package=factories.package(PACKAGE, factories.provider(slug=PROVIDER)))
+    tasks.evaluate_alert_rules()
+    assert {due.subject for due in DueTask.objects.all()} == {world.cluster.pk, own.pk}
+    backlog.run_due()
+    assert world.prometheus.queries

@@ -6,6 +6,8 @@ import pytest
 from django.utils import timezone
 
 from anywhere.clusters.operations.remove import mark_removed
+from anywhere.operations import backlog
+from services.metering import tasks
 from services.metering.actions.recording import delete_old_usage, record
 from services.metering.models import UsageSpan
 from tests.support import factories
@@ -86,3 +88,12 @@ def test_a_service_seen_by_an_older_portal_counts_its_hours(acme):
     factories.service(acme, plan="small", objects_seen={"workloads": []})
     record(timezone.now())
     assert spans() == [("small", 0, 0, True)]
+
+
+def test_shards_record_every_organization_and_leave_the_spans_of_others_open():
+    for _ in range(6):
+        factories.volume(factories.service(factories.organization()).organization)
+    for _ in range(2):
+        tasks.record()
+        backlog.run_due()
+    assert [span.end for span in UsageSpan.objects.all()] == [None] * 12

@@ -9,6 +9,7 @@ import pytest
 from anywhere.clusters.connection import access_of
 from anywhere.clusters.models import Cluster, ClusterShare
 from anywhere.kubernetes.errors import Invalid
+from anywhere.operations import backlog
 from anywhere.operations.models import Operation
 from services.core.models import Service
 from services.sharing import tasks
@@ -88,6 +89,7 @@ def test_a_guest_has_its_own_token_and_stays_within_the_terms(both, settings):
     assert both.guest.get(THEIRS + share).json()["operation"] is None
     del both.world.cell.objects[QUOTA]
     tasks.reapply_limits()
+    backlog.run_due()
     assert QUOTA in both.world.cell.objects
 
     settings.TUNNEL_PROXY = "http://gate.invalid:8002"

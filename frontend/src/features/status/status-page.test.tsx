@@ -13,6 +13,7 @@ const well: PortalStatus = {
   findings: [],
   processes: [{ name: 'worker@a', kind: 'worker', version: '0.1.0', seen_at: at, is_alive: true }],
   queue: { waiting: 0, running: 0, oldest_since: null, kinds: [] },
+  periodic: { waiting: 0, oldest_since: null },
   clusters: [],
   clusters_count: 0,
   database: { size: 2 ** 24, connections: 7, max_connections: 100, tables: [{ name: 'alerts', size: 9, rows: 1 }] },

@@ -114,6 +114,23 @@ function Operations({ queue }: Pick<PortalStatus, 'queue'>): ReactElement {
   )
 }
 
+function PeriodicWork({ periodic }: Pick<PortalStatus, 'periodic'>): ReactElement {
+  return (
+    <Card id="periodic" title="Periodic work">
+      <div className="pad stack">
+        {periodic.oldest_since ? (
+          <p>
+            {count(periodic.waiting, 'task')} waiting, the oldest <Since at={periodic.oldest_since} />
+          </p>
+        ) : (
+          <p>Nothing is overdue.</p>
+        )}
+        <p className="small dim">Inventories, tokens, alert rules, policies, backup schedules and usage.</p>
+      </div>
+    </Card>
+  )
+}
+
 type Watched = PortalStatus['clusters'][number]
 
 function watchState(cluster: Watched): ReactElement {
@@ -259,6 +276,7 @@ export function StatusPage(): ReactElement {
             )}
             <Processes processes={data.processes} />
             <Operations queue={data.queue} />
+            <PeriodicWork periodic={data.periodic} />
             <Clusters clusters={data.clusters} clusters_count={data.clusters_count} />
             <Storage database={data.database} disk={data.disk} />
             <Messages notices={data.notices} />

@@ -6,6 +6,7 @@ It runs every few seconds in a worker, and in the watcher when no worker does it
 from __future__ import annotations
 
 import json
+import logging
 from collections import defaultdict
 from collections.abc import Collection, Iterable, Mapping, Sequence
 from dataclasses import replace
@@ -13,11 +14,11 @@ from datetime import UTC, datetime, timedelta
 from typing import Any
 from uuid import UUID
 
-from django.db import transaction
+from django.db import OperationalError, transaction
 from django.db.models import Q
 from django.utils import timezone
 
-from anywhere.alerts import observations, selectors
+from anywhere.alerts import observations, portal, selectors
 from anywhere.alerts.models import REROUTED, Alert, AlertState, Evaluation, Event, Mute, Severity
 from anywhere.alerts.observations import Observation
 from anywhere.alerts.operations import outbox
@@ -27,6 +28,7 @@ from anywhere.alerts.rules.lifecycle import Lifecycle
 from anywhere.alerts.rules.matching import Route
 from anywhere.lib import redact
 
+logger = logging.getLogger(__name__)
 INTERVAL = timedelta(seconds=8)
 PAUSE = timedelta(minutes=1)  # a longer gap between evaluations counts as a restart of the portal
 START = timedelta(minutes=2)  # nothing is sent for this long after a start, when much looks worse than it is
@@ -43,7 +45,10 @@ def evaluate(now: datetime | None = None) -> bool:
             return False
         unresolved = Alert.objects.exclude(state=AlertState.RESOLVED)
         known = frozenset(unresolved.values_list("organization_id", "key"))
-        report(observations.collect(known, now), now)
+        skipped: list[str] = []
+        seen = observations.collect(known, now, on_failure=skipped.append)
+        skipped += [f"organization {pk}" for pk in _report_separably(seen, now)]
+        report(portal.skipped_parts(skipped), now)
         if now - started_at >= START:
             notify(now)
         steady = Alert.objects.filter(state=AlertState.PENDING, is_failing=False)
@@ -62,6 +67,24 @@ def _begin(now: datetime) -> datetime | None:
     row.evaluated_at = now
     row.save()
     return row.resumed_at
+
+
+def _report_separably(seen: Sequence[Observation], now: datetime) -> list[UUID]:
+    """Report the observations; if that fails, each half of the organizations alone. Return those that still fail."""
+    try:
+        with transaction.atomic():
+            report(seen, now)
+    except OperationalError:  # a timeout or a lost connection, which each half would meet again
+        raise
+    except Exception:
+        organizations = sorted({one.organization for one in seen})
+        if len(organizations) <= 1:
+            logger.exception("alerts.report_failed", extra={"organizations": list(map(str, organizations))})
+            return organizations
+        middle = organizations[len(organizations) // 2]
+        halves = [one for one in seen if one.organization < middle], [one for one in seen if one.organization >= middle]
+        return [pk for half in halves for pk in _report_separably(half, now)]
+    return []
 
 
 def report(seen: Iterable[Observation], now: datetime) -> None:

@@ -3,10 +3,10 @@
 from __future__ import annotations
 
 import logging
-import time
 from collections.abc import Mapping
 from contextlib import suppress
 from typing import Any
+from uuid import UUID
 
 from anywhere.clusters.connection import access_of
 from anywhere.clusters.gateways import open_cluster
@@ -19,7 +19,6 @@ from anywhere.kubernetes.gateway import KubernetesGateway, Ref
 from anywhere.lib.errors import AppError
 
 logger = logging.getLogger(__name__)
-BUDGET_SECONDS = 45.0  # the next round begins after a minute
 AGENT_KINDS = ("Deployment", "ConfigMap", "Secret", "ServiceAccount")
 
 
@@ -28,19 +27,19 @@ def namespace_of(cluster: Cluster) -> str:
     return cluster.namespace or manifest.NAMESPACE
 
 
-def upgrade_agents() -> int:
-    """Upgrade connected agents that run another version's code; return their number.
-
-    Each round has a time budget and takes clusters in random order, so that hanging clusters cannot starve the others.
-    """
-    ends = time.monotonic() + BUDGET_SECONDS
+def with_outdated_agent() -> list[tuple[UUID, UUID]]:
+    """Return (organization, cluster) of the connected agents that run another version's code."""
     digests = holders.connected_agents()
     old = [cluster for cluster, digest in digests.items() if digest != manifest.CODE_DIGEST]
     rows = Cluster.objects.filter(pk__in=old, through_agent=True, state=ClusterState.REGISTERED)
-    return sum(_upgrade(cluster) for cluster in rows.order_by("?") if time.monotonic() < ends)
+    return list(rows.values_list("organization", "pk"))
 
 
-def _upgrade(cluster: Cluster) -> bool:
+def upgrade(cluster_id: UUID) -> bool:
+    """Give a cluster's agent the code of this version, and return whether that worked."""
+    cluster = Cluster.objects.filter(pk=cluster_id, through_agent=True, state=ClusterState.REGISTERED).first()
+    if cluster is None:
+        return False
     extra = {"cluster": str(cluster.pk)}
     try:
         with open_cluster(access_of(cluster)) as gateways:

@@ -115,14 +115,16 @@ def _namespaces(reader: InventoryReader) -> list[dict[str, Any]]:
         return [{"name": reader.namespace, "pod_security": "", "terminating": False}]
 
 
-def save(cluster: Cluster, document: dict[str, Any], now: datetime | None = None) -> None:
+def save(
+    cluster: Cluster, document: dict[str, Any], now: datetime | None = None, due_in_seconds: float = EVERY_SECONDS
+) -> None:
     """Save the document as the cluster's inventory, with the current time."""
     now = now or timezone.now()
     if cluster.host and cluster.host.inventory:  # a guest may use the classes, but not list them
         classes = {key: cluster.host.inventory.get(key) for key in ("storage_classes", "ingress_classes")}
         document = {**document, **classes, "unseen": [key for key in document["unseen"] if classes.get(key) is None]}
     Cluster.objects.filter(pk=cluster.pk).update(
-        inventory=document, inventory_at=now, inventory_due_at=now + timedelta(seconds=EVERY_SECONDS)
+        inventory=document, inventory_at=now, inventory_due_at=now + timedelta(seconds=due_in_seconds)
     )
 
 

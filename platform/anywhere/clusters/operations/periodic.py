@@ -6,11 +6,12 @@ Each row is claimed by a compare-and-swap of its due time, so that two workers n
 from __future__ import annotations
 
 import logging
-import time
+import random
 from datetime import datetime, timedelta
+from uuid import UUID
 
 from django.db import transaction
-from django.db.models import Q
+from django.db.models import Q, QuerySet
 from django.utils import timezone
 
 from anywhere.clusters.connection import PORTAL, UPLOADED, access_of
@@ -25,27 +26,27 @@ from anywhere.operations.models import ACTIVE, Operation
 
 logger = logging.getLogger(__name__)
 RETRY = timedelta(minutes=10)
-BUDGET_SECONDS = 45.0
+JITTER_SECONDS = 30  # so that clusters that came due together, as after an outage, drift apart
 FORGET_AFTER = timedelta(seconds=30)
 
 
-def renew_due_credentials(now: datetime | None = None) -> int:
-    """Renew the tokens that are due and return their number; a failed attempt is retried after ten minutes."""
-    moment, renewed, ends = now or timezone.now(), 0, time.monotonic() + BUDGET_SECONDS
-    due = Credential.objects.select_related("cluster").filter(
-        purpose=PORTAL, renew_at__lte=moment, cluster__state=ClusterState.REGISTERED
-    )
-    for credential in due.order_by("renew_at")[:100]:
-        if time.monotonic() > ends:
-            break
-        claimed = Credential.objects.filter(pk=credential.pk, renew_at=credential.renew_at)
-        if claimed.update(renew_at=moment + RETRY):
-            renewed += _renew(credential, moment)
-    finish_interrupted_registrations(moment)
-    return renewed
+def _due_credentials(now: datetime) -> QuerySet[Credential]:
+    return Credential.objects.filter(purpose=PORTAL, renew_at__lte=now, cluster__state=ClusterState.REGISTERED)
 
 
-def _renew(credential: Credential, now: datetime) -> int:
+def with_due_credential(now: datetime) -> list[tuple[UUID, UUID]]:
+    """Return (organization, cluster) of the tokens to renew."""
+    return list(_due_credentials(now).values_list("cluster__organization", "cluster"))
+
+
+def renew_credential(cluster_id: UUID, now: datetime) -> bool:
+    """Renew a cluster's token if it is due, and return whether that worked; a failure is retried after ten minutes."""
+    due = _due_credentials(now).filter(cluster=cluster_id)
+    credential = due.select_related("cluster").first()
+    if credential is None:
+        return False
+    if not Credential.objects.filter(pk=credential.pk, renew_at=credential.renew_at).update(renew_at=now + RETRY):
+        return False
     extra = {"cluster": str(credential.cluster_id)}
     try:
         with open_cluster(access_of(credential.cluster)) as gateways:
@@ -54,43 +55,45 @@ def _renew(credential: Credential, now: datetime) -> int:
             )
     except AppError as error:
         logger.warning("credential.not_renewed", extra={**extra, "code": error.code})
-        return 0
+        return False
     expires_at = parse_time(token.expires_at)
     with transaction.atomic():
         row = Credential.objects.select_for_update().filter(pk=credential.pk, renewed_at=credential.renewed_at).first()
         if row is None:  # replaced meanwhile
-            return 0
+            return False
         row.secret = {"token": token.token}
         row.expires_at, row.renewed_at = expires_at, now
         row.renew_at = tokens.renewal_time(now, expires_at)
         row.save()
     logger.info("credential.renewed", extra=extra)
-    return 1
+    return True
 
 
-def refresh_due_inventories(now: datetime | None = None) -> int:
-    """Refresh the inventories that are due, and return how many; the watcher handles unreachable clusters."""
-    moment, read, ends = now or timezone.now(), 0, time.monotonic() + BUDGET_SECONDS
-    due = Cluster.objects.filter(state=ClusterState.REGISTERED, inventory_due_at__lte=moment).exclude(reachable=False)
-    for cluster in due.order_by("inventory_due_at")[:100]:
-        if time.monotonic() > ends:
-            break
-        claimed = Cluster.objects.filter(pk=cluster.pk, inventory_due_at=cluster.inventory_due_at)
-        if claimed.update(inventory_due_at=moment + timedelta(seconds=inventory.EVERY_SECONDS)):
-            read += _refresh(cluster, now)
-    finish_interrupted_registrations(moment)
-    return read
+def _due_inventories(now: datetime) -> QuerySet[Cluster]:
+    return Cluster.objects.filter(state=ClusterState.REGISTERED, inventory_due_at__lte=now).exclude(reachable=False)
 
 
-def _refresh(cluster: Cluster, now: datetime | None) -> int:
+def with_due_inventory(now: datetime) -> list[tuple[UUID, UUID]]:
+    """Return (organization, cluster) of the inventories to read; the watcher handles unreachable clusters."""
+    return list(_due_inventories(now).values_list("organization", "pk"))
+
+
+def refresh_inventory(cluster_id: UUID, now: datetime | None = None) -> bool:
+    """Read a cluster's inventory if it is due, and return whether that worked."""
+    moment = now or timezone.now()
+    due = _due_inventories(moment).filter(pk=cluster_id)
+    cluster = due.defer("inventory").first()
+    seconds = inventory.EVERY_SECONDS - random.uniform(0, JITTER_SECONDS)  # noqa: S311 - no secret
+    if cluster is None or not due.update(inventory_due_at=moment + timedelta(seconds=seconds)):
+        return False
     try:
         with open_cluster(access_of(cluster)) as gateways:
             document = inventory.read(gateways.kubernetes, cluster.namespace)
     except AppError as error:
         logger.warning("inventory.not_read", extra={"cluster": str(cluster.pk), "code": error.code})
-        return 0
-    inventory.save(cluster, document, now)
-    return 1
+        return False
+    inventory.save(cluster, document, now, seconds)
+    return True
 
 
 def finish_interrupted_registrations(now: datetime | None = None) -> int:

@@ -16,7 +16,7 @@ from anywhere.accounts.models import User
 from anywhere.alerts.models import Channel, Notice, NoticeState
 from anywhere.lib.api.serializers import Out
 from anywhere.lib.api.views import ApiRequest, ApiView
-from anywhere.operations import broker, process_heartbeats
+from anywhere.operations import backlog, broker, process_heartbeats
 from anywhere.operations.queue import queue
 from anywhere.web.status import database, findings, watched
 from anywhere.web.status.disk import disk_of
@@ -61,6 +61,13 @@ class QueueOut(Out):
         allow_null=True, help_text="When the oldest operation that only needs a worker began to wait."
     )
     kinds = QueuedKindOut(many=True)
+
+
+class PeriodicWorkOut(Out):
+    """The periodic work, such as inventories, alert rules and policies, that is due and waits for a worker."""
+
+    waiting = serializers.IntegerField()
+    oldest_since = serializers.DateTimeField(allow_null=True, help_text="When the oldest came due.")
 
 
 class WatchedOut(Out):
@@ -125,6 +132,7 @@ class PortalStatusOut(Out):
     findings = PortalFindingOut(many=True)
     processes = PortalProcessOut(many=True)
     queue = QueueOut()
+    periodic = PeriodicWorkOut()
     clusters = WatchedOut(many=True, help_text=f"At most {MOST_CLUSTERS}, least recently checked first.")
     clusters_count = serializers.IntegerField()
     database = PortalDatabaseOut()
@@ -153,10 +161,11 @@ def state_of(now: datetime, user: User) -> dict[str, object]:
         Channel.objects.filter(enabled=True, failing_since__isnull=False)
         .select_related("organization").defer("secrets_blob").order_by("failing_since")
     )  # fmt: skip
+    periodic = backlog.state()
     found = [
         *findings.of_processes(processes), *findings.of_queue(waiting, broker.stuck_queues(), now),
-        *findings.of_clusters(clusters), *findings.of_database(sizes), *findings.of_channels(failing),
-        *findings.of_disk(disk),
+        *findings.of_backlog(periodic, now), *findings.of_clusters(clusters), *findings.of_database(sizes),
+        *findings.of_channels(failing), *findings.of_disk(disk),
     ]  # fmt: skip
     kinds = [
         {"kind": kind, "waiting": waiting.waiting[kind], "running": waiting.running[kind]} for kind in waiting.waiting
@@ -172,6 +181,7 @@ def state_of(now: datetime, user: User) -> dict[str, object]:
             "oldest_since": waiting.oldest_since,
             "kinds": kinds,
         },
+        "periodic": periodic,
         "clusters": clusters[:MOST_CLUSTERS],
         "clusters_count": len(clusters),
         "database": {**vars(sizes), "tables": database.largest_tables()},

@@ -9,6 +9,7 @@ from uuid import UUID
 
 from anywhere.alerts.models import Channel, Severity
 from anywhere.alerts.portal import PROCESSES, RESTART, waiting_queue
+from anywhere.operations.backlog import BacklogState
 from anywhere.operations.process_heartbeats import Process
 from anywhere.operations.queue import Queue
 from anywhere.operations.task_queues import OPERATIONS, TaskQueue
@@ -49,6 +50,14 @@ def of_queue(queue: Queue, stuck: Sequence[TaskQueue], now: datetime) -> Iterato
         if other is not OPERATIONS:
             title = f"The queue for {other.title} is stuck"
             yield StatusFinding("queue", Severity.WARNING, title, alert.detail, alert.next)
+
+
+def of_backlog(backlog: BacklogState, now: datetime) -> Iterator[StatusFinding]:
+    """Yield a finding when periodic work has waited for too long."""
+    if backlog.is_late(now):
+        detail = "Inventories, alert rules, policies or other periodic tasks are more than 5 minutes late."
+        way = "Start more workers, or check their logs for a cluster that answers slowly."
+        yield StatusFinding("queue", Severity.WARNING, "Periodic work is behind", detail, way)
 
 
 def of_clusters(clusters: Sequence[Watched]) -> Iterator[StatusFinding]:

@@ -23,7 +23,7 @@ from anywhere.alerts.models import Alert, AlertState, Notice, NoticeState, Sever
 from anywhere.alerts.portal import PROCESSES
 from anywhere.lib import counters
 from anywhere.lib.counters import INFINITY, SUM, Counter, Histogram, Key
-from anywhere.operations import ended, process_heartbeats
+from anywhere.operations import backlog, ended, process_heartbeats
 from anywhere.operations.queue import queue
 from anywhere.web import request_counts
 from anywhere.web.status import watched
@@ -56,6 +56,7 @@ class _Portal(Collector):
                      ("version", "python"))  # fmt: skip
         yield from _counted()
         yield from _operations(now)
+        yield _periodic(now)
         yield from _processes()
         yield from _clusters(now)
         yield from _database()
@@ -107,6 +108,11 @@ def _operations(now: datetime) -> Iterator[Metric]:
     yield _gauge("anywhere_operations_oldest_waiting_seconds",
                  "Wait time of the oldest operation that only needs a worker.",
                  {(): max(age, 0)})  # fmt: skip
+
+
+def _periodic(now: datetime) -> Metric:
+    age = max((now - (backlog.state().oldest_since or now)).total_seconds(), 0)
+    return _gauge("anywhere_periodic_oldest_waiting_seconds", "Wait time of the oldest due periodic task.", {(): age})
 
 
 def _processes() -> Iterator[Metric]:

@@ -4,13 +4,14 @@ from __future__ import annotations
 
 import pytest
 
-from anywhere.clusters import actions
+from anywhere.clusters import actions, tasks
 from anywhere.clusters.agents import expected_agent, without_agent
 from anywhere.clusters.connection import access_of
 from anywhere.clusters.models import Cluster
 from anywhere.clusters.operations import agent
 from anywhere.gate import manifest
 from anywhere.kubernetes.errors import AgentDisconnected
+from anywhere.operations import backlog
 
 pytestmark = pytest.mark.django_db(transaction=True)
 
@@ -50,12 +51,10 @@ def test_an_agent_of_another_version_gets_the_code_of_this_one(hidden, fake, mon
     found = of_the_agent(fake, hidden)
     found["ConfigMap"]["data"]["agent.py"] = "old"
     monkeypatch.setattr("anywhere.gate.holders.connected_agents", lambda: {str(hidden.pk): manifest.CODE_DIGEST})
-    assert agent.upgrade_agents() == 0
+    assert agent.with_outdated_agent() == []
     monkeypatch.setattr("anywhere.gate.holders.connected_agents", lambda: {str(hidden.pk): "old"})
-    with monkeypatch.context() as late:
-        late.setattr(agent, "BUDGET_SECONDS", -1, raising=False)
-        assert agent.upgrade_agents() == 0  # the next run continues the work
-    assert agent.upgrade_agents() == 1
+    tasks.upgrade_agents()
+    backlog.run_due()
     assert of_the_agent(fake, hidden)["ConfigMap"]["data"]["agent.py"] != "old"
     assert "GATE" in of_the_agent(fake, hidden)["Secret"]["data"]
 

@@ -16,7 +16,6 @@ from anywhere.clusters.connection import access_of
 from anywhere.clusters.errors import PracticeUnavailable
 from anywhere.clusters.gateways import connect
 from anywhere.clusters.models import Cluster, Credential
-from anywhere.clusters.operations.periodic import refresh_due_inventories, renew_due_credentials
 from anywhere.clusters.rules import access as rules
 from anywhere.kubernetes.errors import Forbidden, Unauthorized
 from anywhere.kubernetes.gateway import Ref
@@ -24,6 +23,7 @@ from practice import client
 from tests.practice.conftest import PracticeServer
 from tests.support import factories
 from tests.support.company_proxy import company_proxy
+from tests.support.periodic import refresh_due_inventories, renew_due_credentials
 
 pytestmark = pytest.mark.django_db(transaction=True)
 

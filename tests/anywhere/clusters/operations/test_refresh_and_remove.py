@@ -10,21 +10,19 @@ from uuid import uuid4
 import pytest
 from django.utils import timezone
 
-from anywhere.clusters import actions
+from anywhere.clusters import actions, tasks
 from anywhere.clusters.errors import ClusterHasServices, ClusterNotReady
 from anywhere.clusters.models import Cluster, Credential
-from anywhere.clusters.operations.periodic import (
-    finish_interrupted_registrations,
-    refresh_due_inventories,
-    renew_due_credentials,
-)
+from anywhere.clusters.operations.periodic import finish_interrupted_registrations
 from anywhere.clusters.operations.remove import REMOVED
 from anywhere.kubernetes.errors import Unauthorized, Unreachable
+from anywhere.operations import backlog
 from anywhere.operations.models import Operation, OperationEvent
 from services.core.models import Service
 from tests.anywhere.clusters.kubeconfigs import text
 from tests.support import factories
 from tests.support.fakes import FakeCluster
+from tests.support.periodic import refresh_due_inventories, renew_due_credentials
 
 pytestmark = pytest.mark.django_db(transaction=True)
 
@@ -91,6 +89,17 @@ def test_inventories_are_read_when_due_and_only_then(registered, fake):
     moment = registered.inventory_due_at + timedelta(seconds=1)
     assert refresh_due_inventories(moment) == 1
     assert refresh_due_inventories(moment) == 0
+
+
+def test_the_tasks_of_beat_renew_and_read_through_the_backlog(registered, fake):
+    now = timezone.now()
+    Credential.objects.update(renew_at=now)
+    Cluster.objects.update(inventory_due_at=now)
+    tasks.renew_due_credentials()
+    tasks.refresh_due_inventories()
+    backlog.run_due()
+    assert Credential.objects.get().renewed_at > now
+    assert Cluster.objects.get().inventory_at > now
 
 
 def test_a_cluster_that_fails_does_not_stop_the_others(registered, acme, alice, fake, carry_out):

@@ -3,13 +3,14 @@
 from __future__ import annotations
 
 from datetime import timedelta
+from uuid import uuid4
 
 import pytest
 from django.utils import timezone
 
 from anywhere.clusters.models import Cluster
 from anywhere.operations import process_heartbeats
-from anywhere.operations.models import Operation, ProcessHeartbeat
+from anywhere.operations.models import DueTask, Operation, ProcessHeartbeat
 from tests.support import factories
 
 pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("empty_queues")]
@@ -64,6 +65,17 @@ def test_each_fault_says_what_to_do(admin, person):
     assert found["queue"]["kinds"] == [{"kind": "install", "waiting": 1, "running": 0}]
     assert (found["clusters"][0]["name"], found["clusters"][0]["is_late"]) == ("lost", True)
     assert found["notices"]["failing"][0]["error"] == "Refused"
+
+
+def test_late_periodic_work_is_shown_with_its_age(admin):
+    run_everything()
+    for minutes in (-6, -1, 1):
+        due_at = timezone.now() + timedelta(minutes=minutes)
+        DueTask.objects.create(task="test", subject=uuid4(), organization=uuid4(), cluster=uuid4(), due_at=due_at)
+    status = admin.get("/api/v1/status/").json()
+    assert status["periodic"]["waiting"] == 2
+    assert status["periodic"]["oldest_since"] < (timezone.now() - timedelta(minutes=5)).isoformat()
+    assert [finding["about"] for finding in status["findings"]] == ["queue"]
 
 
 def test_names_from_other_organizations_are_not_disclosed(admin):

@@ -10,6 +10,7 @@ from django.utils import timezone
 
 from anywhere.clusters.models import Cluster, Credential
 from anywhere.helm.gateway import ReleaseRequest
+from anywhere.operations import backlog
 from services.core import tasks
 from services.core.actions import service_requests
 from services.core.errors import ServiceInUse
@@ -85,9 +86,11 @@ def test_the_copy_follows_what_no_operation_changed(world, files):
     world.installed("db", values=bound())
     copy_in(world, "files", "files-binding")["data"]["password"] = encoded("by hand")
     tasks.refresh_bindings()
+    backlog.run_due()
     assert password(world, "db") == encoded("by hand")
     del world.cell.objects["v1", "Secret", "db", COPY]
     tasks.refresh_bindings()
+    backlog.run_due()
     assert password(world, "db") == encoded("by hand")
 
 
