@@ -71,14 +71,20 @@ def source(function: Source) -> Source:
 
 def collect(known: Known, now: datetime, on_failure: Callable[[str], None] = lambda name: None) -> list[Observation]:
     """Return the observations of all sources; a source that raises, also in the database, is logged and skipped."""
-    found: list[Observation] = []
-    for one in _sources:
+    working = list(_sources)
+    while working:
+        found: list[Observation] = []
+        one = working[0]
         try:
-            with transaction.atomic():
-                found += list(one(known, now))
+            with transaction.atomic():  # one savepoint for all, as failures are rare; the others then run again
+                for one in working:
+                    found += one(known, now)
         except Exception:
             if connection.needs_rollback:  # the connection is lost
                 raise
             logger.exception("alerts.source_failed", extra={"source": one.__name__})
             on_failure(one.__name__)
-    return found
+            working.remove(one)
+        else:
+            return found
+    return []

@@ -20,6 +20,7 @@ PROCESSES = {
     "watcher": ("The watcher is not running", "Service health is not monitored, so failures are not reported."),
     "beat": ("The scheduler (beat) is not running", "Lost operations are not detected, and tokens are not renewed."),
 }
+SKIPPED = "portal:evaluation"
 RESTART = "Check the log of this process and restart it."
 
 
@@ -62,12 +63,13 @@ def waiting_queue(organization: UUID, is_failing: bool) -> Observation:
     )
 
 
-def skipped_parts(names: Sequence[str]) -> Iterator[Observation]:
+def skipped_parts(names: Sequence[str], known: Known) -> Iterator[Observation]:
     """Yield whether an evaluation had to skip sources or organizations."""
-    for organization in _of_administrators():
+    alerted = [organization for organization, key in known if key == SKIPPED]
+    for organization in _of_administrators() if names else alerted:
         yield Observation(
             organization,
-            "portal:evaluation",
+            SKIPPED,
             bool(names),
             code="portal.evaluation_fails",
             title="Some alerts are not evaluated",

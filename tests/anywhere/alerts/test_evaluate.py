@@ -150,7 +150,7 @@ def test_a_thousand_failures_at_once_are_one_message(world, django_assert_max_nu
     seen = {"verdict": "failed", "observed_at": world.now, "health_since": world.now}
     Service.objects.bulk_create(Service(name=f"s{i:04}", namespace="shop", **facts, **seen) for i in range(1000))
     world.wait(seconds=20)
-    with django_assert_max_num_queries(65 + 2 * len(observations._sources)):  # a savepoint for each
+    with django_assert_max_num_queries(64):
         world.wait(seconds=10)
     notice = Notice.objects.get()
     assert notice.entries.count() == 1000

@@ -48,7 +48,8 @@ def evaluate(now: datetime | None = None) -> bool:
         skipped: list[str] = []
         seen = observations.collect(known, now, on_failure=skipped.append)
         skipped += [f"organization {pk}" for pk in _report_separably(seen, now)]
-        report(portal.skipped_parts(skipped), now)
+        if about_itself := list(portal.skipped_parts(skipped, known)):
+            report(about_itself, now)
         if now - started_at >= START:
             notify(now)
         steady = Alert.objects.filter(state=AlertState.PENDING, is_failing=False)
