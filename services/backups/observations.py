@@ -13,7 +13,8 @@ from services.backups.models import BackupSchedule
 from services.core.models import Service, ServiceState
 
 PREFIX = "backup:"
-AT_ONCE, MAX_ROUNDS, ROUND_SECONDS = 500, 32, 10
+AT_ONCE, ROUND_SECONDS = 500, 10
+ROUNDS = (1, 7, 17, 31)  # primes, so that every turn comes even if only each second or third round is evaluated
 LAST_BYTE = Func("service", template="get_byte(uuid_send(%(expressions)s), 15)", output_field=IntegerField())
 
 
@@ -47,7 +48,8 @@ def failing_backups(known: Known, now: datetime) -> Iterator[Observation]:
 
 def _of_this_round(schedules: QuerySet[BackupSchedule], known: Known, now: datetime) -> QuerySet[BackupSchedule]:
     """Return the schedules to judge now: many take turns, but one with an alert is judged in every round."""
-    rounds = min(BackupSchedule.objects.filter(enabled=True).count() // AT_ONCE + 1, MAX_ROUNDS)
+    count = BackupSchedule.objects.filter(enabled=True).count()
+    rounds = next((rounds for rounds in ROUNDS if count < rounds * AT_ONCE), ROUNDS[-1])
     alerted = [key.removeprefix(PREFIX) for _, key in known if key.startswith(PREFIX)]
     has_turn = Q(turn=int(now.timestamp()) // ROUND_SECONDS % rounds)
     return schedules.alias(turn=LAST_BYTE % rounds).filter(has_turn | Q(service__in=alerted))

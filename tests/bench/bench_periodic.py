@@ -6,6 +6,7 @@ One empty practice cluster answers for all clusters. Backup schedules are judged
 from __future__ import annotations
 
 import os
+import re
 import secrets
 import subprocess
 import sys
@@ -32,6 +33,7 @@ def measure() -> Iterator[Result]:
     from django.core.management import call_command
     from django.utils import timezone
 
+    from anywhere.alerts import selectors
     from anywhere.clusters.models import Cluster
     from anywhere.operations import backlog
 
@@ -51,6 +53,7 @@ def measure() -> Iterator[Result]:
             cores = {name: (_seconds(pid) - before[name]) / WINDOW for name, pid in processes.items()}
     read, total = Cluster.objects.filter(inventory_at__gt=began).count(), sum(cores.values())
     assert read > 0.7 * CLUSTERS * WINDOW / 300, f"only {read} inventories were read"
+    assert not selectors.is_evaluation_late(now), "alerts were not evaluated"
     note = ", ".join(f"{name} {used:.3f}" for name, used in cores.items()) + f"; {read} inventories"
     yield Result("Periodic work at rest", total, None, "cores", f"≤ {GOAL_CORES}", total <= GOAL_CORES, note)
     yield Result("Longest wait of due work", wait, None, "s", f"≤ {GOAL_WAIT}", wait <= GOAL_WAIT)
@@ -104,11 +107,15 @@ def _add_services(cluster: Any, packages: list[Any]) -> None:
 def _celery(*arguments: str) -> Iterator[int]:
     from anywhere.launcher.commands import CELERY
 
-    with subprocess.Popen([sys.executable, "-m", "celery", "--quiet", "--app", CELERY, *arguments]) as process:
+    command = [sys.executable, "-m", "celery", "--app", CELERY, *arguments]
+    with tempfile.TemporaryFile("w+") as log, subprocess.Popen(command, stdout=log, stderr=log) as process:
         try:
             yield process.pid
         finally:
             process.kill()
+        log.seek(0)
+        failures = [line for line in log if re.search(r"[._]failed|\.stuck|\.not_read|Traceback", line)]
+        assert not failures, failures[0]
 
 
 def _postmaster() -> int:

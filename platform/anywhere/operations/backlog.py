@@ -27,6 +27,8 @@ from anywhere.operations.task_queues import BACKLOG_TASK, OUTBOUND
 logger = logging.getLogger(__name__)
 AT_ONCE = 50  # rows of one call that come due together
 PER_CLUSTER = 2  # threads of a worker; fewer than an organization has, so that its other clusters keep one
+SLOW_SECONDS, SLOW_FOR_SECONDS = 5.0, 600.0  # after a task that took so long, its cluster counts as slow for so long
+SLOW_PER_ORGANIZATION, SLOW_PER_WORKER = 2, 4  # threads for all slow clusters together
 TURN_SECONDS = 5.0  # then the thread is free for the other messages of its queue
 LATE_AFTER = timedelta(minutes=5)
 TABLE = DueTask._meta.db_table
@@ -69,6 +71,7 @@ class BacklogState:
 
 _lock = threading.Lock()
 _running: list[_TakenTask] = []  # in this worker
+_slow_until: dict[tuple[UUID, UUID], float] = {}  # by organization and cluster
 
 
 def add(task: Task, due: Iterable[tuple[UUID, ...]], spread_seconds: float = 0) -> None:
@@ -106,6 +109,7 @@ def run_due() -> None:
     """Run due tasks until this worker may take no more, or its turn is over. One that fails is logged."""
     ends = time.monotonic() + TURN_SECONDS
     while taken := _take():
+        began = time.monotonic()
         try:
             current_app.tasks[taken.task].run(str(taken.subject))
         except Exception:
@@ -113,6 +117,8 @@ def run_due() -> None:
         finally:
             with _lock:
                 _running.remove(taken)
+                if time.monotonic() - began > SLOW_SECONDS:
+                    _slow_until[taken.organization, taken.cluster] = time.monotonic() + SLOW_FOR_SECONDS
         if time.monotonic() > ends:
             _wake(1)
             return
@@ -125,7 +131,7 @@ def _take() -> _TakenTask | None:
         clusters = Counter(taken.cluster for taken in _running)
         busy = {
             "full_organizations": [pk for pk, threads in organizations.items() if threads >= OUTBOUND.per_organization],
-            "full_clusters": [pk for pk, threads in clusters.items() if threads >= PER_CLUSTER],
+            "full_clusters": [pk for pk, threads in clusters.items() if threads >= PER_CLUSTER] + _slow_that_wait(),
             "tasks": [taken.task for taken in _running],
             "clusters": [taken.cluster for taken in _running],
         }
@@ -134,3 +140,12 @@ def _take() -> _TakenTask | None:
             return None
         _running.append(_TakenTask(*row))
         return _running[-1]
+
+
+def _slow_that_wait() -> list[UUID]:
+    """Return the slow clusters that get no thread now, because slow ones hold all that they may."""
+    for recovered in [key for key, until in _slow_until.items() if until < time.monotonic()]:
+        del _slow_until[recovered]
+    held = Counter(taken.organization for taken in _running if (taken.organization, taken.cluster) in _slow_until)
+    is_full = held.total() >= SLOW_PER_WORKER
+    return [cluster for organization, cluster in _slow_until if is_full or held[organization] >= SLOW_PER_ORGANIZATION]

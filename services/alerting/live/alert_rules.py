@@ -41,7 +41,7 @@ from services.metrics.rules.members import members_of
 from services.metrics.selectors.monitoring import Endpoint, endpoint_of
 
 TOTAL_SECONDS = 25.0
-INTERVAL = timedelta(seconds=20)  # Celery beat schedules rounds less often than this
+INTERVAL = timedelta(seconds=10)  # well below beat's interval, so that a late round does not cancel the next
 PAUSE = timedelta(minutes=3)  # after a longer gap in evaluation, results look worse than they are
 START = timedelta(minutes=2)  # so no new alert fires for this long after such a gap
 OBJECTS_EVERY = timedelta(minutes=5)

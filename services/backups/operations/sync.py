@@ -173,6 +173,7 @@ def claim_due(now: datetime) -> list[tuple[UUID, UUID, UUID]]:
     due = BackupSchedule.objects.filter(next_sync_at__lte=now, service__state=ServiceState.PRESENT).order_by(
         "next_sync_at"
     )
+    due = due.exclude(service__cluster__reachable=False)
     claimed = list(due.values_list("service__organization", "service__cluster", "service")[:SYNC_BATCH])
     BackupSchedule.objects.filter(service__in=[service for *_, service in claimed]).update(
         next_sync_at=now + SYNC_INTERVAL

@@ -34,6 +34,7 @@ class Tasks:
 
 @pytest.fixture
 def tasks(monkeypatch):
+    monkeypatch.setattr(backlog, "_slow_until", {})
     return Tasks(monkeypatch)
 
 
@@ -49,6 +50,17 @@ def test_a_slow_organization_leaves_threads_for_the_others(tasks):
     tasks.add("rules", (1, 1), (1, 2), (1, 3), (1, 4), (2, 5))
     backlog.run_due()
     assert tasks.together[3:] == [[1, 2, 3, 5], [1, 2, 4]]
+
+
+def test_clusters_that_were_slow_leave_threads_in_their_organization_and_worker(tasks, monkeypatch):
+    slow = (1, 1), (1, 2), (1, 3), (2, 4), (2, 5), (3, 6)
+    monkeypatch.setattr(backlog, "SLOW_SECONDS", -1)
+    tasks.add("rules", *slow, run=str)
+    backlog.run_due()
+    tasks.add("rules", *slow, (1, 7), (3, 8))
+    backlog.run_due()
+    assert tasks.together[5] == [1, 2, 4, 5, 7, 8]
+    assert len(tasks.together) == 8
 
 
 def test_a_task_without_a_thread_comes_before_older_rows_of_another(tasks):

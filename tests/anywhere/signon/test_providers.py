@@ -9,8 +9,9 @@ from django.utils import timezone
 
 from anywhere.accounts import password_reset
 from anywhere.accounts.models import AuditEntry, User
+from anywhere.operations import backlog
 from anywhere.signon import tasks
-from anywhere.signon.models import IdentityProvider, LinkedIdentity
+from anywhere.signon.models import LinkedIdentity
 from tests.support import factories
 
 ACME, PORTAL = "/api/v1/organizations/acme/authentication/", "/api/v1/admin/authentication/"
@@ -41,8 +42,8 @@ def ana(owner, visitor, directory):
 
 
 def recheck():
-    for row in IdentityProvider.objects.all():
-        tasks.check_identities(str(row.pk))
+    tasks.sweep_identities()
+    backlog.run_due()
 
 
 def role(client):

@@ -244,8 +244,8 @@ def test_volumes_are_paired_by_their_names(new, old, releases, expected):
 
 def test_many_schedules_take_turns_but_one_with_an_alert_is_always_judged(service, monkeypatch):
     monkeypatch.setattr(observations, "AT_ONCE", 1)
-    rounds = [timezone.now().replace(microsecond=0) + timedelta(days=3)]
-    rounds.append(rounds[0] + timedelta(seconds=observations.ROUND_SECONDS))
+    start = timezone.now() + timedelta(days=3)
+    rounds = [start + timedelta(seconds=20 * number) for number in range(7)]  # every second one is missed
     [late] = [seen for now in rounds for seen in observations.failing_backups([], now)]
     known = [(late.organization, late.key)]
-    assert [seen for now in rounds for seen in observations.failing_backups(known, now)] == [late, late]
+    assert [seen for now in rounds for seen in observations.failing_backups(known, now)] == [late] * 7
