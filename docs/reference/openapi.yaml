@@ -22640,6 +22640,21 @@ components:
       required:
       - email
       - provider
+    PeriodicWork:
+      type: object
+      description: The periodic work, such as inventories, alert rules and policies,
+        that is due and waits for a worker.
+      properties:
+        waiting:
+          type: integer
+        oldest_since:
+          type: string
+          format: date-time
+          nullable: true
+          description: When the oldest came due.
+      required:
+      - oldest_since
+      - waiting
     Plan:
       type: object
       description: 'A plan: values that override the chart''s defaults.'
@@ -23168,6 +23183,8 @@ components:
             $ref: '#/components/schemas/PortalProcess'
         queue:
           $ref: '#/components/schemas/Queue'
+        periodic:
+          $ref: '#/components/schemas/PeriodicWork'
         clusters:
           type: array
           items:
@@ -23189,6 +23206,7 @@ components:
       - disk
       - findings
       - notices
+      - periodic
       - processes
       - queue
       - version

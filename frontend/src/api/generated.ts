@@ -7654,6 +7654,15 @@ export interface components {
             email: string;
             provider: string;
         };
+        /** @description The periodic work, such as inventories, alert rules and policies, that is due and waits for a worker. */
+        PeriodicWork: {
+            waiting: number;
+            /**
+             * Format: date-time
+             * @description When the oldest came due.
+             */
+            oldest_since: string | null;
+        };
         /** @description A plan: values that override the chart's defaults. */
         Plan: {
             name: string;
@@ -7873,6 +7882,7 @@ export interface components {
             findings: components["schemas"]["PortalFinding"][];
             processes: components["schemas"]["PortalProcess"][];
             queue: components["schemas"]["Queue"];
+            periodic: components["schemas"]["PeriodicWork"];
             /** @description At most 200, least recently checked first. */
             clusters: components["schemas"]["Watched"][];
             clusters_count: number;
