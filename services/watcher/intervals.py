@@ -21,7 +21,7 @@ class Intervals:
     recheck_interval: float = 3.0  # for unhealthy services: some verdicts change with time alone
     mark_observed: float = 60.0  # between updates of `observed_at` for continuously watched services
     heartbeat: float = 10.0
-    cleanup: float = 600.0  # between deletions of old heartbeats
+    cleanup: float = 600.0  # between deletions of old heartbeats, and comparisons with all stored verdicts
 
 
 DEFAULT = Intervals()

@@ -29,13 +29,18 @@ def register_clusters() -> None:
     ClusterLease.objects.exclude(pk__in=watched).delete()
 
 
-def balance(holder: str, seconds: float, step: int) -> Epochs:
-    """Renew a watcher's lease, claim or give up at most `step` clusters towards an equal share, and return its own."""
+def renew(holder: str, seconds: float) -> None:
+    """Start or extend a watcher's lease."""
     until = Now() + timedelta(seconds=seconds)
     if not WatcherLease.objects.filter(pk=holder).update(expires_at=until):
         WatcherLease.objects.filter(expires_at__lt=Now()).delete()
         WatcherLease.objects.create(pk=holder, expires_at=until)
-    alive = WatcherLease.objects.filter(expires_at__gt=Now()).values("pk")
+
+
+def balance(holder: str, seconds: float, step: int) -> Epochs:
+    """Claim or give up at most `step` clusters towards an equal share, and return those that the watcher holds."""
+    latest = Now() + timedelta(seconds=2 * seconds)  # a later expiry was written before the clock was set back
+    alive = WatcherLease.objects.filter(expires_at__range=(Now(), latest)).values("pk")
     own, free = ClusterLease.objects.filter(holder=holder), ClusterLease.objects.exclude(holder__in=alive)
     missing = math.ceil(ClusterLease.objects.count() / max(alive.count(), 1)) - own.count()
     if missing > 0 and free.exists():

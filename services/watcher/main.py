@@ -32,13 +32,14 @@ T = TypeVar("T")
 
 BATCH = 500
 STEP = 20  # clusters that are claimed, read or marked as observed at a time
+STUCK_SECONDS = 60.0  # without a completed sync, a watcher lets its lease expire
 MAX_EVENTS = 20_000  # queued; further ones are dropped
 CALM_SECONDS = 0.02  # a timer that is less late than this shows that the event loop keeps up
 REACHABILITY_SECONDS = 20.0  # an unchanged reachability is written this often
 
 
 class Watcher:
-    """Watches its share of the clusters. Database work runs on one thread of its own, never on the loop."""
+    """Watches its share of the clusters. Database work runs on threads, never on the loop."""
 
     def __init__(
         self, release_cache: ReleaseCache | None = None, intervals: Intervals = DEFAULT, name: str = ""
@@ -48,6 +49,9 @@ class Watcher:
         self.intervals = intervals
         self.release_cache = release_cache or ReleaseCache()
         self.database = ThreadPoolExecutor(max_workers=1, thread_name_prefix="database")
+        self._renewals = ThreadPoolExecutor(max_workers=1, thread_name_prefix="lease")  # never behind a slow write
+        self._has_lease = asyncio.Event()
+        self._synced_at = self._renewed_at = self._claims_from = time.monotonic()
         self.watches: dict[UUID, ClusterWatch] = {}
         self.tasks: dict[UUID, asyncio.Task[None]] = {}
         self.stamps: dict[UUID, str] = {}
@@ -64,12 +68,12 @@ class Watcher:
         self._last_reachability: dict[UUID, Reachability] = {}
         self._heartbeat_at = self._cleanup_at = 0.0
 
-    async def _db(self, call: Callable[..., T], *args: Any) -> T:
+    async def _db(self, call: Callable[..., T], *args: Any, thread: ThreadPoolExecutor | None = None) -> T:
         def connected() -> T:
             close_old_connections()
             return call(*args)
 
-        return await asyncio.get_running_loop().run_in_executor(self.database, connected)
+        return await asyncio.get_running_loop().run_in_executor(thread or self.database, connected)
 
     # updates of clusters
 
@@ -107,6 +111,7 @@ class Watcher:
         """Watch until cancelled."""
         try:
             async with asyncio.TaskGroup() as tasks:
+                tasks.create_task(self._keep_renewing())
                 tasks.create_task(self._keep_syncing())
                 tasks.create_task(self._keep_writing())
         finally:
@@ -116,11 +121,30 @@ class Watcher:
             with suppress(DatabaseError):  # the next holder observes the same
                 await self._write()
             with suppress(DatabaseError):  # the lease expires
-                await self._db(leases.release, self.name)
-            await self._db(connections.close_all)
-            self.database.shutdown(wait=True)
+                await self._db(leases.release, self.name, thread=self._renewals)
+            for thread in (self.database, self._renewals):
+                await self._db(connections.close_all, thread=thread)
+                thread.shutdown(wait=True)
+
+    async def _keep_renewing(self) -> None:
+        while True:
+            if not self._has_lease.is_set() or time.monotonic() - self._synced_at < STUCK_SECONDS:
+                try:
+                    await self._renew()
+                except DatabaseError as error:
+                    logger.warning("watcher.lease_not_renewed", extra={"error": type(error).__name__})
+            await asyncio.sleep(self.intervals.sync)
+
+    async def _renew(self) -> None:
+        await self._db(leases.renew, self.name, self.intervals.lease, thread=self._renewals)
+        now = time.monotonic()
+        if self._has_lease.is_set() and now - self._renewed_at > self.intervals.lease - self.intervals.sync:
+            self._claims_from = now + 3 * self.intervals.sync  # after an outage the others need time to renew too
+        self._renewed_at = now
+        self._has_lease.set()
 
     async def _keep_syncing(self) -> None:
+        await self._has_lease.wait()
         while True:
             try:
                 while await self.sync():
@@ -137,9 +161,10 @@ class Watcher:
             calm = calm + 1 if time.monotonic() - before < 2 * CALM_SECONDS else 0
 
     async def sync(self) -> bool:
-        """Renew the lease and update the watches of some new or changed clusters; return whether more may wait."""
+        """Update the watches of some new or changed clusters; return whether more may wait."""
         await self._read_changes()
-        epochs = await self._db(leases.balance, self.name, self.intervals.lease, STEP)
+        may_claim = self._claims_from <= time.monotonic() < self._renewed_at + self.intervals.lease
+        epochs = await self._db(leases.balance, self.name, self.intervals.lease, STEP if may_claim else 0)
         lost = [cluster for cluster, epoch in self.epochs.items() if epochs.get(cluster) != epoch]
         await asyncio.gather(*map(self._stop, lost))
         self.epochs = epochs
@@ -150,6 +175,7 @@ class Watcher:
             await self._refresh(batch)
         for cluster in batch:
             del self._stale[cluster]
+        self._synced_at = time.monotonic()
         return len(batch) == STEP
 
     async def _read_changes(self) -> None:
@@ -203,15 +229,20 @@ class Watcher:
 
     async def _assign_services(self, clusters: list[UUID]) -> None:
         found = await self._db(records.services_by_cluster, clusters)
+        added: list[UUID] = []
         for cluster, rows in found.items():
-            watch = self.watches.get(cluster)
-            if watch is None:
-                continue
-            added = [wanted.id for wanted, _ in rows if wanted.id not in watch.shown]
+            watch = self.watches[cluster]
+            added += [wanted.id for wanted, _ in rows if wanted.id not in watch.shown]
             watch.set_services({wanted.id: (wanted, shown) for wanted, shown in rows})
-            if added:
-                known = await self._db(self.release_cache.load, added)
-                watch.restore(known)
+            for wanted, stored in rows:
+                # During an upgrade, the watcher of a version without leases may have overwritten a verdict.
+                if stored.verdict != watch.shown[wanted.id].verdict and wanted.id not in self._updates:
+                    watch.shown[wanted.id] = stored
+                    watch.cache.dirty.add(wanted.id)
+        if added:
+            known = await self._db(self.release_cache.load, added)
+            for cluster, rows in found.items():
+                self.watches[cluster].restore({wanted.id: known[wanted.id] for wanted, _ in rows if wanted.id in known})
 
     # writing
 
@@ -224,10 +255,10 @@ class Watcher:
             try:
                 observed, epochs = self._due_for_marking(), self.epochs
                 await self._write()  # first, so that no outdated verdict is marked as fresh
+                await self._do_periodic_work()
                 if observed:
                     await self._db(self._mark_observed, observed, epochs)
                     self._marked_at |= {cluster: time.monotonic() for cluster in observed if cluster in self.watches}
-                await self._do_periodic_work()
             except DatabaseError as error:
                 logger.warning("watcher.not_written", extra={"error": type(error).__name__})
                 await asyncio.sleep(self.intervals.sync)
@@ -276,6 +307,7 @@ class Watcher:
             await self._db(writer.write_heartbeat)
         if now - self._cleanup_at > self.intervals.cleanup:
             self._cleanup_at = now
+            self._stale |= dict.fromkeys(self._marked_at)
             await self._db(writer.delete_old_heartbeats)
 
 

@@ -222,11 +222,12 @@ def write_reachability(clusters: Sequence[Reachability]) -> None:
 
 
 def mark_observed(clusters: Sequence[UUID], at: datetime) -> None:
-    """Set `observed_at` on the services of continuously watched clusters."""
+    """Set `observed_at` on the services of continuously watched clusters, without waiting for locked rows."""
     services = Service.objects.filter(cluster_id__in=list(clusters), state=ServiceState.PRESENT)
     with transaction.atomic():
         Sighting.objects.bulk_create(uptime.gaps(services, at), batch_size=1000)
-        services.update(observed_at=at)
+        unlocked = services.select_for_update(skip_locked=True, no_key=True)
+        Service.objects.filter(pk__in=unlocked.values("pk")).update(observed_at=at)
 
 
 def write_heartbeat() -> None:

@@ -21,7 +21,7 @@ from anywhere.launcher.inside import environment_of
 from anywhere.launcher.options import read_options
 from anywhere.launcher.paths import ROOT, Home
 from tests.bench.bench_watcher import practice_server
-from tests.bench.memory import resident_mib
+from tests.bench.memory import peak_mib, resident_mib
 from tests.bench.result import Result, percentile
 from tests.support.portal import Portal, running_portal
 from tests.support.waiting import wait_for
@@ -40,6 +40,7 @@ def measure() -> Iterator[Result]:
     """Yield the figures."""
     _, limit = resource.getrlimit(resource.RLIMIT_NOFILE)
     resource.setrlimit(resource.RLIMIT_NOFILE, (limit, limit))  # for the practice server
+    os.environ["ANYWHERE_ALLOW_LOOPBACK_CLUSTERS"] = "1"
     with (
         tempfile.TemporaryDirectory(prefix="anywhere-bench-") as folder,
         practice_server(Path(folder)) as server,
@@ -54,6 +55,7 @@ def measure() -> Iterator[Result]:
             yield from _growth(portal, fleet, watchers)
             yield _crashes(portal, fleet)
             yield from _takeover(fleet, second)
+            yield _figure("peak memory of the remaining watcher", max(map(peak_mib, watchers - {second.pid})), "MB")
 
 
 def _use_database_of(portal: Portal) -> None:
@@ -82,9 +84,11 @@ def _figure(what: str, ours: float, unit: str, limit: float | None = None, note:
 
 
 def _growth(portal: Portal, fleet: Fleet, watchers: set[int]) -> Iterator[Result]:
-    from tests.bench.fleet import SERVICES
+    from tests.bench.fleet import SEPARATE, SERVICES
 
     base = _memory_when_watched(watchers)
+    fleet.grow(SEPARATE, with_services=False)
+    _memory_when_watched(watchers)  # each watcher gets half of the clusters in which pods crash
     fleet.grow(FEW, with_services=False)
     empty = _memory_when_watched(watchers)
     yield _figure("memory per empty cluster", (empty - base) / FEW, "MB", 0.7, f"two idle watchers: {base:.0f} MB")
@@ -163,6 +167,8 @@ def _takeover(fleet: Fleet, victim: subprocess.Popen[bytes]) -> Iterator[Result]
     crashed = [fleet.crash() for _ in range(SEPARATE)]
     dead = wait_for(lambda: WatcherLease.objects.filter(expires_at__lt=timezone.now()).first(), "its lease expires")
     lost = {cluster for cluster, holder in holders.items() if holder == dead.pk}
+    unwatched = sum(service.cluster_id in lost for service in crashed)
+    assert unwatched, "the killed watcher had none of the clusters with a crash"
     unobserved = Service.objects.filter(cluster__in=lost, observed_at__lt=killed_at)
     wait_for(lambda: not unobserved.exists(), "its services are observed again", PATIENCE, longest_pause=1)
     yield _figure(f"until a killed watcher's {len(lost)} clusters are watched", time.monotonic() - started, "s", 30)
@@ -171,7 +177,6 @@ def _takeover(fleet: Fleet, victim: subprocess.Popen[bytes]) -> Iterator[Result]
     opened = Alert.objects.filter(state="open", service_id__in=expected)
     with suppress(AssertionError):
         wait_for(lambda: opened.count() >= len(expected), "every crash has an alert", 120, longest_pause=1)
-    unwatched = sum(service.cluster_id in lost for service in crashed)
     note = f"{len(expected)} crashes, {unwatched} of them while nobody watched"
     yield _figure("lost alerts", len(expected - {alert.service_id for alert in opened}), "alerts", 0, note)
     false = [alert.code for alert in Alert.objects.exclude(state="pending") if alert.service_id not in expected]

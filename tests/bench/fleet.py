@@ -6,6 +6,7 @@ All but a few are registrations of one practice cluster: to the portal, each has
 from __future__ import annotations
 
 import base64
+from datetime import timedelta
 from pathlib import Path
 
 import yaml
@@ -48,8 +49,9 @@ class Fleet:
                 self.owner = factories.organization()
             session = self.sessions[min(number, SEPARATE)]
             authority = b"\n" * number + self.authority  # equal ones would share a TLS context
+            due_at = timezone.now() + timedelta(seconds=number * 7 % 300)
             cluster = factories.cluster(
-                self.owner, server=session.server, ca_data=authority, is_practice=True, reachable=None
+                self.owner, server=session.server, ca_data=authority, reachable=None, inventory_due_at=due_at
             )
             if with_services:
                 self.add_services(cluster)
@@ -62,9 +64,10 @@ class Fleet:
         """Create a service for each release of a cluster."""
         place = {"organization": cluster.organization, "cluster": cluster, "namespace": NAMESPACE}
         release = {"package": self.package, "version": self.package.latest, "applied_generation": 1}
-        Service.objects.bulk_create(
-            Service(name=f"release-{number:05d}", **place, **release) for number in range(SERVICES)
-        )
+        services = [Service(name=f"release-{number:05d}", **place, **release) for number in range(SERVICES)]
+        for service in services:
+            service.rendered_secrets = []
+        Service.objects.bulk_create(services)
 
     def crash(self) -> Service:
         """Put a pod of one more service into a crash loop, on each separate cluster in turn."""

@@ -22,6 +22,8 @@ def seven_clusters(db: None) -> None:
 
 def balanced(*holders: str) -> list[leases.Epochs]:
     """Return what each watcher holds after a few rounds."""
+    for holder in holders:
+        leases.renew(holder, 60)
     rounds = [[leases.balance(holder, 60, 2) for holder in holders] for _ in range(6)]
     return rounds[-1]
 
@@ -34,10 +36,11 @@ def test_new_watchers_get_a_share_and_then_nothing_moves():
     assert balanced("a", "b", "c") == shares
 
 
-def test_clusters_are_taken_over_only_when_the_lease_has_expired():
+@pytest.mark.parametrize("left", [-1, 3600], ids=["expired", "clock set back"])
+def test_clusters_are_taken_over_only_when_the_lease_has_expired(left):
     own, lost = balanced("a", "b")
     assert balanced("a") == [own]
-    WatcherLease.objects.filter(pk="b").update(expires_at=Now() - timedelta(seconds=1))
+    WatcherLease.objects.filter(pk="b").update(expires_at=Now() + timedelta(seconds=left))
     assert balanced("a") == [{**own, **{cluster: epoch + 1 for cluster, epoch in lost.items()}}]
 
 

@@ -249,7 +249,7 @@ def test_two_watchers_share_the_clusters_and_one_takes_over_from_the_other(
     first = watch(replace(QUICK, lease=3600))
     for service in services:
         until(service, "healthy")
-    second = watch()
+    second = watch(first.intervals)
     wait_for(lambda: all(one.watcher and len(one.watcher.watches) == 1 for one in (first, second)))
     assert ClusterLease.objects.values("holder").distinct().count() == 2
     first.stop()
@@ -257,6 +257,16 @@ def test_two_watchers_share_the_clusters_and_one_takes_over_from_the_other(
         here.session.call("DELETE", "/apis/apps/v1/namespaces/shop/deployments/shop")
         until(service, "failed", "objects.missing")
         assert Sighting.objects.filter(service=service, kind="health", reason="healthy").count() == 1
+
+
+def test_a_verdict_that_an_earlier_version_overwrote_is_corrected(
+    place: Callable[..., Place], chart: Path, watch: Callable[..., Running], until: Until
+) -> None:
+    service = place().install("shop", chart)
+    watch(replace(QUICK, cleanup=0.3))
+    until(service, "healthy")
+    Service.objects.update(verdict="unknown")
+    until(service, "healthy")
 
 
 def test_a_deleted_release_is_reported_as_missing(
