@@ -21598,6 +21598,14 @@ components:
           type: boolean
           description: Return whether the operation can still be stopped.
           readOnly: true
+        queue_position:
+          type: integer
+          nullable: true
+          description: The place of a queued operation among those that wait for a
+            worker, from 1; only in `operations_show` and `operations_list`. Organizations
+            take turns, so it can rise. Null while another operation on its subject
+            runs, and for kinds with their own queue, such as checks.
+          readOnly: true
       required:
       - applied
       - attempt
@@ -21612,6 +21620,7 @@ components:
       - kind
       - organization
       - parent
+      - queue_position
       - requested_by
       - result
       - started_at

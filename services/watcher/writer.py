@@ -21,6 +21,7 @@ from anywhere.kubernetes.release_health.event_causes import count_of, seen_at
 from anywhere.lib import redact
 from anywhere.lib.encryption import CannotDecrypt
 from anywhere.operations import changes, process_heartbeats
+from anywhere.operations.sending import wake
 from services.core.models import Service, ServiceState, Sighting
 from services.watcher import leases, uptime
 from services.watcher.health_updates import HealthUpdate
@@ -133,6 +134,7 @@ def write_health(updates: Sequence[HealthUpdate]) -> None:
         Sighting.objects.bulk_create(uptime.readiness(updates))
     if any(update.is_urgent for update in updates):
         transaction.on_commit(changes.notify_streams)
+    wake("service", list(known))
 
 
 def _secret_texts(services: Iterable[UUID]) -> dict[UUID, set[str]]:
@@ -184,6 +186,7 @@ def write_events(events: Sequence[ServiceEvent]) -> None:
             template="(%s::uuid, %s::uuid, %s, %s, %s, %s, %s, %s, %s, %s)",
             page_size=500,
         )
+    wake("service", {one.service for one in events if one.event.get("type") == "Warning"})
 
 
 def _uid(event: Mapping[str, Any]) -> str:
@@ -219,6 +222,8 @@ def write_reachability(clusters: Sequence[Reachability]) -> None:
             rows,
             template="(%s::uuid, %s, %s::timestamptz, %s::timestamptz, %s, %s)",
         )
+    if lost := [one.cluster for one in clusters if not one.reachable]:
+        wake("service", Service.objects.filter(cluster__in=lost).values_list("pk", flat=True))
 
 
 def mark_observed(clusters: Sequence[UUID], at: datetime) -> None:

@@ -17,8 +17,12 @@ from anywhere.clusters.connection import access_of
 from anywhere.clusters.gateways import open_cluster
 from anywhere.clusters.models import Credential
 from anywhere.helm.gateway import ReleaseRequest
+from anywhere.operations import runner
+from anywhere.operations.errors import CheckAgain
+from anywhere.operations.run import Run
 from practice import client
 from services.core.models import Service
+from services.core.operations import settle
 from tests.practice.conftest import PracticeServer
 from tests.practice.session import Session, workload
 from tests.support import factories
@@ -88,3 +92,25 @@ def install(service: Service, practice: Session, tmp_path: Path) -> Callable[...
 @pytest.fixture
 def token(service: Service) -> str:
     return create_token(service.organization.memberships.get().user, "test", None)[1]
+
+
+@pytest.fixture
+def suspensions(monkeypatch: pytest.MonkeyPatch) -> list[str]:
+    """Suspend each step's first wait before it checks anything, and resume it at once; return these steps."""
+    begin, run, seen, steps = Run.begin_wait, runner.run, set(), []
+
+    def suspend(self: Run, step: str, seconds: float) -> None:
+        begin(self, step, seconds)
+        if (self.operation.pk, step) not in seen:
+            seen.add((self.operation.pk, step))
+            steps.append(step)
+            raise CheckAgain(0)
+
+    def resumed(*arguments: Any) -> str:
+        before, state = len(steps), run(*arguments)
+        return resumed(*arguments) if len(steps) > before else state
+
+    monkeypatch.setattr(settle, "HOLD_SECONDS", 0)
+    monkeypatch.setattr(Run, "begin_wait", suspend)
+    monkeypatch.setattr(runner, "run", resumed)
+    return steps

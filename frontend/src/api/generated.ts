@@ -7278,6 +7278,8 @@ export interface components {
             readonly usual_seconds: number | null;
             /** @description Return whether the operation can still be stopped. */
             readonly can_cancel: boolean;
+            /** @description The place of a queued operation among those that wait for a worker, from 1; only in `operations_show` and `operations_list`. Organizations take turns, so it can rise. Null while another operation on its subject runs, and for kinds with their own queue, such as checks. */
+            readonly queue_position: number | null;
         };
         /** @description Why an operation ended without doing what was asked. */
         OperationError: {

@@ -26,8 +26,8 @@ def list_operations(
         output.document(found)
         return
     rows = [
-        (o["id"], output.operation_title(o), o["subject"]["name"], o["state"], output.age(o["created_at"]),
-         (o["error"] or {}).get("title", ""))
+        (o["id"], output.operation_title(o), o["subject"]["name"], output.operation_state(o),
+         output.age(o["created_at"]), (o["error"] or {}).get("title", ""))
         for o in found
     ]  # fmt: skip
     output.table(("ID", "KIND", "OF", "STATE", "AGE", ""), rows, "No operations yet.")

@@ -5,8 +5,9 @@ from __future__ import annotations
 import json
 import os
 import sys
+import threading
 import time
-from collections.abc import Callable, Iterable, Sequence
+from collections.abc import Callable, Iterable, Iterator, Sequence
 from contextlib import contextmanager, suppress
 from dataclasses import dataclass
 from datetime import UTC, datetime, timedelta
@@ -25,6 +26,7 @@ from anywhere.cli.errors import DONE, FAILED, INTERRUPTED
 from anywhere.cli.terminal import TextConsole
 from anywhere.lib.times import parse_time
 
+PLACE_SECONDS = 3.0
 FETCH_SECONDS = 300
 ONE_LINE = 100_000  # width without a terminal: piped output is read line by line
 out = TextConsole(width=None if sys.stdout.isatty() else ONE_LINE)
@@ -187,7 +189,13 @@ def headline(operation: dict[str, Any]) -> str:
     """Return an operation's title, subject and state as one line."""
     name = operation["subject"]["name"]
     what = f"{operation_title(operation)} {name}" if name else operation["summary"] or operation["kind"]
-    return f"{what}: {operation['state']}"
+    return f"{what}: {operation_state(operation)}"
+
+
+def operation_state(operation: dict[str, Any]) -> str:
+    """Return an operation's state, with its place while it is queued."""
+    place = operation.get("queue_position")
+    return f"queued, place {place}" if place and operation["state"] == "queued" else str(operation["state"])
 
 
 def progress_lines(operation: dict[str, Any]) -> Group:
@@ -232,8 +240,31 @@ def _shown(operation: dict[str, Any]) -> Any:
         def line(event: dict[str, Any]) -> None:
             if event["event"] == "step" and event["data"].get("state") in ("done", "failed", "cancelled", "skipped"):
                 err.print(_plain_step(event["data"]))
+            elif event["event"] == "place" and operation["queue_position"]:
+                err.print(Text(headline(operation)))
 
         yield line
+
+
+@contextmanager
+def _place_shown(client: Client, operation: dict[str, Any], show: Callable[[dict[str, Any]], None]) -> Iterator[None]:
+    """Ask for the place of a queued operation beside its stream, which has no events until it starts."""
+    over = threading.Event()
+
+    def ask() -> None:
+        with suppress(errors.CliError):  # the stream reports it
+            while not over.wait(PLACE_SECONDS) and operation["state"] == "queued":
+                place = client.operation(operation["id"]).get("queue_position")
+                if place != operation.get("queue_position") and not over.is_set():
+                    operation["queue_position"] = place
+                    show({"event": "place"})
+
+    if not options.json:
+        threading.Thread(target=ask, daemon=True).start()
+    try:
+        yield
+    finally:
+        over.set()
 
 
 def _plain_step(step: dict[str, Any]) -> Text:
@@ -245,10 +276,11 @@ def watch(client: Client, operation: dict[str, Any], timeout: float) -> dict[str
     """Show an operation's progress and return it once it has ended; raise CliError on timeout."""
     until = time.monotonic() + timeout
     try:
-        with _shown(operation) as show:
+        with _shown(operation) as show, _place_shown(client, operation, show):
             manifest = _ask_for_manifest(operation["steps"], "")
             for event in client.events(operation["id"], until):
                 if event["event"] == "step":
+                    operation["state"] = "running" if operation["state"] == "queued" else operation["state"]
                     _update_step(operation["steps"], event["data"])
                     manifest = _ask_for_manifest(operation["steps"], manifest)
                 elif event["event"] == "workload":

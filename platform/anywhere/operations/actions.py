@@ -2,24 +2,20 @@
 
 from __future__ import annotations
 
-import logging
 from collections.abc import Mapping, Sequence
 from typing import Any
 from uuid import UUID
 
-from celery import current_app
 from django.db import transaction
 from django.db.models.functions import Now
 
 from anywhere.accounts.actions import write_audit
 from anywhere.accounts.models import Organization, User
-from anywhere.operations import ended, errors, lease, registry, task_queues
+from anywhere.operations import ended, errors, lease, registry
 from anywhere.operations.errors import superseded_document
 from anywhere.operations.models import ACTIVE, LEASED, Operation, State
 from anywhere.operations.rules.steps import step
-
-logger = logging.getLogger(__name__)
-RUN_TASK = "operations.run"  # by name, since the task's module imports this one
+from anywhere.operations.sending import enqueue
 
 
 def request(
@@ -131,15 +127,6 @@ def resume(operation_id: UUID) -> None:
     """Resume a suspended operation; one that a worker holds is left alone."""
     if lease.resume(operation_id):
         enqueue(operation_id)
-
-
-def enqueue(operation_id: UUID | str, kind: str = "") -> None:
-    """Send the operation to the queue of its kind; when the broker is down the sweeper sends it later."""
-    try:
-        kind = kind or Operation.objects.values_list("kind", flat=True).get(pk=operation_id)
-        current_app.send_task(RUN_TASK, [str(operation_id)], ignore_result=True, queue=task_queues.of_kind(kind).name)
-    except Exception as exc:
-        logger.warning("operation.not_sent", extra={"operation": str(operation_id), "error": type(exc).__name__})
 
 
 def enqueue_dependents(operation: Operation) -> None:

@@ -11,7 +11,7 @@ import redis
 from django.conf import settings
 
 from anywhere.operations import pubsub
-from anywhere.operations.actions import RUN_TASK
+from anywhere.operations.sending import RUN_TASK
 from anywhere.operations.task_queues import QUEUES, SENT_AT, TaskQueue
 
 

@@ -16,7 +16,7 @@ import psutil
 from django.conf import settings
 from django.db import DatabaseError, IntegrityError, InterfaceError, close_old_connections, connection, transaction
 from django.db.models import DateTimeField, ExpressionWrapper, F, Q
-from django.db.models.functions import Now
+from django.db.models.functions import Coalesce, Now
 
 from anywhere.operations import access
 from anywhere.operations.models import LEASED, Operation, State
@@ -168,14 +168,14 @@ def _is_suspended(operation: Operation) -> bool:
 def suspend(operation: Operation, after_seconds: float) -> bool:
     """Suspend the operation until it is resumed or the time is over; return whether this worker still held it.
 
-    It does not count as an attempt.
+    It does not count as an attempt. One that was woken while this worker held it stays due.
     """
     return bool(
         Operation.objects.filter(pk=operation.pk, epoch=operation.epoch).update(
             attempt=F("attempt") - 1,
             lease_owner="",
             lease_expires_at=Now(),
-            next_attempt_at=Now() + timedelta(seconds=after_seconds),
+            next_attempt_at=Coalesce("next_attempt_at", Now() + timedelta(seconds=after_seconds)),
         )
     )
 

@@ -102,6 +102,11 @@ class Operation(Row):
     def __str__(self) -> str:
         return f"{self.kind} {self.subject_name}".strip()
 
+    @property
+    def current_attempt(self) -> int:
+        """Return the number of its attempt; `attempt` is one less during a suspension."""
+        return self.attempt + (self.state == State.RUNNING and self.epoch > 0 and not self.lease_owner)
+
 
 class OperationEvent(Row):
     """One event of an operation, in order of `seq`; redacted before it is written."""

@@ -47,6 +47,11 @@ def processes() -> list[Process]:
     return [row for row in rows if row.is_alive or (row.kind not in alive and newest[row.kind] is row)]
 
 
+def is_running(kind: str) -> bool:
+    """Return whether a process of this kind is alive."""
+    return ProcessHeartbeat.objects.filter(kind=kind, seen_at__gt=Now() - MISSING_AFTER).exists()
+
+
 def delete_old() -> None:
     """Delete the rows of processes that ended."""
     ProcessHeartbeat.objects.filter(kind__in=NAMED_BY_PROCESS, seen_at__lt=Now() - KEPT).delete()

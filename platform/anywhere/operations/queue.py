@@ -35,13 +35,15 @@ def queue(now: datetime) -> Queue:
         queued=Count("pk", filter=Q(state=State.QUEUED)), held=Count("pk", filter=Q(state__in=LEASED))
     ):
         waiting[kind], running[kind] = queued, held
-    return Queue(waiting, running, _oldest_since(now) if any(waiting.values()) else None)
+    return Queue(waiting, running, _oldest_since(now) if waiting else None)
 
 
 def _oldest_since(now: datetime) -> datetime | None:
     """Return the earliest due time in the queue of operations, among those that no other on their subject blocks."""
     others = Operation.objects.filter(subject_type=OuterRef("subject_type"), subject_id=OuterRef("subject_id"))
-    due = Operation.objects.filter(Q(next_attempt_at=None) | Q(next_attempt_at__lte=now), state=State.QUEUED)
-    free = due.exclude(kind__in=list(OF_KIND)).exclude(Exists(others.filter(state__in=LEASED)))
+    due = Operation.objects.filter(Q(next_attempt_at=None) | Q(next_attempt_at__lte=now))
+    unblocked = Q(state=State.QUEUED) & ~Exists(others.filter(state__in=LEASED))
+    woken = Q(state=State.RUNNING, lease_owner="", next_attempt_at__isnull=False)
+    free = due.exclude(kind__in=list(OF_KIND)).filter(unblocked | woken)
     found: datetime | None = free.aggregate(since=Min(Coalesce("next_attempt_at", "created_at")))["since"]
     return found

@@ -20,7 +20,7 @@ from anywhere.lib.times import format_time
 from anywhere.operations import ended, errors, event_writer, pubsub
 from anywhere.operations.clock import Clock
 from anywhere.operations.errors import Cancelled, CheckAgain, LeaseLost, OperationFailed, WaitFor
-from anywhere.operations.lease import Heartbeat, seconds_added
+from anywhere.operations.lease import Heartbeat, check_cancelled, seconds_added
 from anywhere.operations.models import Operation, OperationEvent, State
 from anywhere.operations.rules.steps import step as step_of
 
@@ -57,7 +57,10 @@ class Run:
         self.operation, self.handler, self._heartbeat, self.clock = operation, handler, heartbeat, clock
         self.secrets: set[str] = set()
         self.result: Any = None
-        self.left_behind = ""  # what a cancel at this moment would leave behind, as a sentence
+        wait = operation.memory.get("wait") or {}
+        # The wait that this run continues. After a lost worker or an outage there is none: all is verified again.
+        self.resumed: dict[str, Any] = wait if wait.get("attempt") == operation.attempt else {}
+        self.left_behind: str = self.resumed.get("left_behind", "")  # what a cancel at this moment would leave behind
         self._cancelled = heartbeat.cancelled
         self._verifying = operation.state == State.VERIFYING
         self._unwritten: dict[str, Any] = {}  # fields that are written with the next event
@@ -99,7 +102,31 @@ class Run:
         self.operation.input = {**self.input, **facts}
         self._write(input_blob=self.operation.input_blob)
 
+    # waiting without a thread
+
+    def begin_wait(self, step: str, seconds: float) -> None:
+        """Let `sending.wake` reach the operation; the caller then checks once more before it raises CheckAgain.
+
+        The handler is called again with `resumed` set, even after a stop request, and must return to this step.
+        """
+        wait = {"step": step, "attempt": self.operation.attempt, "left_behind": self.left_behind}
+        self.save_checkpoint(wait={**wait, "ends": self.seconds_spent() + seconds})
+
+    def is_resumed_in(self, step: str) -> bool:
+        """Return whether this run continues a wait in this step."""
+        return self.resumed.get("step") == step
+
+    def end_wait(self) -> None:
+        """Record that the operation no longer waits."""
+        self.resumed = {}
+        if self.checkpoint.get("wait"):
+            self.save_checkpoint_later(wait=None)
+
     # stopping
+
+    def read_stop_request(self) -> None:
+        """Learn of a stop request now instead of with the next heartbeat."""
+        check_cancelled([self._heartbeat])
 
     def should_stop(self) -> bool:
         """Return whether the work must stop: it was cancelled, the lease is lost or the deadline has passed."""
@@ -172,6 +199,8 @@ class Run:
         step = next(s for s in self.steps if s["name"] == name)
         before = dict(step)
         step.update(state="running", started_at=step["started_at"] or _now(), finished_at=None, detail="", manifest="")
+        if self.is_resumed_in(name):
+            step["detail"], self.left_behind = before["detail"], self.resumed["left_behind"]
         if step != before:
             self._publish_step(step)
         try:

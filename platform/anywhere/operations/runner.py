@@ -9,9 +9,10 @@ from typing import Any
 from django.db import DatabaseError, InterfaceError
 
 from anywhere.kubernetes.errors import GatewayError, Stopped
+from anywhere.lib import log_context
 from anywhere.lib.errors import AppError
-from anywhere.operations import access, errors, lease, registry, shares, task_queues
-from anywhere.operations.actions import enqueue, enqueue_dependents, resume, superseded_error
+from anywhere.operations import access, errors, lease, registry, shares, task_queues, turns
+from anywhere.operations.actions import enqueue_dependents, resume, superseded_error
 from anywhere.operations.clock import Clock
 from anywhere.operations.errors import (
     Cancelled,
@@ -25,6 +26,7 @@ from anywhere.operations.errors import (
 from anywhere.operations.models import ACTIVE, Operation, State
 from anywhere.operations.rules import backoff
 from anywhere.operations.run import Handler, Run
+from anywhere.operations.sending import enqueue
 
 logger = logging.getLogger(__name__)
 RECHECK_SECONDS = 15.0  # how often a suspended operation checks whether the other one has ended
@@ -44,6 +46,30 @@ def run(operation_id: str, clock: Clock | None = None) -> str:
     send_again = partial(enqueue, operation_id, kind)
     with shares.thread_of(task_queues.of_kind(kind), organization, operation_id, send_again) as is_allowed:
         return _run(operation_id, registry.find(kind), clock) if is_allowed else "queued"
+
+
+def run_next(sent_for: str) -> None:
+    """Run the operation whose turn it is; the message, which was sent for an operation, only provides the thread.
+
+    If another one is run, that one's message is left for this one. The sweeper replaces messages that are missing.
+    """
+    queue = task_queues.OPERATIONS
+    upcoming = turns.upcoming(2 * queue.threads, lost=sent_for)
+    if len(upcoming) + shares.threads_in_use(queue) <= queue.per_organization:  # all start now: each in its own trace
+        upcoming.sort(key=lambda turn: turn.id != sent_for)
+    is_deferred = False
+    for turn in upcoming:
+        with shares.thread_of(queue, turn.organization, sent_for, partial(enqueue, sent_for, turn.kind)) as is_allowed:
+            if is_allowed and _run_turn(turn, sent_for) != "not_owner":
+                return
+            is_deferred |= not is_allowed
+    if not is_deferred:
+        run(sent_for)  # it may have no turn: earlier versions send every kind to this queue
+
+
+def _run_turn(turn: turns.Turn, sent_for: str) -> str:
+    with log_context.facts(**({} if turn.id == sent_for else {"operation": turn.id, "request": ""})):
+        return _run(turn.id, registry.find(turn.kind), None)
 
 
 def _run(operation_id: str, handler: Handler, clock: Clock | None) -> str:
@@ -80,7 +106,7 @@ def _release_lease(operation: Operation) -> None:
 def _execute(run: Run) -> str:
     operation = run.operation
     extra = {"operation": str(operation.pk), "kind": operation.kind, "attempt": operation.attempt}
-    logger.info("operation.started", extra=extra)
+    logger.log(logging.DEBUG if run.resumed else logging.INFO, "operation.started", extra=extra)
     try:
         _call(run)
         run.finish(State.SUCCEEDED)
@@ -109,7 +135,7 @@ def _execute(run: Run) -> str:
 
 
 def _call(run: Run) -> None:
-    if not run.handler.stops_itself:
+    if not run.handler.stops_itself and not run.resumed:  # a resumed handler records what a stop leaves behind
         run.raise_if_cancelled()
     run.handler.function(run)
 
@@ -177,6 +203,8 @@ def _suspend(run: Run, wait: WaitFor | CheckAgain) -> str:
     operation = run.operation
     if not lease.suspend(operation, RECHECK_SECONDS if isinstance(wait, WaitFor) else wait.after_seconds):
         raise LeaseLost(str(operation.pk))
+    if run.checkpoint.get("wait") and Operation.objects.filter(lease.is_attempt_due(), pk=operation.pk).exists():
+        enqueue(operation.pk, operation.kind)  # it was woken during its last check
     other = wait if isinstance(wait, WaitFor) else None
     over = other is not None and not Operation.objects.filter(pk=other.operation_id, state__in=ACTIVE).exists()
     is_cancel_requested = Operation.objects.filter(pk=operation.pk, cancel_requested_at__isnull=False).exists()

@@ -45,6 +45,12 @@ def thread_of(
             send()
 
 
+def threads_in_use(queue: TaskQueue) -> int:
+    """Return how many threads of a queue all organizations hold in this worker."""
+    with _lock:
+        return sum(share.running for (of, _), share in _shares.items() if of == queue)
+
+
 def _release(queue: TaskQueue, organization: UUID) -> list[Callable[[], object]]:
     """Free a thread and return the oldest deferred work; all of it after the last, as nothing else would send it."""
     with _lock:

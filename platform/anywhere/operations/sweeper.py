@@ -8,8 +8,8 @@ from django.db.models import Q, Window
 from django.db.models.functions import Now, RowNumber
 
 from anywhere.operations import broker, lease
-from anywhere.operations.actions import enqueue
 from anywhere.operations.models import LEASED, READ_ONLY_KINDS, Operation, State
+from anywhere.operations.sending import enqueue
 
 READ_ONLY_RETENTION = timedelta(hours=1)
 GRACE = timedelta(seconds=3)  # a message normally arrives sooner than this

@@ -10,16 +10,19 @@ from celery.signals import worker_ready
 from django.db import DatabaseError, connection
 
 from anywhere.operations import backlog, changes, lease, runner, sweeper
-from anywhere.operations.actions import RUN_TASK
-from anywhere.operations.task_queues import BACKLOG_TASK
+from anywhere.operations.sending import RUN_TASK
+from anywhere.operations.task_queues import BACKLOG_TASK, OPERATIONS
 
 logger = logging.getLogger(__name__)
 
 
 @shared_task(name=RUN_TASK, ignore_result=True, acks_late=True)
 def run_operation(operation_id: str) -> None:
-    """Run one operation."""
-    runner.run(operation_id)
+    """Run one operation: in the queue of operations, the one whose turn it is."""
+    if (run_operation.request.delivery_info or {}).get("routing_key") == OPERATIONS.name:
+        runner.run_next(operation_id)
+    else:
+        runner.run(operation_id)
 
 
 @shared_task(name="operations.sweep", ignore_result=True, expires=30)

@@ -24,7 +24,7 @@ def name_request(headers: dict[str, Any] | None = None, **kwargs: Any) -> None:
 @task_prerun.connect
 def begin(sender: Any, args: Sequence[Any] = (), **kwargs: Any) -> None:
     """Add the operation and request ids to this thread's log context."""
-    from anywhere.operations.actions import RUN_TASK
+    from anywhere.operations.sending import RUN_TASK
 
     is_operation = getattr(sender, "name", "") == RUN_TASK
     facts = {"request": getattr(sender.request, HEADER, None), "operation": args[0] if is_operation else None}

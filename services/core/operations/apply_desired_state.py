@@ -2,7 +2,8 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Iterator, Mapping
+from contextlib import contextmanager
 from typing import Any
 from uuid import UUID
 
@@ -80,6 +81,9 @@ def _keep_waiting(run: Run) -> None:
 
 
 def _apply(run: Run, service: Service) -> None:
+    if run.resumed:
+        _continue(run, service)
+        return
     desired_release.ensure_secrets(run, service)
     wanted = desired_release.of_service(service)
     run.secrets |= set(wanted.secret_values)
@@ -100,48 +104,88 @@ def _apply(run: Run, service: Service) -> None:
             restoring.put_secrets_back(gateways, service)
         for prepare in restoring.BEFORE_APPLY:
             prepare(run, gateways, service)
-        try:
+        with _recorded_stop(run, service):
             if first is not wanted:
                 newest, rendered = guided_upgrade.convert(run, gateways, service, first), None
-            newest = _run_rounds_before_apply(run, service, wanted, gateways, newest, rendered)
-            release = apply_release(run, service, wanted, gateways, newest, rendered)
-            restoring.finish(run, service)
-            manifest = gateways.helm.manifest(service.name, service.namespace, release.revision)
-            has_hooks = rendered is None or any(is_hook(obj) and kind_of(obj) == "Secret" for obj in rendered)
-            hooks = gateways.helm.hooks(service.name, service.namespace) if has_hooks else []
-            stored_secrets.save_rendered(service, [*manifest, *hooks])
-            run.secrets |= service.secret_texts
-            if updated := binding_copies.update(gateways, service):
-                run.log(f"Updated its binding in {', '.join(updated)}.", step="apply")
-            with run.step("settle", defer_end=True):
-                if run.operation.kind == "retry" and not run.checkpoint.get("started_again"):
-                    run.save_checkpoint(started_again=True)
-                    seen = read_live_objects(gateways.kubernetes, manifest, service.namespace, events=False)
-                    restart_broken_pods(run, gateways, service, seen)
-                settle(run, gateways, service, manifest, seconds=run.checkpoint.get("settle_seconds", TIMEOUT_SECONDS))
-            for one in guided_scaling.rounds_after_settle(run):
-                guided_scaling.run_commands_after(run, gateways, service, one)
-            restoring.complete(run, gateways, service, manifest)
-            with run.step("binding", defer_end=True):
-                found = binding.read(service, gateways, manifest, release.revision)
-                if _save_applied_state(run, service, release, found).number > 1:
-                    binding_copies.delete_unused(gateways, service)
-        except (OperationFailed, Cancelled, Stopped) as stop:
-            _record_stop(run, service, stop)
-            raise
+            _complete(run, gateways, service, _apply_all(run, gateways, service, wanted, newest, rendered))
+
+
+def _continue(run: Run, service: Service) -> None:
+    """Go on from the wait in which the operation was suspended; checks and preparations are not repeated."""
+    run.secrets |= service.secret_texts
+    with _recorded_stop(run, service):
+        run.read_stop_request()  # the row that was just loaded may hold the desired state of a newer request
+        run.raise_if_cancelled()
+        with run.connect(access_of(service.cluster)) as gateways:
+            if run.is_resumed_in("settle"):
+                manifest = gateways.helm.manifest(service.name, service.namespace, run.checkpoint["applied_revision"])
+            else:
+                wanted, newest = desired_release.of_service(service), recovery.recover_release(run, gateways, service)
+                run.secrets |= found_secrets.in_objects(gateways.helm.manifest(service.name, service.namespace))
+                if "conversion" in run.checkpoint:
+                    first = guided_upgrade.begin(run, gateways, service, wanted)
+                    newest = guided_upgrade.convert(run, gateways, service, first)
+                manifest = _apply_all(run, gateways, service, wanted, newest, None)
+            _complete(run, gateways, service, manifest)
+
+
+def _apply_all(
+    run: Run,
+    gateways: Gateways,
+    service: Service,
+    wanted: DesiredRelease,
+    newest: Release | None,
+    rendered: list[Object] | None,
+) -> list[Object]:
+    """Apply the scaling rounds and then the desired release; return its manifest."""
+    newest = _run_rounds_before_apply(run, service, wanted, gateways, newest, rendered)
+    release = apply_release(run, service, wanted, gateways, newest, rendered)
+    run.save_checkpoint_later(applied_revision=release.revision)
+    restoring.finish(run, service)
+    manifest = gateways.helm.manifest(service.name, service.namespace, release.revision)
+    has_hooks = rendered is None or any(is_hook(obj) and kind_of(obj) == "Secret" for obj in rendered)
+    hooks = gateways.helm.hooks(service.name, service.namespace) if has_hooks else []
+    stored_secrets.save_rendered(service, [*manifest, *hooks])
+    run.secrets |= service.secret_texts
+    if updated := binding_copies.update(gateways, service):
+        run.log(f"Updated its binding in {', '.join(updated)}.", step="apply")
+    return manifest
+
+
+def _complete(run: Run, gateways: Gateways, service: Service, manifest: list[Object]) -> None:
+    """Wait for the applied release, and do what needs the running service."""
+    revision = run.checkpoint["applied_revision"]
+    with run.step("settle", defer_end=True):
+        if run.operation.kind == "retry" and not run.checkpoint.get("started_again"):
+            run.save_checkpoint(started_again=True)
+            seen = read_live_objects(gateways.kubernetes, manifest, service.namespace, events=False)
+            restart_broken_pods(run, gateways, service, seen)
+        settle(run, gateways, service, manifest, seconds=run.checkpoint.get("settle_seconds", TIMEOUT_SECONDS))
+    for one in guided_scaling.rounds_after_settle(run):
+        guided_scaling.run_commands_after(run, gateways, service, one)
+    restoring.complete(run, gateways, service, manifest)
+    with run.step("binding", defer_end=True):
+        found = binding.read(service, gateways, manifest, revision)
+        if _save_applied_state(run, service, revision, found).number > 1:
+            binding_copies.delete_unused(gateways, service)
     inventory.read_soon(service.cluster_id)
-    run.result = {"revision": release.revision, "version": service.version.version, "plan": service.plan}
+    run.result = {"revision": revision, "version": service.version.version, "plan": service.plan}
 
 
-def _record_stop(run: Run, service: Service, stop: Exception) -> None:
+@contextmanager
+def _recorded_stop(run: Run, service: Service) -> Iterator[None]:
     """Save what a failed or cancelled operation has left applied, and offer the rollback."""
-    run.raise_if_lost()
-    has_applied = any(run.is_done(step["name"]) for step in run.steps if step["name"].endswith("apply"))
-    if has_applied and not guided_upgrade.is_given_up(run):
-        _save_failed_revision(run, service)
-        inventory.read_soon(service.cluster_id)
-        if isinstance(stop, OperationFailed):
-            rollback_offer.offer_rollback(stop, service)
+    try:
+        yield
+    except (OperationFailed, Cancelled, Stopped) as stop:
+        run.raise_if_lost()
+        has_applied = any(run.is_done(step["name"]) for step in run.steps if step["name"].endswith("apply"))
+        if has_applied and not guided_upgrade.is_given_up(run):
+            _save_failed_revision(run, service)
+            inventory.read_soon(service.cluster_id)
+            if isinstance(stop, OperationFailed):
+                rollback_offer.offer_rollback(stop, service)
+        raise
 
 
 def _run_rounds_before_apply(
@@ -240,13 +284,13 @@ def ensure_namespace(run: Run, gateways: Gateways, cluster: Cluster, namespace: 
         raise failures.namespace_terminating(namespace)
 
 
-def _save_applied_state(run: Run, service: Service, release: Release, found: Mapping[str, Any]) -> Revision:
+def _save_applied_state(run: Run, service: Service, revision: int, found: Mapping[str, Any]) -> Revision:
     """Save binding, revision and applied generation in one fenced transaction; idempotent."""
     with desired_release.locked(service), run.fenced():
         Service.objects.filter(pk=service.pk).update(
             binding=dict(found),
             applied_generation=Greatest("applied_generation", service.generation),
-            release_revision=release.revision,
+            release_revision=revision,
         )
         return save_revision(run, service)
 

@@ -17,6 +17,7 @@ from services.core.operations import ownership, recovery
 @contextmanager
 def opened_release(run: Run) -> Iterator[tuple[Service, Gateways, list[Object]]]:
     """Yield the operation's service, the gateways of its cluster, and its manifest: empty without a release."""
+    run.raise_if_cancelled()
     service = Service.objects.select_related("cluster", "version").get(pk=str(run.operation.subject_id))
     if service.state != ServiceState.PRESENT:
         raise service_uninstalled(service.name)

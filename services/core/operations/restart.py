@@ -75,11 +75,15 @@ def _restart_workload(run: Run, gateways: Gateways, service: Service, planned: d
     live = gateways.kubernetes.get(ref)
     ownership.check_object(gateways, service, live, run.operation.kind)
     seconds = TIMEOUT_SECONDS * max(1, len(planned["pods"]))  # its controller replaces all pods within one wait
+    has_replica_sets = pod_owner(ref.kind).name != ref.kind
+    if run.is_resumed_in(step) and not has_replica_sets:  # first: a pod that is unready meanwhile must not be deleted
+        _replace(run, gateways, service, live, [], step, seconds)
     if restarts.rolls_past_broken_pods(live):
         _replace(run, gateways, service, live, _broken_pods(gateways, live, planned), step, seconds)
     patch = restarts.template_patch({planned["annotation"]: format_time(run.operation.created_at, numeric_offset=True)})
-    gateways.kubernetes.patch(ref, {"metadata": {"uid": live["metadata"]["uid"]}, **patch})
-    if pod_owner(ref.kind).name != ref.kind:  # a new ReplicaSet replaces all pods, whatever the strategy
+    if not run.is_resumed_in(step):
+        gateways.kubernetes.patch(ref, {"metadata": {"uid": live["metadata"]["uid"]}, **patch})
+    if has_replica_sets:  # a new ReplicaSet replaces all pods, whatever the strategy
         settle(run, gateways, service, [live], step, seconds=seconds)
         return
     due = _broken_pods(gateways, live, planned)  # they serve no traffic, and would block a rollout for ever

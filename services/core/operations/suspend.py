@@ -5,7 +5,7 @@ from __future__ import annotations
 from anywhere.clusters.gateways import Gateways
 from anywhere.clusters.operations import inventory
 from anywhere.kubernetes import kinds
-from anywhere.kubernetes.gateway import Ref
+from anywhere.kubernetes.gateway import Object, Ref
 from anywhere.kubernetes.objects import Raw, kind_of, name_of
 from anywhere.operations.registry import handler
 from anywhere.operations.run import Run
@@ -59,22 +59,27 @@ def resume(run: Run) -> None:
     """Give each stopped workload what it had before, and wait until the service works."""
     run.left_behind = failures.RESUME_BEGUN
     with opened_release(run) as (service, gateways, manifest):
-        with run.step("start"):
-            for other in bindings.bound_to(service):
-                if other.suspension == Suspension.SUSPENDED:
-                    run.log(f"It is bound to {other.name}, which is suspended.", level="warning", step="start")
-            if service.applied_generation < service.generation:
-                run.log("Its last change is not finished: retry it or roll back.", level="warning", step="start")
-            for obj in reversed(suspension.workloads(manifest)):
-                live = gateways.kubernetes.find(Ref.of(obj, service.namespace))
-                if live and (patch := suspension.start_patch(live)):
-                    ownership.check_object(gateways, service, live, run.operation.kind)
-                    gateways.kubernetes.patch(Ref.of(live), patch)
-                    run.log(f"Started {kind_of(obj)} {name_of(obj)}.", step="start")
-            _end_suspension(run, service, Suspension.RESUMING)
+        if not run.resumed:
+            with run.step("start"):
+                _start(run, gateways, service, manifest)
         with run.step("settle"):
             settle(run, gateways, service, [obj for obj in manifest if kind_of(obj) != "Job"])
     inventory.read_soon(service.cluster_id)
+
+
+def _start(run: Run, gateways: Gateways, service: Service, manifest: list[Object]) -> None:
+    for other in bindings.bound_to(service):
+        if other.suspension == Suspension.SUSPENDED:
+            run.log(f"It is bound to {other.name}, which is suspended.", level="warning", step="start")
+    if service.applied_generation < service.generation:
+        run.log("Its last change is not finished: retry it or roll back.", level="warning", step="start")
+    for obj in reversed(suspension.workloads(manifest)):
+        live = gateways.kubernetes.find(Ref.of(obj, service.namespace))
+        if live and (patch := suspension.start_patch(live)):
+            ownership.check_object(gateways, service, live, run.operation.kind)
+            gateways.kubernetes.patch(Ref.of(live), patch)
+            run.log(f"Started {kind_of(obj)} {name_of(obj)}.", step="start")
+    _end_suspension(run, service, Suspension.RESUMING)
 
 
 def _end_suspension(run: Run, service: Service, expected: Suspension) -> None:

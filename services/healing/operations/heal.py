@@ -9,6 +9,7 @@ from typing import Any
 from anywhere.clusters.gateways import Gateways
 from anywhere.kubernetes.errors import Conflict
 from anywhere.kubernetes.gateway import Object, Ref
+from anywhere.kubernetes.objects import kind_of, name_of
 from anywhere.operations.registry import handler
 from anywhere.operations.run import Run
 from services.core.models import Service
@@ -30,16 +31,23 @@ ATTEMPTS = 5
 def heal(run: Run) -> None:
     """Revert those of the input's `differences` that are still there, delete its `pods`, and rebuild its `members`."""
     with opened_release(run) as (service, gateways, manifest):
-        with run.step("repair"):
-            for pod in run.input.get("pods", []) if manifest else []:
-                _delete_pod(run, gateways, service, pod)
-            ids = run.input.get("differences", [])
-            compared = compare(gateways.kubernetes, service, manifest) if ids else []
-            repaired = [one.sent for one in compared if _revert(run, gateways, service, one, ids)]
+        if not run.resumed:
+            with run.step("repair"):
+                _repair(run, gateways, service, manifest)
         for member in run.input.get("members", []):
             rebuild(run, gateways, service, manifest, LostMember(**member))
         with run.step("settle"):
+            repaired = [obj for obj in manifest if [kind_of(obj), name_of(obj)] in run.checkpoint["repaired"]]
             settle(run, gateways, service, repaired)
+
+
+def _repair(run: Run, gateways: Gateways, service: Service, manifest: list[Object]) -> None:
+    for pod in run.input.get("pods", []) if manifest else []:
+        _delete_pod(run, gateways, service, pod)
+    ids = run.input.get("differences", [])
+    compared = compare(gateways.kubernetes, service, manifest) if ids else []
+    repaired = [one.sent for one in compared if _revert(run, gateways, service, one, ids)]
+    run.save_checkpoint_later(repaired=[[kind_of(obj), name_of(obj)] for obj in repaired])
 
 
 def _delete_pod(run: Run, gateways: Gateways, service: Service, pod: Mapping[str, Any]) -> None:

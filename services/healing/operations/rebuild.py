@@ -60,8 +60,9 @@ def rebuild(run: Run, gateways: Gateways, service: Service, manifest: Sequence[O
     def has_joined(seen: LiveObjects) -> bool:
         return any(name_of(one) == pod and members.is_working(one) for one in seen.pods)
 
-    with run.step(join):
-        settle(run, gateways, service, own, join, until=has_joined, seconds=COPY_SECONDS)
+    if not run.is_done(join):
+        with run.step(join):
+            settle(run, gateways, service, own, join, until=has_joined, seconds=COPY_SECONDS)
     commands.run_tasks(run, gateways, service.namespace, after, failures.volume_replaced(pod), [])
 
 

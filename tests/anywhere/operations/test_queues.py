@@ -11,7 +11,8 @@ from uuid import uuid4
 import pytest
 from django.db.models.functions import Now
 
-from anywhere.operations import actions, broker, pubsub, registry, runner, shares, sweeper, task_queues
+from anywhere.cli import output
+from anywhere.operations import broker, pubsub, registry, runner, sending, shares, sweeper, task_queues, turns
 from anywhere.operations.models import Operation
 from anywhere.operations.task_queues import CONTROL, NOTICES, OUTBOUND, QUEUES, REPOSITORIES
 from anywhere.web import health
@@ -41,7 +42,7 @@ def test_tasks_and_operations_reach_their_queues(db):
     organization = factories.organization()
     operations = [factories.operation(organization, kind=kind) for kind in ("plan", "restart", "refresh_repository")]
     for operation in operations:
-        actions.enqueue(operation.pk)
+        sending.enqueue(operation.pk)
     assert lengths() == dict.fromkeys(QUEUES, 1)
     assert broker.queued_ids() == {str(operation.pk) for operation in operations}
 
@@ -94,3 +95,38 @@ def test_a_queue_whose_oldest_message_waits_too_long_is_stuck(db):
     app.send_task("alerts.send_heartbeat")
     assert [NOTICES.title in title for title in findings()] == [True]
     assert not health.run_checks()["queues"].ok
+
+
+def queued(organization, **fields) -> str:
+    return str(Operation.objects.create(organization=organization, **{"kind": "restart", **fields}).pk)
+
+
+def test_the_organization_with_the_fewest_threads_is_next_and_the_api_shows_the_place(db):
+    owner = factories.user()
+    busy, other = factories.organization(owner=owner), factories.organization()
+    subject = {"subject_type": "service", "subject_id": uuid4()}
+    held = queued(busy, state="running", lease_owner="a worker", lease_expires_at=Now() + timedelta(hours=1), **subject)
+    blocked, new = queued(busy, **subject), queued(busy)
+    woken = queued(busy, state="running", next_attempt_at=Now())
+    queued(other, state="running", next_attempt_at=Now() + timedelta(seconds=30))
+    queued(other, kind="of_a_newer_version")
+    first, second = queued(other), queued(other)
+    assert list(turns.positions()) == [first, woken, second, new]
+    lost = queued(other, state="running", lease_owner="a lost worker", lease_expires_at=Now())
+    assert [turns.upcoming(1, lost=one)[0].id for one in (held, lost)] == [first, lost]
+    client = factories.client(owner)
+    listed = client.get(f"/api/v1/organizations/{busy.slug}/operations/").json()["results"]
+    assert {one["id"]: one["queue_position"] for one in listed} == {held: None, blocked: None, woken: None, new: 4}
+    assert "place 4" in output.headline(client.get(f"/api/v1/operations/{new}/").json())
+
+
+@pytest.mark.usefixtures("empty_queues")
+def test_the_messages_of_a_backlog_serve_another_organization_first_and_none_is_lost(transactional_db, kind):
+    ran, busy = [], factories.organization()
+    name = kind(lambda run: ran.append(str(run.operation.pk)))
+    queued(busy, state="running", lease_owner="a worker", lease_expires_at=Now() + timedelta(hours=1))
+    backlog = [queued(busy, kind=name) for _ in range(14)]
+    late = queued(factories.organization(), kind=name)
+    for message in [*backlog, late]:
+        runner.run_next(message)
+    assert (ran[0], sorted(ran[1:])) == (late, sorted(backlog))

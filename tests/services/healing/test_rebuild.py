@@ -89,3 +89,9 @@ def test_without_a_declaration_the_refusal_points_to_a_backup(shop, before):
     Version.objects.update(definition={})
     with pytest.raises(errors.NothingToRepair, match=members.NO_COPIES):
         actions.request_repair(shop.service, None, signs())
+
+
+def test_a_suspended_rebuild_goes_on_where_it_waited(shop, before, suspensions):
+    test_the_policy_suggests_by_default_and_rebuilds_when_it_acts(shop, before)
+    begun = Operation.objects.get(kind="heal").events.filter(step="repair", data__state="running")
+    assert (suspensions, begun.count()) == (["m0-join", "settle"], 1)

@@ -29,6 +29,7 @@ const operation: Operation = {
   error: null,
   result: null,
   usual_seconds: 60,
+  queue_position: null,
   can_cancel: true,
   steps: [
     {

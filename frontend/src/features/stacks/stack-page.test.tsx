@@ -72,6 +72,7 @@ const operation = (over: Partial<Operation>): Operation => ({
   error: null,
   result: null,
   usual_seconds: null,
+  queue_position: null,
   can_cancel: true,
   ...over,
 })

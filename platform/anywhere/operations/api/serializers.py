@@ -2,12 +2,14 @@
 
 from __future__ import annotations
 
+from functools import cached_property
 from typing import Any
 
 from drf_spectacular.utils import extend_schema_field
 from rest_framework import serializers
 
 from anywhere.lib.api.serializers import Out
+from anywhere.operations import turns
 from anywhere.operations.models import ACTIVE, Operation, State
 from anywhere.operations.rules.steps import is_applied
 
@@ -127,7 +129,7 @@ class OperationOut(Out):
     started_at = serializers.DateTimeField(allow_null=True)
     finished_at = serializers.DateTimeField(allow_null=True)
     deadline_at = serializers.DateTimeField(allow_null=True)
-    attempt = serializers.IntegerField()
+    attempt = serializers.IntegerField(source="current_attempt")
     parent = serializers.UUIDField(source="parent_id", allow_null=True)  # type: ignore[assignment]
     superseded_by = serializers.UUIDField(allow_null=True, help_text="The newer request that superseded it.")
     applied = serializers.SerializerMethodField()
@@ -137,6 +139,11 @@ class OperationOut(Out):
     result = serializers.JSONField(allow_null=True)
     usual_seconds = serializers.SerializerMethodField()
     can_cancel = serializers.SerializerMethodField()
+    queue_position = serializers.SerializerMethodField(
+        help_text="The place of a queued operation among those that wait for a worker, from 1; only in "
+        "`operations_show` and `operations_list`. Organizations take turns, so it can rise. Null while another "
+        "operation on its subject runs, and for kinds with their own queue, such as checks."
+    )
 
     @extend_schema_field(SubjectOut)
     def get_subject(self, operation: Operation) -> dict[str, Any]:
@@ -152,6 +159,15 @@ class OperationOut(Out):
     def get_usual_seconds(self, operation: Operation) -> int | None:
         """Return how long such an operation usually takes; only in the detail view."""
         return self.context.get("usual_seconds")
+
+    def get_queue_position(self, operation: Operation) -> int | None:
+        """Return its place if the view shows places; the queue is read once for a whole page."""
+        is_shown = operation.state == State.QUEUED and self.context.get("with_position")
+        return self._positions.get(str(operation.pk)) if is_shown else None
+
+    @cached_property
+    def _positions(self) -> dict[str, int]:
+        return turns.positions()
 
     def get_applied(self, operation: Operation) -> bool:
         """Return whether the requested change has been applied, whether or not the result works."""

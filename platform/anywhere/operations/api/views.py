@@ -45,7 +45,7 @@ class Operations(ApiView):
         organization = organizations.get_organization(request.user, org, applies_limit=True)
         filters = {one.name: request.query_params.get(one.name, "") for one in PARAMETERS}
         rows = access.within_limit(selectors.list_operations(organization, **filters), request.user)
-        return self.page(rows, OperationOut)
+        return self.page(rows, OperationOut, with_position=True)
 
 
 class OperationSummaries(ApiView):
@@ -72,7 +72,7 @@ class OperationDetail(ApiView):
     @extend_schema(operation_id="operations_show", responses=OperationOut)
     def get(self, request: ApiRequest, id: UUID) -> Response:
         """Return the operation as it is now."""
-        return self.show(OperationOut, access.get_operation(request.user, id))
+        return self.show(OperationOut, access.get_operation(request.user, id), with_position=True)
 
 
 class OperationCancel(ApiView):

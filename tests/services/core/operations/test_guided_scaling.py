@@ -471,3 +471,8 @@ def test_commands_follow_an_upgrade_that_names_them(ring):
     ring.cell.ran.clear()
     assert work(service_requests.request_retry(service, ring.owner)) == "succeeded"
     assert ring.cell.words() == [], "the upgrade is over"
+
+
+def test_rounds_that_are_suspended_repeat_nothing(ring, suspensions):
+    test_pods_are_removed_one_by_one_each_through_all_steps(ring)
+    assert suspensions[-3:] == ["r1-settle", "r2-settle", "settle"]

@@ -205,3 +205,10 @@ def test_a_worker_that_is_killed_after_each_apply_repeats_none(
         work_until_killed(operation)
     assert (finish(operation).error or {}).get("code") == code
     assert (applied(world), settled_version(service)) == (applies, version)
+
+
+@pytest.mark.parametrize(("broken", "applies", "version"), [((), UPGRADED, "2.0"), (("2.0",), UNDONE, "1.0")])
+def test_a_suspension_after_each_apply_repeats_none(world, service, suspensions, broken, applies, version) -> None:
+    world.cell.broken = broken
+    upgrade(world, service)
+    assert (applied(world), settled_version(service), len(suspensions)) == (applies, version, len(applies))

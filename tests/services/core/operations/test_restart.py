@@ -8,6 +8,7 @@ from typing import Any
 import pytest
 
 from anywhere.kubernetes.gateway import Object
+from anywhere.operations import process_heartbeats
 from anywhere.operations.errors import OperationInProgress
 from anywhere.operations.models import Operation
 from services.core.actions import service_requests
@@ -15,7 +16,7 @@ from services.core.errors import RestartRefused, ServiceUninstalled
 from services.core.models import Service
 from services.core.operations import settle
 from services.core.rules.restarts import KUBECTL_ANNOTATION, OWN_ANNOTATION, template_annotations
-from tests.services.core.operations.conftest import Cell, Killed, World, finish, render, work_until_killed
+from tests.services.core.operations.conftest import Cell, Killed, World, due, finish, render, work, work_until_killed
 from tests.services.core.operations.test_apply_release import failing_hook
 from tests.services.core.operations.test_deletions import OTHER_RELEASE, replace_owner
 from tests.services.core.operations.test_guided_scaling import running
@@ -208,3 +209,19 @@ def test_a_restart_does_not_hide_a_change_that_helm_refused(world, monkeypatch):
     service.refresh_from_db()
     assert (service.operation, failed.state) == (failed, "failed")
     assert not Operation.objects.filter(kind="restart").exists()
+
+
+def test_a_suspended_restart_replaces_each_pod_once(world, suspensions):
+    test_pods_that_the_controller_leaves_are_deleted_one_at_a_time(world, ON_DELETE)
+    assert "restart-1" in suspensions
+
+
+def test_a_pod_that_turns_unready_during_a_suspension_is_not_deleted(world):
+    service = installed(world, updateStrategy=ON_DELETE)
+    process_heartbeats.record("watcher@test", "watcher")
+    world.cell.new_pods_start = False
+    operation = service_requests.request_restart(service, world.owner)
+    assert work(operation) == "waiting"
+    world.cell.objects["v1", "Pod", "db", "db-0"]["status"] = {"phase": "Running"}
+    due(operation)
+    assert (work(operation), world.cell.created) == ("waiting", ["db-2"])

@@ -31,7 +31,11 @@ export interface LiveOperation {
 /** `line`, the connection state, is "ended" if the operation finished before the page opened. */
 export function useLiveOperation(id: string): LiveOperation {
   const queryClient = useQueryClient()
-  const query = useQuery(operationQuery(id))
+  const query = useQuery({
+    ...operationQuery(id),
+    // No event tells of its place in the queue.
+    refetchInterval: ({ state }) => (state.data?.state === 'queued' ? 3000 : false),
+  })
   const [live, setLive] = useState<OperationEvent[]>([])
   const over = query.data ? isFinal(query.data.state) : null
   const refresh = useCallback(

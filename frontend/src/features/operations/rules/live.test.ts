@@ -33,6 +33,7 @@ const operation: Operation = {
   error: null,
   result: null,
   usual_seconds: null,
+  queue_position: null,
   can_cancel: true,
   steps: [
     {

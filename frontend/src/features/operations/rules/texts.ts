@@ -7,6 +7,7 @@ export const operationTexts = {
   soFar: (taken: string, usual?: string) => `${taken} so far${usual ? `, usually about ${usual}` : ''}`,
   neverStarted: 'Did not start',
   queued: 'Queued',
+  queuedAt: (place: number) => `Place ${place} in the queue`,
   took: (taken: string) => `took ${taken}`,
   underASecond: 'under 1 s',
   notReached: 'not reached',

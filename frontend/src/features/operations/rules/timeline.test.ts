@@ -36,6 +36,7 @@ const operation = (over: Partial<Operation>): Operation => ({
   error: null,
   result: null,
   usual_seconds: null,
+  queue_position: null,
   can_cancel: true,
   ...over,
 })
@@ -104,6 +105,7 @@ describe('the time of an operation', () => {
       operationTexts.took('47 s'),
     ],
     ['when it waits', operation({ state: 'queued', started_at: null }), operationTexts.queued],
+    ['with its place', operation({ state: 'queued', started_at: null, queue_position: 7 }), operationTexts.queuedAt(7)],
     ['when it never began', operation({ state: 'superseded', started_at: null }), operationTexts.neverStarted],
   ])('%s', (_, given, expected) => {
     expect(timeSentence(given, now)).toBe(expected)

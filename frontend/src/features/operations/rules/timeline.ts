@@ -54,6 +54,7 @@ export function timeline(operation: Pick<Operation, 'steps' | 'state'>, now: num
 
 /** "1 min 48 s so far, usually about 3 min" or how long it took. */
 export function timeSentence(operation: Operation, now: number): string {
+  if (operation.state === 'queued' && operation.queue_position) return operationTexts.queuedAt(operation.queue_position)
   if (!operation.started_at) return operation.state === 'queued' ? operationTexts.queued : operationTexts.neverStarted
   const seconds = secondsBetween(operation.started_at, operation.finished_at, now)
   const taken = seconds < 1 && operation.finished_at ? operationTexts.underASecond : duration(seconds)
