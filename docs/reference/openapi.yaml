@@ -374,8 +374,7 @@ paths:
         name: since
         schema:
           type: string
-          format: date-time
-        description: Only entries from this time on.
+        description: Only entries from this time on, such as `2030-01-31T08:00:00Z`.
       - in: query
         name: subject
         schema:
@@ -432,8 +431,7 @@ paths:
         name: since
         schema:
           type: string
-          format: date-time
-        description: Only entries from this time on.
+        description: Only entries from this time on, such as `2030-01-31T08:00:00Z`.
       - in: query
         name: subject
         schema:
@@ -4123,8 +4121,7 @@ paths:
         name: since
         schema:
           type: string
-          format: date-time
-        description: Only entries from this time on.
+        description: Only entries from this time on, such as `2030-01-31T08:00:00Z`.
       - in: query
         name: subject
         schema:
@@ -4186,8 +4183,7 @@ paths:
         name: since
         schema:
           type: string
-          format: date-time
-        description: Only entries from this time on.
+        description: Only entries from this time on, such as `2030-01-31T08:00:00Z`.
       - in: query
         name: subject
         schema:

@@ -10463,7 +10463,7 @@ export interface operations {
                 limit?: number;
                 /** @description Words that must all occur in the actor, action, target name or detail. May be repeated. */
                 q?: string[];
-                /** @description Only entries from this time on. */
+                /** @description Only entries from this time on, such as `2030-01-31T08:00:00Z`. */
                 since?: string;
                 /** @description Kind of the target, such as `service`. May be repeated. */
                 subject?: string[];
@@ -10502,7 +10502,7 @@ export interface operations {
                 actor?: string[];
                 /** @description Words that must all occur in the actor, action, target name or detail. May be repeated. */
                 q?: string[];
-                /** @description Only entries from this time on. */
+                /** @description Only entries from this time on, such as `2030-01-31T08:00:00Z`. */
                 since?: string;
                 /** @description Kind of the target, such as `service`. May be repeated. */
                 subject?: string[];
@@ -13872,7 +13872,7 @@ export interface operations {
                 limit?: number;
                 /** @description Words that must all occur in the actor, action, target name or detail. May be repeated. */
                 q?: string[];
-                /** @description Only entries from this time on. */
+                /** @description Only entries from this time on, such as `2030-01-31T08:00:00Z`. */
                 since?: string;
                 /** @description Kind of the target, such as `service`. May be repeated. */
                 subject?: string[];
@@ -13913,7 +13913,7 @@ export interface operations {
                 actor?: string[];
                 /** @description Words that must all occur in the actor, action, target name or detail. May be repeated. */
                 q?: string[];
-                /** @description Only entries from this time on. */
+                /** @description Only entries from this time on, such as `2030-01-31T08:00:00Z`. */
                 since?: string;
                 /** @description Kind of the target, such as `service`. May be repeated. */
                 subject?: string[];

@@ -27,7 +27,7 @@ FILTERS = [
         OpenApiParameter(name, str, many=True, description=f"{help_text} May be repeated.")
         for name, help_text in audit_log.FILTERS.items()
     ),
-    OpenApiParameter("since", OpenApiTypes.DATETIME, description="Only entries from this time on."),
+    OpenApiParameter("since", str, description="Only entries from this time on, such as `2030-01-31T08:00:00Z`."),
 ]
 
 
