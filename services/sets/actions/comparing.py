@@ -2,13 +2,15 @@
 
 from __future__ import annotations
 
+import json
 from collections.abc import Mapping
 from typing import Any
 
 from catalog.models import Version
 from catalog.rules import corrections
+from catalog.rules.schema import generated_secrets
 from catalog.rules.stack import plan_of
-from catalog.rules.values import find, is_masked, overlay, put
+from catalog.rules.values import MASK, find, insert_secrets, is_masked, overlay, put
 from services.core.actions import service_choices
 from services.core.models import Service, Stack
 from services.core.rules import conditions, edits, found_secrets
@@ -46,12 +48,28 @@ def compare(target: SetTarget, row: Installed, version: Version) -> tuple[dict[s
 
 
 def _changes(service: Service, spec: ServiceSpec, body: Mapping[str, Any]) -> Changes:
+    if _is_identical(service, spec, body):
+        return []
     choice = service_choices.choice_after_change(service, body)
     check_masks(spec, choice.secrets)
     if changes := service_choices.changed_fields(service, choice):
         service_choices.check_guards(service, choice)
         _check_scale_in(service, choice)
     return changes
+
+
+def _is_identical(service: Service, spec: ServiceSpec, body: Mapping[str, Any]) -> bool:
+    """Return whether the request is exactly the stored state, which then needs no validation."""
+    if (body["version"].pk, body["plan"]) != (service.version_id, service.plan):
+        return False
+    stored = service.secrets or {}
+    if not spec.secrets.items() <= stored.items():
+        return False
+    generated = dict(generated_secrets(service.version.schema))
+    masks = {path: MASK for path in stored if path in spec.secrets or path not in generated}
+    return json.dumps(insert_secrets(service.values, masks), sort_keys=True) == json.dumps(
+        body["values"], sort_keys=True
+    )
 
 
 def _check_scale_in(service: Service, choice: service_choices.Choice) -> None:

@@ -127,4 +127,6 @@ def _message(problem: FieldProblem, schema: Mapping[str, Any]) -> str:
     if problem.code == "unknown":
         similar = get_close_matches(problem.path[:60], schema["properties"], 1)
         return "This key is unknown here." + (f" Did you mean {similar[0]}?" if similar else "")
+    if problem.code == "pattern":
+        return "Use the letters a to z, digits, and dashes between them."
     return problem.message.replace("be text.", "be text, in quotes if it looks like a number, yes or no.")

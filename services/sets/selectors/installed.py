@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Collection, Mapping
+from functools import cache
 from typing import Any
 
 from django.db.models import Prefetch, QuerySet
@@ -83,6 +84,7 @@ def own_policies(service: Service) -> list[Policy]:
     return sorted(rows, key=lambda row: (row.kind, row.key))
 
 
+@cache
 def default_healing() -> dict[str, Any]:
     """Return the spec of the policy that every service has."""
     return read_spec("healing", {})
