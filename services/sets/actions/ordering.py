@@ -68,8 +68,8 @@ def bind_and_order(
     except CycleError as error:
         cycle = [entries[key] for key in reversed(error.args[1])]
         with cycle[0].document.locating_errors():
-            names = " → ".join(entry.target.name for entry in cycle)
-            raise InvalidDocument(f"These wait for each other: {names}. Remove a binding or an `after`.") from None
+            chain = " → ".join(entry.target.name for entry in cycle)
+            raise InvalidDocument(f"These wait for each other: {chain}. Remove a binding or an `after`.") from None
 
 
 def _sources(

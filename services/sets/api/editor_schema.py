@@ -35,10 +35,12 @@ def _text() -> str:
 
 
 def _fields(spec: serializers.Serializer[Any]) -> dict[str, Any]:
-    fields: dict[str, Any] = {name: {} for name in spec.fields}
+    fields: dict[str, Any] = {}
     for name, field in spec.fields.items():
         if isinstance(field, serializers.ChoiceField):
             fields[name] = {"enum": list(field.choices)}
         elif isinstance(field, serializers.Serializer):
             fields[name] = {"properties": _fields(field)}
+        else:
+            fields[name] = {}
     return fields
