@@ -86,7 +86,6 @@ commands:
   organizations role: [members_show, members_change_role]
   services move: [services_plan_move, services_move]
   apply: [sets_apply]
-  diff: [sets_apply]
   copies add: [copies_add]
   copies change: [copies_change]
   copies continue: [copies_continue]
