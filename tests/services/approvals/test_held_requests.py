@@ -184,4 +184,4 @@ def test_a_preview_runs_no_template_of_the_requester(team):
         [checked] = result(f"{team.org}preflight/", {**body, "clusters": [str(team.world.cluster.pk)]})["clusters"]
         assert [finding["code"] for finding in checked["findings"]] == ["preflight.after_approval"]
     assert team.world.cell.calls == []
-    assert result(f"services/{team.world.installed('real').pk}/plan/", NOTE)["changes"]
+    assert result(f"services/{team.world.installed('real').pk}/plan/", {"values": {"replicas": 2}})["changes"]
