@@ -1266,7 +1266,7 @@ paths:
     post:
       operationId: password_reset_confirm
       description: Set the password; this revokes the account's tokens and ends its
-        sessions. Second factors stay.
+        sessions.
       tags:
       - accounts
       requestBody:

@@ -531,7 +531,7 @@ export interface paths {
         };
         get?: never;
         put?: never;
-        /** @description Set the password; this revokes the account's tokens and ends its sessions. Second factors stay. */
+        /** @description Set the password; this revokes the account's tokens and ends its sessions. */
         post: operations["password_reset_confirm"];
         delete?: never;
         options?: never;

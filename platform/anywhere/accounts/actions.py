@@ -59,10 +59,13 @@ def write_account_audit(
 ) -> None:
     """Record an event of an account in the portal's trail and in that of each of its organizations.
 
-    The subject and the actor are the account's own person by default.
+    The subject and the actor are the account's own person by default. Only the portal's trail gets the IP `address`.
     """
-    for organization in (None, *Organization.objects.filter(memberships__user=user)):
-        write_audit(organization, actor or user, action, subject or ("user", user.pk, user.email), detail)
+    actor, subject = actor or user, subject or ("user", user.pk, user.email)
+    write_audit(None, actor, action, subject, detail)
+    shared = {key: value for key, value in (detail or {}).items() if key != "address"}
+    for organization in Organization.objects.filter(memberships__user=user):
+        write_audit(organization, actor, action, subject, shared)
 
 
 def ensure_first_administrator(email: str, password: str) -> tuple[User, bool]:

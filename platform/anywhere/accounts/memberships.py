@@ -60,6 +60,13 @@ def remove_member(membership: Membership, actor: User) -> None:
         _remove(membership, actor)
 
 
+def remove_everywhere(user: User) -> None:
+    """Remove the person from all organizations, also as the last owner."""
+    for membership in user.memberships.order_by("organization_id"):
+        with changing_members(membership.organization, keeps_owner=False):
+            _remove(membership, None)
+
+
 def update_role(membership: Membership, sources: dict[str, int], actor: User | None) -> None:
     """Store the sources and the role that follows from them and the teams. Call it within `changing_members`."""
     before, role = Role(membership.role), Role(max([*sources.values(), *(t.role for t in membership.teams.all())]))

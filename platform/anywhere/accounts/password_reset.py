@@ -5,7 +5,7 @@ from __future__ import annotations
 from uuid import UUID
 
 from django.conf import settings
-from django.contrib.auth.tokens import default_token_generator
+from django.contrib.auth.tokens import PasswordResetTokenGenerator, default_token_generator
 from django.core.cache import cache
 from django.db import transaction
 from django.dispatch import Signal
@@ -19,15 +19,28 @@ MAIL_TASK = "accounts.mail_password_reset"
 MAIL_INTERVAL = 300  # seconds between two mails to one account
 MAIL_TEXT = """\
 Somebody asked to reset the password of {email} on Anywhere.
-
+{warning}
 Choose a new password:
 {link}
 
 The link works once, for {hours} hours. If you did not ask for it, ignore this mail: your password stays.
 """
+UNCONFIRMED_TEXT = """
+This address was never confirmed, so somebody else may have created the account. If it has a second factor or single
+sign-on, this link removes them, and the account leaves all its organizations. To keep them, first ask an administrator
+of the portal to confirm your address.
+"""
 
 # Sent with `user` when the password of an account with an unconfirmed address is reset: it may be changing hands.
 unconfirmed_account_reset = Signal()
+# Sent with `user` instead, if the link was mailed: the account now belongs to whoever reads that mailbox.
+account_claimed = Signal()
+
+
+class MailedResetTokens(PasswordResetTokenGenerator):
+    """The tokens of mailed links, which also prove the address."""
+
+    key_salt = "anywhere.accounts.mailed_reset"
 
 
 def request_reset_mail(email: str) -> bool:
@@ -43,8 +56,9 @@ def mail_reset_link(email: str) -> None:
     mailed = f"password-reset:{person.pk}"
     if not cache.add(mailed, 1, MAIL_INTERVAL):
         return
-    link = _link(person)
-    text = MAIL_TEXT.format(email=person.email, link=link, hours=settings.PASSWORD_RESET_TIMEOUT // 3600)
+    link, hours = _link(person, MailedResetTokens()), settings.PASSWORD_RESET_TIMEOUT // 3600
+    warning = UNCONFIRMED_TEXT if _can_be_claimed(person) else ""
+    text = MAIL_TEXT.format(email=person.email, link=link, hours=hours, warning=warning)
     try:
         mail.send_text(person.email, "Reset your Anywhere password", text, link.partition("#")[2])
     except errors.MailNotSent:
@@ -57,7 +71,7 @@ def create_reset_link(person: User, administrator: User) -> str:
     if not person.is_active:
         raise errors.person_disabled()
     write_account_audit(person, "account.create_reset_link", actor=administrator)
-    return _link(person)
+    return _link(person, default_token_generator)
 
 
 def reset_password(secret: str, new_password: str) -> User:
@@ -69,14 +83,23 @@ def reset_password(secret: str, new_password: str) -> User:
         raise errors.reset_link_not_valid() from None
     with transaction.atomic():
         person = rows.select_for_update(no_key=True).first()
-        if person is None or not default_token_generator.check_token(person, token):
+        was_mailed = MailedResetTokens().check_token(person, token)
+        if person is None or not (was_mailed or default_token_generator.check_token(person, token)):
             raise errors.reset_link_not_valid()
         replace_password(person, new_password, "account.reset_password")
-        if not person.is_address_confirmed:
+        if was_mailed and _can_be_claimed(person):
+            account_claimed.send(User, user=person)
+            person.is_address_confirmed = True
+            person.save(update_fields=["is_address_confirmed"])
+        elif not person.is_address_confirmed:
             unconfirmed_account_reset.send(User, user=person)
     return person
 
 
-def _link(person: User) -> str:
-    token = default_token_generator.make_token(person)
+def _can_be_claimed(person: User) -> bool:
+    return not person.is_address_confirmed and not person.is_staff
+
+
+def _link(person: User, tokens: PasswordResetTokenGenerator) -> str:
+    token = tokens.make_token(person)
     return f"{settings.PUBLIC_URL.rstrip('/')}/reset-password#{person.pk.hex}.{token}"

@@ -94,6 +94,12 @@ def test_an_inviter_who_claims_an_address_gets_none_of_its_later_invitations(own
     tasks.send_password_reset(ADA)
     assert reset(secret_of(mailbox.last_link()), "of the real owner").status_code == 204
     assert client.get("/api/v1/account/").status_code == 401
+    assert User.objects.get(email=ADA).is_address_confirmed
+
+
+def test_a_mailed_invitation_confirms_an_existing_account(owner, mailbox):
+    accept(invite(owner))
+    invite(owner, "zoo")
     mail_invitation()
     assert accept(secret_of(mailbox.last_link()), User.objects.get(email=ADA)).status_code == 200
     assert User.objects.get(email=ADA).is_address_confirmed

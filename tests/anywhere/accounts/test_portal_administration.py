@@ -175,3 +175,13 @@ def test_an_export_has_each_entry_once_although_batches_end_within_one_instant(a
     assert [entry["id"] for entry in exported(client, ACME)] == sorted(str(row.pk) for row in rows)
     assert exported(client, ACME, since=(timezone.now() + timedelta(seconds=1)).isoformat()) == []
     assert client.get(f"{ACME}audit/export/?since=yesterday").status_code == 400
+
+
+def test_only_the_trail_of_the_portal_has_the_ip_address_of_a_sign_in():
+    person, viewer = factories.user(is_staff=True), factories.user()
+    trail = f"/api/v1/organizations/{factories.organization(owner=person, viewer=viewer).slug}/audit/"
+    body = {"email": person.email, "password": factories.PASSWORD}
+    factories.client().post("/api/v1/auth/session/", body)
+    [shared] = factories.client(viewer).get(trail).json()["results"]
+    [whole] = factories.client(person).get("/api/v1/admin/audit/?action=account.sign_in").json()["results"]
+    assert (shared["detail"], whole["detail"]["address"]) == ({"method": "password"}, "127.0.0.1")

@@ -110,7 +110,7 @@ class ConfirmPasswordReset(LinkView):
 
     @extend_schema(operation_id="password_reset_confirm", request=ResetPasswordIn, responses={204: None})
     def post(self, request: ApiRequest) -> Response:
-        """Set the password; this revokes the account's tokens and ends its sessions. Second factors stay."""
+        """Set the password; this revokes the account's tokens and ends its sessions."""
         person = password_reset.reset_password(**self.read(ResetPasswordIn))
         Attempts(request, person.email).succeeded()  # earlier guesses no longer delay the sign-in
         return Response(status=204)
