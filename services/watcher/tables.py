@@ -51,10 +51,15 @@ class ApprovalTables(AppConfig):
 
 def set_up(*more: type[AppConfig]) -> None:
     """Set up Django with the models only, which halves its memory use."""
-    own = [
-        f"{__name__}.{one.__name__}"
-        for one in (AccountTables, OperationTables, AlertTables, ClusterTables, CatalogTables, ServiceTables, *more)
+    tables: list[type[AppConfig]] = [
+        AccountTables,
+        OperationTables,
+        AlertTables,
+        ClusterTables,
+        CatalogTables,
+        ServiceTables,
     ]
+    own = [f"{__name__}.{config.__name__}" for config in (*tables, *more)]
     django_apps = ("auth", "contenttypes", "sessions")
     settings.INSTALLED_APPS = [*(f"django.contrib.{name}" for name in django_apps), *own]
     django.setup()

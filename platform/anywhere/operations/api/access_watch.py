@@ -52,7 +52,11 @@ class AccessWatch:
     def __init__(self, user_id: UUID, check: Check) -> None:
         self._deadline: asyncio.Timeout | None = None
         self._revoked = asyncio.create_task(until_revoked(user_id, check))
-        self._revoked.add_done_callback(lambda _: self._deadline and self._deadline.reschedule(0))
+        self._revoked.add_done_callback(self._interrupt)
+
+    def _interrupt(self, _: object) -> None:
+        if self._deadline:
+            self._deadline.reschedule(0)
 
     def __enter__(self) -> Self:
         return self
