@@ -20,7 +20,7 @@ from anywhere.operations.api.hub import hub
 logger = logging.getLogger(__name__)
 PAUSE_SECONDS = 1.0  # before the first check and between two, so that short connections and bursts cost little
 POLL_SECONDS = 15.0  # for what nobody announces, such as an expiry
-FALLBACK_SECONDS = 2.0  # instead, while Valkey or the database is down
+FALLBACK_SECONDS = 1.5  # instead, while Valkey or the database is down
 Check = Callable[[], Awaitable[Any]]
 T = TypeVar("T")
 

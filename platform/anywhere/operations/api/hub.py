@@ -26,12 +26,15 @@ class Hub:
         self._pubsub: Any = None
         self._reader: asyncio.Task[None] | None = None
         self._connected_at = 0.0
+        self.is_connected = False  # not yet while connecting: that may still fail
         self._subscribing = asyncio.Lock()  # concurrent first commands would each open a connection
 
-    @property
-    def is_connected(self) -> bool:
-        """Return whether messages can be expected to arrive."""
-        return self._pubsub is not None
+    def _disconnected(self) -> None:
+        """Forget the connection, and wake the listeners that relied on it."""
+        was_connected, self.is_connected, self._pubsub = self.is_connected, False, None
+        if was_connected:
+            for woken in set().union(*self._listeners.values()):
+                woken.set()
 
     @asynccontextmanager
     async def listening(self, channel: str) -> AsyncIterator[asyncio.Event]:
@@ -51,7 +54,7 @@ class Hub:
                     try:
                         await self._pubsub.unsubscribe(channel)
                     except (RedisError, OSError):
-                        self._pubsub = None
+                        self._disconnected()
 
     async def reconnect(self) -> None:
         """Subscribe to all channels again when the connection was lost; at most every RECONNECT_SECONDS."""
@@ -69,11 +72,12 @@ class Hub:
                 async with asyncio.timeout(SUBSCRIBE_SECONDS), self._subscribing:
                     await pubsub.subscribe(*self._listeners)
                 self._reader = asyncio.create_task(self._read(pubsub))
+                self.is_connected = self._pubsub is pubsub
             else:
                 async with asyncio.timeout(SUBSCRIBE_SECONDS), self._subscribing:
                     await pubsub.subscribe(channel)
         except (RedisError, OSError):
-            self._pubsub = None
+            self._disconnected()
 
     async def _read(self, pubsub: Any) -> None:
         try:
@@ -84,9 +88,7 @@ class Hub:
             logger.warning("live.connection_lost")
         finally:
             if self._pubsub is pubsub:
-                self._pubsub = None
-                for woken in set().union(*self._listeners.values()):  # they may miss a message
-                    woken.set()
+                self._disconnected()
 
 
 _hubs: dict[asyncio.AbstractEventLoop, Hub] = {}
