@@ -413,7 +413,7 @@ def build() -> World:
         "cluster": str(factories.cluster(acme).pk),
         "join": str(joins.ask(acme, people["owner"], name="expected")[0].pk),
         "practice": str(factories.cluster(acme, is_practice=True, practice_id=uuid4().hex).pk),
-        "operation": str(factories.operation(acme).pk),
+        "operation": str(factories.operation(acme, kind="restart").pk),
         "page": "web",
         "service": str(factories.service(acme, package=package).pk),
         "job": str(provider.trusted_jobs.create(created_by=people["owner"], **job).pk),

@@ -14,6 +14,7 @@ from tests.support import factories
 
 ALL = set(TokenScope.values)
 SCOPES = {VIEW: ALL, OPERATE: {"operate", "deploy"}, CHANGE: {"deploy"}, REVEAL: {"credentials"}}
+NEEDS_DEPLOY_TOO = {("services/<uuid:service>/volume-backups/hooks/", method) for method in ("post", "delete")}
 ORGANIZATION = "organizations/<slug:org>/"
 # All that a token with a limit reaches in its organization, apart from the services in its place.
 WITH_A_LIMIT = {
@@ -52,7 +53,7 @@ def cases_of(*kinds):
     [(VIEW, "read"), (OPERATE, "operate"), (OPERATE, "deploy"), (CHANGE, "deploy"), (REVEAL, "credentials")],
 )
 def test_one_scope_is_enough(world, kind, scope):
-    assert admitted(responses(world, cases_of(kind), scope)) == cases_of(kind) - PEOPLE_ONLY
+    assert admitted(responses(world, cases_of(kind), scope)) == cases_of(kind) - PEOPLE_ONLY - NEEDS_DEPLOY_TOO
 
 
 @pytest.mark.parametrize("kind", [OPERATE, CHANGE, REVEAL])

@@ -98,6 +98,8 @@ def exchange(service_account: str, token: str) -> tuple[ApiToken, str]:
     if organization is None:  # never contact an issuer that no owner has configured
         raise refusal
     run = run_tokens.verified(token, issuer)
+    if run.event == "pull_request_target":
+        raise errors.started_by_pull_request()
     with transaction.atomic():
         lock_until_commit(f"service-accounts:{organization}")  # no token may outlive a job that is being removed
         job = next((job for job in jobs.order_by("-environment", "-branch") if _matches(job, run)), None)

@@ -55,6 +55,11 @@ def job_not_trusted(account: str, issuer: str, run: str) -> RunNotTrusted:
     )
 
 
+def started_by_pull_request() -> RunNotTrusted:
+    """Return the error for a run that presents the base branch, although a fork may have started it."""
+    return RunNotTrusted("Runs on pull_request_target get no token, since any fork can start one. Deploy on push.")
+
+
 class ServiceAccountConflict(ConflictFault):
     """The service account or its CI job exists already, or there are too many."""
 

@@ -16,6 +16,7 @@ class CiRun:
     workflow: str  # the file in that repository; empty if it is in another repository
     environment: str
     commit: str
+    event: str  # that started it, on GitHub
     ref: str  # that the workflow file was read from, such as refs/heads/main
 
     def __str__(self) -> str:
@@ -47,4 +48,5 @@ def of_claims(claims: Mapping[str, Any]) -> CiRun:
         environment=text("environment"),
         commit=text("sha"),
         ref=ref,
+        event=text("event_name"),
     )

@@ -8,7 +8,7 @@ from django.utils import timezone
 from drf_spectacular.utils import extend_schema
 from rest_framework.response import Response
 
-from anywhere.accounts.access import get_organization
+from anywhere.accounts.access import get_organization, require
 from anywhere.accounts.models import Organization, User
 from anywhere.clusters.access import get_cluster_by_name
 from anywhere.lib.api.serializers import EmptyIn
@@ -111,6 +111,7 @@ class ServiceBackupHooks(ApiView):
     def post(self, request: ApiRequest, id: UUID) -> Response:
         """Set the hooks for the next backups. A service that is restored from this one gets them too."""
         service, body = get_service(request.user, id, to="reveal"), self.read(BackupHooksIn)
+        require(request.user, service.organization_id, "change")
         commands = {key.removesuffix("_command"): value for key, value in body.items()}
         actions.set_hooks(service, request.user, commands)
         return self.show(BackupHooksOut, commands)
@@ -118,7 +119,9 @@ class ServiceBackupHooks(ApiView):
     @extend_schema(operation_id="backups_remove_hooks", responses={204: None})
     def delete(self, request: ApiRequest, id: UUID) -> Response:
         """Remove the hooks: files are copied again."""
-        actions.set_hooks(get_service(request.user, id, to="reveal"), request.user, {})
+        service = get_service(request.user, id, to="reveal")
+        require(request.user, service.organization_id, "change")
+        actions.set_hooks(service, request.user, {})
         return Response(status=204)
 
 

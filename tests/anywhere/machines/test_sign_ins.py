@@ -80,6 +80,7 @@ def test_no_other_run_gets_a_token(job, issuer):
     refs = ("refs/heads/other", "refs/tags/main", "refs/pull/1/merge")
     others = [{"workflow_ref": f"acme/shop/{WORKFLOW}@{ref}"} for ref in refs]
     others += [{"repository_id": "43"}, {"environment": ""}, {"exp": 1}, {"aud": "other"}, {"iss": "\0"}]
+    others.append({"event_name": "pull_request_target"})
     others.append({"key": rsa.generate_private_key(public_exponent=65537, key_size=2048)})
     assert [claims for claims in others if exchange(issuer.token(PORTAL, **claims)).status_code != 403] == []
     assert exchange(issuer.token(PORTAL), "acme/other").status_code == exchange("text").status_code == 403

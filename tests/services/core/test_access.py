@@ -39,6 +39,7 @@ def test_an_operator_has_no_code_of_their_own_rendered_or_installed(operator, sh
         (f"{ACME}preflight/", {"package": "web", "values": values}),
         (f"{ACME}preflight/", {"package": own.name}),
         (f"{ACME}preflight/", {"package": "shared"}),
+        (f"/api/v1/operations/{factories.operation(shop.organization, kind='move').pk}/cancel/", {}),
         (f"{service}retry/", {"ways": ["adopt"]}),
         (f"{service}policies/", {"kind": "updates", "spec": {}}),
     ]

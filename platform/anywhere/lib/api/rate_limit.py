@@ -33,6 +33,8 @@ class RateLimit(BaseThrottle):
         if request.user is None:
             limit = math.ceil(limit / ANONYMOUS_SHARE)
         key = f"aw:requests:{request.user.pk if request.user else self.get_ident(request)}"
+        if request.auth:  # a runaway token must not lock its owner out of the browser
+            key += ":tokens"
         try:
             with redis_client.client(1).pipeline() as commands:
                 commands.set(key, 0, ex=WINDOW_SECONDS, nx=True)

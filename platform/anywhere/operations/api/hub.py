@@ -78,6 +78,10 @@ class Hub:
                     await pubsub.subscribe(channel)
         except (RedisError, OSError):
             self._disconnected()
+        except asyncio.CancelledError:
+            if not self.is_connected:  # the listener left during the attempt; let another repeat it
+                self._disconnected()
+            raise
 
     async def _read(self, pubsub: Any) -> None:
         try:

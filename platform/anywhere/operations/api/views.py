@@ -82,6 +82,8 @@ class OperationCancel(ApiView):
     def post(self, request: ApiRequest, id: UUID) -> Response:
         """Cancel the operation, or ask it to stop if it is running; 409 if it has already ended."""
         operation = access.get_operation(request.user, id, to="operate")
+        if operation.kind not in (*access.OPERATOR_KINDS, *READ_ONLY_KINDS):
+            organizations.require(request.user, operation.organization_id, "change")
         self.read(EmptyIn)
         return self.show(OperationOut, actions.cancel(operation, request.user))
 

@@ -27,6 +27,9 @@ def test_all_tokens_of_a_person_share_a_limit_that_spares_others(db):
     assert 0 < int(refused["Retry-After"]) <= 60
     assert not Organization.objects.filter(name="late").exists()
     assert factories.client(factories.user()).get(ACCOUNT).status_code == 200
+    browser = factories.client()
+    browser.force_login(person)
+    assert browser.get(ACCOUNT).status_code == 200
 
 
 def test_anonymous_requests_are_counted_by_address(db):
