@@ -110,9 +110,9 @@ class ServiceBackupHooks(ApiView):
     @extend_schema(operation_id="backups_set_hooks", request=BackupHooksIn, responses=BackupHooksOut)
     def post(self, request: ApiRequest, id: UUID) -> Response:
         """Set the hooks for the next backups. A service that is restored from this one gets them too."""
-        service, body = get_service(request.user, id, to="reveal"), self.read(BackupHooksIn)
+        service = get_service(request.user, id, to="reveal")
         require(request.user, service.organization_id, "change")
-        commands = {key.removesuffix("_command"): value for key, value in body.items()}
+        commands = {key.removesuffix("_command"): value for key, value in self.read(BackupHooksIn).items()}
         actions.set_hooks(service, request.user, commands)
         return self.show(BackupHooksOut, commands)
 
