@@ -15399,6 +15399,9 @@ components:
         prune:
           type: boolean
           description: Uninstall what the set created and no file has.
+        allow_empty:
+          type: boolean
+          description: Prune even if the files have no service.
         take_over:
           type: boolean
           description: Adopt services that belong to another set.

@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from typing import Any
+
 from django.contrib.postgres.indexes import BrinIndex
 from django.db import models
 from django.db.models import Case, Q, Value, When
@@ -191,7 +193,7 @@ class Service(Row):
         return is_installed(self.state, self.release, self.applied_generation)
 
     @property
-    def describing_set(self) -> dict[str, object] | None:
+    def describing_set(self) -> dict[str, Any] | None:
         """Return `managed_by`; for a member, that of its stack."""
         return (self.stack or self).managed_by
 

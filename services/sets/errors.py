@@ -22,6 +22,13 @@ class InAnotherSet(ConflictFault):
     title = "Another set manages this"
 
 
+class SetPlanOutdated(ConflictFault):
+    """A step would do something else than was approved. Apply the files again."""
+
+    code = "set.outdated"
+    title = "This is no longer the approved plan"
+
+
 def in_another_set(name: str, other: str) -> InAnotherSet:
     """Return the error with both ways on."""
     ways = f"Apply it with --name {other}, or move it to this set with --take-over."

@@ -25,6 +25,7 @@ from services.policies.errors import InvalidPolicy
 from services.sets.actions.requests import lock_sets
 from services.sets.actions.settings import save_settings
 from services.sets.actions.starting import SetApplier
+from services.sets.errors import SetPlanOutdated
 from services.sets.rules.targets import SetTarget
 from services.sets.selectors import installed
 
@@ -113,6 +114,8 @@ def _advance(run: Run, applier: SetApplier, step: dict[str, Any], target: SetTar
         with _acting(run):  # a repetition finds the operation that this has requested
             act = applier.start if target.specs else applier.prune
             line, child = act(target, installed.find(applier.organization, target))
+            if target.approved is not None and line.changes not in ([], target.approved):
+                raise SetPlanOutdated(f"{target.name} or its package has changed since the approval.")
             if child and line.action != "wait":
                 Operation.objects.filter(pk=child.pk).update(parent=run.operation)
     if child:

@@ -4850,6 +4850,8 @@ export interface components {
             name?: string;
             /** @description Uninstall what the set created and no file has. */
             prune?: boolean;
+            /** @description Prune even if the files have no service. */
+            allow_empty?: boolean;
             /** @description Adopt services that belong to another set. */
             take_over?: boolean;
             /** @description Only return the plan. */

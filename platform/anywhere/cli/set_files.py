@@ -41,7 +41,7 @@ def _files(name: str, seen: set[str]) -> Iterator[str]:
         return
     try:
         for path in sorted(Path(name).iterdir()):
-            if not path.name.startswith(".") and (path.suffix.lower() in (".yaml", ".yml") or path.is_dir()):
+            if not path.name.startswith(".") and (path.suffix.lower() in (".yaml", ".yml") or not path.is_file()):
                 yield from _files(str(path), seen)
     except OSError as error:
         raise errors.unreadable(TITLE, name, error.strerror or error) from None

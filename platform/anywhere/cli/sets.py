@@ -18,6 +18,7 @@ Paths = Annotated[
 ]
 Name = Annotated[str, typer.Option(help="The set's name, if no document gives it.")]
 Prune = Annotated[bool, typer.Option("--prune", help="Uninstall what the set created and no file has; data is kept.")]
+AllowEmpty = Annotated[bool, typer.Option("--allow-empty", help="Prune even if the files have no service.")]
 TakeOver = Annotated[bool, typer.Option("--take-over", help="Adopt services that belong to another set.")]
 ACTIONS = {
     "install": ("+", "green", "to install"),
@@ -36,13 +37,14 @@ def apply(
     paths: Paths,
     name: Name = "",
     prune: Prune = False,
+    allow_empty: AllowEmpty = False,
     take_over: TakeOver = False,
     wait: Annotated[bool, output.wait_option("Wait until all are ready, and show the progress.")] = False,
     timeout: Annotated[float, typer.Option(help="Seconds to wait at most.")] = 3600,
 ) -> int:
     """Make services, apps and stacks match YAML files. Nothing changes when one of the documents is refused."""
     client = connected()
-    plan = _send(client, paths, name=name, prune=prune, take_over=take_over)
+    plan = _send(client, paths, name=name, prune=prune, allow_empty=allow_empty, take_over=take_over)
     code = errors.DONE
     if plan["operation"] and wait:
         plan["operation"] = output.watch(client, plan["operation"], timeout)
@@ -55,9 +57,11 @@ def apply(
     return code
 
 
-def diff(paths: Paths, name: Name = "", prune: Prune = False, take_over: TakeOver = False) -> int:
+def diff(
+    paths: Paths, name: Name = "", prune: Prune = False, allow_empty: AllowEmpty = False, take_over: TakeOver = False
+) -> int:
     """Show what apply would do. The exit code is 0 when nothing differs, and 6 when something does."""
-    plan = _send(connected(), paths, name=name, prune=prune, take_over=take_over, dry_run=True)
+    plan = _send(connected(), paths, name=name, prune=prune, allow_empty=allow_empty, take_over=take_over, dry_run=True)
     if output.options.json:
         output.document(plan)
     return errors.DIFFERS if plan["differs"] else errors.DONE

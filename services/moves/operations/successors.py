@@ -62,7 +62,12 @@ def hand_over(source: Service, successor: Service) -> None:
     """Give the successor the source's stack, settings, policies and backup schedule."""
     inherited = ("member", "channel_id", "scaled", "labels", "deletion_protection")
     fields = {name: getattr(source, name) for name in inherited}
-    Service.objects.filter(pk=successor.pk).update(stack=_stack_on(source, successor.cluster), **fields)
+    stack = _stack_on(source, successor.cluster)
+    Service.objects.filter(pk=successor.pk).update(stack=stack, **fields)
+    if mark := source.describing_set:  # its file still names the former cluster, and must not install it there
+        former = {*mark.get("moved_from", ()), str(source.cluster_id)} - {str(successor.cluster_id)}
+        heir = stack or successor
+        type(heir).objects.filter(pk=heir.pk).update(managed_by={**mark, "moved_from": sorted(former)})
     now = timezone.now()
     for policy in source.policies.filter(is_leaving=False):
         settings = {"spec": policy.spec, "saved_at": now, "next_at": now}

@@ -6,7 +6,7 @@ together and with the caller's token, before anything changes. The operation mak
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import asdict, dataclass, field
 from graphlib import CycleError, TopologicalSorter
 from typing import Any
@@ -24,13 +24,14 @@ from anywhere.operations.models import ACTIVE, Operation
 from services.approvals import plans
 from services.core.actions.service_requests import users_of
 from services.core.models import Service, ServiceState
+from services.core.rules.found_secrets import is_marked
 from services.sets.actions.ordering import bind_and_order
 from services.sets.actions.resolving import DocumentResolver, ResolvedDocument
 from services.sets.actions.settings import save_settings
 from services.sets.actions.starting import SetApplier
 from services.sets.errors import InvalidDocument
 from services.sets.rules import documents
-from services.sets.rules.targets import ALONE, IDLE_ACTIONS, PlannedTarget
+from services.sets.rules.targets import ALONE, IDLE_ACTIONS, PlannedTarget, change, path_in
 from services.sets.selectors import installed
 
 
@@ -42,6 +43,7 @@ class SetRequest:
     secrets: Mapping[str, str] = field(default_factory=dict, repr=False)
     name: str = ""
     prune: bool = False
+    allow_empty: bool = False
     take_over: bool = False
     dry_run: bool = False
 
@@ -71,8 +73,10 @@ def request_apply(organization: Organization, user: User, request: SetRequest) -
     read = documents.read(request.files)
     header = _header([document for document in read if document.data["kind"] == "Set"], request)
     described = [document for document in read if document.data["kind"] != "Set"]
+    if request.prune and not described and not request.allow_empty:
+        raise InvalidDocument("The files have no service, so pruning would remove all. Confirm with --allow-empty.")
     lock_sets(organization)
-    resolved = DocumentResolver(organization, user, request.secrets).resolve(described, header)
+    resolved = DocumentResolver(organization, user, header["name"], request.secrets).resolve(described, header)
     entries = bind_and_order(organization, user, resolved)
     applier = SetApplier(organization, user, header["name"], request.take_over)
     known = [entry.row for entry in entries if entry.row]
@@ -109,6 +113,10 @@ def _rehearse(applier: SetApplier, entry: ResolvedDocument) -> PlannedTarget:
     target, row = entry.target, entry.row
     with entry.document.locating_errors():
         line, operation = applier.start(target, row)
+        if applier.cluster(target.cluster_id).needs_approval:
+            target.approved = list(line.changes)
+            if line.changes:
+                line.changes += _hidden_values(entry)
         if operation and target.kind == "stack":
             members = Service.objects.filter(stack=operation.subject_id, state=ServiceState.PLANNED)
             members.update(state=ServiceState.PRESENT)
@@ -118,6 +126,17 @@ def _rehearse(applier: SetApplier, entry: ResolvedDocument) -> PlannedTarget:
             line.changes += changes
             line.action = line.action if operation else "change"
     return line
+
+
+def _hidden_values(entry: ResolvedDocument) -> Iterator[dict[str, Any]]:
+    """Yield a notice for each reference that hides more than a package's secret from the approver."""
+    for member, spec in entry.target.specs.items():
+        for path, text in spec.secrets.items():
+            place = path_in(member, f"values.{path}")
+            if "{{" in text:
+                raise InvalidDocument.of_field(place, "A chart may run a text with {{, which the approver cannot see.")
+            if not is_marked(path, entry.versions[member].secret_paths):
+                yield change(place, None, "hidden by the requester; the package does not mark it as secret")
 
 
 def _kept(user: User, rows: Sequence[installed.Installed]) -> list[PlannedTarget]:
@@ -155,7 +174,7 @@ def _rehearse_pruning(applier: SetApplier, rows: Sequence[installed.Installed]) 
 def _note_for_approval(applier: SetApplier, line: PlannedTarget) -> None:
     target, cluster = line.target, applier.cluster(line.target.cluster_id)
     if cluster.needs_approval and (line.action != "wait" or line.changes):
-        changes = [{"what": "value", "to_default": False, **change} for change in line.changes]
+        changes = [{"what": "value", "to_default": False, **one} for one in line.changes]
         values = {member: spec.values for member, spec in target.specs.items()}
         plans.note(cluster, target.name, line.title, changes, values.get(ALONE, values))
 

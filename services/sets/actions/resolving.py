@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass
 from functools import cache, partial
 from typing import Any
@@ -53,8 +53,8 @@ class ResolvedDocument:
 class DocumentResolver:
     """Resolves the documents of one request, and looks up each name once."""
 
-    def __init__(self, organization: Organization, user: User, variables: Mapping[str, str]) -> None:
-        self.organization, self.user, self.variables = organization, user, variables
+    def __init__(self, organization: Organization, user: User, name: str, variables: Mapping[str, str]) -> None:
+        self.organization, self.user, self.name, self.variables = organization, user, name, variables
         self.cluster = cache(self._cluster)
         self.package = cache(partial(catalog.get_package, user))
         self.offered = cache(partial(catalog.get_offered, user))
@@ -94,6 +94,7 @@ class DocumentResolver:
         access.check_place(self.user, cluster.pk, namespace)
         target = SetTarget(kind, data["name"], namespace, cluster.name, str(cluster.pk), document.file)
         row = rows.get(target.key)
+        _check_not_moved(target, rows.values())
         version = self._version(package, data.get("version", ""), row)
         target.version_id, target.is_pinned = str(version.pk), "version" in data
         target.hook_seconds = data.get("hookSeconds")
@@ -104,6 +105,8 @@ class DocumentResolver:
         for member, chart in versions.items():
             with errors_at(path_in(member, "").rstrip(".")):
                 target.specs[member] = self._spec(chart, entry.settings(member))
+        if row and (row.managed_by or {}).get("name") != self.name:
+            _check_protection_is_named(entry, row)
         return entry
 
     def _version(self, package: Package, number: str, row: Installed | None) -> Version:
@@ -129,6 +132,21 @@ class DocumentResolver:
             raise InvalidDocument.of_field("version", "The policy for updates chooses the version. Remove one of both.")
         check_labels(labels := settings.get("labels") or {})
         return ServiceSpec(values, secrets, policies, labels, settings.get("deletionProtection", False))
+
+
+def _check_not_moved(target: SetTarget, rows: Iterable[Installed]) -> None:
+    for row in rows:
+        has_left = target.cluster_id in (row.managed_by or {}).get("moved_from", ())
+        if has_left and (row.name, row.namespace) == (target.name, target.namespace):
+            raise InvalidDocument.of_field("cluster", f"{row.name} has moved to {row.cluster.name}. Name that cluster.")
+
+
+def _check_protection_is_named(entry: ResolvedDocument, row: Installed) -> None:
+    """Refuse an adoption that would end deletion protection by omission."""
+    for member, service in installed.services_of(row).items():
+        if service.deletion_protection and "deletionProtection" not in entry.settings(member):
+            detail = f"{service.name} is protected from deletion. Write true to keep that, or false."
+            raise InvalidDocument.of_field(path_in(member, "deletionProtection"), detail)
 
 
 def _member_versions(stack: Version, data: Mapping[str, Any], row: Installed | None) -> dict[str, Version]:

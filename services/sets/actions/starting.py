@@ -141,6 +141,7 @@ def _contents(target: SetTarget, row: Installed) -> Changes:
     changes += [change("plan", None, row.plan)] * bool(row.plan)
     for member, service in installed.services_of(row).items():
         spec = target.specs[member]
+        changes += [change(path_in(member, "version"), None, service.version.version)] * bool(member)
         with errors_at(path_in(member, "values")):
             check_masks(spec, service.secrets or {})
         before, after = edits.Intent("", "", {}, {}), edits.Intent("", "", spec.values, spec.values)

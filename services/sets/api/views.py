@@ -33,6 +33,7 @@ class ApplySetIn(In):
     )
     name = serializers.RegexField(SET_NAME, required=False, help_text="The set's name, if no document gives it.")
     prune = serializers.BooleanField(required=False, help_text="Uninstall what the set created and no file has.")
+    allow_empty = serializers.BooleanField(required=False, help_text="Prune even if the files have no service.")
     take_over = serializers.BooleanField(required=False, help_text="Adopt services that belong to another set.")
     dry_run = serializers.BooleanField(required=False, help_text="Only return the plan.")
 

@@ -38,6 +38,7 @@ class SetTarget:
     hook_seconds: int | None = None
     specs: dict[str, ServiceSpec] = field(default_factory=dict)
     needs: list[str] = field(default_factory=list)  # the keys of the targets that come first
+    approved: list[dict[str, Any]] | None = None  # the changes that a second person sees, where one is needed
 
     @property
     def key(self) -> str:

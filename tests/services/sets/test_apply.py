@@ -18,6 +18,7 @@ from anywhere.operations.run import Run
 from catalog.models import Version
 from services.core.actions import service_requests
 from services.core.models import Revision, Service, Stack
+from services.moves.operations.successors import hand_over
 from services.policies.actions.overrides import request_override
 from services.policies.models import Policy
 from tests.services.core.operations.conftest import Killed, World, cell, due, render, work, world  # noqa: F401
@@ -27,6 +28,7 @@ from tests.support import factories
 
 pytestmark = pytest.mark.django_db
 SET = "apiVersion: anywhere/v1\nkind: Set\nname: shop\nnamespace: shop\n"
+PRUNE_ALL = {"prune": True, "allow_empty": True}
 NIGHTLY = "{kind: schedule, action: scale, cron: 0 3 * * *, replicas: 3}"
 
 
@@ -171,9 +173,10 @@ def test_pruning_keeps_data_and_touches_only_what_the_set_created(git):
     assert git.apply(DB, WEB, git.export("own"))["own"] == "adopt"
     assert git.apply() == {"db": "keep", "web": "keep", "own": "keep"}
     assert "db has left the files" in git.send(WEB, prune=True)["detail"]
+    assert "--allow-empty" in git.send(prune=True)["detail"]
     assert "needs a set" in git.send(DB, header="", prune=True)["detail"]
     assert "no document" in git.send(header="", name="shop", prune=True)["detail"]
-    assert git.apply(prune=True) == {"db": "prune", "web": "prune", "own": "release"}
+    assert git.apply(**PRUNE_ALL) == {"db": "prune", "web": "prune", "own": "release"}
     assert (subjects("uninstall"), service("own").managed_by, service("own").generation) == (["web", "db"], None, 1)
     assert not any(one.result["data_deleted"] for one in Operation.objects.filter(kind="uninstall"))
     assert git.apply(DB, document("other", "namespace: other"), take_over=True) == {"db": "install", "other": "adopt"}
@@ -184,7 +187,7 @@ def test_a_token_reaches_nothing_beyond_its_namespace(git):
     git.apply(far)
     git.client = factories.machine_client(git.world.organization, "deploy", namespace="shop")
     by_value = document("x", "values: {bindings: {database: db-binding.far}}")
-    refused = git.send(far, dry_run=True), git.send(prune=True), git.send(by_value), git.send(WEB)
+    refused = git.send(far, dry_run=True), git.send(**PRUNE_ALL), git.send(by_value), git.send(WEB)
     assert [problem.get("status") for problem in refused] == [403, 403, 403, 422]
     assert git.apply(document("near")) == {"near": "install"}
     assert git.client.get(f"/api/v1/operations/{git.operation.pk}/").status_code == 200
@@ -193,16 +196,35 @@ def test_a_token_reaches_nothing_beyond_its_namespace(git):
 def test_one_approval_covers_the_plan_and_a_diff_or_unchanged_files_need_none(git):
     Cluster.objects.update(needs_approval=True)
     owner, git.client = git.client, factories.machine_client(git.world.organization, "deploy")
-    text, secrets = WEB + document("db", "values: {note: {$env: A}}"), {"A": "hidden"}
+    text, secrets = WEB + document("db", "values: {note: {$env: A}}"), {"A": "hunter22"}
+    assert "approver cannot see" in git.send(text, secrets={"A": "{{ . }}"})["detail"]
     assert git.send(text, secrets=secrets, dry_run=True)["differs"]
     held = git.send(text, secrets=secrets)
     assert (held["code"], Operation.objects.count()) == ("approval.required", 0)
     address = f"/api/v1/organizations/{git.world.organization.slug}/approvals/{held['approval']['id']}/"
     shown = owner.post(f"{address}approve/", {}).content.decode()
-    assert "Install shop/web" in shown and "hidden" not in shown
+    assert "Install shop/web" in shown and "hidden by the requester" in shown and "hunter22" not in shown
     git.work()
     assert git.apply(text, secrets=secrets) == {"db": "none", "web": "none"}
-    assert git.send(prune=True)["code"] == "approval.required"
+    assert git.send(**PRUNE_ALL)["code"] == "approval.required"
+
+    changed = git.send(document("db", "values: {size: 2Gi}"))
+    owner.post(address.replace(held["approval"]["id"], changed["approval"]["id"]) + "approve/", {})
+    git.world.change(service("db"), values={"other": "approved meanwhile"})
+    git.work()
+    assert Operation.objects.get(kind="apply_set", state="failed").error["code"] == "set.outdated"
+    assert service("db").values == {"other": "approved meanwhile"}
+
+
+def test_a_file_neither_ends_protection_by_adoption_nor_undoes_a_move(git):
+    git.world.installed("db")
+    text = document("db", "namespace: db", f"cluster: {git.world.cluster.name}")
+    Service.objects.update(deletion_protection=True)
+    assert "Write true to keep" in git.send(text)["detail"]
+    git.apply(text + "deletionProtection: false")
+    source, west = service("db"), factories.cluster(git.world.organization, "west")
+    hand_over(source, factories.service(source.organization, "db", namespace="db", cluster=west))
+    assert "a.yaml:7: cluster: db has moved to west" in git.send(text)["detail"]
 
 
 def test_a_failure_stops_its_dependents_and_the_pruning_and_the_same_files_continue(git):
@@ -260,7 +282,7 @@ def test_a_stack_is_installed_changed_exported_and_pruned(git):
     assert "member of the stack x" in git.send(document("x-first"))["detail"]
     assert git.apply(stack()) == {"x": "change"}
     assert (subjects("change"), "note" in service("x-first").secrets) == (["x-first"], False)
-    assert (git.apply(prune=True), Stack.objects.get().state) == ({"x": "prune"}, "uninstalled")
+    assert (git.apply(**PRUNE_ALL), Stack.objects.get().state) == ({"x": "prune"}, "uninstalled")
 
 
 def test_the_schema_for_editors_accepts_the_example_and_knows_bundled_values(client, settings):
