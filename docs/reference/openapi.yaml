@@ -26271,6 +26271,8 @@ components:
           type: string
         storage:
           type: string
+        scratch:
+          type: string
         gpu:
           type: integer
         services:
@@ -26279,6 +26281,7 @@ components:
       - cpu
       - gpu
       - memory
+      - scratch
       - services
       - storage
     ShareQuotaRequest:
@@ -26298,6 +26301,12 @@ components:
           type: string
           minLength: 1
           pattern: ^(0|[0-9]{1,6}(\.[0-9]{1,3})?[MGT]i?)$
+        scratch:
+          type: string
+          minLength: 1
+          description: What each container may write to its node's disk; at first
+            5Gi.
+          pattern: ^[1-9][0-9]{0,3}[MG]i?$
         gpu:
           type: integer
           maximum: 10000

@@ -13,7 +13,7 @@ from django.utils import timezone
 
 from anywhere.accounts import revocations
 from anywhere.accounts.actions import write_audit
-from anywhere.accounts.models import User
+from anywhere.accounts.models import ApiToken, User
 from anywhere.clusters.models import Cluster
 from anywhere.lib.errors import AppError, UserFault
 from anywhere.operations.models import Operation
@@ -66,7 +66,8 @@ def hold(
         return errors.TooManyWaiting(f"At most {MAX_WAITING} can wait. Withdraw those that you no longer need.")
     more = f", and {len(steps) - 1} more" if len(steps) > 1 else ""
     held = earlier or HeldRequest(
-        organization=cluster.organization, requested_by=user, service=service, plan=[asdict(step) for step in steps],
+        organization=cluster.organization, requested_by=user, service=service,
+        token_id=user.token.pk if user.token else None,
         name=f"{steps[0].name}: {steps[0].summary}"[:100] + more, expires_at=timezone.now() + WAIT, token=token,
     )  # fmt: skip
     outcome = "You get access for one hour" if service else "Nothing has changed yet. Your request is carried out"
@@ -76,7 +77,7 @@ def hold(
         approval={"id": str(held.pk), "page": held.page},
     )
     if earlier is None:
-        held.call = call
+        held.call, held.plan = call, [asdict(step) for step in steps]
         error.record = partial(_file, held, digest)
     return error
 
@@ -144,6 +145,13 @@ def _decide(held: HeldRequest, state: ApprovalState, user: User, comment: str) -
     held.state, held.decided_by, held.comment, held.call_blob = state, user, comment, None
     held.save()
     return held
+
+
+def withdraw_with_token(instance: ApiToken, **_: object) -> None:
+    """Withdraw the requests of a token that is revoked: it may have been stolen."""
+    if instance.expires_at is None or instance.expires_at > timezone.now():
+        filed = selectors.waiting().filter(token_id=instance.pk)
+        filed.update(state=ApprovalState.WITHDRAWN, comment="Its token was revoked.", call_blob=None)
 
 
 def expire() -> None:

@@ -1,7 +1,7 @@
 """The approvals app."""
 
 from django.apps import AppConfig
-from django.db.models.signals import post_save
+from django.db.models.signals import post_delete, post_save
 
 
 class ApprovalsConfig(AppConfig):
@@ -13,11 +13,12 @@ class ApprovalsConfig(AppConfig):
     def ready(self) -> None:
         """Register the alert source, and the checks of writes and of access to credentials."""
         from anywhere.lib.api import views
-        from services.approvals import credentials, observations, plans  # noqa: F401
+        from services.approvals import actions, credentials, observations, plans  # noqa: F401
         from services.approvals.api.holding import hold_back
         from services.core.live import connection
 
         views.AROUND_WRITES.append(hold_back)
         connection.BEFORE_REVEAL.append(credentials.require)
+        post_delete.connect(actions.withdraw_with_token, sender="accounts.ApiToken")
         for model in ("accounts.AuditEntry", "operations.Operation", "services.Service"):
             post_save.connect(plans.on_save, sender=model)

@@ -52,9 +52,10 @@ class HeldRequest(Row):
     approval = models.OneToOneField(Approval, on_delete=models.CASCADE, related_name="+")
     requested_by = models.ForeignKey("accounts.User", on_delete=models.CASCADE, related_name="+")
     token = models.JSONField(default=dict)  # the scopes and limit of a service account's token, which may have expired
+    token_id = models.UUIDField(null=True)  # revoking it withdraws the request
     service = models.ForeignKey("services.Service", null=True, on_delete=models.CASCADE, related_name="+")
     name = models.CharField(max_length=120)
-    plan = models.JSONField()  # of plans.PlannedStep; never a secret
+    plan_blob = SealedField()  # of plans.PlannedStep; a command in it may have a password
     call_blob = SealedField()  # {method, path, query, body}, until it is decided
     state = models.CharField(max_length=10, choices=ApprovalState.choices, default=ApprovalState.WAITING)
     expires_at = models.DateTimeField()  # of the wait, then of the access
@@ -62,6 +63,7 @@ class HeldRequest(Row):
     comment = models.CharField(max_length=300, blank=True)
     operation = models.ForeignKey("operations.Operation", null=True, on_delete=models.SET_NULL, related_name="+")
 
+    plan = Sealed("plan_blob")
     call = Sealed("call_blob")
 
     class Meta:

@@ -14,7 +14,7 @@ PREFIX = "approval:"
 @source
 def waiting_requests(known: Known, now: datetime) -> Iterator[Observation]:
     """Yield each request that waits, and the end of those that were decided."""
-    waiting = {f"{PREFIX}{held.pk}": held for held in selectors.waiting().defer("plan")}
+    waiting = {f"{PREFIX}{held.pk}": held for held in selectors.waiting().defer("plan_blob")}
     for key, held in waiting.items():
         yield Observation(
             held.organization_id, key, since=held.created_at, severity="info", code="approval.waiting", page=held.page,

@@ -104,6 +104,8 @@ def steps_of(record: CallRecord, options: Mapping[str, Any]) -> list[tuple[Clust
 
 def _is_routine(entry: AuditEntry) -> bool:
     noun, _, verb = entry.action.partition(".")
+    if verb == "end_share" and entry.actor_id is None:  # it only tells the other organization
+        return True
     return verb in ROUTINE.get(noun, ()) or (verb == "move_model" and entry.detail["stage"] == "rejected")
 
 

@@ -23,7 +23,7 @@ from services.core.rules import names
 from services.core.selectors.free_names import lock_namespace
 from services.sharing import errors, selectors
 
-DEFAULT_QUOTA = {"cpu": "2", "memory": "4Gi", "storage": "20Gi", "gpu": 0, "services": 5}
+DEFAULT_QUOTA = {"cpu": "2", "memory": "4Gi", "storage": "20Gi", "scratch": "5Gi", "gpu": 0, "services": 5}
 MAX_SHARES = 100
 _PRIVILEGED = ("kube-", "openshift-", "ingress-nginx", "traefik", "monitoring")  # policies and bindings name these
 
@@ -62,8 +62,17 @@ def _check_free(host: Cluster, namespace: str) -> None:
         raise InvalidRequest.of_field("namespace", f"{namespace} is in use or reserved. Choose a new namespace.")
 
 
+def _check_domain(share: ClusterShare, domain: str) -> None:
+    others = ClusterShare.objects.filter(host__in=registrations(share.host)).exclude(pk=share.pk).exclude(domain="")
+    for other in others.values_list("domain", flat=True):
+        if f".{other}".endswith(f".{domain}") or f".{domain}".endswith(f".{other}"):
+            raise InvalidRequest.of_field("domain", "It overlaps with the domain of another share. Choose its own.")
+
+
 def _set_terms(share: ClusterShare, terms: Mapping[str, Any]) -> dict[str, Any]:
     """Set the given terms, and return all of them for the audit trail."""
+    if domain := terms.get("domain"):
+        _check_domain(share, domain)
     given = {**terms, "quota": {**share.quota, **terms.get("quota", {})}}
     for name, value in given.items():
         setattr(share, name, value)

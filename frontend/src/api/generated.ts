@@ -9140,6 +9140,7 @@ export interface components {
             cpu: string;
             memory: string;
             storage: string;
+            scratch: string;
             gpu: number;
             services: number;
         };
@@ -9148,6 +9149,8 @@ export interface components {
             cpu?: string;
             memory?: string;
             storage?: string;
+            /** @description What each container may write to its node's disk; at first 5Gi. */
+            scratch?: string;
             gpu?: number;
             services?: number;
         };

@@ -17,6 +17,7 @@ Share = Annotated[str, typer.Argument(help="The share: NAMESPACE, CLUSTER/NAMESP
 Cpu = Annotated[str | None, typer.Option(help="The sum of CPU requests; at first 2.")]
 Memory = Annotated[str | None, typer.Option(help="The sum of memory limits; at first 4Gi.")]
 Storage = Annotated[str | None, typer.Option(help="The sum of volume sizes; at first 20Gi.")]
+Scratch = Annotated[str | None, typer.Option(help="What a container may write to its node's disk; at first 5Gi.")]
 Gpu = Annotated[int | None, typer.Option(help="The number of NVIDIA GPUs; at first 0.")]
 Count = Annotated[int | None, typer.Option(help="The number of services; at first 5.")]
 Packages = Annotated[str | None, typer.Option(help="The allowed packages, with commas; empty allows all.")]
@@ -29,7 +30,9 @@ Wait = Annotated[bool, output.wait_option("Wait until it is done.")]
 def _terms(options: dict[str, Any]) -> dict[str, Any]:
     given = {name: value for name, value in options.items() if value is not None}
     return {
-        "quota": {name: given[name] for name in ("cpu", "memory", "storage", "gpu", "services") if name in given},
+        "quota": {
+            name: given[name] for name in ("cpu", "memory", "storage", "scratch", "gpu", "services") if name in given
+        },
         **{name: given[name] for name in ("namespace", "pod_security", "domain") if name in given},
         **{name: given[name].replace(",", " ").split() for name in ("packages", "networks") if name in given},
     }
@@ -73,6 +76,7 @@ def show(share: Share) -> None:
     client = connected()
     row = client.get(_address(client, share))
     facts = dict(zip(COLUMNS, _row(row), strict=True)) | {
+        "SCRATCH": f"{row['quota']['scratch']} for each container",
         "PACKAGES": ", ".join(row["packages"]) or "all", "POD SECURITY": row["pod_security"],
         "DOMAIN": row["domain"] or "none", "NETWORKS": ", ".join(row["networks"]) or "only public ones",
     }  # fmt: skip
@@ -87,7 +91,7 @@ def offer(
     namespace: Annotated[str | None, typer.Option(help="A new namespace; by default the guest's name.")] = None,
     cpu: Cpu = None, memory: Memory = None, storage: Storage = None, gpu: Gpu = None, services: Count = None,
     packages: Packages = None, pod_security: Security = None, domain: Domain = None, networks: Networks = None,
-    wait: Wait = True, timeout: Timeout = 3600,
+    scratch: Scratch = None, wait: Wait = True, timeout: Timeout = 3600,
 ) -> int:  # fmt: skip
     """Offer a new namespace. The first offer of a cluster prints a manifest for its administrator, and waits."""
     client = connected()
@@ -100,7 +104,7 @@ def offer(
 def change(
     context: typer.Context, share: Share, packages: Packages = None, domain: Domain = None, networks: Networks = None,
     cpu: Cpu = None, memory: Memory = None, storage: Storage = None, gpu: Gpu = None, services: Count = None,
-    pod_security: Security = None, wait: Wait = True, timeout: Timeout = 3600,
+    pod_security: Security = None, scratch: Scratch = None, wait: Wait = True, timeout: Timeout = 3600,
 ) -> int:  # fmt: skip
     """Change the terms of a share that you host. What already runs is not stopped."""
     client = connected()

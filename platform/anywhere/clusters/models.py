@@ -107,7 +107,7 @@ class ClusterShare(Row):
     guest = models.ForeignKey(Organization, null=True, on_delete=models.SET_NULL, related_name="+")
     registration = models.OneToOneField(Cluster, null=True, on_delete=models.SET_NULL, related_name="+")
     namespace = models.CharField(max_length=63)
-    quota = models.JSONField()  # {cpu, memory, storage, gpu, services}
+    quota = models.JSONField()  # {cpu, memory, storage, scratch, gpu, services}
     packages = models.JSONField(default=list)  # as provider/name; empty allows all
     pod_security = models.CharField(max_length=10, default="restricted")
     domain = models.CharField(max_length=200, blank=True)  # of its ingresses

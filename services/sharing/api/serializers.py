@@ -31,6 +31,10 @@ class ShareQuotaIn(In):
     cpu = _matching(r"^[0-9]{1,6}(\.[0-9]{1,3}|m)?$", "Give cores, such as 2, 0.5 or 500m.")
     memory = _matching(_SIZE, "Give a size with its unit, such as 4Gi or 512Mi.")
     storage = _matching(_SIZE, "Give a size with its unit, such as 20Gi.")
+    scratch = _matching(
+        r"^[1-9][0-9]{0,3}[MG]i?$", "Give a size with its unit, such as 5Gi.",
+        help_text="What each container may write to its node's disk; at first 5Gi.",
+    )  # fmt: skip
     gpu = serializers.IntegerField(min_value=0, max_value=10_000, required=False)
     services = serializers.IntegerField(min_value=0, max_value=10_000, required=False)
 
@@ -96,6 +100,7 @@ class ShareQuotaOut(Out):
     cpu = serializers.CharField()
     memory = serializers.CharField()
     storage = serializers.CharField()
+    scratch = serializers.CharField()
     gpu = serializers.IntegerField()
     services = serializers.IntegerField()
 

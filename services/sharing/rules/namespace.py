@@ -9,6 +9,7 @@ from typing import Any
 
 from anywhere.clusters.rules import access
 from anywhere.clusters.rules.access import make_object
+from anywhere.lib import quantities
 
 Object = dict[str, Any]
 NAME = "anywhere-share"
@@ -25,7 +26,9 @@ OBJECTS_PER_SERVICE = {
     "count/rolebindings.rbac.authorization.k8s.io": 10, "count/leases.coordination.k8s.io": 10,
     "count/poddisruptionbudgets.policy": 10, "count/horizontalpodautoscalers.autoscaling": 10,
     "count/daemonsets.apps": 0, "services.nodeports": 0, "services.loadbalancers": 0, "requests.amd.com/gpu": 0,
+    "hugepages-2Mi": 0, "hugepages-1Gi": 0,
 }  # fmt: skip
+CONTAINERS_PER_SERVICE = 6
 PRIVATE = ["10.0.0.0/8", "172.16.0.0/12", "192.168.0.0/16", "100.64.0.0/10", "169.254.0.0/16", "240.0.0.0/4"]
 NODE_LOCAL_DNS = "169.254.20.10/32"
 
@@ -39,10 +42,19 @@ def namespace(name: str, share: str, guest: str, pod_security: str, domain: str)
 
 
 def limits(name: str, quota: Mapping[str, Any]) -> list[Object]:
-    """Return the ResourceQuota, and the defaults without which it refuses containers that name no resources."""
+    """Return the ResourceQuota, and the defaults without which it refuses containers that name no resources.
+
+    There is a minimum, since a limit of 0 means none.
+    """
     hard = {resource: str(quota[key]) for key, resource in RESOURCES.items()}
     hard |= {resource: str(count * (quota["services"] + 1)) for resource, count in OBJECTS_PER_SERVICE.items()}
-    defaults = {"type": "Container", "defaultRequest": {"cpu": "10m", "memory": "16Mi"}, "default": {"memory": "512Mi"}}
+    containers = CONTAINERS_PER_SERVICE * (quota["services"] + 1)
+    hard["limits.ephemeral-storage"] = quantities.of_bytes(int(quantities.exact(quota["scratch"])) * containers)
+    scratch = {"ephemeral-storage": quota["scratch"]}
+    defaults = {
+        "type": "Container", "defaultRequest": {"cpu": "10m", "memory": "16Mi", "ephemeral-storage": "1M"},
+        "default": {"memory": "512Mi", **scratch}, "max": scratch, "min": {"memory": "1M", "ephemeral-storage": "1M"},
+    }  # fmt: skip
     return [
         {**make_object("LimitRange", NAME, name), "spec": {"limits": [defaults]}},
         {**make_object("ResourceQuota", NAME, name), "spec": {"hard": hard}},
@@ -68,7 +80,7 @@ def network_policy(name: str, guest: str, networks: Sequence[str], api_server: S
             if part.get("endpoints") and part.get("ports")  # an empty list would allow everything
         ),
     ]
-    ingress = [{"from": [own, admitted, _named("kube-system", "ingress-nginx", "traefik")]}]
+    ingress = [{"from": [{"podSelector": {}}, admitted, _named("kube-system", "ingress-nginx", "traefik")]}]
     spec = {"podSelector": {}, "policyTypes": ["Ingress", "Egress"], "ingress": ingress, "egress": egress}
     return {**make_object("NetworkPolicy", NAME, name), "spec": spec}
 

@@ -19,6 +19,12 @@ PERMISSIONS = {
 _WRITES = ["CREATE", "UPDATE"]
 _DOMAIN = f"namespaceObject.metadata.annotations['{DOMAIN}']"
 _HOST = f"({_DOMAIN} != '' && ('.' + HOST).endsWith('.' + {_DOMAIN}))"
+_NOT_GUEST = "!request.userInfo.username.startsWith('system:serviceaccount:' + request.namespace + ':')"
+_ANNOTATIONS = (  # others name hosts, or objects of other namespaces
+    "^((meta.)?helm.sh/.*|anywhere/.*|cert-manager.io/(cluster-)?issuer|kubernetes.io/(ingress.class|tls-acme)"
+    "|nginx.ingress.kubernetes.io/(proxy-(body-size|[a-z]+-timeout|(request-)?buffering)|(force-)?ssl-redirect)"
+    "|traefik.ingress.kubernetes.io/router.(tls|entrypoints))$"
+)
 # resource: its API group, the operations, and each refusal with the CEL expression that must hold
 _GUESTS = {
     "networkpolicies": ("networking.k8s.io", [*_WRITES, "DELETE"], {
@@ -29,6 +35,9 @@ _GUESTS = {
     }),
     "services": ("", _WRITES, {
         "a Service has no external IP or name": "!has(object.spec.externalIPs) && object.spec.type != 'ExternalName'",
+        "a Service has no annotations for ExternalDNS": (
+            "!has(object.metadata.annotations) || object.metadata.annotations.all(key, !key.startsWith('external-dns'))"
+        ),
     }),
     "ingresses": ("networking.k8s.io", _WRITES, {
         "an Ingress needs host names in the domain that the host has assigned": (
@@ -37,21 +46,25 @@ _GUESTS = {
             " && (!has(object.spec.tls) || object.spec.tls.all(tls,"
             f" has(tls.hosts) && tls.hosts.all(host, {_HOST.replace('HOST', 'host')})))"
         ),
-        "an Ingress has no annotations for snippets, aliases, mirrors or external authentication": (
-            "!has(object.metadata.annotations)"
-            " || object.metadata.annotations.all(key, !key.matches('snippet|server-alias|mirror-|auth-url'))"
+        "an Ingress has only annotations for issuers, TLS, timeouts and body size": (
+            f"{_NOT_GUEST} || !has(object.metadata.annotations) || object.metadata.annotations.all(key,"
+            f" key.matches('{_ANNOTATIONS}') || oldObject != null"
+            " && oldObject.metadata.?annotations[?key] == object.metadata.?annotations[?key])"
         ),
     }),
-    "pods": ("", ["CREATE"], {
-        "a pod names no node": "!has(object.spec.nodeName)",
+    "pods": ("", _WRITES, {
+        "a pod names no node": "oldObject != null || !has(object.spec.nodeName)",
         "a pod has no raised priority": "!has(object.spec.priority) || object.spec.priority <= 0",
         "a pod does not tolerate the control plane's taint": (
             "!has(object.spec.tolerations)"
             " || object.spec.tolerations.all(one, has(one.key) && !one.key.startsWith('node-role.kubernetes.io/'))"
         ),
     }),
-    "persistentvolumeclaims": ("", ["CREATE"], {
-        "a claim selects no existing volume": "!has(object.spec.volumeName) && !has(object.spec.selector)",
+    "persistentvolumeclaims": ("", _WRITES, {
+        "a claim selects no existing volume": (
+            "oldObject == null ? !has(object.spec.volumeName) && !has(object.spec.selector)"
+            f" : {_NOT_GUEST} || has(oldObject.spec.volumeName) || !has(object.spec.volumeName)"
+        ),
     }),
 }  # fmt: skip
 REFUSAL = "On a shared cluster"

@@ -46,6 +46,8 @@ REFUSED = {
     pod({"cpu": "2"}): "exceeded quota",
     pod({"memory": "3Gi"}): "exceeded quota",
     pod({"nvidia.com/gpu": "1"}): "exceeded quota",
+    pod({"ephemeral-storage": "6Gi"}): "maximum ephemeral-storage",
+    pod({"memory": "0"}): "minimum memory",
     claim("21Gi"): "exceeded quota",
     obj("Service", type="NodePort", ports=[{"port": 80}]): "exceeded quota",
     pod(hostNetwork=True): "violates PodSecurity",
@@ -109,6 +111,14 @@ def check_what_the_account_may_do(kubectl, red: str, blue: str) -> None:
         assert refusal(user, "create", *dry, "-f", "-", stdin=allowed) == ""
     for text, reason in REFUSED.items():
         assert reason in refusal(user, "create", *dry, "-f", "-", stdin=text), text
+    for text in (claim("1Mi", storageClassName="none"), obj("Ingress", rules=[{"host": "red.test"}])):
+        kubectl("-n", red, "create", "-f", "-", stdin=text)
+    assert "no existing volume" in refusal(user, "patch", *dry, "pvc/probe", "-p", '{"spec": {"volumeName": "any"}}')
+    tolerate = json.dumps([{"op": "add", "path": "/spec/tolerations/-", "value": {"operator": "Exists"}}])
+    assert "does not tolerate" in refusal(user, "patch", *dry, "pod/db-0", "--type=json", "-p", tolerate)
+    kubectl("-n", red, "annotate", "ingress/probe", "controller.test/state=seen")
+    assert refusal(user, "annotate", *dry, "ingress/probe", "cert-manager.io/cluster-issuer=any") == ""
+    assert "only annotations" in refusal(user, "annotate", *dry, "ingress/probe", "cert-manager.io/common-name=a.test")
     assert "belongs to the host" in refusal(user, "delete", *dry, "networkpolicy", "anywhere-share")
     for command in (
         ("get", "secrets", "-n", blue),

@@ -116,7 +116,7 @@ def test_the_plan_shows_whole_values_and_no_secret(team):
     assert team.ask(team.db, body, "patch") == request
     [step] = team.alice.get(request).json()["plan"]
     assert [change["path"] for change in step["changes"]] == ["note", "auth.password"] and "tail" in step["values"]
-    assert "hunter2" not in str([*HeldRequest.objects.values(), *AuditEntry.objects.values()])
+    assert "hunter2" not in str([step, *HeldRequest.objects.values(), *AuditEntry.objects.values()])
     viewer = team.world.organization.memberships.create(user=factories.user(), role=Role.VIEWER).user
     assert factories.client(viewer).get(request).json()["plan"] == []
     assert team.approve(request) == "approved"
@@ -145,6 +145,12 @@ def test_a_request_ends_with_a_rejection_its_time_or_the_role_of_its_author(team
     assert set(HeldRequest.objects.values_list("state", "call_blob")) == {("rejected", None), ("expired", None)}
     [ended] = observations.waiting_requests([(alert.organization, alert.key)], timezone.now())
     assert not ended.is_failing
+
+
+def test_revoking_a_token_withdraws_its_requests(team):
+    request = team.ask(f"{team.db}uninstall/")
+    team.member.user.api_tokens.all().delete()
+    assert team.approve(request) == "approval.not_waiting"
 
 
 def test_access_to_credentials_is_for_one_person_and_one_hour(team):

@@ -74,6 +74,8 @@ def test_invalid_terms_name_their_field(both):
     wrong = {"guest": "nobody", "namespace": "traefik", "packages": ["none"], "networks": ["10.0.0.1/8"], "domain": "A"}
     assert [list(both.offer(**{key: value}).json()["fields"]) for key, value in wrong.items()] == [[k] for k in wrong]
     assert list(both.offer(quota={"memory": "4"}).json()["fields"]) == ["quota.memory"]
+    assert both.offer(domain="lab.example").status_code == 202
+    assert list(both.offer(namespace="more", domain="www.lab.example").json()["fields"]) == ["domain"]
 
 
 def test_a_guest_has_its_own_token_and_stays_within_the_terms(both, settings):
@@ -105,6 +107,8 @@ def test_a_guest_can_return_and_loses_its_data_only_by_a_confirmed_end(both):
     both.install("a")
     assert both.host.delete(f"/api/v1/clusters/{both.world.cluster.pk}/").json()["code"] == "cluster.has_guests"
     assert both.guest.post(f"{THEIRS}{share}end/", {"confirm": "lab"}).json()["code"] == "share.conflict"
+    both.lab.memberships.create(user=both.world.owner)
+    both.lab.clusters.update(needs_approval=True)  # it does not bind the host
     assert "confirm" in both.host.post(f"{both.ours}{share}end/", {}).json()["code"]
     assert ended(both.host.post(f"{both.ours}{share}end/", {"confirm": "lab"})).state == "succeeded"
     assert NAMESPACE not in both.world.cell.objects and Service.objects.get().state == "uninstalled"

@@ -67,7 +67,8 @@ export function HeldRequestCard({ org, held }: { org: string; held: HeldRequest 
             </>
           )}
           {held.state === 'outdated' && 'Something has changed since, so nothing was done. It must be requested again.'}
-          {held.decided_by && `${capitalize(held.state)} by ${held.decided_by}. ${held.comment}`}
+          {held.decided_by && `${capitalize(held.state)} by ${held.decided_by}. `}
+          {held.comment}
         </p>
         {held.plan.map((step, place) => (
           <PlannedStep key={place} step={step} />

@@ -8,7 +8,7 @@ import { ConfirmDialog } from '../../../components/dialog'
 import { Field } from '../../../components/field'
 import { OwnersOnly } from '../../../components/owners-only'
 import { QuotaMeters } from '../../../components/quota-left'
-import { count } from '../../../lib/format'
+import { count, sizeText } from '../../../lib/format'
 import { operationTitle } from '../../../lib/operations'
 import { useShareOperation } from '../api/share-operation'
 import { ShareTermsDialog } from './share-terms-dialog'
@@ -44,6 +44,8 @@ export function ShareCard({ org, share }: { org: string; share: ClusterShare }):
         )}
         <QuotaMeters usage={share.usage} />
         <dl className="kv">
+          <dt>Scratch space</dt>
+          <dd>{sizeText(share.quota.scratch)} for each container</dd>
           <dt>Packages</dt>
           <dd>{share.packages.join(', ') || 'all'}</dd>
           <dt>Domain</dt>

@@ -8,7 +8,7 @@ import { ProblemPanel } from '../../../components/problem-panel'
 import { saveForm } from '../../../lib/save-form'
 import { useShareOperation } from '../api/share-operation'
 
-const defaultQuota = { cpu: '2', memory: '4Gi', storage: '20Gi', gpu: 0, services: 5 }
+const defaultQuota = { cpu: '2', memory: '4Gi', storage: '20Gi', scratch: '5Gi', gpu: 0, services: 5 }
 
 export function ShareTermsDialog({
   org,
@@ -33,6 +33,7 @@ export function ShareTermsDialog({
         cpu: text('quota.cpu'),
         memory: text('quota.memory'),
         storage: text('quota.storage'),
+        scratch: text('quota.scratch'),
         gpu: Number(text('quota.gpu')),
         services: Number(text('quota.services')),
       },
@@ -79,7 +80,7 @@ export function ShareTermsDialog({
         <div
           style={{
             display: 'grid',
-            gridTemplateColumns: 'repeat(auto-fit, minmax(7rem, 1fr))',
+            gridTemplateColumns: 'repeat(auto-fit, minmax(9rem, 1fr))',
             gap: 'var(--aw-3)',
             alignItems: 'start',
           }}
@@ -87,6 +88,13 @@ export function ShareTermsDialog({
           <Field label="CPU requests" required defaultValue={quota.cpu} {...named('quota.cpu')} />
           <Field label="Memory limits" required defaultValue={quota.memory} {...named('quota.memory')} />
           <Field label="Storage" required defaultValue={quota.storage} {...named('quota.storage')} />
+          <Field
+            label="Scratch space"
+            help="For each container."
+            required
+            defaultValue={quota.scratch}
+            {...named('quota.scratch')}
+          />
           <Field label="GPUs" type="number" min={0} required defaultValue={quota.gpu} {...named('quota.gpu')} />
           <Field
             label="Services"
