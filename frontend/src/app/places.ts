@@ -133,16 +133,16 @@ export function settingsSections(org: string): Place[] {
       names: ['sso', 'single sign-on', 'second factor'],
     },
     {
-      label: 'Quotas',
-      icon: 'meter',
-      link: { to: '/o/$org/settings/quotas', params },
-      names: ['shared clusters', 'guests', 'offers'],
-    },
-    {
       label: 'Service accounts',
       icon: 'key',
       link: { to: '/o/$org/settings/service-accounts', params },
       names: ['ci', 'machines', 'scopes'],
+    },
+    {
+      label: 'Quotas',
+      icon: 'meter',
+      link: { to: '/o/$org/settings/quotas', params },
+      names: ['shared clusters', 'guests', 'offers'],
     },
     {
       label: 'Backup storage',

@@ -147,6 +147,7 @@ def check_the_network(kubectl, host: str, red: str, blue: str) -> None:
     kubectl("label", "namespace", host, "anywhere/reaches-guests-")
     wait_for(lambda: not reaches(host, red), "the host is no longer admitted")
     assert [pair for pair in ((red, blue), (blue, red), (red, host)) if reaches(*pair)] == []
+    kubectl("-n", red, "exec", "db-0", "--", "timeout", "20", "bash", "-c", f"read </dev/tcp/{addresses[red]}/7777")
 
 
 def test_guests_neither_see_nor_touch_nor_exhaust_each_other(aw, portal, kubectl, name, guests):
