@@ -64,11 +64,12 @@ def hold(
     earlier = own.filter(approval__digest=digest, token=token).first()
     if earlier is None and own.count() >= MAX_WAITING:
         return errors.TooManyWaiting(f"At most {MAX_WAITING} can wait. Withdraw those that you no longer need.")
+    main = next((step for step in steps if step.summary.startswith(("Uninstall", "Prune"))), steps[0])
     more = f", and {len(steps) - 1} more" if len(steps) > 1 else ""
     held = earlier or HeldRequest(
         organization=cluster.organization, requested_by=user, service=service,
         token_id=user.token.pk if user.token else None,
-        name=f"{steps[0].name}: {steps[0].summary}"[:100] + more, expires_at=timezone.now() + WAIT, token=token,
+        name=f"{main.name}: {main.summary}"[:100] + more, expires_at=timezone.now() + WAIT, token=token,
     )  # fmt: skip
     outcome = "You get access for one hour" if service else "Nothing has changed yet. Your request is carried out"
     error = errors.ApprovalRequired(
