@@ -26635,7 +26635,7 @@ components:
       properties:
         redirect_uri:
           type: string
-          description: To register at the provider.
+          description: To enter at the provider.
         provider:
           allOf:
           - $ref: '#/components/schemas/IdentityProvider'

@@ -24,6 +24,7 @@ SLUG = "checked"  # of the organization and the provider that schemathesis.toml 
 LEFT_OUT = ("account_change_password", "tokens_delete", "clusters_register", "clusters_replace_credential")
 LEFT_OUT += ("admin_mail_set", "admin_mail_test")  # would send mail to made-up hosts
 LEFT_OUT += ("organizations_delete", "admin_organizations_delete")  # would delete the organization of the run
+LEFT_OUT += ("session_start_sso",)  # would call a made-up issuer
 
 
 @pytest.mark.timeout(2000 // PARTS + 300)

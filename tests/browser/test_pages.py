@@ -79,6 +79,8 @@ PAGES = {
     "appearance": "/account/appearance",
     "settings": "/o/{org}/settings",
     "members": "/o/{org}/settings/members",
+    "authentication": "/o/{org}/settings/authentication",
+    "sign-in of the portal": "/admin/sign-in",
     "teams": "/o/{org}/settings/teams",
     "organizations": "/organizations",
     "people of the portal": "/admin/people",

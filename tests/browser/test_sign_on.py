@@ -189,6 +189,7 @@ def test_keycloak_gives_roles_in_an_organization_and_takes_them_away(portal, bro
         at_keycloak(page, "olga")
         expect(page.get_by_role("region", name="Test")).to_contain_text("member of acme")
         press(page, "Link my account")
+        at_keycloak(page, "olga")  # it keeps no session for a sign-in with offline_access
         require(page, "Require single sign-on")
         look(olga, "authentication")
 

@@ -9270,7 +9270,7 @@ export interface components {
         };
         /** @description How people sign in to an organization or to the portal. */
         SignOnSettings: {
-            /** @description To register at the provider. */
+            /** @description To enter at the provider. */
             redirect_uri: string;
             provider: components["schemas"]["IdentityProvider"] | null;
             mappings: components["schemas"]["GroupMapping"][];

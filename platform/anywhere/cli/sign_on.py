@@ -45,7 +45,7 @@ def set_provider(
 def remove_provider(portal: Portal = False, yes: Yes = False) -> None:
     """Remove the provider; accounts stay."""
     if not yes:
-        output.confirm("Remove the provider", "People lose the roles of their groups.")
+        output.confirm("Remove the provider", "People lose the roles, sessions and tokens that it gave them.")
     _change(portal, {"provider": None})
 
 

@@ -18,13 +18,18 @@ def get_provider(slug: str | None) -> IdentityProvider:
     return provider
 
 
+def manages(user: User, provider: IdentityProvider) -> bool:
+    """Return whether the person may change the provider's settings, as they are signed in now."""
+    return access.may(user, provider.organization, "own") if provider.organization else user.is_staff
+
+
 def get_person(request: HttpRequest, provider: IdentityProvider, purpose: str) -> User:
     """Return the person of the session if they may "link" their account to the provider, or "test" it."""
     user = sessions.user_of(request)
     if user is None:
         raise errors.SignInAgain("This needs a browser that is signed in.")
     if purpose == "link":
-        if provider.organization is None:
+        if not selectors.live_identities().filter(provider=provider, user=user).exists():
             sign_in.check_recent(request, user)
     elif provider.organization:
         access.get_organization(user, provider.organization.slug, to="own")

@@ -7,6 +7,8 @@ from contextlib import nullcontext
 from typing import Any
 
 from django.db import transaction
+from django.db.models import Q
+from django.http import HttpRequest
 from django.utils import timezone
 
 from anywhere.accounts import memberships, sessions
@@ -14,11 +16,12 @@ from anywhere.accounts.actions import write_audit
 from anywhere.accounts.models import SECOND_FACTOR, ApiToken, Organization, User
 from anywhere.lib.errors import UserFault
 from anywhere.signon import errors, factors, identities, rules, selectors
+from anywhere.signon.break_glass import can_break_glass
 from anywhere.signon.models import GroupMapping, IdentityProvider
 
 
 @transaction.atomic
-def change(organization: Organization | None, actor: User, changes: Mapping[str, Any]) -> None:
+def change(request: HttpRequest, organization: Organization | None, actor: User, changes: Mapping[str, Any]) -> None:
     """Apply all changes or none; new mappings take effect at once, by the groups that were last seen."""
     identities.lock(organization and organization.pk)
     provider = selectors.provider_of(organization.slug if organization else None)
@@ -34,9 +37,7 @@ def change(organization: Organization | None, actor: User, changes: Mapping[str,
         return
     _change_rules(provider, actor, changes)
     if changes.get("provider", True) is None:
-        require_sso(provider, actor, False)
-        provider.is_active, provider.client_secret, provider.last_test = False, None, None
-        write_audit(organization, actor, "sso.remove_provider", provider)
+        _remove_provider(request, provider, actor)
     provider.save()
     if "provider" in changes or "mappings" in changes:
         with memberships.changing_members(organization) if organization else nullcontext():
@@ -68,26 +69,35 @@ def _save_provider(
     return provider
 
 
+def _remove_provider(request: HttpRequest, provider: IdentityProvider, actor: User) -> None:
+    """End what went through the provider, which nothing would check any more; the request's own credential stays."""
+    others = selectors.live_identities().filter(user=actor).exclude(provider=provider)
+    if not actor.has_usable_password() and not any(map(selectors.opens_account, others)):
+        raise errors.WouldLockOut("You sign in only through this provider. Ask an administrator for a reset link.")
+    require_sso(provider, actor, False)
+    own = [actor.token.pk] if actor.token else []
+    ApiToken.objects.filter(proofs__contains=[provider.proof]).exclude(pk__in=own).delete()
+    sessions.end(provider.identities.values_list("user", flat=True), [provider.proof], but=request)
+    provider.is_active, provider.client_secret, provider.last_test = False, None, None
+    write_audit(provider.organization, actor, "sso.remove_provider", provider)
+
+
 def _change_rules(provider: IdentityProvider, actor: User, changes: Mapping[str, Any]) -> None:
     if "mappings" in changes:
         _save_mappings(provider, actor, changes["mappings"])
     if "break_glass" in changes:
         user = User.objects.filter(email=changes["break_glass"].lower()).first()
-        if not _can_break_glass(user):
+        if not can_break_glass(user):
             raise UserFault.of_field("break_glass", "Name an active administrator who has a password.")
         provider.break_glass = user
         write_audit(None, actor, "sso.set_break_glass", ("user", provider.break_glass_id, str(user)))
     if changes.get("requires_sso"):
         if provider.proof not in (actor.proofs or ()):
             raise errors.WouldLockOut(f"Link your account to {provider.name} and sign in through it first.")
-        if provider.organization is None and not _can_break_glass(provider.break_glass):
+        if provider.organization is None and not can_break_glass(provider.break_glass):
             raise errors.WouldLockOut("Name a break-glass administrator first.")
     if "requires_sso" in changes:
         require_sso(provider, actor, changes["requires_sso"])
-
-
-def _can_break_glass(user: User | None) -> bool:
-    return user is not None and user.is_active and user.is_staff and user.has_usable_password()
 
 
 def _save_mappings(provider: IdentityProvider, actor: User, mappings: Sequence[Mapping[str, Any]]) -> None:
@@ -115,8 +125,8 @@ def require_sso(provider: IdentityProvider, actor: User | None, is_required: boo
         provider.save(update_fields=["is_required"])
         write_audit(None, actor, "sso.require", ("portal", None, "the portal"), {"is_required": is_required})
         if is_required:
-            known = [*provider.identities.filter(ended_at=None).values_list("user", flat=True), provider.break_glass_id]
-            unknown = User.objects.filter(is_service_account=False).exclude(pk__in=known)
+            known = Q(pk__in=provider.identities.filter(ended_at=None).values("user")) | Q(pk=provider.break_glass_id)
+            unknown = User.objects.filter(is_service_account=False).exclude(known)
             ApiToken.objects.filter(user__in=unknown).delete()
             sessions.end(unknown.values_list("pk", flat=True))
 

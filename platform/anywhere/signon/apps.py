@@ -15,5 +15,6 @@ class SignOnConfig(AppConfig):
     api_tag = "accounts"
 
     def ready(self) -> None:
-        """Listen for password resets."""
+        """Listen for password resets and changes of administrators."""
+        import_module("anywhere.signon.break_glass")
         import_module("anywhere.signon.handover")

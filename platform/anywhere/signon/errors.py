@@ -27,7 +27,7 @@ def wrong_code() -> WrongFactor:
 
 def wrong_passkey() -> WrongFactor:
     """Return the error for a passkey's response that fails verification."""
-    return WrongFactor("Retry with a passkey that is registered for this portal.")
+    return WrongFactor("Retry with a passkey that you added to your account.")
 
 
 class SignInAgain(ForbiddenFault):
@@ -79,7 +79,7 @@ class SignOnRefused(ForbiddenFault):
 
 
 class WouldLockOut(ConflictFault):
-    """The requirement would lock out the person who sets it."""
+    """The change would leave its author, or the administrators, without a way to sign in."""
 
     code = "sso.would_lock_out"
     title = "This would lock you out"

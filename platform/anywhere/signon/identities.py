@@ -11,6 +11,7 @@ from django.utils import timezone
 
 from anywhere.accounts import memberships, sessions
 from anywhere.accounts.actions import write_account_audit
+from anywhere.accounts.invitations import accept
 from anywhere.accounts.models import ApiToken, Invitation, Organization, Role, User
 from anywhere.lib.locks import lock_until_commit
 from anywhere.signon import selectors
@@ -35,7 +36,7 @@ def create_account(provider: IdentityProvider, answer: ProviderAnswer) -> Linked
         raise no_address from None
     if len(answer.email) > MAX_EMAIL or answer.email.endswith(".invalid"):  # the domain of service accounts
         raise no_address
-    invitations = Invitation.objects.filter(email=answer.email)
+    invitations = Invitation.objects.filter(email=answer.email, link_expires_at__gt=timezone.now())
     if provider.organization:
         invitations = invitations.filter(organization=provider.organization)
     if not selectors.roles_for(provider, answer.groups or ()) and not invitations.exists():
@@ -44,12 +45,17 @@ def create_account(provider: IdentityProvider, answer: ProviderAnswer) -> Linked
     is_confirmed = provider.organization is None and answer.is_email_verified
     name = str(answer.claims.get("name") or "")[:120]
     user = User.objects.create_user(answer.email, None, name=name, is_address_confirmed=is_confirmed)
+    if provider.organization and answer.is_email_verified and (invitation := invitations.first()):
+        accept(invitation, user)
     return provider.identities.create(user=user, subject=answer.subject, has_created_account=True)
 
 
 @transaction.atomic
-def link(provider: IdentityProvider, user: User, answer: ProviderAnswer) -> None:
-    """Record that a person who has proven their account is this subject at the provider."""
+def link(provider: IdentityProvider, user: User, answer: ProviderAnswer, *, is_manager: bool = False) -> None:
+    """Record that a person who has proven their account is this subject at the provider.
+
+    Anybody may have some account at an issuer, so only a manager of the provider links one that nothing speaks for.
+    """
     lock(provider.organization_id)
     if provider.identities.filter(subject=answer.subject).exclude(user=user).exists():
         raise SignOnRefused(f"This account at {provider.name} is linked to another person here.")
@@ -58,6 +64,9 @@ def link(provider: IdentityProvider, user: User, answer: ProviderAnswer) -> None
         raise SignOnRefused(f"You are linked to another account at {provider.name}. Sign out there, then use that one.")
     others.delete()
     identity, is_new = provider.identities.get_or_create(user=user, subject=answer.subject)
+    has_address = answer.email == user.email and answer.claims.get("email_verified") not in (False, "false")
+    if is_new and not (is_manager or has_address or provider.mappings.filter(group__in=answer.groups or ()).exists()):
+        raise SignOnRefused(f"It needs the verified address {user.email}, or a group that has a role here.")
     confirm(identity, answer)
     if is_new:
         write_account_audit(user, "account.link_identity", detail={"provider": provider.name})

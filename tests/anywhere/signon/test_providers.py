@@ -85,12 +85,14 @@ def test_a_mapping_applies_at_once_and_only_to_its_own_organization(owner, ana):
     assert role(ana) == "viewer"
 
 
-def test_an_issuer_is_fixed_and_a_removed_provider_can_come_back(owner, ana, provider):
+def test_an_issuer_is_fixed_and_a_removed_provider_can_come_back(owner, ana, provider, directory):
+    token = ana.new_token()
     moved = owner.patch(ACME, {"provider": provider | {"issuer": f"{provider['issuer']}/other"}})
     assert list(moved.json()["fields"]) == ["provider.issuer"]
     owner.patch(ACME, {"provider": None})
-    assert role(ana) is None
+    assert (ana.email, token.email) == (None, None)
     assert "client-secret" not in owner.patch(ACME, {"provider": provider}).content.decode()
+    ana.through(directory, "ana")
     assert role(ana) == "member"
 
 
@@ -177,6 +179,8 @@ def test_a_portal_that_requires_its_provider_has_one_other_way_in(owner, visitor
     assert visitor().with_password(other).json()["code"] == "auth.only_sso"
     assert "through Staff first" in visitor().through(directory, "ana")
     assert visitor(User.objects.get(email=owner.email)).email == owner.email
+    address = f"/api/v1/admin/people/{owner.read('account/')['id']}/"
+    assert factories.client(other).patch(address, {"is_active": False}).json()["code"] == "sso.would_lock_out"
 
 
 def test_a_reset_takes_an_unconfirmed_account_from_whoever_created_it(owner, ana, visitor, directory, provider):
@@ -188,3 +192,27 @@ def test_a_reset_takes_an_unconfirmed_account_from_whoever_created_it(owner, ana
         browser = visitor()
         browser.through(directory, "ana", organization)
         assert browser.email is None
+
+
+def test_an_owner_without_a_password_cannot_remove_their_only_way_in(owner, ana):
+    owner.patch(ACME, {"mappings": [OPS | {"role": "owner"}]})
+    assert ana.patch(ACME, {"provider": None}).json()["code"] == "sso.would_lock_out"
+
+
+def test_an_owner_who_has_left_cannot_return_with_another_account_of_the_issuer(owner, visitor, directory):
+    owner.through(directory, "olga", purpose="link")
+    owner.patch(ACME, {"requires_sso": True})
+    directory.people = {"private": {"email": "olga@example.com", "email_verified": False}}
+    recheck()
+    browser = visitor(User.objects.get())
+    assert "verified address" in browser.through(directory, "private", purpose="link")
+    browser.through(directory, "private")
+    assert (browser.with_password(User.objects.get()).status_code, role(browser)) == (403, None)
+
+
+def test_an_invited_person_without_a_group_joins_through_the_provider(owner, visitor, directory):
+    owner.send("organizations/acme/members/", email="ben@example.com", role="viewer")
+    directory.add("ben")
+    browser = visitor()
+    browser.through(directory, "ben")
+    assert role(browser) == "viewer"

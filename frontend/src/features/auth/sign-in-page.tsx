@@ -40,7 +40,7 @@ function Steps({ steps, next }: { steps: Output<'get', '/auth/sign-in/'>; next: 
     <>
       <SignInProblem error={isNextStep ? null : (signIn.error ?? visit.error)} />
       {linking && !needsFactor && <p className="break">{authTexts.linking(linking.email, linking.provider)}</p>}
-      {provider && !needsFactor && (
+      {provider && provider !== linking?.provider && !needsFactor && (
         <Button wide variant={hasForm ? 'plain' : 'main'} busy={visit.isPending} onClick={() => visit.mutate('')}>
           Continue with {provider}
         </Button>

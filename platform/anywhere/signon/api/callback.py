@@ -32,7 +32,7 @@ def finish(request: HttpRequest, org: str | None = None) -> HttpResponseRedirect
         if purpose == "test":
             actions.record_test(provider, answer)
         else:
-            identities.link(provider, user, answer)
+            identities.link(provider, user, answer, is_manager=access.manages(user, provider))
             request.session.cycle_key()
             sessions.add_proofs(request, user, [provider.proof])
     except UserFault as error:

@@ -121,7 +121,7 @@ class SignOnTestOut(Out):
 class SignOnSettingsOut(Out):
     """How people sign in to an organization or to the portal."""
 
-    redirect_uri = serializers.CharField(help_text="To register at the provider.")
+    redirect_uri = serializers.CharField(help_text="To enter at the provider.")
     provider = IdentityProviderOut(allow_null=True)
     mappings = GroupMappingOut(many=True)
     requires_sso = serializers.BooleanField()

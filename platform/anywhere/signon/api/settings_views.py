@@ -55,7 +55,7 @@ class OrganizationSignOn(ApiView):
     def patch(self, request: ApiRequest, org: str) -> Response:
         """Change the settings; omitted fields keep their values."""
         organization = access.get_organization(request.user, org, to="own")
-        actions.change(organization, request.user, self.read(OrganizationSignOnIn))
+        actions.change(request._request, organization, request.user, self.read(OrganizationSignOnIn))
         organization.refresh_from_db()
         return _settings(request, organization)
 
@@ -73,7 +73,7 @@ class PortalSignOn(ApiView):
     def patch(self, request: ApiRequest) -> Response:
         """Change the settings; omitted fields keep their values."""
         access.check_administrator(request.user)
-        actions.change(None, request.user, self.read(PortalSignOnIn))
+        actions.change(request._request, None, request.user, self.read(PortalSignOnIn))
         return _settings(request, None)
 
 

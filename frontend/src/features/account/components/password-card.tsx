@@ -47,8 +47,8 @@ export function PasswordCard(): ReactElement {
             type="password"
             autoComplete="new-password"
             required
-            minLength={8}
-            help="At least 8 characters."
+            minLength={10}
+            help="At least 10 characters."
             errors={problem?.fields.new_password}
           />
         </div>

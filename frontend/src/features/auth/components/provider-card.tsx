@@ -102,7 +102,8 @@ export function ProviderCard(props: SettingsProps): ReactElement {
           onClose={close}
           onConfirm={() => remove.mutate({ provider: null }, { onSuccess: close })}
         >
-          People lose the roles of their groups. Their accounts stay, and work again if you add the same issuer.
+          People lose the roles of their groups, and the sessions and tokens that went through it. Their accounts stay,
+          and work again if you add the same issuer.
         </ConfirmDialog>
       )}
     </Card>

@@ -7,7 +7,8 @@ export const authTexts = {
     "The first administrator's password was shown when the portal started for the first time. " +
     'Other people join by invitation.',
   linking: (email: string, provider: string) =>
-    `${email} has an account here. Sign in to it to finish signing in with ${provider}.`,
+    `${email} has an account here. Sign in to it to finish signing in with ${provider}. ` +
+    'If you cannot, ask an administrator for a reset link.',
   expired: {
     code: 'sso.failed',
     title: 'Single sign-on failed',
