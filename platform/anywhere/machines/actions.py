@@ -51,7 +51,8 @@ def create_token(
     if selectors.stored_tokens().filter(user=account.user).count() >= MAX_TOKENS:
         raise errors.too_many("tokens of a service account", MAX_TOKENS)
     row, token = _issue(account, name, expires_in_minutes, **rights)
-    _audit(account, actor, "service_account.create_token", name=name, prefix=row.prefix, **_rights_of(row))
+    detail = {"name": name, "prefix": row.prefix, "expires_in_minutes": expires_in_minutes}
+    _audit(account, actor, "service_account.create_token", **detail, **_rights_of(row))
     return row, token
 
 
