@@ -374,8 +374,7 @@ paths:
         name: since
         schema:
           type: string
-          format: date-time
-        description: Only entries from this time on.
+        description: Only entries from this time on, such as `2030-01-31T08:00:00Z`.
       - in: query
         name: subject
         schema:
@@ -432,8 +431,7 @@ paths:
         name: since
         schema:
           type: string
-          format: date-time
-        description: Only entries from this time on.
+        description: Only entries from this time on, such as `2030-01-31T08:00:00Z`.
       - in: query
         name: subject
         schema:
@@ -1268,7 +1266,7 @@ paths:
     post:
       operationId: password_reset_confirm
       description: Set the password; this revokes the account's tokens and ends its
-        sessions. Second factors stay.
+        sessions.
       tags:
       - accounts
       requestBody:
@@ -4123,8 +4121,7 @@ paths:
         name: since
         schema:
           type: string
-          format: date-time
-        description: Only entries from this time on.
+        description: Only entries from this time on, such as `2030-01-31T08:00:00Z`.
       - in: query
         name: subject
         schema:
@@ -4186,8 +4183,7 @@ paths:
         name: since
         schema:
           type: string
-          format: date-time
-        description: Only entries from this time on.
+        description: Only entries from this time on, such as `2030-01-31T08:00:00Z`.
       - in: query
         name: subject
         schema:
@@ -15403,6 +15399,9 @@ components:
         prune:
           type: boolean
           description: Uninstall what the set created and no file has.
+        allow_empty:
+          type: boolean
+          description: Prune even if the files have no service.
         take_over:
           type: boolean
           description: Adopt services that belong to another set.
@@ -26299,6 +26298,8 @@ components:
           type: string
         storage:
           type: string
+        scratch:
+          type: string
         gpu:
           type: integer
         services:
@@ -26307,6 +26308,7 @@ components:
       - cpu
       - gpu
       - memory
+      - scratch
       - services
       - storage
     ShareQuotaRequest:
@@ -26326,6 +26328,12 @@ components:
           type: string
           minLength: 1
           pattern: ^(0|[0-9]{1,6}(\.[0-9]{1,3})?[MGT]i?)$
+        scratch:
+          type: string
+          minLength: 1
+          description: What each container may write to its node's disk; at first
+            5Gi.
+          pattern: ^[1-9][0-9]{0,3}[MG]i?$
         gpu:
           type: integer
           maximum: 10000
@@ -26654,7 +26662,7 @@ components:
       properties:
         redirect_uri:
           type: string
-          description: To register at the provider.
+          description: To enter at the provider.
         provider:
           allOf:
           - $ref: '#/components/schemas/IdentityProvider'

@@ -531,7 +531,7 @@ export interface paths {
         };
         get?: never;
         put?: never;
-        /** @description Set the password; this revokes the account's tokens and ends its sessions. Second factors stay. */
+        /** @description Set the password; this revokes the account's tokens and ends its sessions. */
         post: operations["password_reset_confirm"];
         delete?: never;
         options?: never;
@@ -4850,6 +4850,8 @@ export interface components {
             name?: string;
             /** @description Uninstall what the set created and no file has. */
             prune?: boolean;
+            /** @description Prune even if the files have no service. */
+            allow_empty?: boolean;
             /** @description Adopt services that belong to another set. */
             take_over?: boolean;
             /** @description Only return the plan. */
@@ -9150,6 +9152,7 @@ export interface components {
             cpu: string;
             memory: string;
             storage: string;
+            scratch: string;
             gpu: number;
             services: number;
         };
@@ -9158,6 +9161,8 @@ export interface components {
             cpu?: string;
             memory?: string;
             storage?: string;
+            /** @description What each container may write to its node's disk; at first 5Gi. */
+            scratch?: string;
             gpu?: number;
             services?: number;
         };
@@ -9277,7 +9282,7 @@ export interface components {
         };
         /** @description How people sign in to an organization or to the portal. */
         SignOnSettings: {
-            /** @description To register at the provider. */
+            /** @description To enter at the provider. */
             redirect_uri: string;
             provider: components["schemas"]["IdentityProvider"] | null;
             mappings: components["schemas"]["GroupMapping"][];
@@ -10475,7 +10480,7 @@ export interface operations {
                 limit?: number;
                 /** @description Words that must all occur in the actor, action, target name or detail. May be repeated. */
                 q?: string[];
-                /** @description Only entries from this time on. */
+                /** @description Only entries from this time on, such as `2030-01-31T08:00:00Z`. */
                 since?: string;
                 /** @description Kind of the target, such as `service`. May be repeated. */
                 subject?: string[];
@@ -10514,7 +10519,7 @@ export interface operations {
                 actor?: string[];
                 /** @description Words that must all occur in the actor, action, target name or detail. May be repeated. */
                 q?: string[];
-                /** @description Only entries from this time on. */
+                /** @description Only entries from this time on, such as `2030-01-31T08:00:00Z`. */
                 since?: string;
                 /** @description Kind of the target, such as `service`. May be repeated. */
                 subject?: string[];
@@ -13884,7 +13889,7 @@ export interface operations {
                 limit?: number;
                 /** @description Words that must all occur in the actor, action, target name or detail. May be repeated. */
                 q?: string[];
-                /** @description Only entries from this time on. */
+                /** @description Only entries from this time on, such as `2030-01-31T08:00:00Z`. */
                 since?: string;
                 /** @description Kind of the target, such as `service`. May be repeated. */
                 subject?: string[];
@@ -13925,7 +13930,7 @@ export interface operations {
                 actor?: string[];
                 /** @description Words that must all occur in the actor, action, target name or detail. May be repeated. */
                 q?: string[];
-                /** @description Only entries from this time on. */
+                /** @description Only entries from this time on, such as `2030-01-31T08:00:00Z`. */
                 since?: string;
                 /** @description Kind of the target, such as `service`. May be repeated. */
                 subject?: string[];

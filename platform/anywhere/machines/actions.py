@@ -51,7 +51,8 @@ def create_token(
     if selectors.stored_tokens().filter(user=account.user).count() >= MAX_TOKENS:
         raise errors.too_many("tokens of a service account", MAX_TOKENS)
     row, token = _issue(account, name, expires_in_minutes, **rights)
-    _audit(account, actor, "service_account.create_token", name=name, prefix=row.prefix, **_rights_of(row))
+    detail = {"name": name, "prefix": row.prefix, "expires_in_minutes": expires_in_minutes}
+    _audit(account, actor, "service_account.create_token", **detail, **_rights_of(row))
     return row, token
 
 
@@ -98,6 +99,8 @@ def exchange(service_account: str, token: str) -> tuple[ApiToken, str]:
     if organization is None:  # never contact an issuer that no owner has configured
         raise refusal
     run = run_tokens.verified(token, issuer)
+    if run.event == "pull_request_target":
+        raise errors.started_by_pull_request()
     with transaction.atomic():
         lock_until_commit(f"service-accounts:{organization}")  # no token may outlive a job that is being removed
         job = next((job for job in jobs.order_by("-environment", "-branch") if _matches(job, run)), None)

@@ -20,7 +20,7 @@ from anywhere.operations.api.hub import hub
 logger = logging.getLogger(__name__)
 PAUSE_SECONDS = 1.0  # before the first check and between two, so that short connections and bursts cost little
 POLL_SECONDS = 15.0  # for what nobody announces, such as an expiry
-FALLBACK_SECONDS = 2.0  # instead, while Valkey or the database is down
+FALLBACK_SECONDS = 1.5  # instead, while Valkey or the database is down
 Check = Callable[[], Awaitable[Any]]
 T = TypeVar("T")
 
@@ -52,7 +52,11 @@ class AccessWatch:
     def __init__(self, user_id: UUID, check: Check) -> None:
         self._deadline: asyncio.Timeout | None = None
         self._revoked = asyncio.create_task(until_revoked(user_id, check))
-        self._revoked.add_done_callback(lambda _: self._deadline and self._deadline.reschedule(0))
+        self._revoked.add_done_callback(self._interrupt)
+
+    def _interrupt(self, _: object) -> None:
+        if self._deadline:
+            self._deadline.reschedule(0)
 
     def __enter__(self) -> Self:
         return self
