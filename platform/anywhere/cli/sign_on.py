@@ -86,7 +86,7 @@ def require(
     if not body:
         raise errors.nothing_to_change("--sso, --second-factor or --break-glass")
     if (sso or second_factor) and not yes:
-        output.confirm("Require it", "Personal tokens that do not meet the requirement stop working.")
+        output.confirm("Setting the requirement", "Personal tokens that do not meet the requirement stop working.")
     _change(portal, body)
 
 

@@ -29,7 +29,9 @@ def change(request: HttpRequest, organization: Organization | None, actor: User,
         provider = _save_provider(organization, provider, actor, dict(changes["provider"]))
     if organization and "requires_second_factor" in changes:
         if changes["requires_second_factor"] and SECOND_FACTOR not in (actor.proofs or ()):
-            raise errors.WouldLockOut("Add a second factor under Account, Security, and sign in with it first.")
+            raise errors.WouldLockOut(
+                "Add a second factor under Account, Security. In a terminal, then run: anywhere login"
+            )
         _require(organization, actor, SECOND_FACTOR, changes["requires_second_factor"])
     if provider is None:
         if any(changes.get(name) for name in ("mappings", "requires_sso", "break_glass")):

@@ -101,6 +101,8 @@ def verify_code(user: User, code: str) -> None:
     for factor in Authenticator.objects.filter(user=user).exclude(type=Authenticator.Type.WEBAUTHN):
         if code.isascii() and factor.wrap().validate_code(code):
             factor.record_usage()
+            if factor.type == Authenticator.Type.RECOVERY_CODES:
+                write_account_audit(user, "account.use_recovery_code")
             return
     raise errors.wrong_code()
 

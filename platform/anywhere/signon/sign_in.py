@@ -66,7 +66,9 @@ def for_token(request: HttpRequest, email: str, password: str, code: str) -> Use
     user.proofs = []
     if selectors.factors_of(user).exists():
         if not code:
-            raise errors.SecondFactorNeeded("Send `code` too, or sign in through the browser: anywhere login")
+            raise errors.SecondFactorNeeded(
+                "Run `anywhere login` alone, or give a code: as `code`, or on line 2 with --password-stdin."
+            )
         with _counted(request, user.email, SECOND_FACTOR):
             factors.verify_code(user, code)
         user.proofs = [SECOND_FACTOR]

@@ -40,6 +40,7 @@ def test_each_code_works_once(visitor, ada):
     secret, codes = visitor(ada).add_app()
     for code in (code_of(secret, 1), codes[0]):
         assert [trade(ada, code=text).status_code for text in (f"{code[:3]} {code[3:]}", code)] == [201, 400]
+    assert ada.auditentry_set.filter(action="account.use_recovery_code").count() == 1
     assert visitor().send("auth/sign-in/", code=codes[1]).json()["code"] == "auth.sign_in_again"
 
 

@@ -209,6 +209,7 @@ const sentences: Record<string, (detail: Detail) => string> = {
   'account.sign_in_failed': (d) => `Failed to sign in as ${it}${signInDetail(d.method, d.address)}`,
   'account.add_factor': (d) => `Added ${factorKinds[String(d.kind)] ?? 'a second factor'} to ${it}`,
   'account.remove_factor': (d) => `Removed ${factorKinds[String(d.kind)] ?? 'a second factor'} from ${it}`,
+  'account.use_recovery_code': () => `Used a recovery code of ${it}`,
   'account.reset_factors': () => `Removed the second factors of ${it}`,
   'account.link_identity': (d) => `Linked ${it}${part(' to ', d.provider)}`,
   'account.end_identity': (d) =>
