@@ -91,7 +91,7 @@ def request_apply(organization: Organization, user: User, request: SetRequest) -
         if line.action == "none" and entry.row and entry.row.managed_by:  # its file may have another name
             applier.mark(entry.row, entry.target, is_created=entry.row.managed_by["is_created"])
     work = [line for line in lines if line.action not in IDLE_ACTIONS]
-    for line in work:
+    for line in sorted(work, key=lambda line: line.action != "prune"):  # lists of approvals show the first step
         _note_for_approval(applier, line)
     return SetPlan(applier.name, lines, _request_operation(applier, work, applier.name or read[0].file[-120:]))
 
@@ -176,7 +176,8 @@ def _note_for_approval(applier: SetApplier, line: PlannedTarget) -> None:
     if cluster.needs_approval and (line.action != "wait" or line.changes):
         changes = [{"what": "value", "to_default": False, **one} for one in line.changes]
         values = {member: spec.values for member, spec in target.specs.items()}
-        plans.note(cluster, target.name, line.title, changes, values.get(ALONE, values))
+        title = f"{line.title} (set {applier.name})" if applier.name else line.title
+        plans.note(cluster, target.name, title, changes, values.get(ALONE, values))
 
 
 def _request_operation(applier: SetApplier, work: Sequence[PlannedTarget], title: str) -> Operation | None:

@@ -8,6 +8,12 @@ from typing import Any
 
 ACTIONS = ("install", "change", "retry", "wait", "adopt", "prune", "release", "keep", "none")
 IDLE_ACTIONS = ("keep", "none")
+TITLES = {
+    "wait": "Wait for {}",
+    "adopt": "Add {} to the set",
+    "prune": "Uninstall {} and keep its data",
+    "release": "Take {} out of the set and leave it running",
+}
 ALONE = ""  # in the place of a member's name, for a service outside of stacks
 
 
@@ -67,8 +73,8 @@ class PlannedTarget:
     @property
     def title(self) -> str:
         """Return, for example, "Install shop/orders on prod"."""
-        verb = "Wait for" if self.action == "wait" else self.action.capitalize()
-        return f"{verb} {self.target.namespace}/{self.target.name} on {self.target.cluster}"
+        title = TITLES.get(self.action, self.action.capitalize() + " {}")
+        return title.format(f"{self.target.namespace}/{self.target.name} on {self.target.cluster}")
 
 
 def path_in(member: str, path: str) -> str:
