@@ -40,7 +40,8 @@ def wake(subject_type: str, subject_ids: Iterable[UUID]) -> None:
     def make_due() -> None:
         found = waiting.filter(subject_id__in=subject_ids).exclude(next_attempt_at__lte=Now())
         if ids := list(found.values_list("pk", flat=True)):
-            waiting.filter(pk__in=ids).update(next_attempt_at=Now())
+            for pk in ids:  # one by one: a request that locks several operations could deadlock with one statement
+                waiting.filter(pk=pk).update(next_attempt_at=Now())
             _SENDER.submit(_send_all, list(waiting.filter(pk__in=ids, lease_owner="").values_list("pk", "kind")))
 
     transaction.on_commit(make_due, robust=True)
