@@ -21,7 +21,7 @@ IN_USE = Q(is_ready=True, is_ending=False, host__reachable=True)
 @shared_task(name="sharing.reapply_limits", ignore_result=True, expires=60)
 def reapply_limits() -> None:
     """Queue each share that is in use."""
-    shares = ClusterShare.objects.filter(IN_USE).values_list("host__organization", "host", "pk")
+    shares = ClusterShare.objects.filter(IN_USE).values_list("host__organization", "host__id", "pk")
     backlog.add(reapply_limits_of, shares, spread_seconds=50)
 
 

@@ -13,7 +13,7 @@ from collections import Counter
 from collections.abc import Iterable
 from dataclasses import dataclass
 from datetime import datetime, timedelta
-from typing import NamedTuple
+from typing import Any, NamedTuple
 from uuid import UUID
 
 from celery import Task, current_app
@@ -129,7 +129,7 @@ def _take() -> _TakenTask | None:
     with connection.cursor() as cursor, _lock:
         organizations = Counter(taken.organization for taken in _running)
         clusters = Counter(taken.cluster for taken in _running)
-        busy = {
+        busy: dict[str, Any] = {
             "full_organizations": [pk for pk, threads in organizations.items() if threads >= OUTBOUND.per_organization],
             "full_clusters": [pk for pk, threads in clusters.items() if threads >= PER_CLUSTER] + _slow_that_wait(),
             "tasks": [taken.task for taken in _running],
