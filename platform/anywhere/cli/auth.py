@@ -7,12 +7,18 @@ import time
 from typing import Annotated, Any
 
 import typer
+from rich.text import Text
 
 from anywhere.cli import config, errors, files, output, run_token
 from anywhere.cli.browser import open_in_browser
 from anywhere.cli.client import Client
 from anywhere.cli.errors import CliError
 from anywhere.cli.times import own_time_zone
+
+REQUIREMENTS = {
+    "second_factor": ("a second factor", "Add one in the browser under Account, Security."),
+    "sso": ("single sign-on", "Open the organization in the browser."),
+}
 
 
 def connected() -> Client:
@@ -62,6 +68,14 @@ def login(
         f"Signed in to {fresh.server} as {service_account or me['email']}; "
         f"organization {fresh.organization or 'none'}.",
     )
+    _warn_of_requirements(me, fresh.organization)
+
+
+def _warn_of_requirements(me: dict[str, Any], slug: str) -> None:
+    for need in (need for one in me["organizations"] if one["slug"] == slug for need in one.get("needs", ())):
+        what, remedy = REQUIREMENTS.get(need, (need, "Open the organization in the browser."))
+        text = f"Warning: {slug} requires {what}, which this token lacks. {remedy} Then run: anywhere login"
+        output.err.print(Text(text, "yellow"), soft_wrap=True)
 
 
 def _token_for_password(client: Client, name: str, email: str, password_stdin: bool) -> Any:

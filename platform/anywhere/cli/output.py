@@ -181,6 +181,8 @@ def problem(error: dict[str, Any], service: str = "") -> None:
 
 def operation_title(operation: dict[str, Any]) -> str:
     """Return what an operation does: its kind, or for a procedure the name that the package gives it."""
+    if operation["kind"] == "apply_set":
+        return "apply"
     summary = operation.get("summary") if operation["kind"] == "procedure" else ""
     return f"“{summary}”" if summary else str(operation["kind"])
 

@@ -18,7 +18,7 @@ from urllib.parse import parse_qs, urlsplit
 
 import pytest
 
-from anywhere.cli import edits, output
+from anywhere.cli import auth, edits, output
 from anywhere.cli.client import Client
 from anywhere.cli.config import Config
 from anywhere.cli.errors import FAILED, NOT_FOUND, REFUSED, TIMED_OUT, CliError
@@ -498,3 +498,22 @@ def test_a_kubeconfig_is_read_from_standard_input(serve, tmp_path, encoding):
         command = start(server, "clusters", "add", "home", "--kubeconfig", "-", "--no-wait", stdin=stdin)
         _, stderr = command.communicate(timeout=30)
     assert (command.returncode, server.changes) == (0, [("POST", {"name": "home", "kubeconfig": kubeconfig})]), stderr
+
+
+def test_the_operation_of_a_set_is_named_like_its_command() -> None:
+    assert output.headline(OPERATION | {"kind": "apply_set"}) == "apply shop: running"
+
+
+@pytest.mark.parametrize("chosen", ["open", "strict"])
+def test_login_warns_of_what_the_chosen_organization_needs(chosen, monkeypatch, tmp_path) -> None:
+    organizations = [{"slug": "open"}, {"slug": "strict", "needs": ["second_factor", "sso"]}]
+    me = {"email": "ann@example.com", "organization": chosen, "organizations": organizations}
+    monkeypatch.setenv("ANYWHERE_CONFIG", str(tmp_path / "config.json"))
+    monkeypatch.setattr(output, "options", type(output.options)())
+    monkeypatch.setattr("typer.prompt", lambda *_, **__: "password")
+    monkeypatch.setattr(Client, "post", lambda *_: {"token": "new"})
+    monkeypatch.setattr(Client, "get", lambda *_: me)
+    with output.err.capture() as printed:
+        auth.login("https://portal.invalid", "ann@example.com")
+    expected = ["a second factor", "single sign-on"] if chosen == "strict" else []
+    assert re.findall(r"Warning: \w+ requires (.+?),", printed.get()) == expected
