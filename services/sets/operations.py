@@ -15,7 +15,6 @@ from django.db import transaction
 from django.utils import timezone
 
 from anywhere.lib.errors import UserFault
-from anywhere.operations.access import is_still_allowed
 from anywhere.operations.errors import Cancelled, CheckAgain, OperationFailed, WaitFor
 from anywhere.operations.models import ACTIVE, Operation, State
 from anywhere.operations.registry import handler
@@ -39,14 +38,15 @@ def apply_set(run: Run) -> None:
     run.left_behind, user, stored = KEPT, run.operation.requested_by, run.input
     if run.operation.superseded_by:
         raise Cancelled  # the newer one waits for the operations that have begun, or supersedes them
-    stop_if_requested(run)
-    if user is None or not is_still_allowed(run.operation):
+    stop_if_requested(run)  # also when the requester has lost the permission
+    if user is None:
         raise Cancelled
     applier = SetApplier(run.operation.organization, user, stored["name"], stored["take_over"])
     targets = [SetTarget.of_stored(data) for data in stored["targets"]]
     steps = {target.key: step for target, step in zip(targets, run.steps, strict=True)}
     described = [target.key for target in targets if target.specs]
     busy, pause = _busy(run), None
+    ended = {str(child.pk): child for child in Operation.objects.filter(pk__in=_awaited(run) - busy)}
     for target in targets:
         step = steps[target.key]
         if step["state"] not in ("pending", "running") or step.get("operation") in busy:
@@ -57,7 +57,7 @@ def apply_set(run: Run) -> None:
         elif before <= {"done"}:
             try:
                 with suppress(WaitFor), _step(run, step, target):
-                    _advance(run, applier, step, target)
+                    _advance(run, applier, step, target, ended.get(step.get("operation")))
             except CheckAgain as later:
                 pause = later
     if pause:
@@ -108,8 +108,7 @@ def _acting(run: Run) -> Iterator[None]:
                 raise Cancelled
 
 
-def _advance(run: Run, applier: SetApplier, step: dict[str, Any], target: SetTarget) -> None:
-    child = Operation.objects.filter(pk=step["operation"]).first() if step.get("operation") else None
+def _advance(run: Run, applier: SetApplier, step: dict[str, Any], target: SetTarget, child: Operation | None) -> None:
     if child is None:
         with _acting(run):  # a repetition finds the operation that this has requested
             act = applier.start if target.specs else applier.prune

@@ -11,7 +11,7 @@ from django.db.models.functions import Now
 
 from anywhere.accounts.actions import write_audit
 from anywhere.accounts.models import Organization, User
-from anywhere.operations import ended, errors, lease, registry
+from anywhere.operations import ended, errors, lease, registry, task_queues
 from anywhere.operations.errors import superseded_document
 from anywhere.operations.models import ACTIVE, LEASED, Operation, State
 from anywhere.operations.rules.steps import step
@@ -129,9 +129,18 @@ def resume(operation_id: UUID) -> None:
         enqueue(operation_id)
 
 
+def _can_parent_wait(child: Operation) -> bool:
+    """Return whether the parent may learn of a success from a later child, or at its periodic check.
+
+    It may while its queued children fill a worker: whatever it requested now would wait behind them.
+    """
+    queued = Operation.objects.filter(parent=child.parent_id, state=State.QUEUED)
+    return child.state == State.SUCCEEDED and queued.count() >= task_queues.OPERATIONS.per_organization
+
+
 def enqueue_dependents(operation: Operation) -> None:
     """Send the operations that waited for the end of this one to the workers."""
-    if operation.parent_id:
+    if operation.parent_id and not _can_parent_wait(operation):
         resume(operation.parent_id)
     if operation.subject_type == "none":
         return

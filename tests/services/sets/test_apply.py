@@ -15,6 +15,7 @@ from anywhere.clusters.models import Cluster
 from anywhere.kubernetes.errors import Invalid
 from anywhere.operations.models import ACTIVE, Operation
 from anywhere.operations.run import Run
+from anywhere.operations.task_queues import OPERATIONS
 from catalog.models import Version
 from services.core.actions import service_requests
 from services.core.models import Revision, Service, Stack
@@ -80,8 +81,9 @@ def subjects(kind: str) -> list[str]:
 
 
 @pytest.fixture
-def git(world: World, settings: Any) -> Repository:  # noqa: F811
+def git(world: World, settings: Any, monkeypatch: pytest.MonkeyPatch) -> Repository:  # noqa: F811
     settings.OPERATION_HEARTBEAT_SECONDS = 60  # its thread does not see the test's transaction
+    monkeypatch.setattr("anywhere.operations.lease.check_cancelled", lambda heartbeats: None)
     field = {"type": "string", "x-form": {"widget": "bindingRef"}}
     world.version.schema["properties"]["bindings"] = {"properties": {"database": field}}
     Version.objects.filter(pk=world.version.pk).update(schema=world.version.schema)
@@ -103,6 +105,17 @@ def test_services_are_installed_in_order_and_the_same_files_change_nothing(git):
         plan = git.send(variant, prune=True)
         assert (plan.get("differs"), plan.get("operation")) == (False, None), plan
     assert (Revision.objects.count(), AuditEntry.objects.count()) == (2, audited)
+
+
+def test_a_success_resumes_the_set_only_once_few_installs_are_queued(git):
+    plan = git.send(*(document(f"db{number}") for number in range(OPERATIONS.per_organization + 1)))
+    parent = Operation.objects.get(pk=plan["operation"]["id"])
+    work(parent)
+    first, second = Operation.objects.filter(parent=parent)[:2]
+    assert (work(first), work(parent)) == ("succeeded", "not_owner")
+    assert (work(second), work(parent)) == ("succeeded", "waiting")
+    parent.refresh_from_db()
+    assert [step["state"] for step in parent.steps].count("done") == 2
 
 
 def test_what_leaves_the_file_leaves_the_service_and_secrets_show_nowhere(git):
