@@ -252,11 +252,12 @@ def _place_shown(client: Client, operation: dict[str, Any], show: Callable[[dict
     over = threading.Event()
 
     def ask() -> None:
+        shown = None
         with suppress(errors.CliError):  # the stream reports it
             while not over.wait(PLACE_SECONDS) and operation["state"] == "queued":
                 place = client.operation(operation["id"]).get("queue_position")
-                if place != operation.get("queue_position") and not over.is_set():
-                    operation["queue_position"] = place
+                if place != shown and not over.is_set():
+                    operation["queue_position"] = shown = place
                     show({"event": "place"})
 
     if not options.json:

@@ -54,7 +54,7 @@ def settle(
     namespace, began = service.namespace, run.clock.now()
     is_wakeable = run.is_resumed_in(step)
     end = began + (run.resumed["ends"] - run.seconds_spent() if is_wakeable else seconds)
-    pause, blamed, blamed_since = MIN_POLL_SECONDS, "", 0.0
+    pause, blamed, blamed_since = MAX_POLL_SECONDS if is_wakeable else MIN_POLL_SECONDS, "", 0.0
     while True:
         run.raise_if_cancelled()
         if not is_wakeable and run.clock.now() - began >= HOLD_SECONDS:
