@@ -30,7 +30,6 @@ TIMES = "--durations=15"
 STACKS = "tests/cluster/path/test_bundled_stacks.py"
 LIFE = "tests/cluster/path/test_life.py"
 THROUGH_PORTAL = {"stacks": STACKS, "life": LIFE}  # suites that install by the portal, not by Helm alone
-OUTAGES = "tests/cluster/path/test_outages.py"
 CHARTS = "tests/cluster/charts"
 FAULTS = ("tests/cluster/path", "tests/cluster/test_stacks.py", "tests/cluster/test_watcher.py")
 # Time limit of each chart's suite in minutes, with three nodes on two cores.
@@ -114,21 +113,11 @@ CHECKS = {
     "cluster": [
         Check(
             "Portal on a cluster",
-            [
-                *PYTEST,
-                *spread(PORTALS),
-                "tests/cluster",
-                "--ignore=tests/cluster/charts",
-                f"--ignore={OUTAGES}",
-                "-m",
-                QUICK,
-                TIMES,
-            ],  # fmt: skip
+            [*PYTEST, *spread(PORTALS), "tests/cluster", f"--ignore={CHARTS}", "-m", QUICK, TIMES],
             "tests/cluster",
             lane="portal",
         ),
         Check("Basic charts on a cluster", [*PYTEST, CHARTS, "-m", QUICK, TIMES], CHARTS, lane="charts"),
-        Check("Outages of a cluster", [*PYTEST, OUTAGES, "-m", QUICK], OUTAGES),
     ],
     "faults": [
         Check("Kills on a practice cluster", [*PYTEST, "tests/faults"], "tests/faults"),
@@ -165,8 +154,6 @@ def main(arguments: Sequence[str]) -> int:
         known = ", ".join(check.title for check in CHECKS[arguments[0]])
         print(f"There is no {' and no '.join(sorted(unknown))} in {arguments[0]}: {known}.", file=sys.stderr)
         return 2
-    if not os.environ.get("ANYWHERE_CLUSTER_TOOL"):  # nothing can switch the API server off
-        checks = [check for check in checks if check.needs != OUTAGES]
     needs_cluster = any(part.startswith("tests/cluster") for check in checks for part in check.command)
     if needs_cluster and not os.environ.get("KUBECONFIG"):
         print("KUBECONFIG is not set: name the kubeconfig of a cluster to test on.", file=sys.stderr)

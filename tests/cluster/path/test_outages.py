@@ -18,7 +18,7 @@ from tests.support.portal import Portal
 from tests.support.power import off
 from tests.support.waiting import wait_for
 
-pytestmark = pytest.mark.cluster
+pytestmark = [pytest.mark.cluster, pytest.mark.slow]
 SHOWN_WITHIN = 30.0
 Kubectl = Callable[..., str]
 
@@ -86,7 +86,6 @@ def test_an_install_outlasts_an_outage_of_the_api_server(
     outlast(portal, kubeconfig, name, practice, begins=1.0, lasts=20)
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("begins", [0.2, 1.5, 4.0])
 def test_an_install_outlasts_a_minute_without_the_api_server(
     portal: Portal, aw: CommandLine, kubeconfig: str, practice: str, name: str, begins: float
