@@ -3,7 +3,7 @@ name: llm-server
 description: A language model behind an OpenAI-compatible endpoint, by llama.cpp on CPUs or vLLM on GPUs.
 type: application
 version: 1.0.0
-appVersion: server-b9935
+appVersion: b9935
 kubeVersion: ">=1.29.0-0"
 dependencies:
   - name: common

@@ -9,8 +9,8 @@ properties:
   serverVersion:
     use: version
     description: The build of llama.cpp.
-    enum: [server-b9935]
-    examples: [server-b9935]
+    enum: [b9935]
+    examples: [b9935]
     form: {level: advanced, showIf: &llama {path: engine, equals: llama.cpp}}
   model:
     type: object
@@ -154,7 +154,7 @@ properties:
       path: null
   metrics: {use: metrics}
   networkPolicy: {use: networkPolicy}
-  image: {use: image}
+  image: {use: image, properties: {tag: {description: "Empty: server-VERSION."}}}
   nodeSelector: {use: nodeSelector}
   tolerations: {use: tolerations}
   terminationGracePeriodSeconds: {use: terminationGracePeriodSeconds, description: Seconds a pod gets to finish its answers.}

@@ -1,7 +1,7 @@
 # LLM server: every value, with its default. The defaults are those of the small plan.
 
 engine: llama.cpp              # or vllm, which needs GPUs
-serverVersion: server-b9935    # the build of llama.cpp
+serverVersion: b9935    # the build of llama.cpp
 
 model:
   name: model                  # what clients send as "model"

@@ -1,6 +1,7 @@
 {{- $part := dict "context" . -}}
 {{- $model := .Values.model -}}
 {{- $isVllm := eq .Values.engine "vllm" -}}
+{{- $llama := merge (dict) .Values.image (dict "tag" (print "server-" .Values.serverVersion)) -}}
 {{- $key := dict "secretKeyRef" (dict "name" (include "common.keptName" .) "key" "api-key") | toJson -}}
 {{- $token := dict "secretKeyRef" (dict "name" (printf "%s-download" (include "common.fullname" .)) "key" "token") | toJson -}}
 {{- /* vLLM's image knows the user 2000, and PyTorch looks its user up. */ -}}
@@ -54,7 +55,7 @@ spec:
       {{- end }}
       containers:
         - name: engine
-          {{- include "common.containerImage" (dict "context" . "image" (ternary .Values.vllm.image .Values.image $isVllm)) | nindent 10 }}
+          {{- include "common.containerImage" (dict "context" . "image" (ternary .Values.vllm.image $llama $isVllm)) | nindent 10 }}
           {{- include "common.containerSecurity" . | nindent 10 }}
           command: {{ include "llm.command" . }}
           terminationMessagePolicy: FallbackToLogsOnError
