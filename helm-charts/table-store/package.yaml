@@ -37,6 +37,18 @@ fullname: "{release}"
 credentials: [endpoint, region, access-key-id, secret-access-key, ca.crt]
 endpoints:
   - {name: dynamodb, service: "{fullname}", port: 18443, scope: inside, protocol: https}
+clients:
+  - name: aws
+    environment:
+      AWS_ENDPOINT_URL_DYNAMODB: "https://{host}:{port}"
+      AWS_ACCESS_KEY_ID: "{access_key_id}"
+      AWS_SECRET_ACCESS_KEY: "{secret_access_key}"
+      AWS_SESSION_TOKEN: ""
+      AWS_REGION: "{region}"
+      AWS_DEFAULT_REGION: "{region}"
+      AWS_CA_BUNDLE: "{file}"
+    file: "{ca_crt}"
+    install: Install it with pip install awscli.
 snippets:
   - id: python
     title: Python

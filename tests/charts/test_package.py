@@ -103,6 +103,12 @@ def test_each_component_reports_its_role_unless_all_pods_are_alike(chart: Chart)
     assert servers <= workloads, "every server that keeps data is a node"
 
 
+def test_clients_name_only_credentials_that_the_portal_reveals(chart: Chart) -> None:
+    revealed = {re.sub("[-.]", "_", key) for key in chart.package.get("credentials", [])}
+    named = set(re.findall(r"\{(\w+)\}", json.dumps(chart.package.get("clients", []))))
+    assert named <= revealed | {"host", "port", "server_name", "file"}
+
+
 def test_stateful_charts_have_version_guards(chart: Chart) -> None:
     rules = {guard["rule"] for guard in chart.package.get("guards", []) if guard["path"] == "serverVersion"}
     if chart.name == "spark-job" or "serverVersion" not in chart.values:

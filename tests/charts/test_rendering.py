@@ -10,8 +10,10 @@ import pytest
 import yaml
 
 from anywhere.clusters.rules import access
-from catalog.rules.schema import generated_secrets
+from catalog.models import Version
+from catalog.rules.schema import generated_secrets, secret_paths
 from catalog.rules.values import overlay, put
+from services.core.actions.service_choices import validated_choice
 from services.core.operations.desired_release import make_secret
 from tests.charts.chart import CHARTS, ROOT, Chart, containers, documents, has, of_kind, only, pod_specs, told_pods
 from tests.support.kubernetes_schemas import validate
@@ -339,6 +341,11 @@ def test_rendering_with_portal_generated_values_is_deterministic(chart: Chart, w
         assert chart.template(*files).stdout == chart.template(*files).stdout, example.name
 
 
+def test_the_portal_accepts_the_defaults_before_it_has_generated_the_secrets(chart: Chart) -> None:
+    version = Version(schema=chart.schema, values=chart.values, secret_paths=secret_paths(chart.schema))
+    assert validated_choice(version, None, {}).secrets == {}
+
+
 def test_a_seed_makes_the_same_secrets_every_time(chart: Chart, write_values: Callable) -> None:
     if "seed" not in chart.values.get("auth", {}):
         assert not [item for item in chart.defaults if item["metadata"]["name"] == "shop-auth" and "data" in item]
@@ -386,9 +393,9 @@ def test_images_are_in_the_list_of_images_and_never_the_latest(chart: Chart) -> 
     server = _images(chart)[0]
     versions = chart.property("serverVersion")["examples"]
     assert len(versions) == len(server["tags"])
-    assert all(
-        re.match(rf"v?{re.escape(version)}(-|$)", tag) for tag, version in zip(server["tags"], versions, strict=True)
-    )
+    for tag, version in zip(server["tags"], versions, strict=True):
+        assert re.match(r"[a-z]?\d", version), "pages show the version after the title, so it is no image variant"
+        assert re.match(rf"(v|server-)?{re.escape(version)}(-|$)", tag)
 
 
 def _images(chart: Chart) -> list[dict]:

@@ -23,6 +23,7 @@ from services.core.rules.guards import GuardRefusal
 from services.core.selectors import effective_values, service_details
 
 PLACEHOLDER = "a-secret-that-is-kept-or-will-be-made"  # replaces a secret during validation; never stored
+PLACEHOLDER_OF_KIND = {"uuid": "00000000-0000-4000-8000-000000000000", "authority": "a2V5.Y2VydGlmaWNhdGU="}
 
 
 @dataclass(frozen=True)
@@ -100,9 +101,9 @@ def plan_name(version: Version, plan: str | None) -> str:
 
 def _with_placeholders(version: Version, whole: Mapping[str, Any]) -> Mapping[str, Any]:
     """Return the values with a placeholder for each empty secret that will be generated before the apply."""
-    for path, _ in generated_secrets(version.schema):
+    for path, kind in generated_secrets(version.schema):
         if path in version.secret_paths and not find(whole, path):
-            whole = put(whole, path, PLACEHOLDER)
+            whole = put(whole, path, PLACEHOLDER_OF_KIND.get(kind, PLACEHOLDER))
     return whole
 
 
