@@ -128,6 +128,8 @@ def _print_installed(client: Client, address: str, subject_id: str) -> None:
     way, verb = "Connect", ["connect"]
     if address == "stacks/":
         way, verb = "See which services to connect to", ["stacks", "show"]
+    elif made.get("has_runs"):
+        way, verb = "See its runs", ["runs", "list"]
     org = ["--org", output.options.org] if output.options.org else []
     place = ["--cluster", made["cluster"]["name"], "--namespace", made["namespace"]]
     command = shlex.join(["anywhere", *org, *verb, made["name"], *place])

@@ -22,7 +22,7 @@ build_python() {
   fi
   for file in app.py main.py; do [ ! -f $file ] || start "exec python $file \"\$@\""; done
   if [ ! -f Procfile ] && grep -qsiE '^(flask|fastapi)' requirements.txt; then
-    echo 'Warning: a web app needs a Procfile, such as "web: gunicorn app:app" or "web: uvicorn main:app --host 0.0.0.0 --port $PORT".'
+    echo 'Warning: an app that starts no server itself needs a Procfile, such as "web: gunicorn app:app" or "web: uvicorn main:app --host 0.0.0.0 --port $PORT".'
   fi
   [ -f manage.py ] || return 0
   if grep -rqs --include='*.py' '^STATIC_ROOT' .; then

@@ -42,3 +42,10 @@ def test_an_install_that_was_waited_for_ends_with_how_to_connect(aw: CommandLine
         assert "6379" in aw.run(*command.split())
     failed = forked.run((*install, "--namespace", "third", "--set", "image.tag=missing"), aw.env, "", 240)
     assert failed.returncode == 1 and "anywhere connect" not in failed.stderr
+
+
+def test_the_install_of_a_job_ends_with_how_to_see_its_runs(aw: CommandLine) -> None:
+    values = "image.repository=acme/report,image.tag=v1,runOnChange=never"
+    done = forked.run(("install", "job", "report", "--cluster", "try", "--set", values, "--wait"), aw.env, "", 240)
+    assert done.returncode == 0, done.stderr
+    assert "anywhere runs list report" in done.stderr.splitlines()[-1]

@@ -884,7 +884,7 @@ test('a stack is installed by its name, a plan and a cluster; a member may be le
   await waitFor(async () => expect(await installButton()).toBeEnabled())
   expect(screen.getByLabelText('Stack name')).toHaveValue('postgresql-1')
   const spark = screen.getByText('postgresql-1-spark').closest('li') as HTMLElement
-  expect(spark).toHaveTextContent(installTexts.boundTo(['Kafka', 'Cache']))
+  expect(spark).toHaveTextContent(`0.5 cores, 1 GiB memory; ${installTexts.boundTo(['Kafka', 'Cache'])}`)
   expect(await violations()).toEqual([])
   await user.click(screen.getByRole('checkbox', { name: 'Install Cache' }))
   expect(spark).toHaveTextContent(installTexts.boundTo(['Kafka']))

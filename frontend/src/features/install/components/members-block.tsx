@@ -2,7 +2,7 @@
 import type { ReactElement } from 'react'
 import type { Package } from '../../../api/types'
 import { Tile } from '../../../components/tile'
-import { bytes, cores } from '../../../lib/format'
+import { requestsText } from '../../../lib/format'
 import { installTexts } from '../rules/texts'
 
 export function MembersBlock({
@@ -45,13 +45,7 @@ export function MembersBlock({
                 <span className="small dim member-note">
                   {left
                     ? 'Skipped.'
-                    : [
-                        asks
-                          ? `${cores(asks.cpu)}, ${bytes(asks.memory)} ` +
-                            `memory${asks.storage > 0 ? `, ${bytes(asks.storage)} disk` : ''}`
-                          : '',
-                        bound.length ? installTexts.boundTo(bound) : '',
-                      ]
+                    : [asks ? requestsText(asks) : '', bound.length ? installTexts.boundTo(bound) : '']
                         .filter(Boolean)
                         .join('; ')}
                 </span>
