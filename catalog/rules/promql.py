@@ -140,10 +140,15 @@ def _has_alternatives(pattern: str) -> bool:
     return depth != 0
 
 
+def without_strings(expression: str) -> str:
+    """Return the expression with its plain strings emptied."""
+    return _STRING.sub('""', expression)
+
+
 def _check_size(expression: str) -> None:
     if len(expression) > MAX_LENGTH:
         raise ExpressionRefused(f"The expression has more than {MAX_LENGTH} characters.")
-    bare = _STRING.sub('""', expression)
+    bare = without_strings(expression)
     if any(sign in bare for sign in "'`#\\"):
         raise ExpressionRefused("Use double quotes; comments and other escapes are not supported.")
     depth = deepest = 0

@@ -5,6 +5,7 @@ from __future__ import annotations
 import re
 from collections.abc import Collection, Iterable, Iterator, Mapping
 from dataclasses import dataclass, field, replace
+from functools import lru_cache
 from typing import Any
 
 from promql_parser import parse_duration
@@ -17,6 +18,8 @@ from services.metrics.rules.panels import fill_in
 SEVERITIES = {"critical": "critical", "page": "critical", "warning": "warning", "info": "info"}
 OF_THE_CLUSTER = ("kubelet_", "container_", "kube_", "node_")  # available without the service's own metrics
 MAX_RULES = 50  # per service
+_NAME = re.compile(r"[a-z0-9-]{1,63}")
+_PLAIN_VARIABLE = re.compile(r'"[a-z0-9.+*-]*\$(namespace|release)')  # where no name can break a regular expression
 
 
 @dataclass(frozen=True)
@@ -47,11 +50,29 @@ class Rule:
 def of_package(alerts: Iterable[Mapping[str, Any]], place: ServiceScope) -> list[Rule]:
     """Return the rules of monitoring/alerts.yaml for one service."""
     found = []
+    is_plain = not place.others and _NAME.fullmatch(place.namespace) and _NAME.fullmatch(place.name)
     for one in alerts:
         expression, labels = fill_in(one["expression"], place.namespace, place.name), {"severity": one["severity"]}
         rule = Rule(one["name"], expression, severity_of(labels), one["summary"], one["help"], labels)
-        found.append(_checked(rule, one["for"], place))
+        facts = _facts_for_any_name(one["expression"], one["for"]) if is_plain else None
+        found.append(replace(rule, **facts) if facts else _checked(rule, one["for"], place))
     return found
+
+
+@lru_cache(maxsize=4096)
+def _facts_for_any_name(template: str, lasts: str) -> Mapping[str, Any] | None:
+    """Check a package's expression once for all its services; return None if each must be checked by itself.
+
+    A name inside a string cannot change how the expression parses. A selector that passes for two different
+    namespaces has `namespace="$namespace"`. The names have the greatest length, for the limit of size.
+    """
+    if "$" in promql.without_strings(template) or "$" in _PLAIN_VARIABLE.sub("", template):
+        return None
+    for place in (ServiceScope("a" * 63, "b" * 63), ServiceScope("c" * 63, "d" * 63)):
+        rule = _checked(Rule("", fill_in(template, place.namespace, place.name), "", ""), lasts, place)
+        if rule.problem:
+            return None
+    return {"seconds": rule.seconds, "is_of_cluster": rule.is_of_cluster, "reads_objects": rule.reads_objects}
 
 
 def of_objects(objects: Iterable[Mapping[str, Any]], place: ServiceScope) -> list[Rule]:
