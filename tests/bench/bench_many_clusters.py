@@ -40,7 +40,6 @@ def measure() -> Iterator[Result]:
     """Yield the figures."""
     _, limit = resource.getrlimit(resource.RLIMIT_NOFILE)
     resource.setrlimit(resource.RLIMIT_NOFILE, (limit, limit))  # for the practice server
-    os.environ["ANYWHERE_ALLOW_LOOPBACK_CLUSTERS"] = "1"
     with (
         tempfile.TemporaryDirectory(prefix="anywhere-bench-") as folder,
         practice_server(Path(folder)) as server,
