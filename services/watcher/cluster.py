@@ -131,14 +131,17 @@ class ClusterWatch:
         self.stream = stream
         self.synced.clear()
         self.forbidden.clear()
-        self._new_namespaces.clear()
         self._followed_kinds.clear()
         self.sources = list(SOURCES)
         try:
             async with asyncio.TaskGroup() as tasks:
+                tasks.create_task(self._keep_probing(stream))
+                while not self.cache.services:  # until then no object matters, and ten connections are saved
+                    self.changed.clear()
+                    await self.changed.wait()
+                self._new_namespaces.clear()
                 for source in SOURCES:
                     tasks.create_task(Follower(stream, source, self, self.namespace).run())
-                tasks.create_task(self._keep_probing(stream))
                 tasks.create_task(self._keep_evaluating(tasks, stream))
         finally:
             self.stream = None

@@ -34,6 +34,7 @@ BATCH = 500
 STEP = 20  # clusters that are claimed, read or marked as observed at a time
 STUCK_SECONDS = 60.0  # without a completed sync, a watcher lets its lease expire
 MAX_EVENTS = 20_000  # queued; further ones are dropped
+START_SECONDS = 10.0  # how long starting watches may delay further ones
 CALM_SECONDS = 0.02  # a timer that is less late than this shows that the event loop keeps up
 REACHABILITY_SECONDS = 20.0  # an unchanged reachability is written this often
 
@@ -155,10 +156,17 @@ class Watcher:
 
     async def _wait_until_calm(self) -> None:
         """Let the new watches read their clusters: hundreds at once would make probes time out."""
+        while self._count_starting() > STEP // 2:
+            await asyncio.sleep(CALM_SECONDS)
         deadline, calm = time.monotonic() + self.intervals.sync, 0
         while calm < 3 and (before := time.monotonic()) < deadline:
             await asyncio.sleep(CALM_SECONDS)
             calm = calm + 1 if time.monotonic() - before < 2 * CALM_SECONDS else 0
+
+    def _count_starting(self) -> int:
+        since = time.monotonic() - START_SECONDS
+        recent = [self.watches[cluster] for cluster, at in self._started_at.items() if at > since]
+        return sum(not watch.has_caught_up for watch in recent if watch.shown and watch.reachable is not False)
 
     async def sync(self) -> bool:
         """Update the watches of some new or changed clusters; return whether more may wait."""

@@ -94,13 +94,21 @@ def _growth(portal: Portal, fleet: Fleet, watchers: set[int]) -> Iterator[Result
     for cluster in fleet.clusters:
         fleet.add_services(cluster)
     few = _memory_when_watched(watchers)
-    yield _figure("memory per service", (few - empty) * 1024 / FEW / SERVICES, "KB", 40, f"in all: {few:.0f} MB")
-    yield (rest := _at_rest(portal, watchers, FEW, 0.5))
+    yield _figure(
+        "memory per service, with its share of the watches",
+        (few - empty) * 1024 / FEW / SERVICES,
+        "KB",
+        40,
+        f"in all: {few:.0f} MB",
+    )
+    yield (rest := _at_rest(portal, watchers, fleet, 0.5))
     if MANY > FEW:
-        fleet.grow(MANY, with_services=True)
+        for count in (*range(2 * FEW, MANY, FEW), MANY):  # one process simulates them all
+            fleet.grow(count, with_services=True)
+            print(f"  {count} clusters: {_memory_when_watched(watchers):.0f} MB at {time.strftime('%X')}", flush=True)
         linear = base + (few - base) * MANY / FEW
         yield _figure(f"memory of the watchers at {MANY}", _memory_when_watched(watchers), "MB", linear)
-        yield _at_rest(portal, watchers, MANY, min(0.5, rest.ours * MANY / FEW))
+        yield _at_rest(portal, watchers, fleet, min(0.5, rest.ours * MANY / FEW))
     descriptors = sum(psutil.Process(pid).num_fds() for pid in watchers)
     yield _figure("file descriptors per cluster", descriptors / len(fleet.clusters), "descriptors", 12)
 
@@ -124,7 +132,7 @@ def _cpu(pids: Iterable[int]) -> float:
     return seconds
 
 
-def _at_rest(portal: Portal, watchers: set[int], clusters: int, limit: float) -> Result:
+def _at_rest(portal: Portal, watchers: set[int], fleet: Fleet, limit: float) -> Result:
     assert portal.process is not None
     launcher = psutil.Process(portal.process.pid)
 
@@ -132,11 +140,12 @@ def _at_rest(portal: Portal, watchers: set[int], clusters: int, limit: float) ->
         everything = {launcher.pid, *watchers, *(child.pid for child in launcher.children(recursive=True))}
         return [_cpu(everything), _cpu(watchers), _cpu(portal.find(r"celery .* worker"))]
 
+    fleet.schedule_inventories()
     before = used()
     time.sleep(REST_SECONDS)
     total, watching, working = ((end - start) / REST_SECONDS for start, end in zip(before, used(), strict=True))
     note = f"with PostgreSQL and Valkey; watchers {watching:.2f}, worker {working:.2f}"
-    return _figure(f"CPU of the portal at rest at {clusters}", total, "cores", limit, note)
+    return _figure(f"CPU of the portal at rest at {len(fleet.clusters)}", total, "cores", limit, note)
 
 
 def _crashes(portal: Portal, fleet: Fleet) -> Result:

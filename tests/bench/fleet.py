@@ -49,16 +49,19 @@ class Fleet:
                 self.owner = factories.organization()
             session = self.sessions[min(number, SEPARATE)]
             authority = b"\n" * number + self.authority  # equal ones would share a TLS context
-            due_at = timezone.now() + timedelta(seconds=number * 7 % 300)
-            cluster = factories.cluster(
-                self.owner, server=session.server, ca_data=authority, reachable=None, inventory_due_at=due_at
-            )
+            cluster = factories.cluster(self.owner, server=session.server, ca_data=authority, reachable=None)
             if with_services:
                 self.add_services(cluster)
             credential = Credential(cluster=cluster, kind="token", renewed_at=timezone.now())
             credential.secret = {"token": session.token}
             credential.save()
             self.clusters.append(cluster)
+
+    def schedule_inventories(self) -> None:
+        """Spread the inventories over their period of five minutes."""
+        for number, cluster in enumerate(self.clusters):
+            due_at = timezone.now() + timedelta(seconds=300 * number / len(self.clusters))
+            Cluster.objects.filter(pk=cluster.pk).update(inventory_due_at=due_at)
 
     def add_services(self, cluster: Cluster) -> None:
         """Create a service for each release of a cluster."""
