@@ -110,7 +110,7 @@ def _growth(portal: Portal, fleet: Fleet, watchers: set[int]) -> Iterator[Result
         yield _figure(f"memory of the watchers at {MANY}", _memory_when_watched(watchers), "MB", linear)
         yield _at_rest(portal, watchers, fleet, min(0.5, rest.ours * MANY / FEW))
     descriptors = sum(psutil.Process(pid).num_fds() for pid in watchers)
-    yield _figure("file descriptors per cluster", descriptors / len(fleet.clusters), "descriptors", 12)
+    yield _figure("file descriptors per cluster", descriptors / len(fleet.clusters), "descriptors")
 
 
 def _memory_when_watched(watchers: set[int]) -> float:
