@@ -3,18 +3,16 @@
 from __future__ import annotations
 
 import asyncio
-import asyncio.sslproto
 import contextlib
 import os
 import resource
 import signal
 
+import uvloop
 from django.conf import settings
 
 from services.watcher.identity import reserved_name
 from services.watcher.tables import set_up
-
-TLS_BUFFER = 8192
 
 
 async def _watch(name: str) -> None:
@@ -36,8 +34,6 @@ def _allow_many_connections() -> None:
     _, limit = resource.getrlimit(resource.RLIMIT_NOFILE)
     with contextlib.suppress(ValueError):  # macOS refuses "unlimited"
         resource.setrlimit(resource.RLIMIT_NOFILE, (limit, limit))
-    # asyncio keeps a buffer of 256 KiB for each TLS connection, 2.8 MB for a cluster, and has no option for its size.
-    asyncio.sslproto.SSLProtocol.max_size = TLS_BUFFER
 
 
 def main() -> None:
@@ -46,7 +42,7 @@ def main() -> None:
     set_up()
     _allow_many_connections()
     with reserved_name(settings.HOME / "watchers") as name:
-        asyncio.run(_watch(name))
+        uvloop.run(_watch(name))  # asyncio's own loop fills 256 KiB for each TLS connection, 2.8 MB for a cluster
 
 
 if __name__ == "__main__":
