@@ -123,7 +123,7 @@ function PeriodicWork({ periodic }: Pick<PortalStatus, 'periodic'>): ReactElemen
             {count(periodic.waiting, 'task')} waiting, the oldest <Since at={periodic.oldest_since} />
           </p>
         ) : (
-          <p>Nothing is overdue.</p>
+          <p>No tasks are waiting.</p>
         )}
         <p className="small dim">Inventories, tokens, alert rules, policies, backup schedules and usage.</p>
       </div>
