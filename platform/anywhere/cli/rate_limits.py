@@ -2,11 +2,12 @@
 
 from __future__ import annotations
 
-import sys
 import time
 from typing import Any
 
 import httpx2 as httpx
+
+from anywhere.cli.terminal import TextConsole
 
 MAX_WAITS = 5
 LONGEST_WAIT = 60
@@ -21,7 +22,7 @@ class PatientClient(httpx.Client):
             response = super().send(request, **options)
             if not (seconds := _wait_of(response)):
                 return response
-            sys.stderr.write(f"The portal limits requests. Continuing in {seconds} s.\n")
+            TextConsole(stderr=True).print(f"The portal limits requests. Continuing in {seconds} s.")
             time.sleep(seconds)
         return super().send(request, **options)
 

@@ -8,8 +8,9 @@ from anywhere.operations.errors import OperationFailed
 def not_prepared() -> OperationFailed:
     """Return the failure for a cluster without the permissions or the admission policies."""
     detail = "Its manifest was not applied within an hour. Save the terms again to retry."
-    title = "The cluster is not prepared for sharing"
-    return OperationFailed(detail, code="share.not_prepared", title=title, whose="cluster")
+    return OperationFailed(
+        detail, code="share.not_prepared", title="The cluster is not prepared for sharing", whose="cluster"
+    )
 
 
 def too_old(version: str) -> OperationFailed:

@@ -151,5 +151,6 @@ def test_the_names_of_secrets_are_put_at_the_paths_of_the_bindings():
 @pytest.mark.parametrize("path", sorted((settings.ROOT / "helm-charts/stacks").glob("*.yaml")), ids=lambda p: p.stem)
 def test_the_bundled_stacks_are_valid(path):
     parsed = rules.read(path.read_bytes(), path.name, stack_schema())
-    assert [plan["name"] for plan in parsed["plans"]] == ["small", "standard", "large"]
+    plans = ["small"] if path.stem == "recommender-stack" else ["small", "standard", "large"]  # an example has one size
+    assert [plan["name"] for plan in parsed["plans"]] == plans
     assert yaml.safe_load(path.read_text())["members"][-1]["bindings"], "the last one is bound to the others"
