@@ -81,6 +81,8 @@ SUITES = (
     ],
     [
         Slice("path-deploy", path("deploy"), "git crane node golang kaniko registry nginx nginx-later"),
+        Slice("path-connect", path("browser_clusters", "join.py", "clusters")),
+        Slice("path-packages", path("guided.py", "foreign_charts", "stack.py")),
         Slice("path-life", path("life")),
         Slice("path-kills", path("faults", "replicas")),
         Slice("path-others", ("tests/cluster/",)),

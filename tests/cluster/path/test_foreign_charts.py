@@ -16,7 +16,7 @@ from tests.support.ingress import gateway
 from tests.support.portal import Portal
 from tests.support.waiting import wait_for
 
-pytestmark = pytest.mark.cluster
+pytestmark = [pytest.mark.cluster, pytest.mark.slow]
 Kubectl = Callable[..., str]
 
 
@@ -32,7 +32,6 @@ def assert_gone(kubectl: Kubectl, name: str) -> None:
     wait_for(lambda: kinds(kubectl, name) in ([], [f"configmap/{name}-prepared"]), "everything is gone", 60)
 
 
-@pytest.mark.slow
 def test_lifecycle_of_a_chart_with_hooks_a_crd_and_a_subchart(
     package: Any, aw: CommandLine, api: Api, kubectl: Kubectl, kubeconfig: str, name: str
 ) -> None:
