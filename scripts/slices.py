@@ -81,8 +81,6 @@ SUITES = (
     ],
     [
         Slice("path-deploy", path("deploy"), "git crane node golang kaniko registry nginx nginx-later"),
-        Slice("path-connect", path("browser_clusters", "join.py", "clusters")),
-        Slice("path-packages", path("guided.py", "foreign_charts", "stack.py")),
         Slice("path-life", path("life")),
         Slice("path-kills", path("faults", "replicas")),
         Slice("path-others", ("tests/cluster/",)),
@@ -168,6 +166,8 @@ SUITES = (
     [
         Slice("path-autoscaling", path("autoscaling"), MODELS),
         Slice("path-healing", path("healing", "updates", "copies")),
+        Slice("path-connect", path("browser_clusters", "join.py", "clusters")),
+        Slice("path-packages", path("guided.py", "foreign_charts", "stack.py")),
         Slice("path-standby", path("standby")),
         Slice("path-killed-operations", path("killed_operations"), "restic"),
         Slice("practice-kills", ("tests/faults/",)),

@@ -13,6 +13,7 @@ from tests.support.command_line import CommandLine
 from tests.support.portal import Portal
 from tests.support.relay import relay
 
+pytestmark = [pytest.mark.cluster, pytest.mark.slow]
 Kubectl = Callable[..., str]
 
 
