@@ -12,8 +12,7 @@ from collections.abc import Mapping
 from pathlib import Path
 
 from anywhere.launcher.paths import write_private
-from anywhere.lib import env
-from anywhere.lib.statements import LIMITS
+from anywhere.lib import env, statements
 from anywhere.web.connections import database_settings
 
 START_SECONDS = 30
@@ -57,7 +56,7 @@ def configuration(url: str, size: int, folder: Path, environment: Mapping[str, s
         raise CannotPool("this host or login")
     if options.get("sslmode") == "require" and "sslrootcert" in options:
         options["sslmode"] = "verify-ca"  # as libpq
-    login["connect_query"] = "; ".join(f"SET {name} = '{value}'" for name, value in LIMITS.items())
+    login["connect_query"] = statements.as_sql(statements.LIMITS)
     target = " ".join("{}='{}'".format(name, value.replace("'", "''")) for name, value in login.items())
     settings = {**SETTINGS, "default_pool_size": size, "unix_socket_dir": folder}
     settings |= {SETTING_OF_OPTION[name]: value for name, value in options.items()}

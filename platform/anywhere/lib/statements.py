@@ -35,9 +35,14 @@ def restore(using: str, **_: object) -> None:
     limit(connections[using])
 
 
+def as_sql(limits: dict[str, str]) -> str:
+    """Return the statements that set these limits."""
+    return "; ".join(f"SET {name} = '{value}'" for name, value in limits.items())
+
+
 def _apply(connection: Any, limits: dict[str, str]) -> None:
     with connection.cursor() as cursor:
-        cursor.execute("; ".join(f"SET {name} = '{value}'" for name, value in limits.items()))
+        cursor.execute(as_sql(limits))
 
 
 def install() -> None:
