@@ -77,7 +77,7 @@ def list_organizations(search: Search = "") -> None:
 
 @organizations_app.command("appoint-owner")
 def appoint_owner(slug: Slug, email: str) -> None:
-    """Give an owner to an organization that has no active one."""
+    """Appoint an owner of an organization that has no active one."""
     organization = connected().post(f"admin/organizations/{quote(slug, safe='')}/owner/", {"email": email})
     output.result(organization, f"{email} owns {slug}.")
 

@@ -56,7 +56,7 @@ def map_group(
     portal: Portal = False,
     where: Where = "",
 ) -> None:
-    """Give a group a role."""
+    """Map a group to a role."""
     client = connected()
     slug = where or client.org.split("/")[1]
 

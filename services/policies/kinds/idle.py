@@ -95,7 +95,7 @@ def _idle_seconds(gateways: Gateways, service: Service) -> int | None:
 
 
 def follow_values(run: Run, gateways: Gateways, service: Service) -> None:
-    """Give a service that is being applied this policy exactly if its values set a limit."""
+    """Ensure that a service that is being applied has this policy exactly if its values set a limit."""
     if _minutes(service):
         times = dict.fromkeys(("saved_at", "next_at"), timezone.now())
         Policy.objects.get_or_create(service=service, kind=IdleSuspension.name, defaults=times)

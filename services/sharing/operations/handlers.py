@@ -103,7 +103,7 @@ def own_namespace(kubernetes: KubernetesGateway, share: ClusterShare) -> dict[st
     deadline_seconds=120,
 )
 def accept_share(run: Run) -> None:
-    """Give the guest's registration a token that is valid only in its namespace."""
+    """Issue the guest's registration a token that is valid only in its namespace."""
     cluster = cluster_of(run)
     shares = ClusterShare.objects.filter(registration=cluster, is_ending=False)
     share = found(shares)

@@ -36,7 +36,7 @@ def with_outdated_agent() -> list[tuple[UUID, UUID]]:
 
 
 def upgrade(cluster_id: UUID) -> bool:
-    """Give a cluster's agent the code of this version, and return whether that worked."""
+    """Upgrade a cluster's agent to this version, and return whether that worked."""
     cluster = Cluster.objects.filter(pk=cluster_id, through_agent=True, state=ClusterState.REGISTERED).first()
     if cluster is None:
         return False
