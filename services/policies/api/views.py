@@ -40,9 +40,9 @@ class ServicePolicies(ApiView):
     def post(self, request: ApiRequest, id: UUID) -> Response:
         """Add a policy."""
         service, body = get_service(request.user, id, to="operate"), self.read(AddPolicyIn)
-        spec = read_spec(body["kind"], body["spec"])
-        require(request.user, service.organization_id, registry.kinds()[body["kind"]].needs)
-        policy = policies.add(service, request.user, body["kind"], spec)
+        if kind := registry.kinds().get(body["kind"]):  # read_spec refuses an unknown one
+            require(request.user, service.organization_id, kind.needs)
+        policy = policies.add(service, request.user, body["kind"], read_spec(body["kind"], body["spec"]))
         return self.show(PolicyOut, policy, status=201)
 
 
