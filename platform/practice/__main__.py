@@ -10,6 +10,7 @@ import os
 import signal
 from pathlib import Path
 
+import uvloop
 from aiohttp import web
 
 from practice.certificates import server_context
@@ -77,7 +78,7 @@ async def serve(given: argparse.Namespace, stop: asyncio.Event | None = None) ->
 def main(argv: list[str] | None = None) -> None:
     """Run the process."""
     logging.basicConfig(level=logging.WARNING, format="%(asctime)s %(levelname)s %(name)s %(message)s")
-    asyncio.run(serve(_arguments(argv)))
+    uvloop.run(serve(_arguments(argv)))
 
 
 if __name__ == "__main__":

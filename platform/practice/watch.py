@@ -16,7 +16,7 @@ from practice.selectors import entry_test
 from practice.status import ApiError, bad_request, expired
 from practice.store import Entry, StoreChange, dumps
 
-BOOKMARK_SECONDS = 30.0
+BOOKMARK_SECONDS = 60.0  # the API server's defaultBookmarkFrequency
 PARTIAL_LIST = "as=PartialObjectMetadataList"
 PARTIAL = "as=PartialObjectMetadata"
 

@@ -182,6 +182,9 @@ class Service(Row):
             models.Index(fields=["organization", "name", "id"]),
             models.Index(fields=["cluster", "state"]),
             models.Index(fields=["package", "state"]),
+            # The few rows that periodic tasks look for every few seconds.
+            models.Index(fields=["verdict"], condition=~Q(verdict="healthy"), name="service_not_healthy"),
+            models.Index(fields=["state"], condition=Q(values__promotion__has_key="model"), name="service_gated"),
         ]
 
     def __str__(self) -> str:

@@ -33,6 +33,7 @@ from services.watcher.follow import LONGEST_FORBIDDEN_WAIT, Follower, list_all
 from services.watcher.health_updates import HealthUpdate, ShownHealth, compare, evaluate, failed_install
 from services.watcher.intervals import DEFAULT, Intervals
 from services.watcher.object_cache import Manifest, ObjectCache, Reference, WatchedService
+from services.watcher.pacer import Pacer
 from services.watcher.restarts import restarts
 from services.watcher.sources import SOURCES, ObjectSource, source_for
 from services.watcher.writer import Reachability, ServiceEvent
@@ -66,6 +67,7 @@ class ClusterWatch:
         cluster: UUID,
         access: ClusterAccess,
         updates: UpdateSink,
+        pacer: Pacer,
         *,
         namespace: str = "",
         seen: tuple[bool | None, datetime | None] = (None, None),
@@ -74,6 +76,7 @@ class ClusterWatch:
         self.cluster = cluster
         self.access = access
         self.updates = updates
+        self.pacer = pacer
         self.namespace = namespace
         self.zones: Mapping[str, str] = {}
         self.cache = ObjectCache()
@@ -111,6 +114,7 @@ class ClusterWatch:
             if service in self.shown and service not in self.cache.manifests:
                 self.cache.set_manifest(service, manifest)
                 self.shown[service].digest = digest
+        self.changed.set()
 
     # run
 
@@ -141,7 +145,7 @@ class ClusterWatch:
                     await self.changed.wait()
                 self._new_namespaces.clear()
                 for source in SOURCES:
-                    tasks.create_task(Follower(stream, source, self, self.namespace).run())
+                    tasks.create_task(Follower(stream, source, self, self.pacer, self.namespace).run())
                 tasks.create_task(self._keep_evaluating(tasks, stream))
         finally:
             self.stream = None
@@ -261,20 +265,18 @@ class ClusterWatch:
                 wait = min(wait * 2, LONGEST_FORBIDDEN_WAIT)
         if source is not None and kind not in {one.kind for one in self.sources}:
             self.sources.append(source)
-            await Follower(stream, source, self, self.namespace).run()
+            await Follower(stream, source, self, self.pacer, self.namespace).run()
 
     async def _keep_evaluating(self, tasks: asyncio.TaskGroup, stream: ClusterStream) -> None:
         rechecked = time.monotonic()
         while True:
             with suppress(TimeoutError):
-                async with asyncio.timeout(self.intervals.recheck_interval):
+                async with asyncio.timeout(self.intervals.recheck_interval if self._unhealthy() else None):
                     await self.changed.wait()
                 await asyncio.sleep(self.intervals.batch_delay)
             if time.monotonic() - rechecked >= self.intervals.recheck_interval:  # even if changes never pause
                 rechecked = time.monotonic()
-                self.cache.dirty |= {
-                    service for service, shown in self.shown.items() if shown.verdict not in ("healthy", "suspended")
-                }
+                self.cache.dirty |= self._unhealthy()
                 self.cache.drop_old_events(datetime.now(UTC))
             self.changed.clear()
             for api_version, kind in self.cache.manifest_kinds - self._followed_kinds:
@@ -285,6 +287,9 @@ class ClusterWatch:
                     await self._list_new_namespaces()
                 await self._evaluate_dirty()
                 self.has_caught_up |= not self._fetching and not self.cache.dirty
+
+    def _unhealthy(self) -> set[UUID]:
+        return {service for service, shown in self.shown.items() if shown.verdict not in ("healthy", "suspended")}
 
     async def _list_new_namespaces(self) -> None:
         """List the objects that existed in a namespace before it had a service."""
@@ -335,6 +340,7 @@ class ClusterWatch:
             if newest is None or self.stream is None:
                 return
             async with self._slots:
+                await self.pacer.wait()
                 name = storage.secret_name(wanted.name, newest[0])
                 secret = await self.stream.get(kinds.path("Secret", wanted.namespace, name))
             version = str((secret.get("metadata") or {}).get("resourceVersion") or "")

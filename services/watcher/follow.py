@@ -11,6 +11,7 @@ from typing import Any, Protocol
 from anywhere.kubernetes.errors import Forbidden, GatewayError, Invalid, NotFound, Unauthorized
 from anywhere.kubernetes.health_inputs import Kept
 from anywhere.kubernetes.watch import ClusterStream
+from services.watcher.pacer import Pacer
 from services.watcher.sources import ObjectSource
 
 logger = logging.getLogger(__name__)
@@ -54,10 +55,13 @@ class ObjectSink(Protocol):
 class Follower:
     """Follows one source: list and watch, or a streaming list if the server supports it."""
 
-    def __init__(self, stream: ClusterStream, source: ObjectSource, sink: ObjectSink, namespace: str = "") -> None:
+    def __init__(
+        self, stream: ClusterStream, source: ObjectSource, sink: ObjectSink, pacer: Pacer, namespace: str = ""
+    ) -> None:
         self.stream = stream
         self.source = source
         self.sink = sink
+        self.pacer = pacer
         self.namespace = namespace
         self.version = ""
         self.streams_lists = True
@@ -71,6 +75,7 @@ class Follower:
         """
         wait = forbidden_wait = FIRST_WAIT
         while True:
+            await self.pacer.wait()
             started, is_expired = asyncio.get_running_loop().time(), False
             try:
                 await self._follow()

@@ -23,6 +23,7 @@ from services.watcher.cluster import ClusterWatch
 from services.watcher.health_updates import HealthUpdate
 from services.watcher.intervals import DEFAULT, Intervals
 from services.watcher.object_cache import Manifest
+from services.watcher.pacer import Pacer
 from services.watcher.records import WatchTarget
 from services.watcher.release_cache import ReleaseCache
 from services.watcher.writer import Reachability, ServiceEvent
@@ -34,8 +35,6 @@ BATCH = 500
 STEP = 20  # clusters that are claimed, read or marked as observed at a time
 STUCK_SECONDS = 60.0  # without a completed sync, a watcher lets its lease expire
 MAX_EVENTS = 20_000  # queued; further ones are dropped
-START_SECONDS = 10.0  # how long starting watches may delay further ones
-CALM_SECONDS = 0.02  # a timer that is less late than this shows that the event loop keeps up
 REACHABILITY_SECONDS = 20.0  # an unchanged reachability is written this often
 
 
@@ -57,6 +56,7 @@ class Watcher:
         self.tasks: dict[UUID, asyncio.Task[None]] = {}
         self.stamps: dict[UUID, str] = {}
         self._feed = ChangeFeed()
+        self._pacer = Pacer()
         self._stale: dict[UUID, None] = {}  # clusters to read again, in order
         self._are_clusters_registered = False
         self._started_at: dict[UUID, float] = {}
@@ -67,7 +67,7 @@ class Watcher:
         self._events: list[ServiceEvent] = []
         self._reachability: dict[UUID, Reachability] = {}
         self._last_reachability: dict[UUID, Reachability] = {}
-        self._heartbeat_at = self._cleanup_at = 0.0
+        self._heartbeat_at = self._reachability_at = self._cleanup_at = 0.0
 
     async def _db(self, call: Callable[..., T], *args: Any, thread: ThreadPoolExecutor | None = None) -> T:
         def connected() -> T:
@@ -101,10 +101,9 @@ class Watcher:
     def on_reachability(self, reachability: Reachability) -> None:
         """Queue a cluster's reachability; an unchanged state is written only periodically."""
         new, last = reachability, self._last_reachability.get(reachability.cluster)
-        is_same = last is not None and (last.reachable, last.code) == (new.reachable, new.code)
-        if is_same and last is not None and (new.at - last.at).total_seconds() < REACHABILITY_SECONDS:
-            return
-        self._last_reachability[new.cluster] = self._reachability[new.cluster] = new
+        self._last_reachability[new.cluster] = new
+        if last is None or (last.reachable, last.code) != (new.reachable, new.code):
+            self._reachability[new.cluster] = new
 
     # run
 
@@ -149,24 +148,11 @@ class Watcher:
         while True:
             try:
                 while await self.sync():
-                    await self._wait_until_calm()
+                    with suppress(TimeoutError):  # a busy watcher claims slowly, which leaves clusters to others
+                        await asyncio.wait_for(self._pacer.wait(), self.intervals.sync)
             except DatabaseError as error:
                 logger.warning("watcher.database_away", extra={"error": type(error).__name__})
             await asyncio.sleep(self.intervals.sync)
-
-    async def _wait_until_calm(self) -> None:
-        """Let the new watches read their clusters: hundreds at once would make probes time out."""
-        while self._count_starting() > STEP // 2:
-            await asyncio.sleep(CALM_SECONDS)
-        deadline, calm = time.monotonic() + self.intervals.sync, 0
-        while calm < 3 and (before := time.monotonic()) < deadline:
-            await asyncio.sleep(CALM_SECONDS)
-            calm = calm + 1 if time.monotonic() - before < 2 * CALM_SECONDS else 0
-
-    def _count_starting(self) -> int:
-        since = time.monotonic() - START_SECONDS
-        recent = [self.watches[cluster] for cluster, at in self._started_at.items() if at > since]
-        return sum(not watch.has_caught_up for watch in recent if watch.shown and watch.reachable is not False)
 
     async def sync(self) -> bool:
         """Update the watches of some new or changed clusters; return whether more may wait."""
@@ -220,7 +206,9 @@ class Watcher:
             self.tasks[target.id] = asyncio.create_task(asyncio.sleep(self.intervals.no_access))
             return
         seen = (target.reachable, target.reachable_since)
-        watch = ClusterWatch(target.id, access, self, namespace=target.namespace, seen=seen, intervals=self.intervals)
+        watch = ClusterWatch(
+            target.id, access, self, self._pacer, namespace=target.namespace, seen=seen, intervals=self.intervals
+        )
         self.watches[target.id] = watch
 
     async def _stop(self, cluster: UUID) -> None:
@@ -313,6 +301,9 @@ class Watcher:
         if now - self._heartbeat_at > self.intervals.heartbeat:
             self._heartbeat_at = now
             await self._db(writer.write_heartbeat)
+        if now - self._reachability_at > REACHABILITY_SECONDS:
+            self._reachability_at = now
+            self._reachability |= self._last_reachability
         if now - self._cleanup_at > self.intervals.cleanup:
             self._cleanup_at = now
             self._stale |= dict.fromkeys(self._marked_at)

@@ -20,7 +20,7 @@ Key = tuple[str, str, str]  # kind, namespace, name
 EVENT_SECONDS = 3600.0
 
 
-@dataclass(frozen=True)
+@dataclass(frozen=True, slots=True)
 class Reference:
     """An object that the manifest of a release names."""
 
@@ -37,7 +37,7 @@ class Reference:
         return self.kind, self.namespace if known is None or known.namespaced else "", self.name
 
 
-@dataclass(frozen=True)
+@dataclass(frozen=True, slots=True)
 class WatchedService:
     """What the watcher knows of a service from the database."""
 

@@ -1,15 +1,17 @@
-"""A whole portal with two watchers, at 100 simulated clusters and at ANYWHERE_BENCH_CLUSTERS (default 1 000)."""
+"""A whole portal at 100 simulated clusters and at ANYWHERE_BENCH_CLUSTERS (default 1 000)."""
 
 from __future__ import annotations
 
+import math
 import os
 import resource
+import signal
 import subprocess
 import sys
 import tempfile
 import time
-from collections.abc import Iterable, Iterator
-from contextlib import contextmanager, suppress
+from collections.abc import Callable, Iterable, Iterator
+from contextlib import ExitStack, suppress
 from pathlib import Path
 from typing import TYPE_CHECKING
 
@@ -30,6 +32,7 @@ if TYPE_CHECKING:
     from tests.bench.fleet import Fleet
 
 FEW, MANY = 100, int(os.environ.get("ANYWHERE_BENCH_CLUSTERS", "1000"))
+PER_WATCHER = 200  # clusters, as the page on sizing advises
 REST_SECONDS = 60  # the period of most periodic work
 CRASHES = 20
 PATIENCE = 600
@@ -40,21 +43,20 @@ def measure() -> Iterator[Result]:
     """Yield the figures."""
     _, limit = resource.getrlimit(resource.RLIMIT_NOFILE)
     resource.setrlimit(resource.RLIMIT_NOFILE, (limit, limit))  # for the practice server
-    with (
-        tempfile.TemporaryDirectory(prefix="anywhere-bench-") as folder,
-        practice_server(Path(folder)) as server,
-        running_portal(is_first_start=True) as portal,
-    ):
+    with ExitStack() as stack:
+        folder = Path(stack.enter_context(tempfile.TemporaryDirectory(prefix="anywhere-bench-")))
+        server = stack.enter_context(practice_server(folder))
+        os.nice(10)  # real API servers do not wait for the portal's processors
+        portal = stack.enter_context(running_portal(is_first_start=True))
         _use_database_of(portal)
         from tests.bench.fleet import Fleet
 
-        fleet = Fleet(server, Path(folder))
-        with _second_watcher() as second:
-            watchers = {*portal.find(WATCHER), second.pid}
-            yield from _growth(portal, fleet, watchers)
-            yield _crashes(portal, fleet)
-            yield from _takeover(fleet, second)
-            yield _figure("peak memory of the remaining watcher", max(map(peak_mib, watchers - {second.pid})), "MB")
+        fleet, watchers = Fleet(server, folder), set(portal.find(WATCHER))
+        victim = _add_watcher(stack, watchers)
+        yield from _growth(portal, fleet, watchers, lambda: _add_watcher(stack, watchers))
+        yield _crashes(portal, fleet)
+        yield from _takeover(fleet, victim)
+        yield _figure("peak memory of a remaining watcher", max(map(peak_mib, watchers - {victim.pid})), "MB")
 
 
 def _use_database_of(portal: Portal) -> None:
@@ -65,16 +67,14 @@ def _use_database_of(portal: Portal) -> None:
     django.setup()
 
 
-@contextmanager
-def _second_watcher() -> Iterator[subprocess.Popen[bytes]]:
+def _add_watcher(stack: ExitStack, watchers: set[int]) -> subprocess.Popen[bytes]:
     from services.core.models import WatcherLease
 
-    with subprocess.Popen([sys.executable, "-m", "services.watcher"], cwd=ROOT) as process:
-        try:
-            wait_for(lambda: WatcherLease.objects.count() == 2, "both watchers run")
-            yield process
-        finally:
-            process.kill()
+    process = stack.enter_context(subprocess.Popen([sys.executable, "-m", "services.watcher"], cwd=ROOT))
+    stack.callback(process.kill)
+    watchers.add(process.pid)
+    wait_for(lambda: WatcherLease.objects.count() == len(watchers), "all watchers run")
+    return process
 
 
 def _figure(what: str, ours: float, unit: str, limit: float | None = None, note: str = "") -> Result:
@@ -82,7 +82,7 @@ def _figure(what: str, ours: float, unit: str, limit: float | None = None, note:
     return Result(f"many clusters, {what}", ours, None, unit, goal, limit is None or ours <= limit, note)
 
 
-def _growth(portal: Portal, fleet: Fleet, watchers: set[int]) -> Iterator[Result]:
+def _growth(portal: Portal, fleet: Fleet, watchers: set[int], add_watcher: Callable[[], object]) -> Iterator[Result]:
     from tests.bench.fleet import SEPARATE, SERVICES
 
     base = _memory_when_watched(watchers)
@@ -103,11 +103,15 @@ def _growth(portal: Portal, fleet: Fleet, watchers: set[int]) -> Iterator[Result
     )
     yield (rest := _at_rest(portal, watchers, fleet, 0.5))
     if MANY > FEW:
-        for count in (*range(2 * FEW, MANY, FEW), MANY):  # one process simulates them all
-            fleet.grow(count, with_services=True)
-            print(f"  {count} clusters: {_memory_when_watched(watchers):.0f} MB at {time.strftime('%X')}", flush=True)
-        linear = base + (few - base) * MANY / FEW
-        yield _figure(f"memory of the watchers at {MANY}", _memory_when_watched(watchers), "MB", linear)
+        while len(watchers) < math.ceil(MANY / PER_WATCHER):
+            add_watcher()
+        started = time.monotonic()
+        fleet.grow(MANY, with_services=True)
+        many, idle = _memory_when_watched(watchers), base / 2 * len(watchers)
+        yield _figure(f"until {MANY - FEW} new clusters are read", time.monotonic() - started, "s")
+        yield _figure(f"memory of {len(watchers)} watchers at {MANY}", many, "MB", idle + (few - base) * MANY / FEW)
+        of_services = many - idle - (empty - base) * MANY / FEW
+        yield _figure(f"memory per service at {MANY}", of_services * 1024 / MANY / SERVICES, "KB", 40)
         yield _at_rest(portal, watchers, fleet, min(0.5, rest.ours * MANY / FEW))
     descriptors = sum(psutil.Process(pid).num_fds() for pid in watchers)
     yield _figure("file descriptors per cluster", descriptors / len(fleet.clusters), "descriptors")
@@ -140,12 +144,24 @@ def _at_rest(portal: Portal, watchers: set[int], fleet: Fleet, limit: float) -> 
         everything = {launcher.pid, *watchers, *(child.pid for child in launcher.children(recursive=True))}
         return [_cpu(everything), _cpu(watchers), _cpu(portal.find(r"celery .* worker"))]
 
-    fleet.schedule_inventories()
+    fleet.settle()
     before = used()
     time.sleep(REST_SECONDS)
     total, watching, working = ((end - start) / REST_SECONDS for start, end in zip(before, used(), strict=True))
     note = f"with PostgreSQL and Valkey; watchers {watching:.2f}, worker {working:.2f}"
     return _figure(f"CPU of the portal at rest at {len(fleet.clusters)}", total, "cores", limit, note)
+
+
+def _outage(fleet: Fleet, watchers: set[int]) -> Iterator[Result]:
+    """Make all clusters unreachable at once, as a fault of the portal's network does, and bring them back."""
+    from anywhere.clusters.models import Cluster
+
+    fleet.server.end(signal.SIGTERM)
+    wait_for(lambda: not Cluster.objects.filter(reachable=True).exists(), "none answers", PATIENCE, longest_pause=1)
+    fleet.server.start()
+    started = time.monotonic()
+    _memory_when_watched(watchers)
+    yield _figure("until all are healthy after an outage of all clusters", time.monotonic() - started, "s")
 
 
 def _crashes(portal: Portal, fleet: Fleet) -> Result:
@@ -165,7 +181,7 @@ def _crashes(portal: Portal, fleet: Fleet) -> Result:
 def _takeover(fleet: Fleet, victim: subprocess.Popen[bytes]) -> Iterator[Result]:
     """Kill a watcher, and crash more services before the other takes over."""
     from anywhere.alerts.models import Alert
-    from services.core.models import ClusterLease, Service, WatcherLease
+    from services.core.models import ClusterLease, Service, Sighting, WatcherLease
     from tests.bench.fleet import SEPARATE
 
     holders = dict(ClusterLease.objects.values_list("pk", "holder"))
@@ -189,3 +205,5 @@ def _takeover(fleet: Fleet, victim: subprocess.Popen[bytes]) -> Iterator[Result]
     yield _figure("lost alerts", len(expected - {alert.service_id for alert in opened}), "alerts", 0, note)
     false = [alert.code for alert in Alert.objects.exclude(state="pending") if alert.service_id not in expected]
     yield _figure("false alerts", len(false), "alerts", 0, ", ".join(sorted(set(false))))
+    unknown = Sighting.objects.filter(kind="health", reason="unknown")
+    yield _figure("times that a service was wrongly shown as unknown", unknown.count(), "times", 0)

@@ -18,6 +18,7 @@ from practice import client
 from practice.clock import stamp
 from practice.controllers import containers
 from services.core.models import Service
+from services.healing import policy as healing
 from tests.practice.conftest import PracticeServer
 from tests.practice.session import Session
 from tests.support import factories
@@ -32,6 +33,7 @@ class Fleet:
     """The clusters. Those with objects of their own belong to the administrator's organization."""
 
     def __init__(self, server: PracticeServer, folder: Path) -> None:
+        self.server = server
         self.sessions: list[Session] = [server.cluster(folder, fail="crash_loop") for _ in range(SEPARATE + 1)]
         for session in self.sessions:
             client.seed(server.home, session.id, SERVICES)
@@ -53,12 +55,15 @@ class Fleet:
             if with_services:
                 self.add_services(cluster)
             credential = Credential(cluster=cluster, kind="token", renewed_at=timezone.now())
+            credential.expires_at = timezone.now() + timedelta(days=30)
             credential.secret = {"token": session.token}
             credential.save()
             self.clusters.append(cluster)
 
-    def schedule_inventories(self) -> None:
-        """Spread the inventories over their period of five minutes."""
+    def settle(self) -> None:
+        """Do the one-time work for new services, and spread the inventories over their period of five minutes."""
+        for _ in range(0, len(self.clusters) * SERVICES, healing.BATCH):
+            healing.add_and_wake(timezone.now())
         for number, cluster in enumerate(self.clusters):
             due_at = timezone.now() + timedelta(seconds=300 * number / len(self.clusters))
             Cluster.objects.filter(pk=cluster.pk).update(inventory_due_at=due_at)

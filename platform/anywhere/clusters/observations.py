@@ -17,6 +17,7 @@ READ_AGAIN = timedelta(seconds=15)  # early enough for the next run of the task 
 ENDS_SOON, ENDS_NOW = timedelta(days=7), timedelta(days=1)
 NODE_PREFIX = "node:"
 PREFIXES = ("cluster:", NODE_PREFIX, "credential:")
+COLUMNS = ("organization", "name", "namespace", "reachable", "reachable_since", "unreachable_reason")
 
 
 def cluster_key(cluster: object) -> str:
@@ -32,7 +33,7 @@ def node_key(cluster: object, node: str) -> str:
 @source
 def clusters(known: Known, now: datetime) -> Iterator[Observation]:
     """Yield observations of every registered cluster, its nodes and its credential."""
-    rows = Cluster.objects.filter(state=ClusterState.REGISTERED).defer("inventory", "ca_data")
+    rows = Cluster.objects.filter(state=ClusterState.REGISTERED).only(*COLUMNS)
     own = [(organization, key) for organization, key in known if key.startswith(PREFIXES)]
     nodes = defaultdict(list)
     for _, key in own:
@@ -52,8 +53,8 @@ def clusters(known: Known, now: datetime) -> Iterator[Observation]:
     ending = {one.key: one for one in _credentials(now)}
     yield from ending.values()
     for organization, key in own:
-        is_without_end = key.startswith("credential:") and key not in ending
-        if is_without_end or key.split(":")[1] not in registered:
+        is_far_from_end = key.startswith("credential:") and key not in ending
+        if is_far_from_end or key.split(":")[1] not in registered:
             yield Observation(organization, key, is_failing=False)
 
 
@@ -98,7 +99,9 @@ def _nodes(row: Cluster, nodes: Sequence[Mapping[str, Any]], known: Sequence[str
 
 
 def _credentials(now: datetime) -> Iterator[Observation]:
-    rows = Credential.objects.filter(purpose=PORTAL, expires_at__isnull=False, cluster__state=ClusterState.REGISTERED)
+    rows = Credential.objects.filter(
+        purpose=PORTAL, expires_at__lt=now + ENDS_SOON, cluster__state=ClusterState.REGISTERED
+    )
     for row in rows.select_related("cluster").defer("secret_blob", "cluster__inventory"):
         assert row.expires_at is not None
         left = row.expires_at - now
@@ -108,7 +111,7 @@ def _credentials(now: datetime) -> Iterator[Observation]:
         yield Observation(
             row.cluster.organization_id,
             f"credential:{row.cluster_id}",
-            is_failing=left < ENDS_SOON and (is_late or not is_renewed),
+            is_failing=is_late or not is_renewed,
             severity="critical" if left < ENDS_NOW else "warning",
             code="cluster.credential_ends",
             title=f"The {noun} for {row.cluster.name} expires on {row.expires_at:%Y-%m-%d}",

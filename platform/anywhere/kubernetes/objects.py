@@ -9,13 +9,14 @@ from datetime import datetime
 from typing import Any
 
 Raw = Mapping[str, Any]
+_MAPPING = (dict, Mapping)  # the check of an abstract class alone is ten times slower
 _HOOK = "helm.sh/hook"
 
 
 def value_at(obj: Any, *path: str) -> Any:
     """Return the value at a path of a raw object; None when any step is missing or of an unexpected type."""
     for key in path:
-        if not isinstance(obj, Mapping):
+        if not isinstance(obj, _MAPPING):
             return None
         obj = obj.get(key)
     return obj
@@ -24,13 +25,13 @@ def value_at(obj: Any, *path: str) -> Any:
 def mapping_at(obj: Any, *path: str) -> Raw:
     """Return the mapping at a path, empty when there is none."""
     found = value_at(obj, *path)
-    return found if isinstance(found, Mapping) else {}
+    return found if isinstance(found, _MAPPING) else {}
 
 
 def mappings_at(obj: Any, *path: str) -> list[Raw]:
     """Return the mappings of the list at a path."""
     found = value_at(obj, *path)
-    return [entry for entry in found if isinstance(entry, Mapping)] if isinstance(found, list | tuple) else []
+    return [entry for entry in found if isinstance(entry, _MAPPING)] if isinstance(found, list | tuple) else []
 
 
 def number_at(obj: Any, *path: str, default: int = 0) -> int:

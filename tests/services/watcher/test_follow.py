@@ -13,6 +13,7 @@ from anywhere.kubernetes.errors import Forbidden, GatewayError, Invalid, Unreach
 from anywhere.kubernetes.health_inputs import Kept
 from services.watcher import follow
 from services.watcher.follow import FIRST_WAIT, Follower
+from services.watcher.pacer import Pacer
 from services.watcher.sources import SOURCES, ObjectSource
 from tests.support.waiting import PATIENCE, wait_for_async
 
@@ -101,7 +102,7 @@ class Noted:
 async def follow_script(stream: ScriptedStream, source: ObjectSource = PODS) -> Noted:
     """Return the recorded calls once the script has ended."""
     sink = Noted()
-    task = asyncio.create_task(Follower(stream, source, sink).run())  # type: ignore[arg-type]
+    task = asyncio.create_task(Follower(stream, source, sink, Pacer()).run())  # type: ignore[arg-type]
     await asyncio.wait_for(stream.done.wait(), PATIENCE)
     task.cancel()
     with contextlib.suppress(asyncio.CancelledError):
@@ -164,7 +165,7 @@ async def test_an_interrupted_initial_list_restarts_and_loses_nothing() -> None:
 async def test_a_forbidden_kind_is_reported() -> None:
     stream = ScriptedStream(Forbidden("secrets is forbidden"))
     sink = Noted()
-    task = asyncio.create_task(Follower(stream, PODS, sink).run())  # type: ignore[arg-type]
+    task = asyncio.create_task(Follower(stream, PODS, sink, Pacer()).run())  # type: ignore[arg-type]
     await wait_for_async(lambda: sink.blind)
     task.cancel()
     assert sink.blind == ["Pod"]

@@ -20,6 +20,7 @@ from services.watcher.cluster import ClusterWatch
 from services.watcher.follow import INITIAL_END
 from services.watcher.health_updates import HealthUpdate, ShownHealth
 from services.watcher.object_cache import Manifest, Reference, WatchedService
+from services.watcher.pacer import Pacer
 from tests.services.watcher.conftest import QUICK
 from tests.support.waiting import wait_for_async
 
@@ -142,7 +143,7 @@ async def test_a_problem_of_an_object_reaches_the_verdict(api_version: str, kind
         **place,
     }
     news, service = News(), uuid4()
-    watch = ClusterWatch(uuid4(), ClusterAccess("https://cluster.example"), news, intervals=QUICK)  # type: ignore[arg-type]
+    watch = ClusterWatch(uuid4(), ClusterAccess("https://cluster.example"), news, Pacer(), intervals=QUICK)  # type: ignore[arg-type]
     watch.set_services({service: (WatchedService(service, "shop", "web", True), ShownHealth("unknown", "", "", None))})
     watch.restore({service: (Manifest(1, "5", (Reference(api_version, kind, "shop", "web"),)), "")})
     api = Api(api_version, kind, {"apiVersion": api_version, "kind": kind, "metadata": meta, **body})

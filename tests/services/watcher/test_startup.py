@@ -14,6 +14,7 @@ from services.watcher import writer
 from services.watcher.cluster import ClusterWatch
 from services.watcher.health_updates import ShownHealth
 from services.watcher.object_cache import Manifest, Reference, WatchedService
+from services.watcher.pacer import Pacer
 from services.watcher.writer import ServiceEvent
 from tests.services.watcher.test_object_cache import READ, raw
 from tests.support import factories
@@ -54,7 +55,7 @@ def test_a_failed_startup_probe_is_reported_when_the_pod_did_not_start_in_time(
     seconds: int, status: dict[str, Any], message: str, is_kept: bool
 ) -> None:
     news, service = Events(), uuid4()
-    watch = ClusterWatch(uuid4(), ClusterAccess("https://cluster.example"), news)  # type: ignore[arg-type]
+    watch = ClusterWatch(uuid4(), ClusterAccess("https://cluster.example"), news, Pacer())  # type: ignore[arg-type]
     watch.set_services({service: (WatchedService(service, "shop", "web", True), ShownHealth("unknown", "", "", None))})
     watch.restore({service: (Manifest(1, "5", (Reference("apps/v1", "StatefulSet", "shop", "web"),)), "")})
     event = raw(
