@@ -33,7 +33,7 @@ from services.watcher.follow import LONGEST_FORBIDDEN_WAIT, Follower, list_all
 from services.watcher.health_updates import HealthUpdate, ShownHealth, compare, evaluate, failed_install
 from services.watcher.intervals import DEFAULT, Intervals
 from services.watcher.object_cache import Manifest, ObjectCache, Reference, WatchedService
-from services.watcher.pacer import Pacer
+from services.watcher.pacer import Pacer, is_overloaded
 from services.watcher.restarts import restarts
 from services.watcher.sources import SOURCES, ObjectSource, source_for
 from services.watcher.writer import Reachability, ServiceEvent
@@ -41,6 +41,7 @@ from services.watcher.writer import Reachability, ServiceEvent
 logger = logging.getLogger(__name__)
 
 FETCHES = 4
+MAX_PROBES = 8  # that fail in a row before even an overloaded watcher reports a cluster as unreachable
 
 
 class UpdateSink(Protocol):
@@ -155,13 +156,15 @@ class ClusterWatch:
 
     async def _probe(self, stream: ClusterStream) -> None:
         """Raise when the server does not answer, or does not accept the credential, twice in a row."""
-        try:
-            await stream.get("/api", seconds=self.intervals.probe_timeout)
-        except Forbidden:
-            pass
-        except GatewayError:
-            await asyncio.sleep(self.intervals.probe_retry)
-            await stream.get("/api", seconds=self.intervals.probe_timeout)
+        for attempt in range(1, MAX_PROBES + 1):
+            try:
+                with suppress(Forbidden):
+                    await stream.get("/api", seconds=self.intervals.probe_timeout)
+                break
+            except GatewayError:
+                if attempt == MAX_PROBES or (attempt > 1 and not await is_overloaded()):
+                    raise
+                await asyncio.sleep(self.intervals.probe_retry)
         self._mark_reachable()
 
     async def _keep_probing(self, stream: ClusterStream) -> None:

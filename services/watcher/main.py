@@ -35,6 +35,7 @@ BATCH = 500
 STEP = 20  # clusters that are claimed, read or marked as observed at a time
 STUCK_SECONDS = 60.0  # without a completed sync, a watcher lets its lease expire
 MAX_EVENTS = 20_000  # queued; further ones are dropped
+START_SECONDS = 10.0  # how long starting watches may delay further ones
 REACHABILITY_SECONDS = 20.0  # an unchanged reachability is written this often
 
 
@@ -149,7 +150,7 @@ class Watcher:
             try:
                 while await self.sync():
                     with suppress(TimeoutError):  # a busy watcher claims slowly, which leaves clusters to others
-                        await asyncio.wait_for(self._pacer.wait(), self.intervals.sync)
+                        await asyncio.wait_for(self._pacer.drain(), START_SECONDS)
             except DatabaseError as error:
                 logger.warning("watcher.database_away", extra={"error": type(error).__name__})
             await asyncio.sleep(self.intervals.sync)
@@ -285,7 +286,8 @@ class Watcher:
     def _due_for_marking(self) -> list[UUID]:
         """Return some clusters whose services need a new `observed_at`; after a takeover it is about to be stale."""
         before = time.monotonic() - self.intervals.mark_observed
-        due = [cluster for cluster, at in self._marked_at.items() if at < before]
+        tick = self.intervals.mark_observed / 12  # clusters that come due within one tick share a statement
+        due = [cluster for cluster, at in self._marked_at.items() if at - at % tick <= before]
         for cluster in self._started_at.keys() - self._marked_at.keys():
             watch = self.watches.get(cluster)
             if watch and (watch.has_caught_up or self._started_at[cluster] < before):

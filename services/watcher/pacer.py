@@ -3,8 +3,11 @@
 from __future__ import annotations
 
 import asyncio
+import time
 
 GAP_SECONDS = 0.002
+FEW = 20
+SAMPLES, SLOW_SECONDS = 5, 0.1  # iterations of the event loop; a request on a new connection takes dozens
 
 
 class Pacer:
@@ -16,8 +19,26 @@ class Pacer:
 
     def __init__(self) -> None:
         self._lock = asyncio.Lock()
+        self._waiting = 0
 
     async def wait(self) -> None:
         """Wait for the caller's turn."""
-        async with self._lock:
-            await asyncio.sleep(GAP_SECONDS)
+        self._waiting += 1
+        try:
+            async with self._lock:
+                await asyncio.sleep(GAP_SECONDS)
+        finally:
+            self._waiting -= 1
+
+    async def drain(self) -> None:
+        """Wait until few requests are queued."""
+        while self._waiting > FEW:
+            await self.wait()
+
+
+async def is_overloaded() -> bool:
+    """Return whether the event loop is so slow that a request may time out though its cluster answers."""
+    started = time.monotonic()
+    for _ in range(SAMPLES):
+        await asyncio.sleep(GAP_SECONDS)
+    return time.monotonic() - started > SAMPLES * SLOW_SECONDS

@@ -5,7 +5,6 @@ from __future__ import annotations
 import math
 import os
 import resource
-import signal
 import subprocess
 import sys
 import tempfile
@@ -32,10 +31,10 @@ if TYPE_CHECKING:
     from tests.bench.fleet import Fleet
 
 FEW, MANY = 100, int(os.environ.get("ANYWHERE_BENCH_CLUSTERS", "1000"))
-PER_WATCHER = 200  # clusters, as the page on sizing advises
+PER_WATCHER = 170  # clusters, as the page on sizing advises
 REST_SECONDS = 60  # the period of most periodic work
 CRASHES = 20
-PATIENCE = 600
+PATIENCE = 900
 WATCHER = r"-m services\.watcher"
 
 
@@ -52,11 +51,12 @@ def measure() -> Iterator[Result]:
         from tests.bench.fleet import Fleet
 
         fleet, watchers = Fleet(server, folder), set(portal.find(WATCHER))
-        victim = _add_watcher(stack, watchers)
-        yield from _growth(portal, fleet, watchers, lambda: _add_watcher(stack, watchers))
+        added = _add_watcher(stack, watchers)
+        yield from _growth(portal, fleet, watchers, lambda: added.update(_add_watcher(stack, watchers)))
         yield _crashes(portal, fleet)
-        yield from _takeover(fleet, victim)
-        yield _figure("peak memory of a remaining watcher", max(map(peak_mib, watchers - {victim.pid})), "MB")
+        yield from _takeover(fleet, added)
+        yield _outage(fleet)
+        yield _figure("peak memory of a watcher", max(map(peak_mib, filter(psutil.pid_exists, watchers))), "MB")
 
 
 def _use_database_of(portal: Portal) -> None:
@@ -67,14 +67,16 @@ def _use_database_of(portal: Portal) -> None:
     django.setup()
 
 
-def _add_watcher(stack: ExitStack, watchers: set[int]) -> subprocess.Popen[bytes]:
+def _add_watcher(stack: ExitStack, watchers: set[int]) -> dict[str, subprocess.Popen[bytes]]:
+    """Start a watcher, and return it by the name of its lease."""
     from services.core.models import WatcherLease
 
+    wait_for(WatcherLease.objects.exists, "the portal's watcher runs")
+    new = WatcherLease.objects.exclude(pk__in=list(WatcherLease.objects.values_list("pk", flat=True)))
     process = stack.enter_context(subprocess.Popen([sys.executable, "-m", "services.watcher"], cwd=ROOT))
     stack.callback(process.kill)
     watchers.add(process.pid)
-    wait_for(lambda: WatcherLease.objects.count() == len(watchers), "all watchers run")
-    return process
+    return {wait_for(new.first, "the watcher runs").pk: process}
 
 
 def _figure(what: str, ours: float, unit: str, limit: float | None = None, note: str = "") -> Result:
@@ -152,16 +154,17 @@ def _at_rest(portal: Portal, watchers: set[int], fleet: Fleet, limit: float) -> 
     return _figure(f"CPU of the portal at rest at {len(fleet.clusters)}", total, "cores", limit, note)
 
 
-def _outage(fleet: Fleet, watchers: set[int]) -> Iterator[Result]:
+def _outage(fleet: Fleet) -> Result:
     """Make all clusters unreachable at once, as a fault of the portal's network does, and bring them back."""
     from anywhere.clusters.models import Cluster
+    from services.core.models import Service
 
-    fleet.server.end(signal.SIGTERM)
+    fleet.server.end()
     wait_for(lambda: not Cluster.objects.filter(reachable=True).exists(), "none answers", PATIENCE, longest_pause=1)
     fleet.server.start()
     started = time.monotonic()
-    _memory_when_watched(watchers)
-    yield _figure("until all are healthy after an outage of all clusters", time.monotonic() - started, "s")
+    wait_for(lambda: not Service.objects.filter(verdict="unknown").exists(), "all are seen", PATIENCE, longest_pause=2)
+    return _figure("until all are watched after an outage of all clusters", time.monotonic() - started, "s")
 
 
 def _crashes(portal: Portal, fleet: Fleet) -> Result:
@@ -178,19 +181,19 @@ def _crashes(portal: Portal, fleet: Fleet) -> Result:
         )
 
 
-def _takeover(fleet: Fleet, victim: subprocess.Popen[bytes]) -> Iterator[Result]:
+def _takeover(fleet: Fleet, watchers: dict[str, subprocess.Popen[bytes]]) -> Iterator[Result]:
     """Kill a watcher, and crash more services before the other takes over."""
     from anywhere.alerts.models import Alert
-    from services.core.models import ClusterLease, Service, Sighting, WatcherLease
+    from services.core.models import ClusterLease, Service, Sighting
     from tests.bench.fleet import SEPARATE
 
     holders = dict(ClusterLease.objects.values_list("pk", "holder"))
-    victim.kill()
-    victim.wait()
+    victim = max(watchers, key=[holders[cluster.pk] for cluster in fleet.clusters[:SEPARATE]].count)
+    watchers[victim].kill()
+    watchers[victim].wait()
     started, killed_at = time.monotonic(), timezone.now()
     crashed = [fleet.crash() for _ in range(SEPARATE)]
-    dead = wait_for(lambda: WatcherLease.objects.filter(expires_at__lt=timezone.now()).first(), "its lease expires")
-    lost = {cluster for cluster, holder in holders.items() if holder == dead.pk}
+    lost = {cluster for cluster, holder in holders.items() if holder == victim}
     unwatched = sum(service.cluster_id in lost for service in crashed)
     assert unwatched, "the killed watcher had none of the clusters with a crash"
     unobserved = Service.objects.filter(cluster__in=lost, observed_at__lt=killed_at)

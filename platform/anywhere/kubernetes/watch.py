@@ -25,7 +25,7 @@ from anywhere.kubernetes.interactive import InteractiveCommand
 from anywhere.kubernetes.port_forward import PROTOCOL as PORT_FORWARD
 from anywhere.kubernetes.port_forward import PodPort
 from anywhere.kubernetes.port_forward import opened as opened_port
-from anywhere.kubernetes.responses import Answer, decode, error_of
+from anywhere.kubernetes.responses import Answer, decode, decode_numbers, error_of
 from anywhere.kubernetes.tls import tls_context, tls_error
 
 if TYPE_CHECKING:
@@ -286,9 +286,9 @@ async def _refuse_redirect(*_: object) -> None:
 
 def _event(line: bytes) -> tuple[str, dict[str, Any]]:
     try:
-        event = json.loads(line)
+        event = decode_numbers(line)
         kind, obj = event["type"], event["object"]
-    except (ValueError, KeyError, TypeError, RecursionError) as exc:
+    except (BadResponse, KeyError, TypeError) as exc:
         raise BadResponse("A line of the watch is not an event.") from exc
     if not isinstance(obj, dict) or not isinstance(kind, str):
         raise BadResponse("A line of the watch is not an event.")
