@@ -24,6 +24,7 @@ from services.backups.rules import archives, hooks
 from services.core.actions import service_requests
 from services.core.errors import service_suspended
 from services.core.models import Revision, Service, ServiceState
+from services.core.rules import schedules
 from services.core.rules.edits import patched
 from services.core.selectors.effective_values import is_standby, server_version
 from services.policies.rules import cron
@@ -82,7 +83,7 @@ def set_schedule(service: Service, user: User | None, *, enabled: bool, schedule
         selectors.storage_of(service)
         if reason := selectors.why_unsupported(service):
             raise errors.NotBackedUp(reason)
-    if schedule and (problem := cron.problem(schedule, now)):
+    if schedule and (problem := cron.problem(schedule, now) or schedules.problem(schedule)):
         raise errors.InvalidBackupSettings.of_field("schedule", problem)
     row = BackupSchedule.objects.filter(service=service).first() or BackupSchedule(service=service)
     if selectors.declared_archive(service.version) and enabled != bool(row.enabled):

@@ -39,7 +39,17 @@ from services.core.operations.preflight import value_warnings
 from services.core.operations.rendering import may_differ_each_time, render
 from services.core.operations.uninstall_scope import applied_objects
 from services.core.operations.volume_expansion import HELM_FIELD_MANAGER, check_storage_classes
-from services.core.rules import admission, changes, demands, domains, edits, found_secrets, preflight, regenerated
+from services.core.rules import (
+    admission,
+    changes,
+    demands,
+    domains,
+    edits,
+    found_secrets,
+    preflight,
+    regenerated,
+    schedules,
+)
 from services.core.selectors import effective_values, previews
 
 UNKNOWN = "What changes in the cluster cannot be shown before the missing permission is granted."
@@ -157,6 +167,8 @@ def compare(service: Service, after: DesiredRelease, gateways: Gateways) -> Comp
             found.append(change)
             if change.refused:
                 answers.append(_refusal("cluster.invalid", change.effect))
+    unrefused = (obj for obj, (_, would_be) in zip(wanted, pairs, strict=True) if not isinstance(would_be, Invalid))
+    answers += map(_answer, schedules.findings(unrefused))  # new objects had no dry run
     keys = {changes.key_of(obj, service.namespace) for obj in wanted}
     found += [changes.deleted(o, service.namespace) for o in before if changes.key_of(o, service.namespace) not in keys]
     with suppress(Forbidden):  # then neither could be scaled

@@ -9,7 +9,7 @@ from typing import Any
 from anywhere.clusters.rules.findings import Finding
 from anywhere.clusters.rules.grants import Permission
 from anywhere.lib import quantities
-from services.core.rules import admission, demands, preflight_findings
+from services.core.rules import admission, demands, preflight_findings, schedules
 from services.core.rules.admission import DryRunResult
 from services.core.rules.quota import QuotaItem, shortages
 
@@ -72,6 +72,8 @@ def assess(
     if not facts.may_see_pods:
         found.append(preflight_findings.permissions_missing("list pods"))
     found += _answers(replace(facts, brought=facts.brought | demands.defined_kinds(objects).keys()), upgrade)
+    if all(finding.code != "preflight.invalid" for finding in found):
+        found += schedules.findings(objects)
     if facts.inventory is None:
         found.append(preflight_findings.inventory_missing())
         return found
@@ -126,6 +128,7 @@ def _answers(facts: Facts, upgrade: bool) -> list[Finding]:
     found: list[Finding] = []
     if upgrade:
         ignored = {"preflight.quota", "preflight.invalid"}
+        found = admission.findings(filter(_is_schedule_refused, facts.answers))
     elif not facts.namespace_exists:
         ignored = {"preflight.quota", "preflight.limit_range"}
     else:
@@ -139,6 +142,11 @@ def _answers(facts: Facts, upgrade: bool) -> list[Finding]:
     if not upgrade:
         found += admission.foreign(facts.answers, facts.release, facts.namespace)
     return found + admission.findings(facts.answers, ignored, facts.brought, facts.denied)
+
+
+def _is_schedule_refused(answer: DryRunResult) -> bool:
+    is_invalid = (answer.resource, answer.code) == ("cronjobs.batch", "cluster.invalid")
+    return is_invalid and any(field in answer.detail for field in ("spec.schedule", "spec.timeZone"))
 
 
 def _items(answers: Sequence[DryRunResult]) -> list[QuotaItem]:

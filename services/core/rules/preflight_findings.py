@@ -417,6 +417,12 @@ def objects_invalid(detail: str) -> Finding:
     )  # fmt: skip
 
 
+def schedule_invalid(detail: str) -> Finding:
+    """Return the finding of a schedule that no CronJob can have."""
+    fix = "Correct the schedule: 0 3 * * 0 is 03:00 on Sundays."
+    return Finding("error", "preflight.invalid", "A schedule is not valid", detail, fix)
+
+
 def admission_refused(detail: str) -> Finding:
     """Return the finding of objects that an admission policy refuses."""
     return Finding(

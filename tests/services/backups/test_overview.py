@@ -8,7 +8,7 @@ import pytest
 from django.db import connection
 from django.test.utils import CaptureQueriesContext
 
-from services.backups import actions
+from services.backups import actions, errors
 from services.core.actions import service_requests
 from tests.services.backups.test_backups import cell, healthy, run, service
 from tests.services.core.operations.conftest import World, work
@@ -54,3 +54,8 @@ def test_more_rows_take_no_more_queries(world, service):
     healthy(world, "plain")
     run(world, healthy(world, "other"))
     assert queries() <= for_one
+
+
+def test_a_schedule_that_no_cron_job_can_have_is_refused(world, service):
+    with pytest.raises(errors.InvalidBackupSettings, match="7 as the day of the week"):
+        actions.set_schedule(service, world.owner, enabled=True, schedule="0 3 * * 7")

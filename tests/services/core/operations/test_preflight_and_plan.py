@@ -20,6 +20,7 @@ from services.core.operations import plan as planning
 from services.core.rules import preflight_findings
 from services.core.rules.preflight_findings import permissions_missing
 from tests.services.core.operations.conftest import Cell, World, finish, work
+from tests.services.core.rules.test_schedules import cron_job
 from tests.support import factories, fakes
 
 pytestmark = pytest.mark.django_db(transaction=True)
@@ -66,6 +67,14 @@ def test_a_plan_leaves_out_what_the_chart_makes_anew_each_time(world, monkeypatc
     quiet = finish(service_requests.request_plan(service, world.owner, asked)).result
     assert [(one["object"]["kind"], "replicas" in one["diff"]) for one in quiet["changes"]] == [("StatefulSet", True)]
     assert [one["code"] for one in quiet["warnings"]] == ["chart.values_remade"]
+
+
+def test_a_plan_refuses_a_new_cron_job_with_an_invalid_schedule(world, monkeypatch):
+    service, render = world.installed(), world.cell.render
+    monkeypatch.setattr(world.cell, "render", lambda request: [*render(request), cron_job("0 25 * * *")])
+    plan = finish(service_requests.request_plan(service, world.owner, {"values": {"replicas": 3}})).result
+    (refusal,) = plan["refusals"]
+    assert "CronJob report: Kubernetes does not accept 25 as the hour" in refusal["detail"]
 
 
 def test_a_plan_against_a_guard_is_refused_without_asking_the_cluster(world):
