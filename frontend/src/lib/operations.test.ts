@@ -34,10 +34,7 @@ test.each([
   [about('scale', 'cancelling'), 'Cancelling: scaling orders-db'],
   [about('replace_credential', 'succeeded'), `orders-db ${operationVerbs.replace_credential.done}`],
   [about('change', 'superseded'), sharedTexts.superseded(operationVerbs.change.noun, 'orders-db')],
-  [
-    { ...about('change', 'failed'), applied: true },
-    sharedTexts.appliedButBroken(`orders-db ${operationVerbs.change.done}`),
-  ],
+  [{ ...about('change', 'failed'), applied: true }, 'orders-db is changed, but its verification failed'],
   [{ ...about('change', 'failed'), applied: false }, `orders-db ${operationVerbs.change.undone}`],
   [
     { ...about('scale', 'cancelled'), applied: true },

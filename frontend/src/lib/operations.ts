@@ -35,7 +35,7 @@ function verbOf(operation: NamedOperation): Verb {
 
 /**
  * "Installing orders-db", "orders-db is installed", "orders-db was not installed"; if applied but broken, "orders-db is
- * changed, but does not work".
+ * changed, but its verification failed".
  */
 export function operationTitle(
   operation: NamedOperation & Pick<Operation, 'state' | 'subject'> & Partial<Pick<Operation, 'applied'>>,

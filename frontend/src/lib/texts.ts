@@ -11,7 +11,7 @@ export const sharedTexts = {
   someHealthy: (healthy: number, all: number, reason = '') =>
     `${healthy} of ${count(all, 'service')} healthy. ${reason}`.trim(),
   allHealthy: (all: number) => `All ${count(all, 'service')} healthy.`,
-  appliedButBroken: (done: string) => `${done}, but does not work`,
+  appliedButBroken: (done: string) => `${done}, but its verification failed`,
   appliedUnchecked: (done: string) => `${done}, but its verification was cancelled`,
   superseded: (noun: string, name: string) => `${noun} of ${name} was superseded by a newer request`,
   allRunning: 'Everything is running',

@@ -184,7 +184,7 @@ def _recorded_stop(run: Run, service: Service) -> Iterator[None]:
             _save_failed_revision(run, service)
             inventory.read_soon(service.cluster_id)
             if isinstance(stop, OperationFailed):
-                rollback_offer.offer_rollback(stop, service)
+                rollback_offer.offer_rollback(stop, service, run.operation.workloads)
         raise
 
 

@@ -2,20 +2,29 @@
 
 from __future__ import annotations
 
+from collections.abc import Mapping, Sequence
+from typing import Any
+
+from anywhere.kubernetes.health.sentences import plural
+from anywhere.kubernetes.kinds import WORKLOADS
 from anywhere.operations.errors import OperationFailed
 from services.core.actions import service_choices
 from services.core.models import Revision, Service
 
 
-def offer_rollback(failure: OperationFailed, service: Service) -> None:
+def offer_rollback(failure: OperationFailed, service: Service, workloads: Sequence[Mapping[str, Any]]) -> None:
     """Add a rollback to the last working revision to a failure, before the other actions.
 
-    Nothing is added for a service that never worked, or when the package refuses the rollback.
+    Nothing is added for a service that never worked, or when the package refuses the rollback. `workloads` are
+    the operation's last rows of progress: old pods go on serving while new ones fail.
     """
     last = service.revisions.exclude(status="failed").select_related("version").order_by("-number").first()
     if last is None:
         return
-    failure.kept = f"The change is applied, but {service.name} does not work with it."
+    failure.kept = f"The change of {service.name} is applied, but its verification failed."
+    ready = [row["ready"] for row in workloads if row["kind"] in WORKLOADS and row["desired"]]
+    if ready and all(ready):
+        failure.kept += f" The service still has {plural(sum(ready), 'ready pod')}."
     if not is_allowed(service, last):
         return
     action = {
