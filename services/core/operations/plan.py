@@ -35,7 +35,7 @@ from services.core.operations import (
 )
 from services.core.operations.desired_release import DesiredRelease
 from services.core.operations.dry_run import MAX_CONNECTIONS, DryRunNamespace, in_namespace, is_object_error
-from services.core.operations.preflight import value_warnings
+from services.core.operations.preflight import missing_prerequisites, value_warnings
 from services.core.operations.rendering import may_differ_each_time, render
 from services.core.operations.uninstall_scope import applied_objects
 from services.core.operations.volume_expansion import HELM_FIELD_MANAGER, check_storage_classes
@@ -180,6 +180,7 @@ def compare(service: Service, after: DesiredRelease, gateways: Gateways) -> Comp
         network += domains.findings(after.version.definition, after.merged)
     answers += [_answer(finding) for finding in network if finding.level == "error"]
     warned += [_answer(finding) for finding in (*network, *value_warnings(after)) if finding.level == "warning"]
+    warned += map(_answer, missing_prerequisites(service.cluster, [after]))  # not every change needs them
     differing = {
         f"{obj.get('kind')} {obj['metadata'].get('name')}": places
         for obj in objects

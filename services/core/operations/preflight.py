@@ -53,6 +53,8 @@ from services.core.selectors import free_names, previews
 CLUSTERS_AT_ONCE = 4
 # Features add functions that say why a cluster takes no new services of these packages and names.
 INSTALL_REFUSALS: list[Callable[[Cluster, list[Package], list[str]], AppError | None]] = []
+# Features add checks of what their value steps need. An apply skips them, since it has run those steps by then.
+PREREQUISITES: list[Callable[[Cluster, Sequence[DesiredRelease]], list[Finding]]] = []
 
 
 @dataclass(frozen=True)
@@ -130,7 +132,13 @@ def findings(
     found += ingress_checks.findings(gateways.kubernetes, objects, wanted.namespace)
     found += _remarks(wanted, objects, upgrade)
     found += [] if upgrade else _refusals(cluster, [wanted])
+    found += [] if owner else missing_prerequisites(cluster, [wanted])
     return [*found, *binding_copies.findings(cluster, gateways, wanted), *_record_size_findings(wanted, objects)]
+
+
+def missing_prerequisites(cluster: Cluster, releases: Sequence[DesiredRelease]) -> list[Finding]:
+    """Return what features lack to prepare these releases, such as a registry for a build."""
+    return [finding for find in PREREQUISITES for finding in find(cluster, releases)]
 
 
 def _refusals(cluster: Cluster, releases: Sequence[DesiredRelease]) -> list[Finding]:
@@ -220,7 +228,8 @@ def findings_for_stack(
         for title, wanted, objects in parts
         for one in _remarks(wanted, objects)
     ]
-    found += _refusals(cluster, [wanted for _, wanted, _ in parts])
+    releases = [wanted for _, wanted, _ in parts]
+    found += _refusals(cluster, releases) + missing_prerequisites(cluster, releases)
     return [*found, *published, *dict.fromkeys(bound), *too_large, *remarks]
 
 
