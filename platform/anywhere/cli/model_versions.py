@@ -20,8 +20,12 @@ WaitForLive = Annotated[bool, output.wait_option("Wait until it is live; fail if
 UNDER_WAY = ("checking", "waiting", "building", "starting", "canary", "promoting")
 
 
-def _address(client: Client, name: str, cluster: str, namespace: str) -> str:
-    return f"services/{client.service(name, cluster, namespace)['id']}/model-versions/"
+def _address(client: Client, name: str, cluster: str, namespace: str, resource: str = "model-versions") -> str:
+    service = client.service(name, cluster, namespace)
+    if not service["has_model_versions"]:
+        detail = "These commands are for services of the package model-server; upgrade an early one first."
+        raise errors.CliError(f"{name} is not a model server", detail, errors.REFUSED)
+    return f"services/{service['id']}/{resource}/"
 
 
 def _find(gate: dict[str, Any], number: int) -> dict[str, Any]:
@@ -69,7 +73,7 @@ def list_versions(name: ServiceName, cluster: ClusterOfService = "", namespace: 
     if output.options.json:
         output.document(gate)
         return
-    no_gate = "has no gate: set promotion.model and bindings.mlflow" if gate["is_offered"] else "is no model server"
+    no_gate = "has no gate: set promotion.model and bindings.mlflow"
     empty = f"No version of {gate['model']} has arrived yet." if gate["model"] else f"{name} {no_gate}."
     output.table(("VERSION", "STAGE", "SINCE", "DIGEST", "METRICS", ""), map(_row, gate["results"]), empty)
     shares = [f"Version {share['version']} gets {share['weight']} % of the requests." for share in gate["traffic"]]
@@ -143,7 +147,7 @@ def drift(
 ) -> None:
     """Compare the inputs and predictions of a running version with those of its training."""
     client = connected()
-    report = client.get(f"services/{client.service(name, cluster, namespace)['id']}/model-drift/", version=version)
+    report = client.get(_address(client, name, cluster, namespace, "model-drift"), version=version)
     if output.options.json:
         output.document(report)
     else:

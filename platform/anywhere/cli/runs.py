@@ -24,7 +24,10 @@ POLL_SECONDS, OPERATION_SECONDS = 2, 300
 def list_runs(name: ServiceName, cluster: ClusterOfService = "", namespace: Namespace = "") -> None:
     """List the last 100 runs, newest first."""
     client = connected()
-    history = client.get(_address(client, name, cluster, namespace))
+    service = client.service(name, cluster, namespace)
+    history = client.get(f"services/{service['id']}/runs/")
+    if not service["has_runs"] and not history["runs"]:
+        raise CliError(f"{name} is not a job", "Its version of its package has no run history.", errors.REFUSED)
     if output.options.json:
         output.document(history)
         return
