@@ -10,6 +10,7 @@ from typing import Any
 import pytest
 import yaml
 
+from anywhere.launcher.pool import VARIABLES
 from tests.charts.chart import documents
 from tests.support.kubernetes_schemas import validate
 
@@ -97,6 +98,15 @@ def test_the_connection_budget_is_the_sum_of_the_pools_during_an_upgrade(helm: P
     assert "DATABASE_POOL" not in str(
         [one(manifests, "Job", "-migrations"), rendered(helm, "--set", "database.pooled=false")]
     )
+
+
+def test_the_budget_is_promised_only_with_variables_that_the_pool_supports(helm: Path) -> None:
+    limit, supported = "database.maxConnections=200", ",".join(f"extraEnv.{name}=x" for name in VARIABLES)
+    assert "DATABASE_POOL" in str(rendered(helm, "--set", f"{limit},{supported}"))
+    others = "extraEnv.PGOPTIONS=x,extraEnv.PGSSLROOTCERT=system"
+    assert "DATABASE_POOL" not in str(rendered(helm, "--set", others))
+    refusal = helm_template(helm, "--set", f"{limit},{others}").stderr
+    assert "cannot use extraEnv.PGOPTIONS, extraEnv.PGSSLROOTCERT." in refusal
 
 
 def test_reused_values_of_an_earlier_chart_get_the_default_replicas_and_pools(helm: Path) -> None:

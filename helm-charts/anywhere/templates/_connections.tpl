@@ -13,6 +13,18 @@
 {{- $sum }}
 {{- end }}
 
+{{/* The variables of extraEnv with which a pod starts no pool: see anywhere.launcher.pool */}}
+{{- define "anywhere.unpoolable" -}}
+{{- $known := splitList " " "PGHOST PGPORT PGUSER PGPASSWORD PGDATABASE PGCONNECT_TIMEOUT PGSSLMODE PGSSLROOTCERT PGSSLCERT PGSSLKEY PGAPPNAME PGTZ PGCLIENTENCODING" }}
+{{- $names := list }}
+{{- range $name, $value := .Values.extraEnv }}
+{{- if or (and (hasPrefix "PG" $name) (not (has $name $known))) (and (eq $name "PGSSLROOTCERT") (eq (toString $value) "system")) }}
+{{- $names = append $names (printf "extraEnv.%s" $name) }}
+{{- end }}
+{{- end }}
+{{- join ", " $names }}
+{{- end }}
+
 {{- define "anywhere.isPooled" -}}
-{{- if dig "pooled" true .Values.database }}true{{ end }}
+{{- if and (dig "pooled" true .Values.database) (not (include "anywhere.unpoolable" .)) }}true{{ end }}
 {{- end }}

@@ -24,6 +24,14 @@ SETTING_OF_OPTION = {
     "sslcert": "server_tls_cert_file",
     "sslkey": "server_tls_key_file",
 }
+# What libpq reads when the URL does not say. The portal's chart lists the variables too, in _connections.tpl.
+DEFAULT_FILES = {"sslrootcert": "root.crt", "sslcert": "postgresql.crt", "sslkey": "postgresql.key"}
+OPTION_OF_VARIABLE = {f"PG{name.upper()}": name for name in ("sslmode", *DEFAULT_FILES)}
+VARIABLES = {
+    *OPTION_OF_VARIABLE, "PGHOST", "PGPORT", "PGUSER", "PGPASSWORD",
+    "PGDATABASE", "PGCONNECT_TIMEOUT",  # without effect: the portal always sets both options
+    "PGAPPNAME", "PGTZ", "PGCLIENTENCODING",  # PgBouncer passes them on
+}  # fmt: skip
 SETTINGS = {
     "auth_type": "any",  # it has only a socket, in a private folder
     "pool_mode": "transaction",
@@ -45,22 +53,32 @@ class CannotPool(Exception):
 
 
 def configuration(url: str, size: int, folder: Path, environment: Mapping[str, str]) -> str:
-    """Return pgbouncer.ini for a database's URL."""
+    """Return pgbouncer.ini for a database's URL. As root, copy its TLS files to where PgBouncer can read them."""
     database = database_settings(url)
-    options = database["OPTIONS"]
+    options = _default_options(environment) | database["OPTIONS"]
     unknown = [name for name, value in options.items() if name not in SETTING_OF_OPTION or value == "system"]
-    if unknown := unknown + [name for name in environment if name.startswith("PG")]:
+    if unknown := unknown + [name for name in environment if name.startswith("PG") and name not in VARIABLES]:
         raise CannotPool(", ".join(unknown))
-    login = {name: database[key] for key, name in LOGIN.items() if database[key]}
+    login = {name: value for key, name in LOGIN.items() if (value := database[key] or environment.get(f"PG{key}"))}
     if not {"host", "user"} <= login.keys() or "," in login["host"] or not "".join(login.values()).isprintable():
         raise CannotPool("this host or login")
     if options.get("sslmode") == "require" and "sslrootcert" in options:
         options["sslmode"] = "verify-ca"  # as libpq
+    for name in DEFAULT_FILES:
+        if os.geteuid() == 0 and os.path.isfile(options.get(name, "")):
+            options[name] = shutil.copy(options[name], folder / name)
+            shutil.chown(options[name], "nobody")
     login["connect_query"] = statements.as_sql(statements.LIMITS)
     target = " ".join("{}='{}'".format(name, value.replace("'", "''")) for name, value in login.items())
     settings = {**SETTINGS, "default_pool_size": size, "unix_socket_dir": folder}
     settings |= {SETTING_OF_OPTION[name]: value for name, value in options.items()}
     return f"[databases]\npool = {target}\n[pgbouncer]\n" + "".join(f"{key} = {settings[key]}\n" for key in settings)
+
+
+def _default_options(environment: Mapping[str, str]) -> dict[str, str]:
+    folder = Path(environment.get("HOME", "/"), ".postgresql")
+    files = {name: str(folder / file) for name, file in DEFAULT_FILES.items() if os.path.isfile(folder / file)}
+    return files | {name: environment[key] for key, name in OPTION_OF_VARIABLE.items() if environment.get(key)}
 
 
 def start(size: int) -> None:

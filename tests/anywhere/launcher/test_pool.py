@@ -15,12 +15,25 @@ def test_the_login_is_quoted_and_the_certificate_is_still_verified():
     }
 
 
+def test_variables_fill_in_what_the_url_leaves_out():
+    variables = {
+        "PGHOST": "other",
+        "PGPORT": "5433",
+        "PGPASSWORD": "hush",
+        "PGSSLMODE": "allow",
+        "PGSSLROOTCERT": "/ca",
+    }
+    text = configuration("postgres://me@db/shop?sslmode=verify-full", 1, Path("/run"), variables)
+    assert "host='db' port='5433' dbname='shop' user='me' password='hush' " in text
+    assert {"server_tls_sslmode = verify-full", "server_tls_ca_file = /ca"} <= {*text.split("\n")}
+
+
 @pytest.mark.parametrize(
     ("rest", "environment", "cause"),
     [
         ("@db/shop?channel_binding=require", {}, "channel_binding"),
         ("@db/shop?sslrootcert=system", {}, "sslrootcert"),
-        ("@db/shop", {"PGSSLMODE": "verify-full"}, "PGSSLMODE"),
+        ("@db/shop", {"PGSSLMODE": "verify-full", "PGSSLCRL": "/crl"}, "PGSSLCRL"),
         ("@one,two/shop", {}, "this host or login"),
         ("%0A@db/shop", {}, "this host or login"),
     ],
