@@ -11,10 +11,15 @@ const mostListed = 8
 export function RunningOperations({ org }: { org: string }): ReactElement | null {
   const page = useInfiniteQuery(operationsQuery(org, { state: 'active' })).data?.pages[0]
   if (!page?.results.length) return null
+  const running = page.results.filter(({ state }) => state !== 'queued')
+  const waiting = page.results.filter(({ state }) => state === 'queued')
+  const counts = [running.length && `${running.length} running`, waiting.length && `${waiting.length} waiting`]
+  // The first page has the newest operations, so those that run may all be on later ones.
+  const summary = page.next ? `${page.results.length}+ active` : counts.filter(Boolean).join(', ')
   const items: MenuItem[] = [
-    ...page.results.slice(0, mostListed).map(
+    ...[...running, ...waiting].slice(0, mostListed).map(
       (operation): MenuItem => ({
-        group: 'Running operations',
+        group: operation.state === 'queued' ? 'Waiting to start' : 'Running',
         label: operationTitle(operation),
         link: { to: '/o/$org/operations/$id', params: { org, id: operation.id } },
       }),
@@ -22,11 +27,10 @@ export function RunningOperations({ org }: { org: string }): ReactElement | null
     { label: 'All operations', icon: 'clock', link: { to: '/o/$org/activity/operations', params: { org } } },
   ]
   return (
-    <Menu label="Running operations" items={items}>
+    <Menu label="Active operations" items={items}>
       <button type="button" className="btn quiet num">
         <VerdictIcon verdict="progressing" />
-        {page.results.length}
-        {page.next && '+'} running
+        {summary}
       </button>
     </Menu>
   )

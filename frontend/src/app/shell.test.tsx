@@ -119,6 +119,19 @@ test('the top bar lists the running operations until they end', async () => {
   await waitFor(() => expect(screen.queryByRole('button', { name: '1 running' })).toBeNull())
 })
 
+test.each([
+  [['queued'], null, '1 waiting', /^Waiting to startInstalling db0/],
+  [['queued', 'queued', 'verifying'], null, '1 running, 2 waiting', /^RunningInstalling db2Waiting to start/],
+  [['queued', 'queued'], 'http://localhost/?cursor=c', '2+ active', /^Waiting to start/],
+])('the top bar does not count queued operations as running: %j', async (states, next, name, listed) => {
+  portal()
+  const operations = states.map((state, i) => ({ id: `o${i}`, kind: 'install', state, subject: { name: `db${i}` } }))
+  answer('get', 'organizations/tern/operations/', { results: operations, next })
+  const { user } = renderAt('/o/tern/catalogue')
+  await user.click(await screen.findByRole('button', { name }))
+  expect(await screen.findByRole('menu')).toHaveTextContent(listed)
+})
+
 test('a viewer sees under New who can create things', async () => {
   portal()
   const organizations = [{ slug: 'tern', name: 'Tern', role: 'viewer' }]
