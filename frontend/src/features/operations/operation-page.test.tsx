@@ -318,6 +318,17 @@ test('an applied change that is unhealthy is reported and rolls back in one clic
   expect([calls[0]?.body, calls[0]?.headers.get('If-Match')]).toEqual([{ revision: 3 }, '"4"'])
 })
 
+test.each(['failed', 'cancelled'])('an operator can retry a %s operation, and nothing more', async (state) => {
+  const organizations = [{ slug: 'tern', name: 'Tern', role: 'operator' }]
+  answer('get', 'auth/session/', { ...session, user: { ...session.user, organizations } })
+  answer('get', 'operations/o1/', { ...failed, state })
+  answer('get', 'operations/o1/events/', listOf([]))
+  answer('get', 'services/s1/', service)
+  renderAt('/o/tern/operations/o1')
+  expect(await screen.findByRole('button', { name: 'Retry' })).toBeEnabled()
+  expect(screen.queryByRole('link', { name: /Change values|Uninstall/ })).toBeNull()
+})
+
 test('a superseded operation links to the newer request', async () => {
   const error = {
     ...failed.error,

@@ -219,8 +219,8 @@ function Cancelled({ operation, org }: { operation: Operation; org: string }): R
   const retry = useRetry(operation)
   const problem = operation.error
   const { type } = operation.subject
-  const goesOn =
-    (type === 'service' || type === 'stack') && id !== '' && mayChange && !operation.kind.startsWith('uninstall')
+  const mayRetry = (useMayOperate() && type === 'service') || (mayChange && type === 'stack')
+  const goesOn = mayRetry && id !== '' && !operation.kind.startsWith('uninstall')
   return (
     <section className="note v-suspended">
       <div className="grow stack" style={{ '--gap': 'var(--aw-2)' }}>
@@ -245,15 +245,17 @@ function Cancelled({ operation, org }: { operation: Operation; org: string }): R
             <Button small busy={retry.isPending} onClick={() => follow(retry.mutateAsync({}))}>
               Retry
             </Button>
-            <ButtonLink
-              small
-              variant="quiet"
-              to={type === 'stack' ? '/o/$org/stacks/$id' : '/o/$org/services/$id'}
-              params={{ org, id }}
-              search={{ do: 'uninstall' }}
-            >
-              Uninstall
-            </ButtonLink>
+            {mayChange && (
+              <ButtonLink
+                small
+                variant="quiet"
+                to={type === 'stack' ? '/o/$org/stacks/$id' : '/o/$org/services/$id'}
+                params={{ org, id }}
+                search={{ do: 'uninstall' }}
+              >
+                Uninstall
+              </ButtonLink>
+            )}
           </div>
         )}
         {retry.error ? (

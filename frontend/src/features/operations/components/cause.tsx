@@ -10,7 +10,7 @@ import { Icon, VerdictIcon } from '../../../components/icon'
 import { useFollow } from '../../../lib/follow'
 import { faultSentence } from '../../../lib/operations'
 import { isRetryAction, useRetry } from '../../../lib/retry'
-import { useMayChange } from '../../../lib/session'
+import { useMayChange, useMayOperate } from '../../../lib/session'
 import { stackQuery } from '../../../lib/subjects'
 import { useRollback } from '../api/rollback'
 import { supportText } from '../rules/support'
@@ -211,8 +211,12 @@ function ClusterOutput({ operation, problem }: { operation: Operation; problem: 
   )
 }
 
+const operatorActions = ['wait', 'retry', 'hook_timeout', 'restart', 'procedure']
+
 export function Cause({ operation, org }: { operation: Operation; org: string }): ReactElement | null {
   const mayChange = useMayChange()
+  const mayOperate = useMayOperate() && operation.subject.type === 'service'
+  const mayTake = (way: Remedy) => mayChange || (mayOperate && operatorActions.includes(way.action))
   const follow = useFollow(org)
   const retry = useRetry(operation)
   const rollback = useRollback(operation)
@@ -238,10 +242,12 @@ export function Cause({ operation, org }: { operation: Operation; org: string })
       {problem.next.length > 0 && (
         <div>
           <h3>What you can do</h3>
-          {!mayChange && <p className="small dim">Only owners and members of this organization can do this.</p>}
+          {!problem.next.every(mayTake) && (
+            <p className="small dim">Ask an owner or a member for the steps that have no button.</p>
+          )}
           <ul className="ways">
             {problem.next.map((way, index) =>
-              mayChange ? (
+              mayTake(way) ? (
                 <NextStep
                   key={way.action + index}
                   way={way}
