@@ -62,7 +62,7 @@ export function ConfigurationPage(): ReactElement {
                       </Button>
                       <span id="who-may" className="small dim">
                         {' '}
-                        Owners and members can
+                        For owners and members
                       </span>
                     </span>
                   ))}

@@ -39,7 +39,7 @@ function Offer({ offer }: { offer: MajorUpgrade }): ReactElement | null {
           {offer.upgrade && !offer.needs_package && button('upgrade', 'Check and upgrade')}
           {offer.rollback && button('finish', 'Finish the upgrade')}
           {offer.rollback && button('rollback', `Roll back to ${change.target}`)}
-          {!mayChange && <span className="small dim">Owners and members can</span>}
+          {!mayChange && <span className="small dim">For owners and members</span>}
         </div>
       </div>
       {step && step !== 'package' && (

@@ -28,6 +28,7 @@ function PlanChoice({ plans, now }: { plans: Plan[]; now: ServiceValues }): Reac
   const other = plans.find(({ name }) => name === draft.plan && name !== seen.plan)
   return (
     <>
+      {!mayChange && <p className="small dim">Owners and members can change the plan and the storage.</p>}
       <fieldset className="pick" disabled={!mayChange}>
         <legend className="vh">Plan</legend>
         {plans.map((plan) => (
