@@ -24,7 +24,7 @@ class ControllerState:
         self.dirty: dict[Key, None] = {}
         self.wake = asyncio.Event()
         self.quiet = False
-        self._timers: dict[Key, asyncio.TimerHandle] = {}
+        self._timers: dict[Key, tuple[float, asyncio.Handle]] = {}  # uvloop's handle for no delay has no time
 
     def mark(self, key: Key) -> None:
         """Put one object into the queue."""
@@ -36,11 +36,12 @@ class ControllerState:
         key = (entry.key, entry.namespace, entry.name)
         loop = asyncio.get_running_loop()
         due = loop.time() + max(seconds, 0.0)
-        if have := self._timers.get(key):
-            if have.when() <= due:
+        if key in self._timers:
+            planned, timer = self._timers[key]
+            if planned <= due:
                 return
-            have.cancel()
-        self._timers[key] = loop.call_at(due, self._due, key)
+            timer.cancel()
+        self._timers[key] = due, loop.call_at(due, self._due, key)
 
     def _due(self, key: Key) -> None:
         self._timers.pop(key, None)
@@ -60,6 +61,6 @@ class ControllerState:
 
     def cancel_timers(self) -> None:
         """Cancel all pending requeues."""
-        for timer in self._timers.values():
+        for _, timer in self._timers.values():
             timer.cancel()
         self._timers.clear()

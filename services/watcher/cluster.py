@@ -41,7 +41,7 @@ from services.watcher.writer import Reachability, ServiceEvent
 logger = logging.getLogger(__name__)
 
 FETCHES = 4
-MAX_PROBES = 8  # that fail in a row before even an overloaded watcher reports a cluster as unreachable
+MAX_PROBES = 8  # that time out in a row before even an overloaded watcher reports a cluster as unreachable
 
 
 class UpdateSink(Protocol):
@@ -61,7 +61,7 @@ class UpdateSink(Protocol):
 
 
 class ClusterWatch:
-    """Watches one cluster. It has its own tasks, connections and backoff, so it never delays another cluster."""
+    """Watches one cluster. It has its own tasks, connections and backoff, so a slow cluster delays no other."""
 
     def __init__(
         self,
@@ -155,14 +155,15 @@ class ClusterWatch:
             self._fetching.clear()
 
     async def _probe(self, stream: ClusterStream) -> None:
-        """Raise when the server does not answer, or does not accept the credential, twice in a row."""
+        """Raise when the server does not answer, or does not accept the credential, at least twice in a row."""
         for attempt in range(1, MAX_PROBES + 1):
             try:
                 with suppress(Forbidden):
                     await stream.get("/api", seconds=self.intervals.probe_timeout)
                 break
-            except GatewayError:
-                if attempt == MAX_PROBES or (attempt > 1 and not await is_overloaded()):
+            except GatewayError as error:
+                is_excused = attempt == 1 or (isinstance(error.__cause__, TimeoutError) and await is_overloaded())
+                if attempt == MAX_PROBES or not is_excused:
                     raise
                 await asyncio.sleep(self.intervals.probe_retry)
         self._mark_reachable()

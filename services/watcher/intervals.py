@@ -7,7 +7,7 @@ from dataclasses import dataclass
 
 @dataclass(frozen=True)
 class Intervals:
-    """Seconds. An unreachable cluster is shown within probe + 2 × probe_timeout + probe_retry + write."""
+    """Seconds. Without overload, an outage is shown within probe + 2 × probe_timeout + probe_retry + write."""
 
     sync: float = 2.0  # between renewals of the lease and reads of the change log
     lease: float = 10.0  # without a renewal, until other watchers take the clusters

@@ -5,6 +5,7 @@ from __future__ import annotations
 import math
 import os
 import resource
+import signal
 import subprocess
 import sys
 import tempfile
@@ -16,6 +17,7 @@ from typing import TYPE_CHECKING
 
 import django
 import psutil
+from django.db.models import Q
 from django.utils import timezone
 
 from anywhere.launcher.inside import environment_of
@@ -32,7 +34,8 @@ if TYPE_CHECKING:
 
 FEW, MANY = 100, int(os.environ.get("ANYWHERE_BENCH_CLUSTERS", "1000"))
 PER_WATCHER = 170  # clusters, as the page on sizing advises
-REST_SECONDS = 60  # the period of most periodic work
+REST_SECONDS = 60  # at 100 clusters: the period of most periodic work
+LONG_REST_SECONDS = 300  # also that of inventories, and about that in which watches are renewed
 CRASHES = 20
 PATIENCE = 900
 WATCHER = r"-m services\.watcher"
@@ -103,7 +106,7 @@ def _growth(portal: Portal, fleet: Fleet, watchers: set[int], add_watcher: Calla
         40,
         f"in all: {few:.0f} MB",
     )
-    yield (rest := _at_rest(portal, watchers, fleet, 0.5))
+    yield (rest := _at_rest(portal, watchers, fleet, 0.5, REST_SECONDS))
     if MANY > FEW:
         while len(watchers) < math.ceil(MANY / PER_WATCHER):
             add_watcher()
@@ -114,7 +117,7 @@ def _growth(portal: Portal, fleet: Fleet, watchers: set[int], add_watcher: Calla
         yield _figure(f"memory of {len(watchers)} watchers at {MANY}", many, "MB", idle + (few - base) * MANY / FEW)
         of_services = many - idle - (empty - base) * MANY / FEW
         yield _figure(f"memory per service at {MANY}", of_services * 1024 / MANY / SERVICES, "KB", 40)
-        yield _at_rest(portal, watchers, fleet, min(0.5, rest.ours * MANY / FEW))
+        yield _at_rest(portal, watchers, fleet, min(0.5, rest.ours * MANY / FEW), LONG_REST_SECONDS)
     descriptors = sum(psutil.Process(pid).num_fds() for pid in watchers)
     yield _figure("file descriptors per cluster", descriptors / len(fleet.clusters), "descriptors")
 
@@ -138,7 +141,7 @@ def _cpu(pids: Iterable[int]) -> float:
     return seconds
 
 
-def _at_rest(portal: Portal, watchers: set[int], fleet: Fleet, limit: float) -> Result:
+def _at_rest(portal: Portal, watchers: set[int], fleet: Fleet, limit: float, seconds: int) -> Result:
     assert portal.process is not None
     launcher = psutil.Process(portal.process.pid)
 
@@ -148,8 +151,8 @@ def _at_rest(portal: Portal, watchers: set[int], fleet: Fleet, limit: float) -> 
 
     fleet.settle()
     before = used()
-    time.sleep(REST_SECONDS)
-    total, watching, working = ((end - start) / REST_SECONDS for start, end in zip(before, used(), strict=True))
+    time.sleep(seconds)
+    total, watching, working = ((end - start) / seconds for start, end in zip(before, used(), strict=True))
     note = f"with PostgreSQL and Valkey; watchers {watching:.2f}, worker {working:.2f}"
     return _figure(f"CPU of the portal at rest at {len(fleet.clusters)}", total, "cores", limit, note)
 
@@ -159,12 +162,16 @@ def _outage(fleet: Fleet) -> Result:
     from anywhere.clusters.models import Cluster
     from services.core.models import Service
 
-    fleet.server.end()
-    wait_for(lambda: not Cluster.objects.filter(reachable=True).exists(), "none answers", PATIENCE, longest_pause=1)
-    fleet.server.start()
+    fleet.server.send(signal.SIGSTOP)
+    try:
+        wait_for(lambda: not Cluster.objects.filter(reachable=True).exists(), "none answers", PATIENCE, longest_pause=1)
+    finally:
+        fleet.server.send(signal.SIGCONT)
     started = time.monotonic()
-    wait_for(lambda: not Service.objects.filter(verdict="unknown").exists(), "all are seen", PATIENCE, longest_pause=2)
-    return _figure("until all are watched after an outage of all clusters", time.monotonic() - started, "s")
+    crashed = Q(pk__in=[service.pk for service in fleet.crashed])
+    wrong = Service.objects.exclude(crashed, verdict__in=("degraded", "failed")).exclude(~crashed, verdict="healthy")
+    wait_for(lambda: not wrong.exists(), "all verdicts are right", PATIENCE, longest_pause=2)
+    return _figure("until all verdicts are right after an outage of all clusters", time.monotonic() - started, "s")
 
 
 def _crashes(portal: Portal, fleet: Fleet) -> Result:

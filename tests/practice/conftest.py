@@ -55,6 +55,11 @@ class PracticeServer:
         self._process.send_signal(how)
         self._process.wait(PATIENCE)
 
+    def send(self, number: int) -> None:
+        """Send the server a signal."""
+        assert self._process is not None
+        self._process.send_signal(number)
+
     def cluster(self, folder: Path, **settings: object) -> Session:
         """Create a practice cluster and return a session for it."""
         return Session(self.home, client.create_cluster(self.home, **settings), folder)

@@ -62,6 +62,8 @@ def configuration(url: str, size: int, folder: Path, environment: Mapping[str, s
     login = {name: value for key, name in LOGIN.items() if (value := database[key] or environment.get(f"PG{key}"))}
     if not {"host", "user"} <= login.keys() or "," in login["host"] or not "".join(login.values()).isprintable():
         raise CannotPool("this host or login")
+    if "password" not in login and os.path.isfile(Path(environment.get("HOME", "/"), ".pgpass")):
+        raise CannotPool("~/.pgpass")
     if options.get("sslmode") == "require" and "sslrootcert" in options:
         options["sslmode"] = "verify-ca"  # as libpq
     for name in DEFAULT_FILES:

@@ -41,3 +41,9 @@ def test_variables_fill_in_what_the_url_leaves_out():
 def test_what_pgbouncer_cannot_do_is_named(rest, environment, cause):
     with pytest.raises(CannotPool, match=f"^{cause}$"):
         configuration(f"postgresql://me:hush{rest}", 1, Path("/run"), environment)
+
+
+def test_a_password_from_pgpass_is_left_to_libpq(tmp_path):
+    (tmp_path / ".pgpass").write_text("*:*:*:me:hush")
+    with pytest.raises(CannotPool, match="pgpass"):
+        configuration("postgresql://me@db/shop", 1, Path("/run"), {"HOME": str(tmp_path)})

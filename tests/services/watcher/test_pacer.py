@@ -8,7 +8,7 @@ from uuid import uuid4
 import pytest
 
 from anywhere.kubernetes.access import ClusterAccess
-from anywhere.kubernetes.errors import TimedOut
+from anywhere.kubernetes.errors import Unreachable
 from services.watcher import cluster
 from services.watcher.intervals import Intervals
 from services.watcher.pacer import FEW, SLOW_SECONDS, Pacer, is_overloaded
@@ -25,13 +25,18 @@ def test_a_loop_with_long_iterations_is_overloaded():
     assert asyncio.run(main())
 
 
-@pytest.mark.parametrize(("overloaded", "probes"), [(False, 2), (True, 8)])
-def test_an_overloaded_watcher_probes_longer_before_it_blames_the_cluster(monkeypatch, overloaded, probes):
+@pytest.mark.parametrize(
+    ("overloaded", "cause", "probes"),
+    [(False, TimeoutError(), 2), (True, TimeoutError(), 8), (True, ConnectionRefusedError(), 2)],
+)
+def test_an_overloaded_watcher_probes_longer_before_it_blames_the_cluster(monkeypatch, overloaded, cause, probes):
     monkeypatch.setattr(cluster, "is_overloaded", AsyncMock(return_value=overloaded))
-    stream = Mock(get=AsyncMock(side_effect=TimedOut("No answer.")))
+    error = Unreachable("No answer.")
+    error.__cause__ = cause
+    stream = Mock(get=AsyncMock(side_effect=error))
     access = ClusterAccess("https://cluster.example")
     watch = cluster.ClusterWatch(uuid4(), access, Mock(), Pacer(), intervals=Intervals(probe_retry=0))
-    with pytest.raises(TimedOut):
+    with pytest.raises(Unreachable):
         asyncio.run(watch._probe(stream))
     assert stream.get.await_count == probes
 
