@@ -27,7 +27,7 @@ class SimulatedCluster:
         for entry in store.each(CRDS):
             self.registry.define(entry.obj())
         self.controllers = ControllerState(store)
-        self.connections: set[asyncio.BaseTransport] = set()
+        self.connections: set[asyncio.Transport] = set()
 
     def configure(self, values: Obj) -> Settings:
         """Change and persist the settings; raise 400 for an unknown setting."""
@@ -41,8 +41,7 @@ class SimulatedCluster:
     def cut(self) -> None:
         """Abort all open streaming connections without notifying the clients."""
         for one in list(self.connections):
-            if isinstance(one, asyncio.WriteTransport):
-                one.abort()
+            one.abort()
         self.connections.clear()
 
     def resource(self, key: str) -> ServedResource:

@@ -157,7 +157,7 @@ async def stream(cluster: SimulatedCluster, query: ListQuery) -> AsyncIterator[b
         if query.bookmarks and now - marked >= BOOKMARK_SECONDS:
             marked, version = now, max(version, cluster.store.version)
             yield _bookmark(query, version)
-        await _more(feed.waiters, min(ends, marked + BOOKMARK_SECONDS) - now)
+        await _more(feed.waiters, (min(ends, marked + BOOKMARK_SECONDS) if query.bookmarks else ends) - now)
 
 
 async def _more(waiters: set[asyncio.Future[None]], seconds: float) -> None:
