@@ -61,7 +61,7 @@ class UpdateSink(Protocol):
 
 
 class ClusterWatch:
-    """Watches one cluster. It has its own tasks, connections and backoff, so a slow cluster delays no other."""
+    """Watches one cluster. It has its own tasks, connections and backoff, so a slow cluster blocks no other."""
 
     def __init__(
         self,
@@ -144,10 +144,15 @@ class ClusterWatch:
                 while not self.cache.services:  # until then no object matters, and ten connections are saved
                     self.changed.clear()
                     await self.changed.wait()
-                self._new_namespaces.clear()
-                for source in SOURCES:
-                    tasks.create_task(Follower(stream, source, self, self.pacer, self.namespace).run())
-                tasks.create_task(self._keep_evaluating(tasks, stream))
+                async with self.pacer.full_read():
+                    self._new_namespaces.clear()
+                    for source in SOURCES:
+                        tasks.create_task(Follower(stream, source, self, self.pacer, self.namespace).run())
+                    listed = asyncio.Event()
+                    tasks.create_task(self._keep_evaluating(tasks, stream, listed))
+                    with suppress(TimeoutError):
+                        async with asyncio.timeout(self.intervals.full_read):
+                            await listed.wait()
         finally:
             self.stream = None
             for task in self._fetching.values():
@@ -271,7 +276,7 @@ class ClusterWatch:
             self.sources.append(source)
             await Follower(stream, source, self, self.pacer, self.namespace).run()
 
-    async def _keep_evaluating(self, tasks: asyncio.TaskGroup, stream: ClusterStream) -> None:
+    async def _keep_evaluating(self, tasks: asyncio.TaskGroup, stream: ClusterStream, listed: asyncio.Event) -> None:
         rechecked = time.monotonic()
         while True:
             with suppress(TimeoutError):
@@ -287,6 +292,7 @@ class ClusterWatch:
                 self._followed_kinds.add((api_version, kind))
                 tasks.create_task(self._follow_kind(stream, api_version, kind))
             if self.is_synced:
+                listed.set()
                 if self._new_namespaces:
                     await self._list_new_namespaces()
                 await self._evaluate_dirty()

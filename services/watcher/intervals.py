@@ -17,6 +17,7 @@ class Intervals:
     probe_timeout: float = 5.0
     probe_retry: float = 2.0  # before a cluster that did not answer is probed once more
     reconnect: float = 3.0  # before an unreachable cluster is retried
+    full_read: float = 5.0  # how long the lists of a slow cluster keep a slot from other clusters
     batch_delay: float = 0.1  # changes that come together are evaluated together
     recheck_interval: float = 3.0  # for unhealthy services: some verdicts change with time alone
     mark_observed: float = 60.0  # between updates of `observed_at` for continuously watched services

@@ -58,7 +58,7 @@ def measure() -> Iterator[Result]:
         yield from _growth(portal, fleet, watchers, lambda: added.update(_add_watcher(stack, watchers)))
         yield _crashes(portal, fleet)
         yield from _takeover(fleet, added)
-        yield _outage(fleet)
+        yield from _outage(fleet)
         yield _figure("peak memory of a watcher", max(map(peak_mib, filter(psutil.pid_exists, watchers))), "MB")
 
 
@@ -157,8 +157,9 @@ def _at_rest(portal: Portal, watchers: set[int], fleet: Fleet, limit: float, sec
     return _figure(f"CPU of the portal at rest at {len(fleet.clusters)}", total, "cores", limit, note)
 
 
-def _outage(fleet: Fleet) -> Result:
+def _outage(fleet: Fleet) -> Iterator[Result]:
     """Make all clusters unreachable at once, as a fault of the portal's network does, and bring them back."""
+    from anywhere.alerts.models import Alert
     from anywhere.clusters.models import Cluster
     from services.core.models import Service
 
@@ -171,7 +172,9 @@ def _outage(fleet: Fleet) -> Result:
     crashed = Q(pk__in=[service.pk for service in fleet.crashed])
     wrong = Service.objects.exclude(crashed, verdict__in=("degraded", "failed")).exclude(~crashed, verdict="healthy")
     wait_for(lambda: not wrong.exists(), "all verdicts are right", PATIENCE, longest_pause=2)
-    return _figure("until all verdicts are right after an outage of all clusters", time.monotonic() - started, "s")
+    yield _figure("until all verdicts are right after an outage of all clusters", time.monotonic() - started, "s")
+    false = Alert.objects.exclude(state="pending").filter(service_id__in=Service.objects.exclude(crashed).values("pk"))
+    yield _figure("alerts about healthy services after the outage", false.count(), "alerts", 0)
 
 
 def _crashes(portal: Portal, fleet: Fleet) -> Result:
