@@ -64,9 +64,12 @@ case ${1:-} in
     done
     [ ! -e /tmp/archive-status ] || not_archived
     newest=$(finished | tail -1)
-    [[ $newest > $(cat "$gap" 2>/dev/null) ]] || exit 4
+    [ -n "$newest" ] || exit 4
     manifest=$(manifest_of "$newest")
     [ "$(entry "$manifest" log)" = "$(log_of "$(identifier "$PGDATA")")" ] || exit 4
+    # WAL is lost when it is dropped, and when a primary fails before it has archived what its successor received.
+    [ "$(cat $gapless 2>/dev/null)" = "$newest ${segment:0:8}" ] || has_all_wal "$manifest" "$segment" || exit 4
+    echo "$newest ${segment:0:8}" >$gapless
     ;;
 
   *) stop "archive.sh backup | drill LABEL | check" ;;

@@ -28,7 +28,7 @@ case ${1:-} in
     if exchange PUT "$prefix/$log/$3.gz"; then rm -f /tmp/archive-status; exit 0; fi
     echo "$status" >/tmp/archive-status
     [[ -n $key && $3 != *.history ]] && is_filling_up "$3" || stop "the object store did not accept $3 (status $status). This will be retried."
-    new_label >"$gap"
+    rm -f $gapless
     say "dropped $3, because the object store did not accept it (status $status) and the volume is almost full"
     ;;
 

@@ -6,7 +6,7 @@
 # In the backup storage, parts and WAL are OpenPGP messages.
 settings=/etc/postgresql/conf
 . $settings/exchange.sh
-gap=${PGDATA:-}/archive-gap  # has the label of the time at which WAL was last dropped
+gapless=/tmp/archive-gapless  # names the base backup and the timeline between which no WAL is missing
 
 say() { echo "backup: $*" >&2; }
 stop() { say "$*"; exit 1; }
@@ -70,6 +70,17 @@ claim() {
     echo "$1" >/tmp/claimed
   fi
   log_of "$1"
+}
+
+# Succeeds when the object store has every segment, of any timeline, from a backup's start on. Takes its manifest and the last segment.
+has_all_wal() {
+  local start names first count
+  start=$(entry "$1" start)
+  first=$((16#${start%/*} << 8 | 16#${start#*/} >> 24))
+  names=$(keys "$prefix/$(entry "$1" log)/") || exit 1
+  count=$(sed -nE 's|.*/[0-9A-F]{8}([0-9A-F]{16})\.gz$|\1|p' <<<"$names" | sort -u |
+    awk -v from="$(printf %08X%08X $((first >> 8)) $((first & 255)))" -v to="${2:8}" '($0 "") >= (from "") && ($0 "") <= (to "")' | wc -l)
+  [ $((first + count)) -gt $((16#${2:8:8} << 8 | 16#${2:16})) ]
 }
 
 # Prints the labels to keep, of those given: the newest BACKUP_KEEP. In the backup storage also the first one of as many days, so that
