@@ -66,6 +66,11 @@ def active_move(service: Service) -> Operation | None:
     return next((move for move in moves if any(one["id"] == str(service.pk) for one in move.input["services"])), None)
 
 
+def holds_policy(service: Service, kind: str) -> bool:
+    """Return whether a policy waits for a move, which its change would fail. A full disk or an outage is worse."""
+    return kind not in ("disk", "healing") and active_move(service) is not None
+
+
 def values_on(service: Service, cluster: Cluster) -> Any:
     """Return the service's values for another cluster."""
     known = [one["name"] for one in (cluster.inventory or {}).get("storage_classes") or ()]

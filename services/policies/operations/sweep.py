@@ -213,5 +213,6 @@ def _may_act(policy: Policy, service: Service, despite_pause: bool) -> bool:
     return (
         (service.generation, service.operation_id) == (judged.generation, judged.operation_id)
         and not selectors.operations(service).filter(state__in=ACTIVE).exists()
+        and not any(holds(service, policy.kind) for holds in registry.HOLDS)
         and (despite_pause or not selectors.pauses(service.organization_id, service.cluster_id).exists())
     )

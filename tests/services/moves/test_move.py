@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from contextlib import suppress
 from dataclasses import dataclass, field
+from datetime import timedelta
 
 import pytest
 from django.utils import timezone
@@ -21,6 +22,7 @@ from services.core.operations import restoring
 from services.moves import errors, rules
 from services.moves.operations import failures, volumes
 from services.policies.actions import policies
+from services.policies.operations import sweep
 from tests.services.backups.test_backups import STORAGE, JobCell, post
 from tests.services.core.operations.conftest import Cell, Killed, due, inventory, work, world
 from tests.services.standbys.test_promotion import Pair
@@ -197,6 +199,18 @@ def test_a_source_that_was_changed_meanwhile_is_not_stopped(world, db):
     moving = move(world, db)
     world.change(db, values={"replicas": 2})
     assert (end(moving).error["detail"], children(moving)) == (errors.refused("db", errors.CHANGED).detail, [])
+
+
+def test_a_schedule_waits_until_the_move_has_ended(world, db):
+    def suspensions_after(minutes):
+        sweep.sweep(world.cluster.pk, timezone.now() + timedelta(minutes=minutes))
+        return Operation.objects.filter(kind="suspend").count()
+
+    policies.add(db, world.owner, "schedule", {"action": "suspend", "cron": "0 * * * *", "time_zone": "UTC"})
+    moving = move(world, db)
+    assert suspensions_after(180) == 0
+    operations.cancel(moving, world.owner)
+    assert (end(moving).state, suspensions_after(181)) == ("cancelled", 1)
 
 
 def test_a_successor_that_has_run_is_stopped_first_and_keeps_its_volumes(world, west, db, monkeypatch):
