@@ -19,9 +19,9 @@ exchange() {
 }
 end_exchange() { rm -f "$id".*; }
 
-# Prints every key that begins with PREFIX.
+# Prints every key that begins with PREFIX; with a second argument, only the keys after it.
 keys() {
-  local after= found
+  local after=${2:-} found
   begin_exchange
   while exchange LIST "$1" $after; do
     found=$(grep -o '<Key>[^<]*</Key>' "$carried" | sed 's/<[^>]*>//g') || true

@@ -72,15 +72,26 @@ claim() {
   log_of "$1"
 }
 
-# Succeeds when the object store has every segment, of any timeline, from a backup's start on. Takes its manifest and the last segment.
+segment_at() { echo $((16#${1%/*} << 8 | 16#${1#*/} >> 24)); }
+
+# Prints the segments that a restore replays from an LSN up to a segment. One in which a timeline ends is read from the next timeline.
+segments_between() {
+  local at timeline fork
+  at=$(segment_at "$1")
+  print_before() { for ((; at < $2; at++)); do printf '%08X%08X%08X\n' "$1" $((at >> 8)) $((at & 255)); done; }
+  while read -r timeline fork _; do
+    print_before "$timeline" "$(segment_at "$fork")"
+  done < <(grep -s '^[0-9]' "$PGDATA/pg_wal/${2:0:8}.history")
+  print_before $((16#${2:0:8})) $(((16#${2:8:8} << 8 | 16#${2:16}) + 1))
+}
+
+# Succeeds when the object store has all WAL of a backup. Takes its manifest and the last segment.
 has_all_wal() {
-  local start names first count
-  start=$(entry "$1" start)
-  first=$((16#${start%/*} << 8 | 16#${start#*/} >> 24))
-  names=$(keys "$prefix/$(entry "$1" log)/") || exit 1
-  count=$(sed -nE 's|.*/[0-9A-F]{8}([0-9A-F]{16})\.gz$|\1|p' <<<"$names" | sort -u |
-    awk -v from="$(printf %08X%08X $((first >> 8)) $((first & 255)))" -v to="${2:8}" '($0 "") >= (from "") && ($0 "") <= (to "")' | wc -l)
-  [ $((first + count)) -gt $((16#${2:8:8} << 8 | 16#${2:16})) ]
+  local folder needed names
+  folder=$prefix/$(entry "$1" log)/
+  needed=$(segments_between "$(entry "$1" start)" "$2")
+  names=$(keys "$folder" "$folder${needed:0:24}") || exit 1
+  ! grep -qvxFf <(sed 's|.*/||; s/\.gz$//' <<<"$names") <<<"$needed"
 }
 
 # Prints the labels to keep, of those given: the newest BACKUP_KEEP. In the backup storage also the first one of as many days, so that

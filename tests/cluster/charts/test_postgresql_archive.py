@@ -9,8 +9,9 @@ from tests.cluster.charts.release import Release, eventually
 from tests.cluster.charts.test_postgresql_backup import STORE
 
 pytestmark = [pytest.mark.cluster, pytest.mark.slow]
-DELETE_NEWEST_SEGMENT = """. /etc/postgresql/conf/folder.sh
-name=$(keys "$prefix/log" | grep -E '/[0-9A-F]{24}.gz' | tail -1); begin_exchange; exchange DELETE "$name"; end_exchange
+DROP_NEWEST_SEGMENT = """. /etc/postgresql/conf/folder.sh
+name=$(keys "$prefix/log" | grep -E '/[0-9A-F]{24}.gz' | tail -1)
+begin_exchange; exchange DELETE "$name"; end_exchange; rm $gapless
 """
 
 
@@ -48,11 +49,9 @@ def test_it_is_restored_across_a_switchover_and_a_gap_or_an_outage_fails_the_che
     refused = orders.run(orders.kubectl, "-n", orders.namespace, *creating)
     assert refused.returncode == 1 and "has lost its data" in refused.stderr
 
-    losing = orders.run(orders.kubectl, "-n", orders.namespace, *creating[:6], "-ec", DELETE_NEWEST_SEGMENT)
-    assert losing.returncode == 0, losing.stderr
-    orders.bring_up({**values, "primary": 0})
-    eventually(lambda: roles(orders) == {"orders-0": "primary", "orders-1": "replica"}, "handed back", 120)
-    assert [archive(orders, 0, command) for command in ("check", "backup", "check")] == [4, 0, 0]
+    dropped = orders.run(orders.kubectl, "-n", orders.namespace, *creating[:6], "-ec", DROP_NEWEST_SEGMENT)
+    assert dropped.returncode == 0, dropped.stderr
+    assert [archive(orders, 1, command) for command in ("check", "backup", "check")] == [4, 0, 0]
 
     store.uninstall()
-    assert archive(orders, 0, "check") == 1
+    assert archive(orders, 1, "check") == 1
