@@ -71,6 +71,8 @@ def hand_over(source: Service, successor: Service) -> None:
     now = timezone.now()
     for policy in source.policies.filter(is_leaving=False):
         settings = {"spec": policy.spec, "saved_at": now, "next_at": now}
+        if policy.kind == "schedule":  # a run that has waited for the move is still due
+            settings |= {"saved_at": policy.saved_at, "memory": policy.memory}
         Policy.objects.update_or_create(service=successor, kind=policy.kind, key=policy.key, defaults=settings)
     for polling in PushTrigger.objects.filter(service=source).values("poll", "commit"):  # a webhook has a new URL
         PushTrigger.objects.update_or_create(service=successor, defaults=polling)

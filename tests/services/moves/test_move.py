@@ -201,16 +201,19 @@ def test_a_source_that_was_changed_meanwhile_is_not_stopped(world, db):
     assert (end(moving).error["detail"], children(moving)) == (errors.refused("db", errors.CHANGED).detail, [])
 
 
-def test_a_schedule_waits_until_the_move_has_ended(world, db):
-    def suspensions_after(minutes):
-        sweep.sweep(world.cluster.pk, timezone.now() + timedelta(minutes=minutes))
-        return Operation.objects.filter(kind="suspend").count()
+def test_a_schedule_waits_for_the_move_and_runs_on_the_target(world, db):
+    def requested(cluster, hours):
+        sweep.sweep(Cluster.objects.get(name=cluster).pk, timezone.now() + timedelta(hours=hours))
+        return [one.kind for one in Operation.objects.exclude(policy=None)]
 
-    policies.add(db, world.owner, "schedule", {"action": "suspend", "cron": "0 * * * *", "time_zone": "UTC"})
+    run = timezone.now() - timedelta(minutes=1)
+    spec = {"action": "suspend", "cron": f"{run.minute} {run.hour} * * *", "time_zone": "UTC"}
+    policies.add(db, world.owner, "schedule", spec)
+    db.policies.update(saved_at=run - timedelta(hours=1))
+    Operation.objects.update(created_at=run - timedelta(hours=2))
     moving = move(world, db)
-    assert suspensions_after(180) == 0
-    operations.cancel(moving, world.owner)
-    assert (end(moving).state, suspensions_after(181)) == ("cancelled", 1)
+    assert requested(world.cluster.name, 2) == []
+    assert (end(moving).state, requested("west", 2)) == ("succeeded", ["suspend"])
 
 
 def test_a_successor_that_has_run_is_stopped_first_and_keeps_its_volumes(world, west, db, monkeypatch):
