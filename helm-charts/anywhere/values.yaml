@@ -61,7 +61,7 @@ pages:
   url: ""
   tlsSecret: ""
 
-# The processes. web and events serve requests, worker runs operations; all but beat scale by replicas.
+# The processes. web and events serve requests, worker runs operations; all scale by replicas, but further beats only stand by.
 web:
   replicas: 2
   connections: 6

@@ -29,6 +29,7 @@ from anywhere.kubernetes.health.startup import is_startup_failure, may_still_sta
 from anywhere.kubernetes.health_inputs import Kept
 from anywhere.kubernetes.objects import number_at, text_at
 from anywhere.kubernetes.watch import ClusterStream
+from anywhere.lib import log_context
 from services.watcher.follow import LONGEST_FORBIDDEN_WAIT, Follower, list_all
 from services.watcher.health_updates import HealthUpdate, ShownHealth, compare, evaluate, failed_install
 from services.watcher.intervals import DEFAULT, Intervals
@@ -121,6 +122,7 @@ class ClusterWatch:
 
     async def run(self) -> None:
         """Watch until cancelled."""
+        log_context.begin(cluster=str(self.cluster))  # ends with the task
         while True:
             try:
                 async with ClusterStream(self.access) as stream:

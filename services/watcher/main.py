@@ -162,6 +162,8 @@ class Watcher:
         epochs = await self._db(leases.balance, self.name, self.intervals.lease, STEP if may_claim else 0)
         lost = [cluster for cluster, epoch in self.epochs.items() if epochs.get(cluster) != epoch]
         await asyncio.gather(*map(self._stop, lost))
+        if epochs != self.epochs:
+            logger.info("watcher.share_changed", extra={"clusters": len(epochs), "before": len(self.epochs)})
         self.epochs = epochs
         idle = [cluster for cluster in epochs if not self._is_running(cluster)]
         self._stale = {cluster: None for cluster in (*self._stale, *idle) if cluster in epochs}
