@@ -20,8 +20,8 @@ from anywhere.lib.log_context import ContextPool
 from services.adoption import errors, rules
 from services.adoption.operations import refusal_of
 from services.core.models import Service, ServiceState
-from services.core.operations import ownership
-from services.core.operations.live_objects import read_live_objects
+from services.core.operations.release import ownership
+from services.core.operations.release.live_objects import read_live_objects
 from services.core.rules import names
 
 MAX_READ = 100  # releases whose charts and objects are read; the others are listed by name

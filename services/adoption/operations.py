@@ -35,10 +35,11 @@ from services.core.actions import service_choices
 from services.core.actions.service_choices import Choice
 from services.core.errors import InvalidValues
 from services.core.models import ReleaseState, Service
-from services.core.operations import binding, desired_release, ownership, plan, recovery, rendering
-from services.core.operations.apply_desired_state import save_revision
-from services.core.operations.live_objects import read_live_objects
-from services.core.operations.preflight import INSTALL_REFUSALS
+from services.core.operations.apply.apply_desired_state import save_revision
+from services.core.operations.checks import plan
+from services.core.operations.checks.preflight import INSTALL_REFUSALS
+from services.core.operations.release import binding, desired_release, ownership, recovery, rendering
+from services.core.operations.release.live_objects import read_live_objects
 from services.core.rules import found_secrets
 from services.core.selectors import effective_values, free_names
 

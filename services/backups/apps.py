@@ -14,7 +14,8 @@ class BackupsConfig(AppConfig):
         """Register the alert source, the operations, and their steps in installs, upgrades and uninstalls."""
         from services.backups import actions, observations  # noqa: F401
         from services.backups.operations import archiving, back_up, before_changes, import_export, restore  # noqa: F401
-        from services.core.operations import desired_release, restoring
+        from services.core.operations.release import desired_release
+        from services.core.operations.volumes import restoring
         from services.policies.kinds import idle
 
         restoring.BEFORE_APPLY.append(restore.fill_volumes)

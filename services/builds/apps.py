@@ -15,8 +15,9 @@ class BuildsConfig(AppConfig):
         from services.builds import selectors
         from services.builds.operations import before_apply, images, preflight
         from services.core.actions import service_requests
-        from services.core.operations import desired_release, restoring
-        from services.core.operations.preflight import PREREQUISITES
+        from services.core.operations.checks.preflight import PREREQUISITES
+        from services.core.operations.release import desired_release
+        from services.core.operations.volumes import restoring
 
         PREREQUISITES.append(preflight.findings)
         desired_release.VALUE_STEPS.append(before_apply.ensure_built)

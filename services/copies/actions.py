@@ -24,7 +24,7 @@ from services.core.actions import service_requests
 from services.core.actions.service_choices import changed_fields
 from services.core.errors import service_suspended
 from services.core.models import Service, ServiceState
-from services.core.operations.desired_release import generate_missing
+from services.core.operations.release.desired_release import generate_missing
 from services.core.selectors import bindings
 from services.promotions import errors as promotions
 

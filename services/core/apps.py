@@ -15,19 +15,11 @@ class ServicesConfig(AppConfig):
         from anywhere.operations.access import PLACED_SUBJECTS
         from catalog import installs
         from services.core.models import Service, Stack
-        from services.core.operations import (  # noqa: F401
-            apply_desired_state,
-            finish,
-            plan,
-            preflight,
-            procedure,
-            restart,
-            stack,
-            suspend,
-            uninstall,
-            upgrade_check,
-            volumes,
-        )
+        from services.core.operations import restart, stack, suspend, uninstall  # noqa: F401
+        from services.core.operations.apply import apply_desired_state, finish  # noqa: F401
+        from services.core.operations.checks import plan, preflight, upgrade_check  # noqa: F401
+        from services.core.operations.procedures import procedure  # noqa: F401
+        from services.core.operations.volumes import volumes  # noqa: F401
         from services.core.selectors.package_installs import ServicesAndStacks
 
         installs.register(ServicesAndStacks())

@@ -10,7 +10,9 @@ from django.utils import timezone
 
 from anywhere.operations import backlog
 from services.core.actions import stack_requests, undo_requests
-from services.core.operations import binding_copies, late_success, retention, stored_secrets
+from services.core.operations import retention
+from services.core.operations.apply import late_success, stored_secrets
+from services.core.operations.release import binding_copies
 from services.core.selectors import bindings
 
 logger = logging.getLogger(__name__)

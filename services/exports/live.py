@@ -18,9 +18,9 @@ from catalog.charts.reading import NO_CLUSTER
 from catalog.publishing import served_charts
 from services.core import errors
 from services.core.models import Revision, Service, ServiceState
-from services.core.operations import desired_release
-from services.core.operations.desired_release import DesiredRelease
-from services.core.operations.rendering import may_differ_each_time, offline_options
+from services.core.operations.release import desired_release
+from services.core.operations.release.desired_release import DesiredRelease
+from services.core.operations.release.rendering import may_differ_each_time, offline_options
 from services.exports.rules import description
 from services.exports.rules.description import Ignored, LeftOut, ReleaseDescription
 

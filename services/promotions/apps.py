@@ -12,7 +12,7 @@ class PromotionsConfig(AppConfig):
     def ready(self) -> None:
         """Register the alert source, the operations, and what keeps edits from bypassing a gate."""
         from services.core.actions import service_choices
-        from services.core.operations import restoring
+        from services.core.operations.volumes import restoring
         from services.promotions import guards, observations  # noqa: F401
         from services.promotions.operations import prepare
 

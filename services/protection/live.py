@@ -16,7 +16,8 @@ from anywhere.kubernetes.objects import is_condition_true
 from anywhere.lib import redact
 from catalog.rules.values import find
 from services.core.models import Service, ServiceState
-from services.core.operations import commands, ownership
+from services.core.operations.procedures import commands
+from services.core.operations.release import ownership
 from services.core.selectors.effective_values import last_running_values
 from services.protection import rules, selectors
 

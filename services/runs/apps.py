@@ -11,7 +11,7 @@ class RunsConfig(AppConfig):
 
     def ready(self) -> None:
         """Register its operations, and save runs before an apply replaces their Jobs."""
-        from services.core.operations import restoring
+        from services.core.operations.volumes import restoring
         from services.runs.operations import handlers
 
         restoring.BEFORE_APPLY.append(handlers.save_before_apply)

@@ -12,7 +12,7 @@ class SharingConfig(AppConfig):
     def ready(self) -> None:
         """Register its operations, and the check of a host's terms before an install."""
         from services.core.actions import service_requests
-        from services.core.operations import preflight
+        from services.core.operations.checks import preflight
         from services.sharing import actions, selectors
         from services.sharing.operations import handlers  # noqa: F401
 

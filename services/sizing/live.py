@@ -20,8 +20,8 @@ from anywhere.lib import quantities
 from catalog.rules.values import Values, overlay
 from services.core.live.response_cache import get_or_read
 from services.core.models import Service, ServiceState
-from services.core.operations import desired_release
-from services.core.operations.rendering import template
+from services.core.operations.release import desired_release
+from services.core.operations.release.rendering import template
 from services.core.rules.grid import Grid
 from services.metrics.live.metrics import why_unanswered
 from services.metrics.live.monitoring import misplaced

@@ -9,7 +9,7 @@ from typing import Any
 
 from playwright.sync_api import expect
 
-from anywhere.cli.errors import REFUSED
+from anywhere.cli.lib.errors import REFUSED
 from tests.support.browser import Seat, sign_in
 from tests.support.command_line import CommandLine
 from tests.support.issuer import running_issuer

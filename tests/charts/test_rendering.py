@@ -14,7 +14,7 @@ from catalog.models import Version
 from catalog.rules.schema import generated_secrets, secret_paths
 from catalog.rules.values import overlay, put
 from services.core.actions.service_choices import validated_choice
-from services.core.operations.desired_release import make_secret
+from services.core.operations.release.desired_release import make_secret
 from tests.charts.chart import CHARTS, ROOT, Chart, containers, documents, has, of_kind, only, pod_specs, told_pods
 from tests.support.kubernetes_schemas import validate
 

@@ -18,7 +18,7 @@ from anywhere.clusters.rules import kubeconfig as rules
 from anywhere.helm.gateway import ReleaseRequest
 from anywhere.kubernetes.access import ClusterAccess
 from anywhere.kubernetes.gateway import Ref
-from services.core.operations import volume_expansion
+from services.core.operations.volumes import volume_expansion
 from tests.support.charts import STATEFUL_SET, VALUES, write_chart
 from tests.support.gateway_contract import some_namespace
 from tests.support.waiting import wait_for

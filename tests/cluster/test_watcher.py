@@ -19,7 +19,7 @@ from anywhere.helm.gateway import ReleaseRequest
 from anywhere.kubernetes.gateway import Ref
 from anywhere.kubernetes.release_health import cause
 from services.core.models import Service
-from services.core.operations.live_objects import read_live_objects
+from services.core.operations.release.live_objects import read_live_objects
 from services.watcher.intervals import Intervals
 from tests.services.watcher.conftest import Running
 from tests.support import factories

@@ -15,7 +15,7 @@ from zipfile import ZipFile
 import httpx2 as httpx
 import pytest
 
-from anywhere.cli.errors import portal_not_installed
+from anywhere.cli.lib.errors import portal_not_installed
 from anywhere.launcher.paths import ROOT
 from tests.support.command_line import CommandLine
 from tests.support.portal import Portal, free_ports

@@ -22,7 +22,7 @@ from anywhere.operations.errors import CheckAgain
 from anywhere.operations.run import Run
 from practice import client
 from services.core.models import Service
-from services.core.operations import settle
+from services.core.operations.readiness import settle
 from tests.practice.conftest import PracticeServer
 from tests.practice.session import Session, workload
 from tests.support import factories

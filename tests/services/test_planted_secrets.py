@@ -27,7 +27,7 @@ from services.core import tasks
 from services.core.actions import service_requests
 from services.core.live.pods import LogTarget
 from services.core.models import Service
-from services.core.operations import stored_secrets
+from services.core.operations.apply import stored_secrets
 from services.exports.api.views import TOOLS
 from services.logs.rules.cleaning import Cleaner
 from services.watcher import writer

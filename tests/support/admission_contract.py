@@ -8,7 +8,7 @@ import pytest
 
 from anywhere.clusters.gateways import Gateways
 from anywhere.kubernetes.gateway import Object, Ref
-from services.core.operations.dry_run import DryRunNamespace, ask, requests_for
+from services.core.operations.checks.dry_run import DryRunNamespace, ask, requests_for
 from services.core.rules.admission import foreign
 from services.core.rules.preflight import Facts, assess
 

@@ -8,10 +8,10 @@ import sys
 
 import typer
 
-from anywhere.cli import output, terminal
 from anywhere.cli.arguments import command_of, global_options_first, split_arguments
 from anywhere.cli.commands import application
-from anywhere.cli.errors import INTERRUPTED, USAGE, CliError
+from anywhere.cli.lib import output, terminal
+from anywhere.cli.lib.errors import INTERRUPTED, USAGE, CliError
 
 UsageFault: type[Exception] = typer.BadParameter.__mro__[1]  # raised for an invalid command line
 

@@ -8,8 +8,8 @@ from typing import Annotated
 
 import typer
 
-from anywhere.cli import files, output
-from anywhere.cli.auth import connected
+from anywhere.cli.lib import files, output
+from anywhere.cli.lib.session import connected
 
 
 class Method(StrEnum):

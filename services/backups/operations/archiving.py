@@ -24,8 +24,9 @@ from services.backups.models import BackupSchedule, ServiceArchive, Storage, Vol
 from services.backups.operations import failures
 from services.backups.rules import archives, claims, jobs, reports
 from services.core.models import Service, ServiceState
-from services.core.operations import commands, desired_release, ownership
-from services.core.operations.rendering import template
+from services.core.operations.procedures import commands
+from services.core.operations.release import desired_release, ownership
+from services.core.operations.release.rendering import template
 from services.core.selectors.effective_values import merged_values
 
 CHECK_SECONDS = 75

@@ -18,7 +18,7 @@ from services.backups.models import VolumeBackup, VolumeRepository
 from services.backups.operations import archiving, before_changes, failures, job_runs, sync
 from services.backups.rules import archives, claims, hooks, jobs, reports
 from services.core.models import Service
-from services.core.operations.opened_release import opened_release
+from services.core.operations.release.opened_release import opened_release
 
 STEPS = (("schedule", "Find the data"), ("copy", "Copy it to the backup storage"))
 

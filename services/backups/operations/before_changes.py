@@ -15,7 +15,7 @@ from services.backups.models import BackupSchedule
 from services.backups.operations import failures
 from services.backups.rules import jobs
 from services.core.models import Revision, Service
-from services.core.operations import desired_release
+from services.core.operations.release import desired_release
 from services.core.rules.refused_apply import SKIP_BACKUP
 from services.core.selectors.effective_values import server_version
 

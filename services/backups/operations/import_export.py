@@ -13,7 +13,7 @@ from services.backups.models import PendingRestore
 from services.backups.operations import failures, job_runs
 from services.backups.rules import hooks, jobs
 from services.core.models import Service
-from services.core.operations import live_objects
+from services.core.operations.release import live_objects
 
 STEP = "import"
 LOGGED_LINES = 10

@@ -13,8 +13,8 @@ from services.backups.models import PendingRestore
 from services.backups.operations import failures, job_runs
 from services.backups.rules import claims, hooks, jobs
 from services.core.models import Service
-from services.core.operations import desired_release, live_objects, ownership
-from services.core.operations.rendering import template
+from services.core.operations.release import desired_release, live_objects, ownership
+from services.core.operations.release.rendering import template
 
 STEP = "restore"
 RESTORED_FOR = "anywhere/restored-for"

@@ -27,7 +27,7 @@ from services.backups.models import BackupSchedule, ServiceArchive, Storage, Vol
 from services.backups.operations import archiving, job_runs
 from services.backups.rules import archives, claims, hooks, jobs, reports
 from services.core.models import Service, ServiceState, Verdict
-from services.core.operations import live_objects, ownership
+from services.core.operations.release import live_objects, ownership
 from services.policies.selectors import operations, pauses
 
 SYNC_INTERVAL = timedelta(minutes=10)

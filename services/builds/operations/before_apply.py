@@ -16,8 +16,8 @@ from services.builds.operations import images, registries
 from services.builds.rules.recipes import Recipe
 from services.builds.rules.registries import ImageRegistry
 from services.core.models import Service
-from services.core.operations import desired_release, recovery
-from services.core.operations.apply_desired_state import ensure_namespace
+from services.core.operations.apply.apply_desired_state import ensure_namespace
+from services.core.operations.release import desired_release, recovery
 
 STEP = "build"
 SCALING_KINDS = ("scale", "autoscale")

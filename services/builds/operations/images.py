@@ -30,8 +30,8 @@ from services.builds.rules.recipes import Recipe, archive_of
 from services.builds.rules.registries import ImageRegistry
 from services.builds.rules.reports import BuildReport
 from services.core.models import Service
-from services.core.operations import desired_release
-from services.core.operations.apply_desired_state import ensure_namespace
+from services.core.operations.apply.apply_desired_state import ensure_namespace
+from services.core.operations.release import desired_release
 from services.core.selectors.effective_values import masked_merged
 
 

@@ -10,7 +10,7 @@ from anywhere.kubernetes.objects import text_at
 from services.builds import selectors
 from services.builds.operations import failures
 from services.builds.rules import recipes
-from services.core.operations.desired_release import DesiredRelease
+from services.core.operations.release.desired_release import DesiredRelease
 
 
 def findings(cluster: Cluster, releases: Sequence[DesiredRelease]) -> list[Finding]:

@@ -15,8 +15,8 @@ from anywhere.kubernetes.gateway import Ref
 from catalog.rules import reach
 from services.core import errors
 from services.core.models import Service
-from services.core.operations import ownership
-from services.core.operations.binding import read_own
+from services.core.operations.release import ownership
+from services.core.operations.release.binding import read_own
 from services.core.rules import connection, domains, protocols
 from services.core.rules.conditions import in_force
 from services.core.selectors.effective_values import merged_values

@@ -8,7 +8,7 @@ from anywhere.clusters.connection import access_of
 from anywhere.clusters.gateways import open_cluster
 from anywhere.clusters.rules.inventory import GATEWAY_API
 from services.core.models import Service
-from services.core.operations.ingress_checks import find_namespace, list_seen
+from services.core.operations.checks.ingress_checks import find_namespace, list_seen
 from services.core.rules import domains
 from services.core.rules import gateways as rules
 from services.core.selectors.effective_values import merged_values

@@ -14,7 +14,9 @@ from anywhere.kubernetes.objects import is_condition_true
 from anywhere.lib import redact
 from anywhere.lib.log_context import ContextPool
 from services.core.models import Service
-from services.core.operations import commands, failures, ownership
+from services.core.operations import failures
+from services.core.operations.procedures import commands
+from services.core.operations.release import ownership
 from services.core.rules.commands import workloads
 
 ANSWER_SECONDS = 4.0  # for one probe in one pod

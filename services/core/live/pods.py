@@ -23,7 +23,7 @@ from anywhere.kubernetes.objects import kind_of, mappings_at, name_of, namespace
 from anywhere.kubernetes.release_health.workload_pods import controller_of
 from anywhere.kubernetes.watch import ClusterStream
 from services.core.models import Service
-from services.core.operations import ownership
+from services.core.operations.release import ownership
 from services.core.rules.containers import Container, containers_of, in_order
 
 PAGE = 500

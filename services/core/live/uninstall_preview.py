@@ -13,8 +13,10 @@ from anywhere.kubernetes.errors import GatewayError
 from anywhere.kubernetes.gateway import KubernetesGateway
 from services.core.errors import ReleaseNotOwned
 from services.core.models import Service
-from services.core.operations import ownership, permissions, uninstall_scope, volumes
-from services.core.operations.uninstall_scope import ReleaseObject, UninstallScope
+from services.core.operations.checks import permissions
+from services.core.operations.release import ownership, uninstall_scope
+from services.core.operations.release.uninstall_scope import ReleaseObject, UninstallScope
+from services.core.operations.volumes import volumes
 
 NEVER_INSTALLED = "It was never installed: only its entry is removed."
 NO_RELEASE = "The cluster no longer has a release of it. The list shows what was last seen."

@@ -1,1 +1,1 @@
-"""Operation handlers for services, one file per verb; importing this package registers them."""
+"""Operation handlers for services; `apps.py` imports them, which registers them."""

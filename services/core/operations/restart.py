@@ -18,11 +18,12 @@ from anywhere.lib.times import format_time
 from anywhere.operations.registry import handler
 from anywhere.operations.run import Run
 from services.core.models import Service
-from services.core.operations import failures, ownership
-from services.core.operations.broken_pods import delete_pod
-from services.core.operations.live_objects import LiveObjects, read_live_objects
-from services.core.operations.opened_release import opened_release
-from services.core.operations.settle import TIMEOUT_SECONDS, settle
+from services.core.operations import failures
+from services.core.operations.readiness.broken_pods import delete_pod
+from services.core.operations.readiness.settle import TIMEOUT_SECONDS, settle
+from services.core.operations.release import ownership
+from services.core.operations.release.live_objects import LiveObjects, read_live_objects
+from services.core.operations.release.opened_release import opened_release
 from services.core.rules import restarts
 
 STEPS = (("find", "Find the workloads"), ("settle", "Wait for readiness"))

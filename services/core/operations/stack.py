@@ -23,8 +23,10 @@ from anywhere.operations.registry import handler
 from anywhere.operations.run import Run
 from services.core.actions import service_requests
 from services.core.models import Service, ServiceState, Stack, StackState
-from services.core.operations import desired_release, failures, permissions, preflight, recovery
+from services.core.operations import failures
+from services.core.operations.checks import permissions, preflight
 from services.core.operations.children import child_failure, stop_if_requested
+from services.core.operations.release import desired_release, recovery
 from services.core.rules import preflight_findings, undo
 from services.core.rules import stacks as rules
 from services.core.selectors import free_names, stack_details

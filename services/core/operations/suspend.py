@@ -10,10 +10,11 @@ from anywhere.kubernetes.objects import Raw, kind_of, name_of
 from anywhere.operations.registry import handler
 from anywhere.operations.run import Run
 from services.core.models import Service, Suspension
-from services.core.operations import desired_release, failures, ownership
-from services.core.operations.live_objects import read_live_objects
-from services.core.operations.opened_release import opened_release
-from services.core.operations.settle import TIMEOUT_SECONDS, settle
+from services.core.operations import failures
+from services.core.operations.readiness.settle import TIMEOUT_SECONDS, settle
+from services.core.operations.release import desired_release, ownership
+from services.core.operations.release.live_objects import read_live_objects
+from services.core.operations.release.opened_release import opened_release
 from services.core.rules import suspension
 from services.core.selectors import bindings
 

@@ -22,18 +22,11 @@ from anywhere.lib.encryption import CannotDecrypt
 from anywhere.operations.registry import handler
 from anywhere.operations.run import Run
 from services.core.models import ReleaseState, Service, ServiceState, Stack, StackState, Verdict
-from services.core.operations import (
-    binding_copies,
-    desired_release,
-    failures,
-    ownership,
-    permissions,
-    recovery,
-    restoring,
-    uninstall_scope,
-    volumes,
-)
-from services.core.operations.uninstall_scope import ReleaseObject
+from services.core.operations import failures
+from services.core.operations.checks import permissions
+from services.core.operations.release import binding_copies, desired_release, ownership, recovery, uninstall_scope
+from services.core.operations.release.uninstall_scope import ReleaseObject
+from services.core.operations.volumes import restoring, volumes
 from services.core.rules import undo
 
 DELETION_SECONDS = 180

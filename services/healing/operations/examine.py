@@ -19,10 +19,11 @@ from anywhere.kubernetes.objects import kind_of, mapping_at, mappings_at, name_o
 from anywhere.lib import redact
 from anywhere.lib.log_context import ContextPool
 from services.core.models import Service
-from services.core.operations import ownership, rollback_offer
-from services.core.operations.dry_run import MAX_CONNECTIONS, is_object_error
-from services.core.operations.live_objects import LiveObjects, read_live_objects
-from services.core.operations.volume_expansion import HELM_FIELD_MANAGER
+from services.core.operations.apply import rollback_offer
+from services.core.operations.checks.dry_run import MAX_CONNECTIONS, is_object_error
+from services.core.operations.release import ownership
+from services.core.operations.release.live_objects import LiveObjects, read_live_objects
+from services.core.operations.release.ownership import HELM_FIELD_MANAGER
 from services.core.selectors.effective_values import merged_values
 from services.healing import selectors
 from services.healing.rules import drift, members, playbooks

@@ -13,10 +13,10 @@ from anywhere.kubernetes.objects import kind_of, name_of
 from anywhere.operations.registry import handler
 from anywhere.operations.run import Run
 from services.core.models import Service
-from services.core.operations import ownership
-from services.core.operations.opened_release import opened_release
-from services.core.operations.settle import settle
-from services.core.operations.volume_expansion import HELM_FIELD_MANAGER
+from services.core.operations.readiness.settle import settle
+from services.core.operations.release import ownership
+from services.core.operations.release.opened_release import opened_release
+from services.core.operations.release.ownership import HELM_FIELD_MANAGER
 from services.healing.operations.examine import Compared, compare
 from services.healing.operations.rebuild import rebuild
 from services.healing.rules import drift

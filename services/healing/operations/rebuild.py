@@ -14,9 +14,10 @@ from anywhere.kubernetes.gateway import KubernetesGateway, Object, Ref
 from anywhere.kubernetes.objects import kind_of, name_of, text_at
 from anywhere.operations.run import Run
 from services.core.models import Service
-from services.core.operations import commands, ownership
-from services.core.operations.live_objects import LiveObjects, read_live_objects
-from services.core.operations.settle import settle
+from services.core.operations.procedures import commands
+from services.core.operations.readiness.settle import settle
+from services.core.operations.release import ownership
+from services.core.operations.release.live_objects import LiveObjects, read_live_objects
 from services.core.rules.commands import CommandContext, tasks, workloads
 from services.core.selectors.effective_values import merged_values
 from services.healing import failures

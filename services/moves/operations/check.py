@@ -12,7 +12,9 @@ from anywhere.operations.errors import OperationFailed
 from anywhere.operations.run import Run
 from services.backups.rules import claims
 from services.core.models import Service
-from services.core.operations import desired_release, failures, live_objects, ownership, preflight
+from services.core.operations import failures
+from services.core.operations.checks import preflight
+from services.core.operations.release import desired_release, live_objects, ownership
 from services.core.rules.binding_names import qualified
 from services.core.selectors import bindings
 from services.moves import errors, rules, selectors

@@ -25,7 +25,8 @@ from anywhere.operations.registry import handler
 from anywhere.operations.run import Run
 from services.core.actions import service_requests
 from services.core.models import Service, ServiceState, Suspension
-from services.core.operations import children, restoring
+from services.core.operations import children
+from services.core.operations.volumes import restoring
 from services.moves import errors, rules
 from services.moves.operations import check, failures, successors, volumes
 from services.runs.actions import check_at_rest

@@ -18,7 +18,7 @@ from services.backups.operations import job_runs
 from services.backups.operations.restore import RESTORED_FOR
 from services.backups.rules import claims, jobs, reports
 from services.core.models import Service
-from services.core.operations import live_objects
+from services.core.operations.release import live_objects
 from services.moves import errors
 from services.moves.operations import failures
 

@@ -16,7 +16,8 @@ from anywhere.operations.run import Run
 from catalog.rules.values import find
 from services.core.actions.service_requests import request_suspend
 from services.core.models import Service
-from services.core.operations import commands, ownership
+from services.core.operations.procedures import commands
+from services.core.operations.release import ownership
 from services.core.rules.commands import workloads
 from services.core.selectors.effective_values import merged_values
 from services.policies import errors

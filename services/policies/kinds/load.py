@@ -21,7 +21,7 @@ from anywhere.lib.api.serializers import In
 from anywhere.operations.models import Operation
 from services.core.actions.service_requests import start_operation
 from services.core.models import Service, Verdict
-from services.core.operations.external_scaling import AUTOSCALER_KINDS
+from services.core.operations.release.external_scaling import AUTOSCALER_KINDS
 from services.metrics.selectors.monitoring import endpoint_of
 from services.policies import errors, selectors
 from services.policies.actions.overrides import request_override

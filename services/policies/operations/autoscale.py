@@ -1,7 +1,7 @@
 """Hands a number of replicas over to autoscalers in the cluster, or takes it back.
 
 The autoscalers come or go first. The apply that follows then leaves the number out of the release, or sets it again
-(`core/operations/external_scaling.py`).
+(`core/operations/release/external_scaling.py`).
 """
 
 from __future__ import annotations
@@ -16,9 +16,10 @@ from anywhere.operations.registry import handler
 from anywhere.operations.run import Run
 from catalog.rules.values import find, put
 from services.core.models import Service
-from services.core.operations import apply_desired_state, desired_release, ownership
-from services.core.operations.opened_release import opened_release
-from services.core.operations.rendering import template
+from services.core.operations.apply import apply_desired_state
+from services.core.operations.release import desired_release, ownership
+from services.core.operations.release.opened_release import opened_release
+from services.core.operations.release.rendering import template
 from services.policies.operations import failures
 from services.policies.rules import autoscalers
 

@@ -32,7 +32,7 @@ from catalog.models import Version
 from services.core.actions.service_requests import lock_present
 from services.core.errors import ServiceUninstalled
 from services.core.models import Service
-from services.core.operations.apply_desired_state import UNUSED_OF_VERSION
+from services.core.operations.apply.apply_desired_state import UNUSED_OF_VERSION
 from services.policies import registry, selectors
 from services.policies.models import Action, Policy
 from services.policies.registry import Decision, Situation

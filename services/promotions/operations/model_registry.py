@@ -11,7 +11,8 @@ from anywhere.clusters.gateways import Gateways
 from anywhere.kubernetes.objects import is_condition_true, name_of
 from anywhere.lib import redact
 from services.core.models import Service
-from services.core.operations import commands, ownership
+from services.core.operations.procedures import commands
+from services.core.operations.release import ownership
 from services.core.rules.commands import CommandContext, workloads
 from services.promotions import errors, selectors
 

@@ -14,8 +14,8 @@ from anywhere.kubernetes.objects import name_of
 from anywhere.operations.registry import handler
 from anywhere.operations.run import Run
 from services.core.models import Service
-from services.core.operations import ownership
-from services.core.operations.opened_release import opened_release
+from services.core.operations.release import ownership
+from services.core.operations.release.opened_release import opened_release
 from services.runs import errors, rules, selectors
 from services.runs.models import JobRun
 from services.runs.operations import failures, history, logs

@@ -18,7 +18,7 @@ from anywhere.lib.times import parse_time
 from anywhere.operations.models import ACTIVE
 from services.core.actions.service_requests import lock_present
 from services.core.models import Service
-from services.core.operations import ownership
+from services.core.operations.release import ownership
 from services.runs import rules, selectors
 from services.runs.models import JobRun
 from services.runs.rules import RunStatus

@@ -17,7 +17,8 @@ from anywhere.kubernetes.objects import is_condition_true, name_of, value_at
 from anywhere.lib import redact
 from anywhere.lib.log_context import ContextPool
 from services.core.models import Service
-from services.core.operations import commands, ownership
+from services.core.operations.procedures import commands
+from services.core.operations.release import ownership
 from services.core.rules.commands import CommandContext, workloads
 from services.standbys import errors
 from services.standbys.operations import failures

@@ -9,7 +9,7 @@ from pathlib import Path
 import httpx2 as httpx
 import pytest
 
-from anywhere.cli.times import own_time_zone
+from anywhere.cli.lib.times import own_time_zone
 from tests.support.command_line import CommandLine
 from tests.support.waiting import PATIENCE
 

@@ -8,7 +8,7 @@ import typer
 
 from anywhere.cli.arguments import command_of, global_options_first, split_arguments
 from anywhere.cli.commands import application
-from anywhere.cli.errors import of_problem
+from anywhere.cli.lib.errors import of_problem
 from anywhere.lib.installation import python_path
 
 
@@ -50,8 +50,14 @@ def test_a_command_loads_no_other():
         [sys.executable, "-c", program], env={"PYTHONPATH": python_path()}, capture_output=True, text=True, check=True
     )
     loaded = set(done.stdout.split())
-    assert "anywhere.cli.status" in loaded
-    assert not loaded & {"anywhere.cli.services", "anywhere.cli.console", "django", "aiohttp", "websocket"}
+    assert "anywhere.cli.portal.status" in loaded
+    assert not loaded & {
+        "anywhere.cli.services.services",
+        "anywhere.cli.connecting.console",
+        "django",
+        "aiohttp",
+        "websocket",
+    }
 
 
 def test_every_command_that_waits_is_told_so_in_the_same_ways():

@@ -4,8 +4,8 @@ from __future__ import annotations
 
 import pytest
 
-from anywhere.cli.charts import archive, is_ignored
-from anywhere.cli.errors import CliError, dependencies_missing
+from anywhere.cli.catalog.charts import archive, is_ignored
+from anywhere.cli.lib.errors import CliError, dependencies_missing
 from catalog.rules.archive import scan
 from tests.catalog.archives import CHART, DEPLOYMENT, VALUES, chart
 

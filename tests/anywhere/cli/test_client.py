@@ -18,10 +18,12 @@ from urllib.parse import parse_qs, urlsplit
 
 import pytest
 
-from anywhere.cli import auth, edits, output
-from anywhere.cli.client import Client
-from anywhere.cli.config import Config
-from anywhere.cli.errors import FAILED, NOT_FOUND, REFUSED, TIMED_OUT, CliError
+from anywhere.cli.lib import output
+from anywhere.cli.lib.client import Client
+from anywhere.cli.lib.config import Config
+from anywhere.cli.lib.errors import FAILED, NOT_FOUND, REFUSED, TIMED_OUT, CliError
+from anywhere.cli.people import auth
+from anywhere.cli.services import edits
 from anywhere.launcher.paths import ROOT
 from anywhere.launcher.ports import free_port
 from tests.support.waiting import PATIENCE, wait_for

@@ -6,7 +6,7 @@ import json
 import stat
 from pathlib import Path
 
-from anywhere.cli.errors import cluster_needed
+from anywhere.cli.lib.errors import cluster_needed
 from tests.support.command_line import CommandLine
 
 

@@ -10,10 +10,10 @@ from typing import Any
 
 import pytest
 
-from anywhere.cli import edits
-from anywhere.cli.client import Client
-from anywhere.cli.config import Config
-from anywhere.cli.errors import REFUSED, CliError
+from anywhere.cli.lib.client import Client
+from anywhere.cli.lib.config import Config
+from anywhere.cli.lib.errors import REFUSED, CliError
+from anywhere.cli.services import edits
 from tests.support.command_line import CommandLine
 
 

@@ -11,7 +11,7 @@ import pytest
 from aiohttp import web
 from aiohttp.test_utils import TestServer
 
-from anywhere.cli import forward
+from anywhere.cli.connecting import forward
 from tests.support.waiting import PATIENCE
 
 TARGET = {"endpoint": "postgresql", "node": None, "host": "orders", "port": 0, "is_fixed": False}

@@ -9,8 +9,8 @@ from pathlib import Path
 
 import pytest
 
-from anywhere.cli.client import Client
-from anywhere.cli.config import Config
+from anywhere.cli.lib.client import Client
+from anywhere.cli.lib.config import Config
 from catalog.errors import version_exists
 from tests.catalog.archives import CHART, DEPLOYMENT, VALUES
 from tests.support.issuer import running_issuer

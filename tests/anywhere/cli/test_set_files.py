@@ -4,8 +4,8 @@ from __future__ import annotations
 
 import pytest
 
-from anywhere.cli import set_files
-from anywhere.cli.errors import CliError
+from anywhere.cli.lib.errors import CliError
+from anywhere.cli.services import set_files
 
 
 def test_a_folder_gives_each_yaml_file_once_whatever_its_encoding(tmp_path, monkeypatch):

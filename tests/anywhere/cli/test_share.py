@@ -7,9 +7,9 @@ from pathlib import Path
 
 import pytest
 
-from anywhere.cli.client import Client
-from anywhere.cli.config import Config
-from anywhere.cli.errors import REFUSED, CliError
+from anywhere.cli.lib.client import Client
+from anywhere.cli.lib.config import Config
+from anywhere.cli.lib.errors import REFUSED, CliError
 from tests.support.command_line import CommandLine
 
 

@@ -11,11 +11,12 @@ import sys
 import pytest
 from rich.text import Text
 
-from anywhere.cli import logs, output
+from anywhere.cli.lib import output
+from anywhere.cli.observing import logs
 from anywhere.launcher.paths import ROOT
 
 PRINT = """
-from anywhere.cli import output, terminal
+from anywhere.cli.lib import output, terminal
 terminal.prepare()
 output.table(("NAME", ""), [("café → 東京", output.verdict({"health": {"verdict": "healthy"}}))], "")
 output.document({"name": "café 東京"})
@@ -41,7 +42,7 @@ def test_characters_fall_back_to_similar_ones_and_json_keeps_them(encoding, row,
 
 def test_long_lines_are_not_wrapped_where_there_is_no_terminal():
     line = " ".join(["word"] * 60)
-    program = f"from anywhere.cli import output; output.out.print({line!r}); output.err.print({line!r})"
+    program = f"from anywhere.cli.lib import output; output.out.print({line!r}); output.err.print({line!r})"
     env = {**os.environ, "PYTHONPATH": str(ROOT / "platform"), "COLUMNS": "80"}
     ended = subprocess.run(
         [sys.executable, "-c", program], env=env, capture_output=True, text=True, timeout=60, check=True
@@ -79,5 +80,5 @@ def test_json_keeps_control_characters_as_escapes(capsys):
 def test_commands_print_only_through_the_output_module():
     """The others write what is no text of the portal: a container's terminal, a download, cleaned log lines."""
     writes = re.compile(r"\bConsole\(|typer\.(echo|secho)|(?<![.\w])print\(|sys\.std(out|err)(\.buffer)?\.write")
-    found = {path.stem for path in (ROOT / "platform/anywhere/cli").glob("*.py") if writes.search(path.read_text())}
+    found = {path.stem for path in (ROOT / "platform/anywhere/cli").rglob("*.py") if writes.search(path.read_text())}
     assert found == {"output", "commands", "api", "console", "logs", "reference"}

@@ -7,9 +7,9 @@ import sys
 
 import pytest
 
-from anywhere.cli import files
-from anywhere.cli.errors import USAGE, CliError
-from anywhere.cli.values import ValueOptions
+from anywhere.cli.lib import files
+from anywhere.cli.lib.errors import USAGE, CliError
+from anywhere.cli.lib.values import ValueOptions
 from tests.support.helm_values import FILES, OPTIONS, OPTIONS_WITH_FILES, as_json, write_files
 
 FORM = {

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from pathlib import Path
 
-from anywhere.cli.connect import NO_LOGIN
+from anywhere.cli.connecting.connect import NO_LOGIN
 from tests.support import forked
 from tests.support.charts import DEPLOYMENT, write_chart
 from tests.support.command_line import CommandLine

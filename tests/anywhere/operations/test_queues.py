@@ -11,7 +11,7 @@ from uuid import uuid4
 import pytest
 from django.db.models.functions import Now
 
-from anywhere.cli import output
+from anywhere.cli.lib import output
 from anywhere.operations import broker, pubsub, registry, runner, sending, shares, sweeper, task_queues, turns
 from anywhere.operations.models import Operation
 from anywhere.operations.task_queues import CONTROL, NOTICES, OUTBOUND, QUEUES, REPOSITORIES

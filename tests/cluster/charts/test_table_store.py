@@ -10,7 +10,7 @@ import pytest
 import yaml
 from botocore.exceptions import ClientError
 
-from services.core.operations.desired_release import make_secret
+from services.core.operations.release.desired_release import make_secret
 from tests.charts.chart import ROOT
 from tests.cluster.charts.postgresql_client import CHEAP
 from tests.cluster.charts.release import Release, eventually

@@ -11,7 +11,7 @@ import psycopg2
 import pytest
 from playwright.sync_api import Page, expect
 
-from services.core.operations.apply_desired_state import STEPS
+from services.core.operations.apply.apply_desired_state import STEPS
 from tests.support.browser import chromium, seat, sign_in
 from tests.support.portal import Portal
 from tests.support.wording import area_text, operation_title, reachable_since

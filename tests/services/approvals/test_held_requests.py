@@ -15,7 +15,7 @@ from services.approvals import actions, credentials, errors, observations, selec
 from services.approvals.models import HeldRequest
 from services.consoles.access import get_service_for_console
 from services.core.models import Service
-from services.core.operations.plan import WITHHELD
+from services.core.operations.checks.plan import WITHHELD
 from services.pages import actions as pages
 from tests.catalog.archives import chart
 from tests.services.core.operations.conftest import World, cell, finish, world  # noqa: F401

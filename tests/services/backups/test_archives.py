@@ -23,7 +23,7 @@ from tests.catalog.archives import chart
 from tests.services.backups.test_backups import STORAGE, JobCell, healthy, listed, post, problems, run
 from tests.services.backups.test_before_changes import DELETE, requested, with_backup
 from tests.services.core.operations.conftest import CHART, PACKAGE, SCHEMA, TEMPLATE, VALUES, World, due, render, work
-from tests.services.core.operations.test_guided_scaling import STDOUT, SimulatedResult, claim
+from tests.services.core.operations.procedures.test_guided_scaling import STDOUT, SimulatedResult, claim
 from tests.support import factories
 
 pytestmark = pytest.mark.django_db(transaction=True)

@@ -19,7 +19,7 @@ from services.backups.rules import claims, jobs
 from services.core.actions import service_requests
 from services.core.models import Service
 from tests.services.core.operations.conftest import Killed, World, work, work_until_killed
-from tests.services.core.operations.test_guided_scaling import RingCell
+from tests.services.core.operations.procedures.test_guided_scaling import RingCell
 from tests.support import factories
 
 pytestmark = pytest.mark.django_db(transaction=True)

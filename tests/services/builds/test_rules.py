@@ -10,7 +10,7 @@ from importlib.resources import files
 
 import pytest
 
-from anywhere.cli import source_folder
+from anywhere.cli.apps import source_folder
 from services.builds.rules import jobs, pushes, reports, variables
 from services.builds.rules.recipes import Recipe, archive_of
 from services.builds.rules.registries import ImageRegistry

@@ -10,9 +10,9 @@ import httpx2 as httpx
 import pytest
 from django.utils import timezone
 
-from anywhere.cli import usage
-from anywhere.cli.client import Client
-from anywhere.cli.config import Config
+from anywhere.cli.lib.client import Client
+from anywhere.cli.lib.config import Config
+from anywhere.cli.services import usage
 from services.metering import selectors
 from services.metering.actions.recording import record
 from tests.support import factories

@@ -18,7 +18,7 @@ from services.backups.models import Storage, VolumeBackup
 from services.backups.rules import jobs
 from services.core.actions import service_requests
 from services.core.models import Service
-from services.core.operations import restoring
+from services.core.operations.volumes import restoring
 from services.moves import errors, rules
 from services.moves.operations import failures, volumes
 from services.policies.actions import policies

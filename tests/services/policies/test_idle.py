@@ -14,8 +14,8 @@ from services.core.models import Service
 from services.policies.operations import sweep
 from tests.services.backups.test_backups import STORAGE, post
 from tests.services.core.operations.conftest import work, world
-from tests.services.core.operations.test_guided_scaling import installed
-from tests.services.core.operations.test_procedure import MORE, cell
+from tests.services.core.operations.procedures.test_guided_scaling import installed
+from tests.services.core.operations.procedures.test_procedure import MORE, cell
 
 __all__ = ["cell", "world"]
 pytestmark = pytest.mark.django_db(transaction=True)

@@ -4,9 +4,9 @@ from __future__ import annotations
 
 import pytest
 
-from anywhere.cli.errors import CliError, no_window
-from anywhere.cli.rollouts import OFFERED_TO_ALL, STOP_TEXTS, stage_text, state_text
-from anywhere.cli.updates import window_of
+from anywhere.cli.catalog.rollouts import OFFERED_TO_ALL, STOP_TEXTS, stage_text, state_text
+from anywhere.cli.lib.errors import CliError, no_window
+from anywhere.cli.services.updates import window_of
 
 
 def test_the_hours_of_updates_are_read() -> None:

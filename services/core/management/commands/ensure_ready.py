@@ -18,7 +18,7 @@ from anywhere.lib import env
 from anywhere.lib.encryption import CannotDecrypt
 from catalog.publishing.actions import publish_bundled, publish_bundled_stacks
 from services.core.models import Service
-from services.core.operations import stored_secrets
+from services.core.operations.apply import stored_secrets
 
 
 def check_keys() -> None:

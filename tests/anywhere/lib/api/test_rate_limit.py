@@ -6,7 +6,7 @@ from redis.client import Pipeline
 from redis.exceptions import RedisError
 
 from anywhere.accounts.models import Organization
-from anywhere.cli.rate_limits import PatientClient
+from anywhere.cli.lib.rate_limits import PatientClient
 from anywhere.lib.api.rate_limit import RateLimit
 from tests.support import factories
 

@@ -10,8 +10,8 @@ from anywhere.clusters.gateways import Gateways
 from anywhere.clusters.models import Credential
 from anywhere.helm.gateway import Release
 from services.core.live import connection
-from services.core.operations import binding
-from services.core.operations.binding import public_facts
+from services.core.operations.release import binding
+from services.core.operations.release.binding import public_facts
 from services.forwarding.selectors import clients
 from tests.support import factories
 from tests.support.fakes import FAKES, FakeCluster, FakeHelm, FakeKubernetes

@@ -13,12 +13,18 @@ from anywhere.kubernetes.gateway import Object
 from practice.simulated import STDERR, SimulatedResult
 from services.core.actions import service_requests, volume_requests
 from services.core.models import Service, Volume
+from tests.services.core.operations.apply.test_apply_release import JOB, also_renders
 from tests.services.core.operations.conftest import World, finish, work
-from tests.services.core.operations.test_apply_release import JOB, also_renders
-from tests.services.core.operations.test_guided_scaling import RingCell, claim, installed, publish_ring, scale
-from tests.services.core.operations.test_ownership import claims, put_claim, uninstall
+from tests.services.core.operations.procedures.test_guided_scaling import (
+    RingCell,
+    claim,
+    installed,
+    publish_ring,
+    scale,
+)
+from tests.services.core.operations.release.test_ownership import claims, put_claim, uninstall
 from tests.services.core.operations.test_uninstall import with_volume
-from tests.services.core.operations.test_volume_expansion import grown
+from tests.services.core.operations.volumes.test_volume_expansion import grown
 
 pytestmark = pytest.mark.django_db(transaction=True)
 

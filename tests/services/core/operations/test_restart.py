@@ -14,12 +14,12 @@ from anywhere.operations.models import Operation
 from services.core.actions import service_requests
 from services.core.errors import RestartRefused, ServiceUninstalled
 from services.core.models import Service
-from services.core.operations import settle
+from services.core.operations.readiness import settle
 from services.core.rules.restarts import KUBECTL_ANNOTATION, OWN_ANNOTATION, template_annotations
+from tests.services.core.operations.apply.test_apply_release import failing_hook
 from tests.services.core.operations.conftest import Cell, Killed, World, due, finish, render, work, work_until_killed
-from tests.services.core.operations.test_apply_release import failing_hook
+from tests.services.core.operations.procedures.test_guided_scaling import running
 from tests.services.core.operations.test_deletions import OTHER_RELEASE, replace_owner
-from tests.services.core.operations.test_guided_scaling import running
 
 pytestmark = pytest.mark.django_db(transaction=True)
 

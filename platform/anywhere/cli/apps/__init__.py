@@ -1,0 +1,1 @@
+"""Commands for a person's own code: deployments, runs and models."""

@@ -1,0 +1,171 @@
+"""The deploy command."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterable
+from contextlib import suppress
+from pathlib import Path
+from typing import Annotated, Any
+
+import typer
+from rich.text import Text
+
+from anywhere.cli.apps import source_folder
+from anywhere.cli.lib import errors, files, output
+from anywhere.cli.lib.client import Client, reference_of
+from anywhere.cli.lib.completion import ClusterOfService, Namespace
+from anywhere.cli.lib.errors import REFUSED, CliError
+from anywhere.cli.lib.session import connected
+from anywhere.cli.lib.values import Files, Sets, ValueOptions
+from anywhere.cli.lib.waiting import Timeout, Wait
+from anywhere.cli.services import binds
+from anywhere.cli.services.binds import Binds
+from anywhere.lib import helm_yaml
+
+_IMAGE = re.compile(
+    r"(?:(?P<registry>[^/]*[.:][^/]*|localhost)/)?(?P<repository>[^:@]+)(?::(?P<tag>[^:@/]+))?(?:@(?P<digest>.+))?"
+)
+_ASSIGNMENT = re.compile(r"(?as)(?:export +)?([A-Za-z_]\w*) *=(.*)")
+
+
+def deploy(
+    name: Annotated[str, typer.Argument(help="The app; it is created if it does not exist.")],
+    folder: Annotated[
+        Path | None, typer.Argument(help="A folder to upload and build, such as the current one: .")
+    ] = None,
+    git: Annotated[str, typer.Option(help="The https:// address of a repository to build.")] = "",
+    image: Annotated[str, typer.Option(help="An image to run as it is, with a tag or a digest.")] = "",
+    ref: Annotated[str | None, typer.Option(help="The branch, tag or commit.")] = None,
+    token_stdin: Annotated[
+        bool, typer.Option("--token-stdin", help="Read the repository's access token from standard input.")
+    ] = False,
+    subfolder: Annotated[str | None, typer.Option(help="The part of the source to build.")] = None,
+    builder: Annotated[str | None, typer.Option(help="auto, dockerfile, python, node, go or static.")] = None,
+    port: Annotated[int | None, typer.Option(help="The port on which it listens, if it ignores $PORT.")] = None,
+    domain: Annotated[str, typer.Option(help="The host name under which the cluster's ingress serves it.")] = "",
+    bind: Binds = None,
+    env: Annotated[list[str] | None, typer.Option(help="A variable, as NAME=VALUE. Repeatable.")] = None,
+    secrets_file: Annotated[str, typer.Option(help="A file of secret variables, as NAME=VALUE on each line.")] = "",
+    value_files: Files = None,
+    sets: Sets = None,
+    package: Annotated[str, typer.Option(help="The package of a new service, such as job.")] = "webapp",
+    cluster: ClusterOfService = "",
+    namespace: Namespace = "",
+    wait: Wait = False,
+    timeout: Timeout = 3600,
+) -> int:
+    """Deploy an app from a folder, a git repository or an image. Without any of them, build its source again."""
+    client = connected()
+    service = _existing(client, name, cluster, namespace)
+    if sum(map(bool, (folder, git, image))) not in ((0, 1) if service else (1,)):
+        raise CliError("Name one source", f"Run: anywhere deploy {name} FOLDER | --git URL | --image REF", REFUSED)
+    if service:
+        form = client.form(reference_of(service["package"]), service["desired"]["version"])
+        place = {"cluster": service["cluster"]["id"], "namespace": service["namespace"]}
+    else:
+        form = client.form(package, client.package(package)["version"])
+        where = client.cluster(cluster) if cluster else client.only_cluster()
+        place = {"cluster": where["id"], "namespace": namespace or name}
+    if "built" not in form["schema"].get("properties", {}):
+        raise CliError(f"{name} is not an app", "Its package is not built from source. Choose another name.", REFUSED)
+
+    values = ValueOptions(value_files, sets).read(lambda: form) or {}
+    login = _given(ref=ref, token=files.read_password() if token_stdin else None)
+    options = _given(
+        source=_given(git=login, folder=subfolder, builder=builder), port=port, env=assignments(env or (), "--env"),
+        secrets=_secrets(secrets_file), ingress={"enabled": True, "host": domain} if domain else None,
+    )  # fmt: skip
+    if bind:
+        values = binds.with_bindings(client, form, place, bind, values)
+    for more in (_source(client, service, folder, git, image), options):
+        helm_yaml.merge_values(values, more)
+    if service:
+        operation = _redeploy(client, service, values)
+    else:
+        operation = client.post(f"{client.org}services/", {"package": package, "name": name, "values": values, **place})
+    code = output.follow(client, operation, wait, timeout)
+    if wait and code == errors.DONE and not output.options.json:
+        with suppress(CliError):  # it is deployed, also when the portal does not answer now
+            _print_address(client, operation["subject"])
+    return code
+
+
+def assignments(lines: Iterable[str], origin: str) -> dict[str, str]:
+    """Return the variables in texts of the form NAME=VALUE. An error names no value, which may be secret."""
+    variables = {}
+    for number, line in enumerate(lines, 1):
+        if match := _ASSIGNMENT.fullmatch(line):
+            variables[match[1]] = match[2]
+        elif line and not line.startswith("#"):
+            raise CliError("A variable cannot be read", f"{origin} {number} is not NAME=VALUE.", REFUSED)
+    return variables
+
+
+def _secrets(file: str) -> dict[str, str]:
+    lines = files.read(file, "The secrets cannot be read").split("\n") if file else []
+    variables = assignments(map(str.strip, lines), f"{file}: line")
+    return {name: _unquoted(name, value) for name, value in variables.items()}
+
+
+def _unquoted(name: str, value: str) -> str:
+    """Return a value of a .env file without its quotes and its comment."""
+    if quoted := re.fullmatch(r"""\s*(["'])(.*?)\1\s*(#.*)?""", value):
+        return quoted[2].replace("\\n", "\n").replace('\\"', '"') if quoted[1] == '"' else quoted[2]
+    if value.lstrip().startswith(("'", '"')):
+        raise CliError(
+            "A variable cannot be read", f"Close the quote of {name} on its line; write \\n for a break.", REFUSED
+        )
+    return re.sub(r"\s#.*", "", value).strip()
+
+
+def _given(**options: Any) -> dict[str, Any]:
+    return {key: value for key, value in options.items() if value not in (None, {})}
+
+
+def _existing(client: Client, name: str, cluster: str, namespace: str) -> Any:
+    try:
+        return client.service(name, cluster, namespace)
+    except CliError as error:
+        if error.exit_code != errors.NOT_FOUND:
+            raise
+    return None
+
+
+def _source(client: Client, service: Any, folder: Path | None, git: str, image: str) -> dict[str, Any]:
+    """Return the values that name the source; for an existing service as a patch that removes the former one."""
+    if image:
+        return {"image": image_values(image), **({"source": None} if service else {})}
+    source: dict[str, Any] = {"git": None, "upload": None, "files": None} if service else {}
+    if folder:
+        return {"source": source | {"upload": client.upload(f"{client.org}uploads/", source_folder.pack(folder))["id"]}}
+    return {"source": source | {"git": {"url": git}}} if git else {}
+
+
+def image_values(reference: str) -> dict[str, str]:
+    """Return the parts of an image's name, with the defaults of Docker Hub."""
+    match = _IMAGE.fullmatch(reference)
+    if match is None or not (match["tag"] or match["digest"]):
+        raise CliError("The image needs a tag or a digest", "Write it like ghcr.io/acme/shop:1.4.0.", REFUSED)
+    parts = match.groupdict("") | {"registry": match["registry"] or "docker.io"}
+    if parts["registry"] == "docker.io" and "/" not in parts["repository"]:
+        parts["repository"] = f"library/{parts['repository']}"
+    return parts
+
+
+def _redeploy(client: Client, service: Any, values: dict[str, Any]) -> Any:
+    address = f"services/{service['id']}/"
+    try:
+        return client.post(f"{address}deployments/", {"values": values})
+    except CliError as error:
+        if error.problem.get("code") != "build.no_source" or not values:
+            raise
+    return client.call("PATCH", address, {"values": values})
+
+
+def _print_address(client: Client, subject: dict[str, str]) -> None:
+    connection = client.get(f"services/{subject['id']}/connect/")
+    host = (connection["domain"] or {}).get("host")
+    urls = [one["url"] for one in connection["endpoints"] if one["host"] == host and one["url"]]
+    way = f"Open it: anywhere open {subject['name']}" if connection["endpoints"] else ""
+    output.out.print(Text(f"{subject['name']} is deployed. {urls[0] if urls else way}".strip()), soft_wrap=True)

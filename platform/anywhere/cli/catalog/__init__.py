@@ -1,0 +1,1 @@
+"""Commands that browse the catalogue and publish in it."""

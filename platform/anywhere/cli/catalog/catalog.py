@@ -1,0 +1,177 @@
+"""Commands for the catalogue."""
+
+from __future__ import annotations
+
+from typing import Annotated
+from urllib.parse import quote
+
+import typer
+from rich.text import Text
+
+from anywhere.cli.catalog import corrections, releases
+from anywhere.cli.lib import output
+from anywhere.cli.lib.client import package_address
+from anywhere.cli.lib.completion import PackageName
+from anywhere.cli.lib.session import connected
+
+PACKAGES = "catalog/packages/"
+app = typer.Typer(no_args_is_help=True, help="Find packages, and maintain your own.")
+for command in (releases.offer, releases.deprecate, releases.withdraw, releases.promote, releases.notes):
+    app.command(command.__name__)(command)
+app.command("correct")(corrections.correct)
+
+
+BADGES = {"curated": "curated", "verified": "verified publisher", "signed": "signed", "deprecated": "deprecated"}
+
+
+@app.command("search")
+def search(
+    text: Annotated[str, typer.Argument(help="What to search for; typos are tolerated.")] = "",
+    category: Annotated[str, typer.Option(help="Only this category.")] = "",
+    badge: Annotated[list[str] | None, typer.Option(help=f"Only with this badge: {', '.join(BADGES)}.")] = None,
+) -> None:
+    """Search the catalogue, or list it. Packages with the same name share a row: `publishers` lists them."""
+    answer = connected().get(PACKAGES, q=text, category=category, badge=badge or [], grouped="true", limit=200)
+    if output.options.json:
+        output.document(answer["results"])
+        return
+    rows = [
+        (_name(p), p["version"], p["category"], p["publishers"], _size(p) + _badges(p) + p["summary"])
+        for p in answer["results"]
+    ]
+    meant = answer.get("did_you_mean")
+    if meant and rows:
+        output.err.print(Text(f"Results for {meant}, the closest match to {text}."))
+    output.table(("PACKAGE", "VERSION", "CATEGORY", "PUBLISHERS", "WHAT IT IS"), rows, f"No package matches {text}.")
+    if answer["next"]:
+        output.err.print("These are the first 200. Search for more words to see others.")
+
+
+@app.command("publishers")
+def publishers(name: Annotated[str, typer.Argument(help="A package name, such as postgresql.")]) -> None:
+    """List the packages with a given name: your organizations' and curated ones first, deprecated ones last."""
+    found = connected().pages(PACKAGES, name=name)
+    if output.options.json:
+        output.document(found)
+        return
+    rows = [(_name(p, in_full=True), p["version"], p["provider"]["name"], _badges(p) + p["summary"]) for p in found]
+    output.table(("PACKAGE", "VERSION", "PUBLISHER", "WHAT IT IS"), rows, f"No package is called {name}.")
+
+
+def _name(card: dict, *, in_full: bool = False) -> str:
+    """Return the name to install the package by, prefixed with its provider if the bare name may be ambiguous."""
+    is_clear = card["provider"]["slug"] == "anywhere" or not (in_full or card["publishers"] > 1)
+    return card["name"] if is_clear else f"{card['provider']['slug']}/{card['name']}"
+
+
+def _badges(card: dict) -> str:
+    successor = f", use {card['successor']}" if card["successor"] else ""
+    shown = ", ".join(BADGES[badge] for badge in card["badges"])
+    return f"[{shown}{successor}] " if shown else ""
+
+
+@app.command("verify")
+def verify(
+    provider: Annotated[str, typer.Argument(help="The provider's name in addresses.")],
+    stop: Annotated[bool, typer.Option("--stop", help="Remove the verification.")] = False,
+) -> None:
+    """Mark a provider as a verified publisher; for administrators of the portal."""
+    found = connected().save("POST", f"providers/{quote(provider, safe='')}/verification/", {"verified": not stop})
+    if output.options.json:
+        output.document(found)
+    else:
+        status = "a verified publisher" if found["verified"] else "not a verified publisher any more"
+        output.out.print(Text(f"{found['name']} is {status}."))
+
+
+@app.command("show")
+def show(package: PackageName, version: Annotated[str, typer.Option(help="An older version.")] = "") -> None:
+    """Show a package: versions, plans, what it creates and needs."""
+    client = connected()
+    found = client.package(package, version)
+    if output.options.json:
+        output.document(found)
+        return
+    output.out.print(Text.assemble((found["title"], "bold"), f" {found['version']}  {found['license'] or ''}"))
+    output.out.print(found["summary"])
+    rows = [
+        (p["name"] + (" *" if p.get("recommended") else ""), _request(p, "cpu"), _request(p, "memory"),
+         _request(p, "storage"), p.get("summary", ""))
+        for p in found["plans"]
+    ]  # fmt: skip
+    output.table(("PLAN", "CPU", "MEMORY", "STORAGE", ""), rows, "It has no plans.")
+    for member in found["members"]:
+        bound = f", bound to {', '.join(member['bound_to'])}" if member["bound_to"] else ""
+        output.out.print(f"Installs {member['title']}: {member['package']} {member['version']}{bound}")
+    if found["creates"]:
+        output.out.print("Creates: " + "; ".join(found["creates"]))
+    output.out.print(Text("Versions: " + ", ".join(releases.version_text(version) for version in found["versions"])))
+
+
+def _listed(package: dict) -> None:
+    labels = {
+        "public": "Everybody finds it.",
+        "requested": "Its organization finds it; everybody does once an administrator of the portal approves.",
+        "organization": "Only its organization finds it.",
+    }  # fmt: skip
+    if output.options.json:
+        output.document(package)
+    else:
+        message = f" {package['message']}" if package.get("message") else ""
+        output.out.print(Text(f"{package['name']}: {labels[package['listing']]}{message}"), soft_wrap=True)
+
+
+@app.command("share")
+def share(
+    package: PackageName,
+    organization: Annotated[
+        str, typer.Option("--with", help="Share only with this organization, effective immediately.")
+    ] = "",
+    stop: Annotated[bool, typer.Option("--stop", help="With --with: stop sharing.")] = False,
+) -> None:
+    """Ask for a package of your organization to be listed for everybody, or share it with one organization."""
+    client, address = connected(), package_address(package)
+    if not organization:
+        _listed(client.post(f"{address}share/"))
+    elif stop:
+        client.call("DELETE", f"{address}organizations/{quote(organization, safe='')}/")
+        output.out.print(f"{organization} no longer finds {package}. What it has installed stays.")
+    else:
+        client.post(f"{address}organizations/", {"organization": organization})
+        output.out.print(f"{organization} finds {package} now.")
+
+
+@app.command("requests")
+def requests() -> None:
+    """List the packages that wait for approval; for administrators of the portal."""
+    found = connected().pages("catalog/requests/")
+    if output.options.json:
+        output.document(found)
+        return
+    rows = [(p["name"], p["version"], p["organization"], p["provider"]["name"], p["summary"]) for p in found]
+    output.table(("PACKAGE", "VERSION", "ORGANIZATION", "PROVIDER", ""), rows, "No package waits for approval.")
+
+
+@app.command("approve")
+def approve(package: PackageName) -> None:
+    """List a package for everybody; for administrators of the portal."""
+    _listed(connected().post(f"{package_address(package)}approve/"))
+
+
+@app.command("decline")
+def decline(
+    package: PackageName, message: Annotated[str, typer.Option(help="The reason; its publisher sees it.")] = ""
+) -> None:
+    """Decline or revoke the public listing of a package; for administrators of the portal."""
+    _listed(connected().post(f"{package_address(package)}decline/", {"message": message}))
+
+
+def _size(card: dict) -> str:
+    return f"[{len(card['members'])} services] " if card["kind"] == "stack" else ""
+
+
+def _request(plan: dict, key: str) -> str:
+    value = (plan.get("requests") or {}).get(key)
+    if not value:
+        return ""
+    return f"{value:g} cores" if key == "cpu" else f"{value / 2**30:g} GiB"

@@ -1,0 +1,1 @@
+"""Commands for clusters and what is on them."""

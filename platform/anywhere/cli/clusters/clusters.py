@@ -1,0 +1,224 @@
+"""Commands for clusters."""
+
+from __future__ import annotations
+
+from datetime import UTC, datetime
+from enum import StrEnum
+from shlex import quote
+from typing import Annotated, Any
+
+import typer
+from rich.text import Text
+
+from anywhere.cli.clusters import joining, monitoring
+from anywhere.cli.lib import errors, files, output
+from anywhere.cli.lib.client import Client
+from anywhere.cli.lib.completion import ClusterName
+from anywhere.cli.lib.errors import DONE
+from anywhere.cli.lib.session import connected
+from anywhere.lib.times import parse_time
+
+app = typer.Typer(no_args_is_help=True, help="Connect and show clusters.")
+GIB = 2**30
+app.command("join")(joining.join)
+app.command("monitoring")(monitoring.monitoring)
+
+
+@app.command("add")
+def add(
+    name: Annotated[str, typer.Argument(help="What to call it.")],
+    kubeconfig: Annotated[
+        str, typer.Option(help="A kubeconfig file, or - for standard input; it is used once and not kept.")
+    ] = "",
+    context: Annotated[str, typer.Option(help="The context, when the file has several.")] = "",
+    namespace: Annotated[str, typer.Option(help="Restrict the access to one namespace.")] = "",
+    practice: Annotated[
+        bool, typer.Option("--practice", help="Create a practice cluster instead, if the portal offers them.")
+    ] = False,
+    allow_insecure_tls: Annotated[
+        bool, typer.Option("--allow-insecure-tls", help="Do not check its certificate.")
+    ] = False,
+    wait: Annotated[bool, output.wait_option("Wait until it is connected.")] = True,
+    timeout: Annotated[float, typer.Option(help="Seconds to wait at most.")] = 120,
+) -> int:
+    """Connect a cluster using a kubeconfig."""
+    client = connected()
+    if practice:
+        operation = client.post(f"{client.org}clusters/practice/", {"name": name})
+    else:
+        operation = client.post(f"{client.org}clusters/", _registration(
+            client, name, kubeconfig, context=context, namespace=namespace, allow_insecure_tls=allow_insecure_tls
+        ))  # fmt: skip
+    if not wait:
+        return output.follow(client, operation, False, timeout)
+    operation = output.watch(client, operation, timeout)
+    if operation["state"] != "succeeded":
+        if output.options.json:
+            output.document(operation)
+        return output.ended(operation)
+    cluster = client.get(f"clusters/{operation['subject']['id']}/")
+    if output.options.json:
+        output.document(cluster)
+    else:
+        _print(cluster)
+    return DONE
+
+
+def _registration(client: Client, name: str, kubeconfig: str, **given: Any) -> dict[str, Any]:
+    if not kubeconfig:
+        offered = client.get("auth/session/")["features"]["practice"]
+        raise errors.kubeconfig_missing(offered)
+    text = files.read(kubeconfig, "The kubeconfig cannot be read")
+    return {"name": name, "kubeconfig": text, **{key: value for key, value in given.items() if value}}
+
+
+@app.command("list")
+def list_clusters() -> None:
+    """List the clusters."""
+    client = connected()
+    found = client.pages(f"{client.org}clusters/")
+    if output.options.json:
+        output.document(found)
+        return
+    rows = [
+        (c["name"], _reach(c), (c["inventory"] or {}).get("version", ""),
+         len((c["inventory"] or {}).get("nodes") or []), c["services_count"], "practice" if c["is_practice"] else "")
+        for c in found
+    ]  # fmt: skip
+    output.table(("NAME", "STATE", "VERSION", "NODES", "SERVICES", ""), rows,
+                 "No clusters yet. Connect one: anywhere clusters join NAME --run")  # fmt: skip
+
+
+def _reach(cluster: dict[str, Any]) -> str:
+    seen = cluster["reachability"]
+    if cluster["state"] != "registered" or seen["reachable"] is None:
+        return str(cluster["state"])
+    return "reachable" if seen["reachable"] else f"unreachable since {output.age(seen['since'])}"
+
+
+@app.command("show")
+def show(name: ClusterName) -> None:
+    """Show a cluster."""
+    client = connected()
+    cluster = client.get(f"clusters/{client.cluster(name)['id']}/")
+    if output.options.json:
+        output.document(cluster)
+    else:
+        _print(cluster)
+
+
+def _print(cluster: dict[str, Any]) -> None:
+    inventory = cluster["inventory"] or {}
+    kind = " (practice)" if cluster["is_practice"] else ""
+    facts = f"{kind}  {_reach(cluster)}  {inventory.get('version', '')}"
+    output.out.print(Text.assemble((cluster["name"], "bold"), facts))
+    access = cluster["access"]
+    output.out.print(f"Access: {access['mode']}" + (f" {access['namespace']}" if access["mode"] == "namespace" else ""))
+    if lifetime := _lifetime(cluster.get("credential") or {}):
+        output.out.print(f"Credential: {lifetime}")
+    for limit in access["limits"]:
+        output.out.print(f"  ! {limit}")
+    if access.get("outdated"):
+        output.out.print("  ! The account was created by an earlier portal, with other permissions. To update them:")
+        output.out.print(f"    anywhere clusters join {quote(cluster['name'])} --replace")
+    rows = [
+        (n["name"], n.get("zone") or "", "ready" if n["ready"] else "not ready",
+         _of(n, "cpu", 1, "cores"), _of(n, "memory", GIB, "GiB"))
+        for n in inventory.get("nodes") or []
+    ]  # fmt: skip
+    output.table(("NODE", "ZONE", "STATE", "CPU REQUESTS", "MEMORY REQUESTS"), rows, "Its nodes are not known yet.")
+    classes = ", ".join(
+        c["name"] + (" (default)" if c["is_default"] else "") for c in inventory.get("storage_classes") or []
+    )
+    output.out.print(f"Storage classes: {classes or 'none'}")
+    if cluster.get("log_link"):
+        output.out.print(Text(f"Log link: {cluster['log_link']}"), soft_wrap=True)
+
+
+def _lifetime(credential: dict[str, Any]) -> str:
+    """Return a credential's remaining lifetime; if it is renewed automatically, the portal may be down that long."""
+    expires_at, now = parse_time(credential.get("expires_at")), datetime.now(UTC)
+    if expires_at is None:
+        return ""
+    if expires_at <= now:
+        return "expired"
+    left = output.duration(expires_at - now)
+    return (
+        f"renewed automatically, valid for {left}" if credential["kind"] == "service-account" else f"valid for {left}"
+    )
+
+
+def _of(node: dict[str, Any], key: str, unit: int, name: str) -> str:
+    requested, have = (float((node.get(k) or {}).get(key) or 0) / unit for k in ("requested", "allocatable"))
+    return f"{requested:.1f} of {have:.1f} {name}"
+
+
+@app.command("set")
+def set_(
+    name: ClusterName,
+    log_link: Annotated[
+        str,
+        typer.Option(
+            help="The address of its log store, with {namespace}, {service}, {pod}, {container}, {from}, {to}, "
+            "{from_ms} and {to_ms} in it. Empty: none."
+        ),
+    ],
+) -> None:
+    """Change the settings of a cluster."""
+    client = connected()
+    cluster = client.save("PATCH", f"clusters/{client.cluster(name)['id']}/", {"log_link": log_link})
+    output.result(
+        cluster, f"The logs of {name} link to {log_link}" if log_link else f"The logs of {name} link nowhere."
+    )
+
+
+class SimulatedFailure(StrEnum):
+    """The failures that a practice cluster can simulate."""
+
+    NONE = "none"
+    IMAGE_PULL = "image_pull"
+    QUOTA = "quota"
+    CRASH_LOOP = "crash_loop"
+    LOST_DISK = "lost_disk"
+    SLOW = "slow"
+    COMMAND = "command"
+    UNREACHABLE = "unreachable"
+
+
+@app.command("simulate")
+def simulate(
+    name: ClusterName,
+    failure: Annotated[SimulatedFailure, typer.Argument(help="The failure; none stops it.")],
+) -> None:
+    """Simulate a failure on a practice cluster."""
+    client = connected()
+    fail = None if failure is SimulatedFailure.NONE else failure.value
+    settings = client.save("PATCH", f"clusters/{client.cluster(name)['id']}/practice/", {"fail": fail})
+    output.result(settings, f"{name} simulates {fail or 'no failure'}.")
+
+
+@app.command("refresh")
+def refresh(
+    name: ClusterName,
+    wait: Annotated[bool, output.wait_option("Wait until it is read.")] = True,
+    timeout: Annotated[float, typer.Option(help="Seconds to wait at most.")] = 120,
+) -> int:
+    """Refresh a cluster's inventory: nodes, storage classes, free capacity. It is read every five minutes, too."""
+    client = connected()
+    operation = client.call("POST", f"clusters/{client.cluster(name)['id']}/refresh/", {})
+    return output.follow(client, operation, wait, timeout)
+
+
+@app.command("remove")
+def remove(
+    name: ClusterName,
+    forget: Annotated[
+        bool, typer.Option("--forget", help="Even if services run there; they keep running, unmanaged.")
+    ] = False,
+    wait: Annotated[bool, output.wait_option("Wait until it is removed.")] = True,
+    timeout: Annotated[float, typer.Option(help="Seconds to wait at most.")] = 120,
+) -> int:
+    """Remove a cluster from the portal; nothing on it is uninstalled."""
+    client = connected()
+    operation = client.call("DELETE", f"clusters/{client.cluster(name)['id']}/", {"forget": forget} if forget else None)
+    return output.follow(client, operation, wait, timeout, f"{name} is removed.")

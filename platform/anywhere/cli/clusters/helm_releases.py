@@ -1,0 +1,47 @@
+"""Commands for Helm releases that somebody installed without this portal."""
+
+from __future__ import annotations
+
+from typing import Annotated
+
+import typer
+
+from anywhere.cli.lib import output
+from anywhere.cli.lib.completion import clusters
+from anywhere.cli.lib.session import connected
+from anywhere.cli.lib.waiting import Timeout, WaitForEnd
+
+app = typer.Typer(no_args_is_help=True, help="Adopt what Helm has installed on a cluster.")
+Cluster = Annotated[str, typer.Option("--cluster", help="The cluster.", autocompletion=clusters)]
+
+
+@app.command("list")
+def list_releases(cluster: Cluster) -> None:
+    """List the Helm releases that no portal manages."""
+    client = connected()
+    found = client.get(f"clusters/{client.cluster(cluster)['id']}/releases/")["results"]
+    if output.options.json:
+        output.document(found)
+        return
+    rows = [
+        (one["name"], one["namespace"], f"{one['chart']} {one['version']}".strip(), one["status"], one["health"],
+         output.age(one["changed_at"]), one.get("note", ""))
+        for one in found
+    ]  # fmt: skip
+    columns = ("NAME", "NAMESPACE", "CHART", "STATUS", "HEALTH", "CHANGED", "NOTE")
+    output.table(columns, rows, "Helm has installed nothing else on this cluster.")
+
+
+@app.command("adopt")
+def adopt(
+    name: Annotated[str, typer.Argument(help="The release.")],
+    cluster: Cluster,
+    namespace: Annotated[str, typer.Option(help="Its namespace.")] = "default",
+    wait: WaitForEnd = False,
+    timeout: Timeout = 300,
+) -> int:
+    """Adopt a Helm release as a service. Nothing restarts."""
+    client = connected()
+    body = {"name": name, "namespace": namespace}
+    operation = client.post(f"clusters/{client.cluster(cluster)['id']}/releases/adopt/", body)
+    return output.follow(client, operation, wait, timeout, f"{name} is adopted.")

@@ -1,0 +1,1 @@
+"""Commands that connect a person to a service."""

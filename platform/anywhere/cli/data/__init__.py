@@ -1,0 +1,1 @@
+"""Commands for the data of services: backups, standbys, moves and kept volumes."""

@@ -1,0 +1,250 @@
+"""Commands for backups: those in the backup storage, and those that a package puts into a bound object store."""
+
+from __future__ import annotations
+
+from typing import Annotated, Any
+
+import typer
+from rich.text import Text
+
+from anywhere.cli.lib import completion, errors, files, output, times
+from anywhere.cli.lib.client import Client
+from anywhere.cli.lib.completion import ClusterOfService, Namespace, ServiceName
+from anywhere.cli.lib.session import connected
+from anywhere.cli.lib.waiting import Timeout, Wait
+
+app = typer.Typer(help="Back services up, verify the backups and restore them.", no_args_is_help=True)
+storage_app = typer.Typer(help="Where the organization's backups go.", no_args_is_help=True)
+HOURS = 4 * 3600
+SIMULATED = "On a practice cluster no data is copied, and sizes and counts are made up."
+CONTINUOUS = "Any moment since the oldest backup can be restored: `anywhere backups restore NAME --as NEW --at TIME`."
+STATES = {
+    "off": "Scheduled backups are off.",
+    "no_storage": "There is no backup storage: `anywhere backups storage set`.",
+}
+
+
+def _service(client: Client, name: str, cluster: str, namespace: str) -> Any:
+    """Return the installed service, else the one of this name that was installed last."""
+    for state in ("present", "uninstalled"):
+        rows = client.pages(f"{client.org}services/", cluster=cluster, state=state)
+        if rows := [row for row in rows if name in (row["name"], row["id"]) and namespace in ("", row["namespace"])]:
+            if len({(row["cluster"]["name"], row["namespace"]) for row in rows}) > 1:
+                places = [f"{row['cluster']['name']}/{row['namespace']} ({row['id']})" for row in rows]
+                raise errors.ambiguous("service", sorted(places), "Name it by its id.")
+            return max(rows, key=lambda row: row["created_at"])
+    raise errors.not_found("service", name)
+
+
+def _own_restore(client: Client, service: Any) -> Any:
+    """Return how to restore from the package's own archive; None unless the service writes one."""
+    return (client.get(f"services/{service['id']}/protection/")["backups"] or {}).get("restore")
+
+
+def _drill(drill: Any) -> str:
+    if not drill or not (at := drill.get("drilled_at") or drill.get("at")):
+        return ""
+    verdict = "failed" if drill["problem"] else "verified"
+    return f"{verdict} {output.age(at)} ago: {drill['problem'] or drill['counted']}"
+
+
+def _summary(row: Any) -> tuple[str, ...]:
+    service, last = row["service"], f"{output.age(row['last_at'])} ago" if row["last_at"] else ""
+    cluster = service["cluster"]["name"] + (" (simulated)" if service["cluster"]["is_practice"] else "")
+    return service["name"], cluster, row["state"].replace("_", " "), last, _drill(row["drill"]), row["detail"]
+
+
+@app.command("list")
+def list_backups(
+    name: Annotated[
+        str, typer.Argument(help="A service; all when not given.", autocompletion=completion.services)
+    ] = "",
+    cluster: ClusterOfService = "",
+    namespace: Namespace = "",
+) -> None:
+    """List the backups of a service, or their state for all, also uninstalled ones, with the results of the drills."""
+    client = connected()
+    if not name:
+        found = [
+            row
+            for row in client.pages(f"{client.org}backups/")
+            if cluster in ("", row["service"]["cluster"]["name"], row["service"]["cluster"]["id"])
+            and namespace in ("", row["service"]["namespace"])
+        ]
+        columns = ("NAME", "CLUSTER", "BACKUPS", "LAST", "DRILL", "NOTE")
+        return output.listing(found, columns, _summary, "No service has volumes or backups.")
+    service = _service(client, name, cluster, namespace)
+    is_own = _own_restore(client, service) is not None
+    listed = client.get(f"services/{service['id']}/{'backups' if is_own else 'volume-backups'}/")
+    if output.options.json:
+        return output.document(listed)
+    if is_own:
+        note = listed["problem"]
+        output.table(("TAKEN", "DETAILS"), [(times.local(b["at"]), b["detail"]) for b in listed["results"]], "None.")
+    else:
+        status = listed["status"]
+        advice = CONTINUOUS if status.get("is_continuous") and listed["results"] else ""
+        note = "\n".join(filter(None, (status["detail"] or STATES.get(status["state"], advice), status.get("note"))))
+        rows = [
+            (times.local(b["taken_at"], "%Y-%m-%dT%H:%M:%S"), b["volume"], f"{b['bytes'] / 2**20:.1f} MiB", _drill(b))
+            for b in listed["results"]
+        ]
+        output.table(("TAKEN", "VOLUME", "SIZE", "DRILL"), rows, f"{service['name']} has no backups.")
+    if service["cluster"]["is_practice"]:
+        output.out.print(SIMULATED)
+    return output.out.print(Text(note)) if note else None
+
+
+@app.command()
+def create(
+    name: ServiceName,
+    cluster: ClusterOfService = "",
+    namespace: Namespace = "",
+    wait: Wait = False,
+    timeout: Timeout = HOURS,
+) -> int:
+    """Take a backup now. The first backup of a service's volumes also turns the nightly ones on."""
+    client = connected()
+    service = client.service(name, cluster, namespace)
+    path = "procedures/backup" if _own_restore(client, service) else "volume-backups"
+    operation = client.post(f"services/{service['id']}/{path}/")
+    return output.follow(client, operation, wait, timeout, f"{service['name']} is backed up.")
+
+
+@app.command()
+def schedule(
+    name: ServiceName,
+    cron: Annotated[str, typer.Option(help="Five fields, in UTC. By default it stays, or is nightly.")] = "",
+    off: Annotated[bool, typer.Option("--off", help="Take no more backups. The existing ones stay.")] = False,
+    cluster: ClusterOfService = "",
+    namespace: Namespace = "",
+) -> None:
+    """Turn scheduled backups on or off. PostgreSQL's servers restart once for that."""
+    client = connected()
+    address = f"services/{client.service(name, cluster, namespace)['id']}/volume-backups/"
+    before = client.get(address)["status"]
+    saved = client.post(f"{address}schedule/", {"enabled": not off} | ({"schedule": cron} if cron else {}))
+    message = STATES["off"] if off else f"Backups are scheduled: {saved['status']['schedule']} (UTC)."
+    restarts = before.get("is_continuous") and before["state"] != saved["status"]["state"]
+    output.result(saved, message + (" Its servers restart once." if restarts else ""))
+
+
+@app.command()
+def hooks(
+    name: ServiceName,
+    export: Annotated[str, typer.Option(help="A shell command that writes the data of $HOST to its output.")] = "",
+    load: Annotated[str, typer.Option("--import", help="One that loads its input into $HOST.")] = "",
+    container: Annotated[str, typer.Option(help="The export replaces only its volumes. By default, all.")] = "",
+    off: Annotated[bool, typer.Option("--off", help="Copy files again.")] = False,
+    cluster: ClusterOfService = "",
+    namespace: Namespace = "",
+) -> None:
+    """Back up what a command such as pg_dump writes, in place of files. Without options, show the commands."""
+    client = connected()
+    address = f"services/{client.service(name, cluster, namespace)['id']}/volume-backups/hooks/"
+    given = {"export_command": export, "import_command": load, "container": container}
+    body = {key: value for key, value in given.items() if value}
+    if off:
+        client.call("DELETE", address)
+    elif body:
+        advice = f"The hooks are set. Try them: `anywhere backups create {name} --wait`, then restore that backup."
+        return output.result(client.post(address, body), advice)
+    saved = client.get(address)
+    lines = [f"{key.removesuffix('_command')}: {value}" for key, value in saved.items() if value]
+    return output.result(saved, "\n".join(lines) or "No hooks are set.")
+
+
+@app.command()
+def drill(
+    name: ServiceName,
+    cluster: ClusterOfService = "",
+    namespace: Namespace = "",
+    wait: Wait = False,
+    timeout: Timeout = HOURS,
+) -> int:
+    """Verify the newest backup now: restore it onto a temporary volume, count what it holds, and delete that."""
+    client = connected()
+    operation = client.post(f"services/{client.service(name, cluster, namespace)['id']}/volume-backups/drill/")
+    return output.follow(client, operation, wait, timeout, "The backup is verified.")
+
+
+@app.command()
+def restore(
+    name: str,
+    new: Annotated[str, typer.Option("--as", help="The name of the new service.")],
+    at: Annotated[str, typer.Option(help="The newest backup up to this time; for PostgreSQL, this moment.")] = "",
+    cluster: Annotated[str, typer.Option(help="The new service's cluster; by default the same.")] = "",
+    namespace: Annotated[str, typer.Option(help="The new service's namespace; by default the same.")] = "",
+    wait: Wait = False,
+    timeout: Timeout = HOURS,
+) -> int:
+    """Install a new service with the data of a backup. The old one is not changed, and may be gone."""
+    client = connected()
+    moment = times.moment(at).isoformat() if at else ""
+    source = _service(client, name, "", "")
+    former = [row for row in client.pages(f"{client.org}services/", state="uninstalled") if row["name"] == name]
+    former = [row for row in former if client.get(f"services/{row['id']}/volume-backups/")["results"]]
+    if len(namesakes := {row["id"]: row for row in (source, *former)}) > 1:
+        choices = [f"{id_} (installed {times.local(row['created_at'])})" for id_, row in namesakes.items()]
+        raise errors.ambiguous("service", choices, "Name it by its id.")
+    target = client.cluster(cluster) if cluster else source["cluster"]
+    body = {"name": new, "namespace": namespace or source["namespace"], "cluster": target["id"]}
+    if own := _own_restore(client, source):
+        package = f"{source['package']['provider']}/{source['package']['name']}"
+        body |= {"package": package, "version": source["version"], "values": _at_moment(own, moment)}
+        operation = client.post(f"{client.org}services/", body | ({"plan": source["plan"]} if source["plan"] else {}))
+    else:
+        operation = client.post(
+            f"services/{source['id']}/volume-backups/restore/", body | ({"at": moment} if at else {})
+        )
+    return output.follow(client, operation, wait, timeout, f"{new} is restored from the backup of {source['name']}.")
+
+
+def _at_moment(own: Any, moment: str) -> Any:
+    """Return the values of a restore from the package's own archive."""
+    if moment:
+        if not own["time"]:
+            raise errors.CliError("No point in time", "This package restores only its latest state.", errors.USAGE)
+        *parents, last = own["time"].split(".")
+        place = own["values"]
+        for key in parents:
+            place = place.setdefault(key, {})
+        place[last] = moment
+    return own["values"]
+
+
+@storage_app.command("show")
+def show_storage() -> None:
+    """Show the bucket."""
+    client = connected()
+    storage = client.get(f"{client.org}backup-storage/")
+    output.result(storage, f"{storage['endpoint']}/{storage['bucket']}" if storage["bucket"] else STATES["no_storage"])
+
+
+@storage_app.command("set")
+def set_storage(
+    service: Annotated[str, typer.Option(help="An object store service, instead of the other options.")] = "",
+    endpoint: Annotated[str, typer.Option(help="Such as https://s3.eu-central-1.amazonaws.com.")] = "",
+    bucket: Annotated[str, typer.Option(help="The bucket's name.")] = "",
+    region: Annotated[str, typer.Option(help="The bucket's region, if the store needs it.")] = "",
+    access_key_id: Annotated[str, typer.Option(help="Its secret key is read from standard input.")] = "",
+    moved: Annotated[bool, typer.Option("--moved", help="The existing backups were copied to this bucket.")] = False,
+) -> None:
+    """Set the S3 bucket. Services with volumes that are installed from now on are backed up to it."""
+    client = connected()
+    body = {
+        "service": client.service(service)["id"] if service else "",
+        "endpoint": endpoint, "bucket": bucket, "region": region, "access_key_id": access_key_id,
+        "secret_access_key": files.read_password() if access_key_id else "", "is_moved": moved,
+    }  # fmt: skip
+    storage = client.post(f"{client.org}backup-storage/", {key: value for key, value in body.items() if value})
+    advice = "Keep the output of `anywhere backups storage recovery-key` outside the portal."
+    output.result(storage, f"Backups go to {storage['endpoint']}/{storage['bucket']}. {advice}")
+
+
+@storage_app.command()
+def recovery_key() -> None:
+    """Print the key that opens the backups when the portal is lost."""
+    client = connected()
+    revealed = client.post(f"{client.org}backup-storage/recovery-key/")
+    output.result(revealed, revealed["recovery_key"])

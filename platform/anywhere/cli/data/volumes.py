@@ -1,0 +1,57 @@
+"""Commands for volumes that were kept when their service was uninstalled."""
+
+from __future__ import annotations
+
+from typing import Annotated, Any
+
+import typer
+
+from anywhere.cli.lib import errors, output
+from anywhere.cli.lib.client import Client
+from anywhere.cli.lib.session import connected
+from anywhere.cli.lib.waiting import Timeout, WaitForEnd
+
+app = typer.Typer(no_args_is_help=True, help="Manage volumes that were kept when their service was uninstalled.")
+Cluster = Annotated[str, typer.Option("--cluster", help="Only those of this cluster.")]
+
+
+@app.command("list")
+def list_volumes(cluster: Cluster = "") -> None:
+    """List the volumes that are kept."""
+    client = connected()
+    found = client.pages(f"{client.org}volumes/", cluster=cluster)
+    if output.options.json:
+        output.document(found)
+        return
+    rows = [
+        (v["name"], v["size"], v["service"]["name"], v["cluster"]["name"], v["namespace"], output.age(v["made_at"]),
+         output.age(v["kept_since"]))
+        for v in found
+    ]  # fmt: skip
+    columns = ("NAME", "SIZE", "SERVICE", "CLUSTER", "NAMESPACE", "AGE", "KEPT FOR")
+    output.table(columns, rows, "No volumes are kept.")
+
+
+@app.command("delete")
+def delete(
+    name: str,
+    confirm: Annotated[str, typer.Option(help="The volume's name, typed again: its data is deleted permanently.")] = "",
+    cluster: Cluster = "",
+    wait: WaitForEnd = False,
+    timeout: Timeout = 300,
+) -> int:
+    """Delete a kept volume and its data permanently."""
+    client = connected()
+    volume = _volume(client, name, cluster)
+    operation = client.post(f"volumes/{volume['id']}/delete/", {"confirm": confirm})
+    return output.follow(client, operation, wait, timeout, f"{name} is deleted.")
+
+
+def _volume(client: Client, name: str, cluster: str) -> Any:
+    found = [v for v in client.pages(f"{client.org}volumes/", cluster=cluster) if name in (v["name"], v["id"])]
+    if not found:
+        raise errors.not_found("volume", name)
+    if len(found) > 1:
+        places = [f"{v['cluster']['name']}/{v['namespace']} {v['id']}" for v in found]
+        raise errors.ambiguous("volume", places, "Choose with --cluster or the id.")
+    return found[0]

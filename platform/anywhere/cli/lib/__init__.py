@@ -1,0 +1,1 @@
+"""What all commands use: the REST client, output, errors and options."""

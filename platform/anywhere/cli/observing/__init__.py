@@ -1,0 +1,1 @@
+"""Commands that show what services do: logs, metrics, alerts and operations."""

@@ -1,0 +1,1 @@
+"""Commands for signing in, organizations, tokens, approvals and the audit trail."""

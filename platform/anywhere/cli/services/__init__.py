@@ -1,0 +1,1 @@
+"""Commands that install, change and uninstall services."""

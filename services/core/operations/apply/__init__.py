@@ -1,0 +1,1 @@
+"""Applying the desired state: install, change, upgrade and roll back."""

@@ -1,0 +1,1 @@
+"""What is checked before anything changes: preflight, plan and permissions."""

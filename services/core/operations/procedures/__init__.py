@@ -1,0 +1,1 @@
+"""The commands that a package declares, alone or as steps of scaling."""

@@ -1,0 +1,1 @@
+"""Waiting for hooks and workloads, and the causes of their failure."""

@@ -1,0 +1,1 @@
+"""The volumes of a service: expanded, kept after an uninstall, and restored."""
