@@ -10,7 +10,7 @@ SETTINGS := DATABASE_URL=$${DATABASE_URL:-postgresql://anywhere@127.0.0.1/anywhe
 	ANYWHERE_SECRET_KEY=$${ANYWHERE_SECRET_KEY:-only-to-read-the-code}
 
 .DEFAULT_GOAL := help
-.PHONY: help run test long-test slice-test unit cluster-test faults-test charts-test package-test portal-test tools lint types bench schema lock image check-images
+.PHONY: help run test long-test owed slice-test unit cluster-test faults-test charts-test package-test portal-test tools lint types bench schema lock image check-images
 
 help: ## List the targets
 	@grep -hE '^[a-z-]+:.*## ' $(MAKEFILE_LIST) | awk -F ':.*## ' '{printf "  make %-14s %s\n", $$1, $$2}'
@@ -29,9 +29,13 @@ long-test: ## Run the other tests without a cluster: every command and page with
 	@$(PYTHON) scripts/bootstrap test
 	@$(PY) -m scripts.checks long
 
-slice-test: ## Run the slice of the long tests that SLICE names, or today's; `python3 -m scripts.slices` lists them
+owed: ## List and run the slices of long tests that changes have made owed; MINUTES limits the time, and 0 only lists
+	@[ "$(MINUTES)" = 0 ] || $(PYTHON) scripts/bootstrap test
+	@$(if $(filter 0,$(MINUTES)),$(PYTHON),$(PY)) -m scripts.owed $(if $(MINUTES),--minutes $(MINUTES))
+
+slice-test: ## Run the slices that SLICE names, owed or not; scripts/slices.py lists them
 	@$(PYTHON) scripts/bootstrap test
-	@$(PY) -m scripts.checks slice "$$($(PY) -m scripts.slices $(or $(SLICE),today) | sed -n 1p)"
+	@$(PY) -m scripts.owed $(or $(SLICE),$(error Name a slice, as in: make slice-test SLICE=backups))
 
 unit: tools ## Run the Python tests of `make test` alone
 	$(PY) -m pytest --ignore=tests/cluster --ignore=tests/browser --ignore=tests/bench --ignore=tests/package -m "not long"

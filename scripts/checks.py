@@ -1,7 +1,6 @@
 """Runs groups of checks, all of them even when one fails, and sums up at the end with the output of failed ones.
 
 python -m scripts.checks GROUP [CHECK…]   the checks of a group, or those of them that are named
-python -m scripts.checks slice NAME       a slice of the long tests; slices.py lists them
 """
 
 from __future__ import annotations
@@ -18,7 +17,7 @@ from contextlib import suppress
 from dataclasses import dataclass
 from pathlib import Path
 
-from scripts.slices import CONTRACTS, MINUTES, SLICES, Slice
+from scripts.slices import CONTRACTS, Slice
 
 ROOT = Path(__file__).resolve().parents[1]
 WORKERS = os.environ.get("ANYWHERE_TEST_WORKERS", "3")  # processes for the Python tests, which mostly wait
@@ -96,10 +95,10 @@ def browser_tests(marks: str) -> Check:
     return Check("Browser tests", [*PYTEST, "tests/browser", "-m", marks], "tests/browser", lane="browser")
 
 
-def slice_tests(one: Slice) -> Check:
+def slice_tests(one: Slice, minutes: float) -> Check:
     """Return the check of a slice of the long tests; tests/conftest.py gives each of them its marker."""
     where = ["tests/cluster"] if one.needs_cluster else ["tests", "--ignore=tests/cluster", *spread("2")]
-    return Check(one.name, [*PYTEST, *where, "-m", f"slice(name='{one.name}')", TIMES], "tests", minutes=MINUTES)
+    return Check(one.name, [*PYTEST, *where, "-m", f"slice(name='{one.name}')", TIMES], "tests", minutes=minutes)
 
 
 CHECKS = {
@@ -126,7 +125,6 @@ CHECKS = {
     "charts": [suite(chart, minutes) for chart, minutes in LIMITS.items()],
     "package": [Check("The installed package", [*PYTEST, "tests/package", TIMES], "tests/package")],
     "portal": [Check("The portal on Kubernetes", [*PYTEST, "tests/cluster", "-m", "portal"], "tests/cluster")],
-    "slice": [slice_tests(one) for one in SLICES.values()],
 }
 
 
@@ -158,13 +156,17 @@ def main(arguments: Sequence[str]) -> int:
     if needs_cluster and not os.environ.get("KUBECONFIG"):
         print("KUBECONFIG is not set: name the kubeconfig of a cluster to test on.", file=sys.stderr)
         return 2
-    for number in (signal.SIGINT, signal.SIGTERM, signal.SIGHUP):
-        signal.signal(number, interrupt)
+    handle_signals()
     lanes = {check.lane: [other for other in checks if other.lane == check.lane] for check in checks if check.lane}
     with ThreadPoolExecutor(max(1, len(lanes))) as pool:
         done = list(pool.map(lambda lane: [run(check, f"{check.title} │ ") for check in lane], lanes.values()))
     outcomes = [outcome for lane in done for outcome in lane]
     outcomes += [run(check) for check in checks if not check.lane]
+    return summarize(outcomes)
+
+
+def summarize(outcomes: Sequence[Outcome]) -> int:
+    """Print the output of failed checks and a line for each check; return the exit code."""
     for outcome in outcomes:
         if outcome.code != 0:
             print(f"\n── Output of {outcome.check.title}:", *outcome.output, sep="\n")
@@ -176,6 +178,12 @@ def main(arguments: Sequence[str]) -> int:
 
 running: set[subprocess.Popen[str]] = set()
 interrupted = threading.Event()
+
+
+def handle_signals() -> None:
+    """Pass Ctrl-C and the signals that end this process on to the checks."""
+    for number in (signal.SIGINT, signal.SIGTERM, signal.SIGHUP):
+        signal.signal(number, interrupt)
 
 
 def interrupt(*_: object) -> None:

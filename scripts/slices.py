@@ -1,19 +1,13 @@
-"""The long tests in slices of about ten minutes; the continuous run takes one a day.
-
-python -m scripts.slices        the slices in their order, each with its next date
-python -m scripts.slices NAME   a slice's name, programs, images and need of a cluster, a line each; or `today` (UTC)
-"""
+"""The long tests in slices of about ten minutes, each with the paths that it covers; owed.py runs them."""
 
 from __future__ import annotations
 
 import re
-import sys
 from collections.abc import Collection
 from dataclasses import dataclass
-from datetime import UTC, date, datetime, timedelta
+from posixpath import split
 
-FIRST_DAY = date(2026, 12, 27)  # of the first slice in the first turn
-MINUTES = 18  # the time limit of a slice, with which the continuous run stays under 55 minutes
+MINUTES = 18  # the time limit of a slice
 CONTRACTS = (  # the long tests that every continuous run takes
     "tests/anywhere/launcher/test_upgrade.py",
     "tests/api/test_description.py",
@@ -25,17 +19,21 @@ TOO_LONG = (f"{PATH}package_alerts.py::test_panels_get_data_and_a_fault_fires_an
 # Images, by their folders; one that is built on another follows it.
 MODELS = "mlserver mlserver-model"
 MONITORING = "prometheus postgres-exporter haproxy maven"
+SPARK = "spark spark-connectors"
+Paths = tuple[str, ...]
 
 
 @dataclass(frozen=True)
 class Slice:
     """Long tests whose IDs begin with one of `patterns`, in which `*` is any text; the longest pattern gets a test.
 
-    `images` are needed besides those of every run, `programs` on the PATH.
+    `paths` are the starts of the source files that the tests cover. `images` are needed besides those of every run,
+    and `programs` on the PATH.
     """
 
     name: str
-    patterns: tuple[str, ...]
+    patterns: Paths
+    paths: Paths
     images: str = ""
     programs: str = ""
 
@@ -44,139 +42,168 @@ class Slice:
         """Return whether the tests run on a cluster."""
         return self.patterns[0].startswith("tests/cluster/")
 
+    def covers(self, file: str) -> bool:
+        """Return whether a file is in its paths, or is one of its tests, a fixture beside them or of its images."""
+        tests = tuple(pattern.partition("*")[0] for pattern in self.patterns)
+        images = (f"tests/cluster/images/{image}/" for image in self.images.split())
+        folder, name = split(file)
+        is_fixture = not name.startswith("test_") and any(folder == split(test)[0] for test in tests)
+        return not name.endswith(".md") and (is_fixture or file.startswith((*self.paths, *tests, *images)))
 
-def charts(*files: str) -> tuple[str, ...]:
+
+def charts(*files: str) -> Paths:
     """Return the patterns of files in tests/cluster/charts."""
     return tuple(CHARTS + file for file in files)
 
 
-def path(*files: str) -> tuple[str, ...]:
+def path(*files: str) -> Paths:
     """Return the patterns of files in tests/cluster/path."""
     return tuple(PATH + file for file in files)
 
 
-def plans(chart: str) -> tuple[str, ...]:
+def plans(chart: str) -> Paths:
     """Return the patterns of one chart's cases in the tests that go through all charts."""
     return charts(*(f"{file}.py*[{chart}" for file in ("plans", "promises", "any_uid")))
 
 
-def alerts(*packages: str) -> tuple[str, ...]:
+def alerts(*packages: str) -> Paths:
     """Return the patterns of these packages' cases in the test of alerts."""
     return path(*(f"package_alerts.py*[{package}]" for package in packages))
 
 
+def below(folder: str, names: str) -> Paths:
+    """Return the paths of these folders and files in a folder."""
+    return tuple(f"{folder}/{name}{'' if '.' in name else '/'}" for name in names.split())
+
+
+def chart(names: str) -> Paths:
+    """Return the paths of charts, with their library."""
+    return below("helm-charts", f"common {names}")
+
+
+def app(names: str) -> Paths:
+    """Return the paths of features of services."""
+    return below("services", names)
+
+
+def core(names: str) -> Paths:
+    """Return the paths of operations of the core."""
+    return below("services/core/operations", names)
+
+
+def platform(names: str) -> Paths:
+    """Return the paths of parts of the platform."""
+    return below("platform/anywhere", names)
+
+
+BACKUPS = app("backups core/extensions.py") + core("volumes")
+MOVES = BACKUPS + app("moves") + core("children.py suspend.py")
+STANDBYS = MOVES + app("standbys") + chart("postgresql")
+KILLS = STANDBYS + app("healing rollouts") + platform("operations")
+BUILDS = app("builds") + chart("registry")
+ALERTS = app("alerting") + platform("alerts")
+POSTGRESQL, VALKEY, KAFKA, CASSANDRA, STORE = map(chart, ("postgresql", "valkey", "kafka", "cassandra", "object-store"))
+PORTAL, PAGES = ("platform/", "catalog/", "services/", "requirements/run.txt"), ("frontend/",)
+
+# Tests that data survives a restore, a move, a failover or an upgrade. They run before the others.
+DATA_SAFETY = (
+    Slice("moves", path("move"), MOVES, "restic cassandra"),
+    Slice("backups", path("backups"), BACKUPS + chart("postgresql valkey jupyter"), "restic jupyter"),
+    Slice("backup-archive", path("archive"), BACKUPS + POSTGRESQL),
+    Slice("backup-hooks", path("backup_hooks"), BACKUPS + chart("cassandra kafka object-store valkey"),
+          "restic cassandra etcd"),
+    Slice("path-standby", path("standby"), STANDBYS),
+    Slice("path-killed-operations", path("killed_operations"), KILLS, "restic"),
+    Slice("practice-kills", ("tests/faults/",), KILLS),
+    Slice("postgresql-major", path("major_upgrade"), POSTGRESQL + core("apply checks/upgrade_check.py")),
+    Slice("postgresql-failures", charts("postgresql_survives"), POSTGRESQL, "postgres-earlier"),
+    Slice("postgresql-failover", charts("postgresql_power", "postgresql_move", "one_namespace"), POSTGRESQL, "patroni"),
+    Slice("postgresql-others", charts("postgresql", "table_store") + plans("postgresql"),
+          chart("postgresql table-store"), "postgres-exporter"),
+    Slice("path-rebuild", path("rebuild"), app("healing") + chart("postgresql object-store"), "etcd"),
+    Slice("valkey-sentinels", charts("valkey_survives"), VALKEY, "haproxy"),
+    Slice("kafka-failures", charts("kafka_survives", "kafka_secure"), KAFKA, "prometheus maven"),
+    Slice("object-store-failures", charts("object_store_survives"), STORE, "etcd"),
+    Slice("object-store-failover", charts("object_store_failover"), STORE, "etcd"),
+    Slice("cassandra-failures", charts("cassandra_survives"), CASSANDRA, "cassandra"),
+)  # fmt: skip
 # Every long test begins with "tests/", so a new file is in a slice before anybody has placed it.
-SUITES = (
-    [
-        Slice("browser", ("tests/browser/",)),
-        Slice("browser-pages", ("tests/browser/test_pages.py",)),
-        Slice("sign-on", ("tests/browser/test_sign_on.py",), programs="openjdk"),
-    ],
-    [Slice("portal", ("tests/",)), Slice("commands", ("tests/anywhere/cli/", "tests/browser/test_rollout.py"))],
-    [
-        Slice("valkey-sentinels", charts("valkey_survives"), "haproxy"),
-        Slice("valkey-cluster", charts("valkey_cluster"), "haproxy"),
-        Slice("valkey-others", charts("valkey", "valkey_cluster.py*loses_power"), "haproxy"),
-        Slice("valkey-plans", plans("valkey"), "haproxy"),
-    ],
-    [
-        Slice("path-deploy", path("deploy"), "git crane node golang kaniko registry nginx nginx-later"),
-        Slice("path-life", path("life")),
-        Slice("path-kills", path("faults", "replicas")),
-        Slice("path-others", ("tests/cluster/",)),
-        Slice("path-agent", path("agent", "hidden_cluster", "revocation"), "jupyter"),
-        Slice("path-outages", path("outages")),
-        Slice("path-kafka", path("kafka")),
-        Slice("path-clients", path("console", "forward"), "cassandra"),
-        Slice("path-routes", path("gateway", "https", "monitoring", "apply"), "prometheus", "traefik"),
-        Slice("path-pages", path("service_pages"), f"jupyter spark {MODELS}"),
-        Slice("path-data-stack", path("bundled_stacks"), "cassandra spark spark-connectors"),
-        Slice(
-            "path-notebook-stack",
-            path("bundled_stacks.py*notebook_stack"),
-            "spark spark-connectors jupyter jupyter-pyspark",
-        ),
-    ],
-    [
-        Slice("backups", path("backups"), "restic jupyter"),
-        Slice("backup-hooks", path("backup_hooks"), "restic cassandra etcd"),
-        Slice("backup-archive", path("archive")),
-        Slice("moves", path("move"), "restic cassandra"),
-        Slice("sharing", path("sharing"), "restic"),
-    ],
-    [
-        Slice("postgresql-failures", charts("postgresql_survives"), "postgres-earlier"),
-        Slice("postgresql-failover", charts("postgresql_power", "postgresql_move", "one_namespace")),
-        Slice("postgresql-others", (*charts("postgresql", "table_store"), *plans("postgresql")), "postgres-exporter"),
-        Slice("postgresql-major", path("major_upgrade")),
-    ],
-    [
-        Slice("kafka-apart", charts("kafka_apart")),
-        Slice("kafka-failures", charts("kafka_survives", "kafka_secure"), "prometheus maven"),
-        Slice("kafka-others", (*charts("kafka"), *plans("kafka")), "maven"),
-    ],
-    [
-        Slice("object-store-failures", charts("object_store_survives"), "etcd"),
-        Slice("object-store-others", (*charts("object_store", "any_uid"), *plans("object-store")), "etcd"),
-        Slice("object-store-failover", charts("object_store_failover"), "etcd"),
-        Slice("path-rebuild", path("rebuild"), "etcd"),
-    ],
-    [
-        Slice("cassandra-failures", charts("cassandra_survives"), "cassandra"),
-        Slice("cassandra-nodes", charts("cassandra_grows", "cassandra_power"), "cassandra"),
-        Slice("cassandra-plans", plans("cassandra"), "cassandra maven"),
-        Slice("cassandra-others", charts("cassandra"), "cassandra maven"),
-    ],
-    [
-        Slice("spark-failures", charts("spark_survives"), "spark spark-connectors"),
-        Slice("spark-workers", charts("spark_plans"), "spark spark-connectors"),
-        Slice("spark-bound", charts("spark_bound"), "cassandra spark spark-connectors"),
-        Slice("spark-others", charts("spark"), "spark spark-connectors"),
-        Slice("spark-plans", (*plans("spark"), *charts("promises")), "spark"),
-        Slice("spark-job", charts("spark_job"), "spark spark-connectors"),
-        Slice("job", (*charts("job"), *path("runs")), "pytorch tensorflow"),
-    ],
-    [
-        Slice("jupyter-failures", (*charts("jupyter_survives"), *plans("jupyter")), "jupyter jupyter-earlier"),
-        Slice("jupyter-others", charts("jupyter"), "jupyter spark jupyter-pyspark"),
-        Slice("jupyter-launch", path("launch"), "jupyter git crane registry"),
-    ],
-    [
-        Slice("model-server-mlflow", charts("model_server_mlflow"), "prometheus model-runtime tensorflow"),
-        Slice("recommender", path("recommender"), "git crane registry mlflow"),
-        Slice("llm-server", charts("llm_server"), "llama-cpp llm-weights"),
-        Slice("model-server-failures", charts("model_server_survives"), f"{MODELS} mlserver-earlier"),
-        Slice("mlflow", charts("mlflow"), "mlflow"),
-        Slice("model-promotion", path("promotion"), "mlflow prometheus registry git crane nginx nginx-later"),
-        Slice("model-server-others", (*charts("model_server"), *plans("model-server")), f"{MODELS} mlserver-runtimes"),
-    ],
-    [
-        Slice("monitoring", (*charts("monitoring"), *plans("monitoring")), MONITORING),
-        Slice("monitoring-notices", path("alerts")),
-        Slice("monitoring-node", path("node_alert")),
-        Slice("monitoring-basic", path("package_alerts"), MONITORING),
-        Slice("monitoring-java", alerts("cassandra", "spark"), "prometheus cassandra spark maven"),
-        Slice("monitoring-python", alerts("jupyter", "model-server"), f"prometheus jupyter {MODELS}"),
-    ],
-    [
-        Slice("webapp", charts("webapp"), "python haproxy"),
-        Slice("registry", (*charts("registry"), *path("webapp", "sets")), "python haproxy restic registry"),
-    ],
-    [Slice("package", ("tests/package/",)), Slice("portal-chart", ("tests/cluster/portal/",))],
-    [
-        Slice("path-autoscaling", path("autoscaling"), MODELS),
-        Slice("path-healing", path("healing", "updates", "copies")),
-        Slice("path-connect", path("browser_clusters", "join.py", "clusters")),
-        Slice("path-packages", path("guided.py", "foreign_charts", "stack.py")),
-        Slice("path-standby", path("standby")),
-        Slice("path-killed-operations", path("killed_operations"), "restic"),
-        Slice("practice-kills", ("tests/faults/",)),
-    ],
-)
-# Each suite is spread evenly over the turn, so that neighbouring days take different ones.
-_PLACES = {one: place / len(suite) for suite in SUITES for place, one in enumerate(suite)}
-TURN = sorted(_PLACES, key=_PLACES.__getitem__)
-SLICES = {one.name: one for one in TURN}
+OTHERS = (
+    Slice("portal", ("tests/",), (*PORTAL, "helm-charts/", "scripts/bootstrap/")),
+    Slice("commands", ("tests/anywhere/cli/", "tests/browser/test_rollout.py"), platform("cli") + app("rollouts")),
+    Slice("browser", ("tests/browser/",), PAGES),
+    Slice("browser-pages", ("tests/browser/test_pages.py",), PAGES),
+    Slice("sign-on", ("tests/browser/test_sign_on.py",), platform("signon accounts"), programs="java"),
+    Slice("package", ("tests/package/",), ("setup.py", "pyproject.toml", "MANIFEST.in", "platform/pyproject.toml",
+                                           "scripts/bootstrap/", *platform("launcher"))),
+    Slice("portal-chart", ("tests/cluster/portal/",), ("Dockerfile", "docker-compose.yml", "scripts/build-image",
+                                                       "helm-charts/anywhere/", *platform("web"))),
+    Slice("path-life", path("life"), app("core") + platform("helm")),
+    Slice("path-others", ("tests/cluster/",), app("core watcher") + platform("helm kubernetes")),
+    Slice("path-kills", path("faults", "replicas"), platform("operations gate") + core("apply release")),
+    Slice("path-outages", path("outages"), app("watcher") + platform("kubernetes operations")),
+    Slice("path-deploy", path("deploy"), BUILDS + chart("webapp"), "node golang kaniko"),
+    Slice("path-agent", path("agent", "hidden_cluster", "revocation"), platform("gate accounts"), "jupyter"),
+    Slice("path-connect", path("browser_clusters", "join.py", "clusters"), platform("clusters")),
+    Slice("path-kafka", path("kafka"), KAFKA + core("procedures")),
+    Slice("path-clients", path("console", "forward"), app("consoles forwarding core/live"), "cassandra"),
+    Slice("path-routes", path("gateway", "https", "monitoring", "apply"), chart("monitoring") + core("apply checks"),
+          "prometheus", "traefik"),
+    Slice("path-pages", path("service_pages"), app("pages"), f"jupyter spark {MODELS}"),
+    Slice("path-data-stack", path("bundled_stacks"), chart("stacks spark spark-job") + core("stack.py"),
+          f"cassandra {SPARK}"),
+    Slice("path-notebook-stack", path("bundled_stacks.py*notebook_stack"), chart("stacks spark jupyter"),
+          f"{SPARK} jupyter jupyter-pyspark"),
+    Slice("path-autoscaling", path("autoscaling"), app("policies"), MODELS),
+    Slice("path-healing", path("healing", "updates", "copies"), app("healing rollouts copies") + core("children.py")),
+    Slice("path-packages", path("guided.py", "foreign_charts", "stack.py"),
+          ("catalog/", *core("procedures stack.py children.py"))),
+    Slice("sharing", path("sharing"), app("sharing"), "restic"),
+    Slice("valkey-cluster", charts("valkey_cluster"), VALKEY, "haproxy"),
+    Slice("valkey-others", charts("valkey", "valkey_cluster.py*loses_power"), VALKEY, "haproxy"),
+    Slice("valkey-plans", plans("valkey"), VALKEY, "haproxy"),
+    Slice("kafka-apart", charts("kafka_apart"), KAFKA),
+    Slice("kafka-others", charts("kafka") + plans("kafka"), KAFKA, "maven"),
+    Slice("object-store-others", charts("object_store", "any_uid") + plans("object-store"), STORE, "etcd"),
+    Slice("cassandra-nodes", charts("cassandra_grows", "cassandra_power"), CASSANDRA, "cassandra"),
+    Slice("cassandra-plans", plans("cassandra"), CASSANDRA, "cassandra maven"),
+    Slice("cassandra-others", charts("cassandra"), CASSANDRA, "cassandra maven"),
+    Slice("spark-failures", charts("spark_survives"), chart("spark"), SPARK),
+    Slice("spark-workers", charts("spark_plans"), chart("spark"), SPARK),
+    Slice("spark-bound", charts("spark_bound"), chart("spark spark-job"), f"cassandra {SPARK}"),
+    Slice("spark-others", charts("spark"), chart("spark"), SPARK),
+    Slice("spark-plans", plans("spark") + charts("promises"), chart("spark spark-job"), "spark"),
+    Slice("spark-job", charts("spark_job"), chart("spark-job"), SPARK),
+    Slice("job", charts("job") + path("runs"), chart("job") + app("runs"), "pytorch tensorflow"),
+    Slice("jupyter-failures", charts("jupyter_survives") + plans("jupyter"), chart("jupyter"),
+          "jupyter jupyter-earlier"),
+    Slice("jupyter-others", charts("jupyter"), chart("jupyter"), "jupyter spark jupyter-pyspark"),
+    Slice("jupyter-launch", path("launch"), BUILDS + chart("jupyter job"), "jupyter"),
+    Slice("model-server-mlflow", charts("model_server_mlflow"), chart("model-server"),
+          "prometheus model-runtime tensorflow"),
+    Slice("model-server-failures", charts("model_server_survives"), chart("model-server"),
+          f"{MODELS} mlserver-earlier"),
+    Slice("model-server-others", charts("model_server") + plans("model-server"), chart("model-server"),
+          f"{MODELS} mlserver-runtimes"),
+    Slice("model-promotion", path("promotion"), app("promotions approvals") + chart("model-server mlflow"),
+          "mlflow prometheus"),
+    Slice("recommender", path("recommender"), chart("stacks job") + app("promotions"), "mlflow"),
+    Slice("llm-server", charts("llm_server"), chart("llm-server"), "llama-cpp llm-weights"),
+    Slice("mlflow", charts("mlflow"), chart("mlflow"), "mlflow"),
+    Slice("monitoring", charts("monitoring") + plans("monitoring"), chart("monitoring") + app("metrics"), MONITORING),
+    Slice("monitoring-notices", path("alerts"), ALERTS),
+    Slice("monitoring-node", path("node_alert"), ALERTS + app("watcher")),
+    Slice("monitoring-basic", path("package_alerts"),
+          ALERTS + chart("monitoring postgresql valkey kafka object-store"), MONITORING),
+    Slice("monitoring-java", alerts("cassandra", "spark"), chart("cassandra spark"),
+          "prometheus cassandra spark maven"),
+    Slice("monitoring-python", alerts("jupyter", "model-server"), chart("jupyter model-server"),
+          f"prometheus jupyter {MODELS}"),
+    Slice("webapp", charts("webapp"), chart("webapp"), "haproxy"),
+    Slice("registry", charts("registry") + path("webapp", "sets"), chart("registry webapp") + app("sets"),
+          "haproxy restic"),
+)  # fmt: skip
+SLICES = {one.name: one for one in (*DATA_SAFETY, *OTHERS)}
 
 
 def matches(pattern: str, test: str) -> bool:
@@ -192,29 +219,5 @@ def slice_of(test: str, marks: Collection[str]) -> Slice | None:
         is_long = "long" in marks or test.startswith("tests/package/")
     if not is_long or test.startswith((*CONTRACTS, *TOO_LONG)):
         return None
-    owners = {pattern: one for one in TURN for pattern in one.patterns if matches(pattern, test)}
+    owners = {pattern: one for one in SLICES.values() for pattern in one.patterns if matches(pattern, test)}
     return owners[max(owners, key=len)]
-
-
-def slice_on(day: date) -> Slice:
-    """Return the slice that the continuous run takes on a day."""
-    return TURN[(day - FIRST_DAY).days % len(TURN)]
-
-
-def main(arguments: list[str]) -> int:
-    """Print the turn from today on, or what one slice needs."""
-    today = datetime.now(UTC).date()
-    if not arguments:
-        for day in (today + timedelta(days) for days in range(len(TURN))):
-            print(day, slice_on(day).name)
-        return 0
-    one = slice_on(today) if arguments[0] == "today" else SLICES.get(arguments[0])
-    if one is None:
-        print(f"There is no slice {arguments[0]}. There are: {', '.join(sorted(SLICES))}.", file=sys.stderr)
-        return 2
-    print(one.name, one.programs, one.images, "cluster" if one.needs_cluster else "", sep="\n")
-    return 0
-
-
-if __name__ == "__main__":
-    sys.exit(main(sys.argv[1:]))

@@ -7,7 +7,7 @@ import sys
 import pytest
 
 from scripts.checks import CHECKS, PYTEST, ROOT
-from scripts.slices import TOO_LONG, TURN, matches, slice_of
+from scripts.slices import SLICES, TOO_LONG, matches, slice_of
 
 pytestmark = pytest.mark.long
 EVERY_RUN = ("test", "contracts", "cluster")
@@ -33,7 +33,7 @@ def test_every_slice_and_every_pattern_has_tests() -> None:
     owners = {test: slice_of(test, {"long", "slow"}) for test in collect("tests", "-m", "slice")}
     unused = [
         pattern
-        for one in TURN
+        for one in SLICES.values()
         for pattern in one.patterns
         if not any(owner is one and matches(pattern, test) for test, owner in owners.items())
     ]

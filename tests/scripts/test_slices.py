@@ -1,23 +1,46 @@
-"""The turn reaches every slice, and no long test can fall between the slices."""
-
-from datetime import date, timedelta
-from itertools import pairwise
+"""No long test can fall between the slices, and each slice names paths that exist."""
 
 import pytest
 
-from scripts import slices
-from scripts.slices import SLICES, SUITES, TURN, slice_of, slice_on
+from scripts.checks import ROOT
+from scripts.owed import git, read_record
+from scripts.slices import DATA_SAFETY, OTHERS, SLICES, slice_of
 
 
-def test_a_turn_from_any_day_takes_every_slice_once() -> None:
-    days = [date(2031, 12, 20) + timedelta(number) for number in range(len(TURN))]
-    assert sorted(slice_on(day).name for day in days) == sorted(SLICES)
-    assert len(SLICES) == sum(map(len, SUITES)), "two slices have one name"
+def test_slices_have_distinct_names_and_the_record_has_no_others() -> None:
+    assert len(SLICES) == len(DATA_SAFETY) + len(OTHERS)
+    assert set(read_record(ROOT)) <= set(SLICES)
 
 
-def test_neighbouring_days_take_different_suites() -> None:
-    suites = {one: number for number, suite in enumerate(SUITES) for one in suite}
-    assert [(one.name, other.name) for one, other in pairwise([*TURN, TURN[0]]) if suites[one] == suites[other]] == []
+def test_every_covered_path_exists() -> None:
+    assert {path for one in SLICES.values() for path in one.paths if not (ROOT / path).exists()} == set()
+
+
+def test_every_source_file_is_covered_and_every_chart_on_a_cluster() -> None:
+    sources = git(ROOT, "ls-files", "platform", "catalog", "services", "helm-charts", "frontend", ":!*.md")
+    assert [file for file in sources if not any(one.covers(file) for one in SLICES.values())] == []
+    on_cluster = [one for one in SLICES.values() if one.needs_cluster]
+    charts = git(ROOT, "ls-files", "helm-charts/*/Chart.yaml")
+    assert [file for file in charts if not any(one.covers(file) for one in on_cluster)] == []
+
+
+@pytest.mark.parametrize(
+    ("name", "file", "is_covered"),
+    [
+        ("moves", "services/moves/operations/move.py", True),
+        ("moves", "tests/cluster/path/test_move.py", True),
+        ("moves", "tests/cluster/path/second_cluster.py", True),
+        ("moves", "tests/cluster/images/restic/Containerfile", True),
+        ("moves", "tests/cluster/path/test_deploy.py", False),
+        ("backup-archive", "helm-charts/postgresql/files/data.sh", True),
+        ("backup-archive", "helm-charts/postgresql/README.md", False),
+        ("spark-others", "helm-charts/common/templates/_pod.tpl", True),
+        ("spark-others", "helm-charts/spark-job/values.yaml", False),
+        ("valkey-plans", "tests/cluster/charts/test_plans.py", True),
+    ],
+)
+def test_a_slice_covers_its_paths_tests_fixtures_and_images(name: str, file: str, is_covered: bool) -> None:
+    assert SLICES[name].covers(file) is is_covered
 
 
 @pytest.mark.parametrize(
@@ -39,13 +62,3 @@ def test_the_most_specific_pattern_decides() -> None:
     plan = "tests/cluster/charts/test_plans.py::test_a_plan_starts_and_responds[kafka-small]"
     assert slice_of(plan, {"slow"}) is SLICES["kafka-others"]
     assert slice_of("tests/cluster/charts/test_kafka_apart.py::test_it", {"slow"}) is SLICES["kafka-apart"]
-
-
-def test_a_slice_tells_what_it_needs_and_an_unknown_one_is_refused(capsys: pytest.CaptureFixture[str]) -> None:
-    assert slices.main(["path-routes"]) == 0
-    assert capsys.readouterr().out.splitlines() == ["path-routes", "traefik", "prometheus", "cluster"]
-    assert slices.main(["none"]) == 2
-
-
-def test_the_manual_gives_the_length_of_a_turn(pytestconfig: pytest.Config) -> None:
-    assert f"{len(TURN)} days" in (pytestconfig.rootpath / "docs/how-to/develop.md").read_text()

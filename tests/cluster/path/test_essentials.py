@@ -1,0 +1,52 @@
+"""What every continuous run proves on a cluster: a database is backed up and restored, and an app answers from it."""
+
+import pytest
+
+from tests.cluster.path.chaos import Api
+from tests.cluster.path.test_archive import NEXT_SECOND
+from tests.cluster.path.test_backups import SMALL, done, first_backup, store
+from tests.cluster.path.test_deploy import app, sources
+from tests.support.command_line import CommandLine
+
+__all__ = ["app", "sources", "store"]
+pytestmark = pytest.mark.cluster
+REQUIREMENTS = ("gunicorn", "psycopg2-binary")
+SHOP = """import os, psycopg2
+def application(environ, start_response):
+    with psycopg2.connect(os.environ["DATABASE_URL"]) as connection, connection.cursor() as cursor:
+        cursor.execute("SELECT count(*) FROM orders")
+        start_response("200 OK", [])
+        return [b"%d orders" % cursor.fetchone()]
+"""
+
+
+@pytest.fixture(scope="module")
+def aw(fresh, kubeconfig, tmp_path_factory):
+    """Use a portal of its own: backup storage and a registry would change the installs of other tests."""
+    command = CommandLine(fresh, tmp_path_factory.mktemp("cli"))
+    command.run("clusters", "add", "real", "--kubeconfig", kubeconfig)
+    return command
+
+
+@pytest.fixture(scope="module")
+def api(fresh):
+    return Api(fresh)
+
+
+def test_an_app_answers_from_a_database_that_was_restored_to_before_a_wrong_delete(aw, store, sources, app, name):
+    def sql(*statements):
+        commands = [word for statement in statements for word in ("-c", statement)]
+        return aw.run("connect", "db", "--exec", "--", "psql", "-Atq", *commands).split()[-1]
+
+    done(aw, "install", "postgresql", "db", "--namespace", name, *SMALL)
+    first_backup(aw, "db")
+    moment = sql("CREATE TABLE orders AS SELECT generate_series(1, 5000)", NEXT_SECOND, "DELETE FROM orders")
+    done(aw, "backups", "create", "db")
+    done(aw, "backups", "restore", "db", "--as", "earlier", "--at", moment)
+    assert sql("SELECT count(*) FROM orders") == "0"
+
+    sources.add_wheels(*REQUIREMENTS)
+    files = {"shop.py": SHOP, "requirements.txt": "\n".join(REQUIREMENTS), "Procfile": "web: gunicorn shop"}
+    sources.commit("shop", files)
+    app.deploy("--git", sources.url("shop"), "--bind", f"{name}/earlier")
+    app.shows("5000 orders")

@@ -1,0 +1,132 @@
+"""Which slices are owed, in which order, and what a run records; in a real repository."""
+
+import math
+import time
+
+import pytest
+
+from scripts import checks, owed
+from scripts.slices import DATA_SAFETY, SLICES
+
+MOVE, WEBAPP, KAFKA = "services/moves/move.py", "helm-charts/webapp/values.yaml", "helm-charts/kafka/values.yaml"
+OF_MOVES = ["moves", "path-standby", "path-killed-operations", "practice-kills", "portal"]
+
+
+class Checkout:
+    def __init__(self, root, monkeypatch):
+        self.root, self.monkeypatch, self.clock = root, monkeypatch, 1_800_000_000
+        owed.git(root, "init", "-q")
+        self.commit(owed.RECORD, MOVE)
+
+    def edit(self, *files):
+        for file in files:
+            (path := self.root / file).parent.mkdir(parents=True, exist_ok=True)
+            with path.open("a") as opened:
+                opened.write("\n")
+
+    def commit(self, *files):
+        self.edit(*files)
+        self.clock += 1
+        self.monkeypatch.setenv("GIT_COMMITTER_DATE", f"{self.clock} +0000")
+        owed.git(self.root, "add", "-A")
+        owed.git(self.root, "-c", "user.name=Test", "-c", "user.email=test@example.com", "commit", "-qm", "Change")
+
+    def record_all(self, seconds=60):
+        (commit,) = owed.git(self.root, "rev-parse", "HEAD")
+        (self.root / owed.RECORD).write_text("".join(f"{name} {commit} {seconds}\n" for name in SLICES))
+
+    def owed(self):
+        return [entry.slice.name for entry in owed.owed(self.root)]
+
+    def take(self, minutes=math.inf, failing=""):
+        def run(one, needed, ends):
+            return checks.Outcome(checks.slice_tests(one, 1), int(one.name == failing), "", 60)
+
+        return [outcome.check.title for outcome in owed.take(self.root, owed.owed(self.root), minutes, run)]
+
+
+@pytest.fixture
+def checkout(tmp_path, monkeypatch):
+    monkeypatch.setenv("KUBECONFIG", "kubeconfig")
+    monkeypatch.setenv("ANYWHERE_CLUSTER_TOOL", "true")
+    return Checkout(tmp_path, monkeypatch)
+
+
+def test_without_a_recorded_pass_all_are_owed_and_a_change_comes_before_them(checkout):
+    assert checkout.owed() == list(SLICES)
+    checkout.commit(WEBAPP)
+    assert checkout.owed()[:5] == ["portal", "path-deploy", "webapp", "registry", DATA_SAFETY[0].name]
+
+
+def test_only_a_covered_change_makes_a_slice_owed_until_it_passes(checkout):
+    checkout.record_all()
+    checkout.commit("docs/concepts.md", "services/moves/README.md")
+    assert checkout.owed() == []
+    checkout.commit(MOVE)
+    assert checkout.owed() == checkout.take() == OF_MOVES
+    assert checkout.owed() == []
+
+
+def test_a_file_that_is_moved_away_counts(checkout):
+    checkout.record_all()
+    owed.git(checkout.root, "mv", MOVE, "elsewhere.py")
+    checkout.commit()
+    assert checkout.owed() == OF_MOVES
+
+
+def test_data_safety_comes_first_and_then_the_latest_change(checkout):
+    checkout.record_all()
+    for file in (MOVE, KAFKA, WEBAPP):
+        checkout.commit(file)
+    assert checkout.owed()[:8] == ["backup-hooks", "kafka-failures", *OF_MOVES, "path-deploy"]
+
+
+@pytest.mark.parametrize("file", [MOVE, "services/moves/new.py"])
+def test_an_uncommitted_change_comes_first_and_its_pass_is_not_recorded(checkout, file):
+    checkout.record_all()
+    checkout.commit(KAFKA)
+    checkout.edit(file)
+    assert checkout.take()[0] == "moves"
+    assert checkout.owed() == OF_MOVES
+
+
+def test_a_failure_ends_the_run_and_stays_first_until_the_slice_passes(checkout):
+    checkout.record_all()
+    checkout.commit(MOVE)
+    assert checkout.take(failing="path-standby") == ["moves", "path-standby"]
+    owed.git(checkout.root, "checkout", "HEAD~", "--", MOVE)
+    checkout.commit(KAFKA)
+    assert checkout.take()[0] == "path-standby"
+    assert checkout.owed() == []
+
+
+def test_a_pass_at_an_unknown_commit_does_not_count(checkout):
+    checkout.record_all()
+    with (checkout.root / owed.RECORD).open("a") as record:
+        record.write(f"webapp {'1' * 40} 60\n")
+    assert checkout.owed() == ["webapp"]
+
+
+def test_only_what_fits_the_time_and_this_shell_runs(checkout, monkeypatch):
+    assert checkout.take(minutes=17) == []
+    checkout.record_all(seconds=600)
+    checkout.commit(MOVE)
+    assert checkout.take(minutes=14) == []
+    monkeypatch.delenv("ANYWHERE_CLUSTER_TOOL")
+    assert checkout.take(minutes=16) == ["practice-kills", "portal"]
+    assert checkout.owed() == OF_MOVES[:3]
+
+
+def test_images_that_fail_fail_the_slice_and_slow_ones_leave_it_owed(monkeypatch):
+    monkeypatch.setenv("ANYWHERE_CLUSTER_TOOL", "false")
+    assert owed.run_tests(SLICES["moves"], 0, math.inf).code == 1
+    monkeypatch.setenv("ANYWHERE_CLUSTER_TOOL", "sh -c 'exec sleep 600'")
+    assert owed.run_tests(SLICES["moves"], 60, time.monotonic() + 60.2) is None
+
+
+@pytest.mark.parametrize(("name", "message"), [("none", "no slice none"), ("moves", "needs $KUBECONFIG")])
+def test_a_named_slice_that_cannot_run_is_refused(monkeypatch, capsys, name, message):
+    monkeypatch.delenv("KUBECONFIG", raising=False)
+    with pytest.raises(SystemExit, match="2"):
+        owed.main([name])
+    assert message in capsys.readouterr().err
