@@ -55,11 +55,12 @@ package-test: tools ## Install the Python package into empty environments and us
 portal-test: tools ## Install the portal's own chart on the cluster that KUBECONFIG names and use it there
 	@$(PY) -m scripts.checks portal
 
-lint: tools ## Check the style and format of the code and which part may import which
+lint: tools ## Check the style and format of code and shell scripts, and which part may import which
 	$(PY) -m ruff check .
 	$(PY) -m ruff format --check .
 	$(SETTINGS) $(VENV)/bin/lint-imports
-	@$(PYTHON) scripts/bootstrap node
+	@$(PYTHON) scripts/bootstrap lint
+	scripts/check-shell
 	cd frontend && npm run --silent lint
 
 types: tools ## Check the types

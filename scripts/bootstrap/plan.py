@@ -7,13 +7,13 @@ from functools import partial
 from anywhere.launcher.helm import provide_helm
 from anywhere.launcher.steps import Progress, Step, run_steps
 from browser import provide_chromium
+from debian import provide_program
 from frontend import build_frontend, install_node_packages
 from node import provide_node
 from packages import install_packages, make_environment
 from paths import Paths, here
-from registry import provide_registry
 
-COMMANDS = ("run", "test", "tools", "helm", "node")
+COMMANDS = ("run", "test", "tools", "helm", "lint")
 
 
 def run_command(arguments: list[str]) -> int:
@@ -37,8 +37,11 @@ def steps_for(command: str, paths: Paths) -> list[Step]:
     """Return the steps of a command in their order."""
     if command == "helm":
         return [Step("Helm", partial(provide_helm, paths.bin, paths.python))]
-    if command == "node":
-        return [Step("Browser app's packages", partial(node_for_tests, paths))]
+    if command == "lint":
+        return [
+            Step("shellcheck", partial(provide_program, "shellcheck", "lint", paths.bin)),
+            Step("Browser app's packages", partial(node_for_tests, paths)),
+        ]
     files, stamp = (["run.txt"], "run") if command == "run" else (["run.txt", "test.txt"], "test")
     steps = [
         Step("Virtual environment", partial(make_environment, paths)),
@@ -50,7 +53,7 @@ def steps_for(command: str, paths: Paths) -> list[Step]:
     if command == "test":
         steps.append(Step("Browser app's packages", partial(node_for_tests, paths)))
         steps.append(Step("Chromium", provide_chromium))
-        steps.append(Step("OCI registry", partial(provide_registry, paths.bin)))
+        steps.append(Step("OCI registry", partial(provide_program, "docker-registry", "long-test", paths.bin)))
     return steps
 
 
