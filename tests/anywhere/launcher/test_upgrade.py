@@ -26,7 +26,7 @@ from tests.support.waiting import wait_for
 
 pytestmark = pytest.mark.long
 
-RELEASES = ("9e4c5da", "1e0dbc52")
+RELEASES = ("9e4c5da", "1e0dbc52", "9e9de19f")
 ENDED = ("succeeded", "failed", "cancelled", "superseded")
 # Prints the tasks of the code on the path, with their parameters, and those that beat sends.
 TASKS = """
