@@ -31,13 +31,13 @@ from anywhere.operations.registry import handler
 from anywhere.operations.run import Run
 from catalog.rules.values import insert_secrets, put
 from services.adoption import charts, errors, rules
+from services.core import extensions
 from services.core.actions import service_choices
 from services.core.actions.service_choices import Choice
 from services.core.errors import InvalidValues
 from services.core.models import ReleaseState, Service
 from services.core.operations.apply.apply_desired_state import save_revision
 from services.core.operations.checks import plan
-from services.core.operations.checks.preflight import INSTALL_REFUSALS
 from services.core.operations.release import binding, desired_release, ownership, recovery, rendering
 from services.core.operations.release.live_objects import read_live_objects
 from services.core.rules import found_secrets
@@ -170,7 +170,7 @@ def _save(
         free_names.lock_namespace(cluster, release.namespace)
         if taken := free_names.name_conflict(cluster, release.namespace, [release.name]):
             raise taken
-        for find in INSTALL_REFUSALS:
+        for find in extensions.INSTALL_REFUSALS:
             if refusal := find(cluster, [service.package], [service.name]):
                 raise refusal
         service.save(force_insert=True)

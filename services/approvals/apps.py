@@ -11,14 +11,9 @@ class ApprovalsConfig(AppConfig):
     label = api_tag = "approvals"
 
     def ready(self) -> None:
-        """Register the alert source, and the checks of writes and of access to credentials."""
-        from anywhere.lib.api import views
-        from services.approvals import actions, credentials, observations, plans  # noqa: F401
-        from services.approvals.api.holding import hold_back
-        from services.core.live import connection
+        """Register the alert source, and the signals from which a request's plan is read."""
+        from services.approvals import actions, observations, plans  # noqa: F401
 
-        views.AROUND_WRITES.append(hold_back)
-        connection.BEFORE_REVEAL.append(credentials.require)
         post_delete.connect(actions.withdraw_with_token, sender="accounts.ApiToken")
         for model in ("accounts.AuditEntry", "operations.Operation", "services.Service"):
             post_save.connect(plans.on_save, sender=model)

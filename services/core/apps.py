@@ -11,9 +11,11 @@ class ServicesConfig(AppConfig):
     default_auto_field = "django.db.models.BigAutoField"
 
     def ready(self) -> None:
-        """Register the operation handlers, and tell the catalogue about installs."""
+        """Register the operation handlers, and plug into the catalogue and the platform."""
+        from anywhere.lib.api import views
         from anywhere.operations.access import PLACED_SUBJECTS
         from catalog import installs
+        from services.core import extensions
         from services.core.models import Service, Stack
         from services.core.operations import restart, stack, suspend, uninstall  # noqa: F401
         from services.core.operations.apply import apply_desired_state, finish  # noqa: F401
@@ -23,4 +25,5 @@ class ServicesConfig(AppConfig):
         from services.core.selectors.package_installs import ServicesAndStacks
 
         installs.register(ServicesAndStacks())
+        views.AROUND_WRITES = extensions.AROUND_WRITES
         PLACED_SUBJECTS.update(service=Service.objects.all(), stack=Stack.objects.all())

@@ -12,9 +12,6 @@ class PoliciesConfig(AppConfig):
 
     def ready(self) -> None:
         """Register the alert source and this app's own kinds of policy and of operation."""
-        from services.core.operations.volumes import restoring
         from services.policies import observations  # noqa: F401
         from services.policies.kinds import disk, idle, load, schedule  # noqa: F401
         from services.policies.operations import autoscale  # noqa: F401
-
-        restoring.BEFORE_APPLY.append(idle.follow_values)

@@ -22,8 +22,6 @@ from services.policies.models import Policy
 YIELDING = "A person's choice stands for an hour."  # the note of a policy that a person can let continue early
 Spec = Mapping[str, Any]
 Request = Callable[[Service], Operation]
-# Apps add a function that says whether a kind of policy has to wait for their work on a service.
-HOLDS: list[Callable[[Service, str], bool]] = []
 
 
 @dataclass(frozen=True)

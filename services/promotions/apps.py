@@ -10,12 +10,6 @@ class PromotionsConfig(AppConfig):
     label = api_tag = "promotions"
 
     def ready(self) -> None:
-        """Register the alert source, the operations, and what keeps edits from bypassing a gate."""
-        from services.core.actions import service_choices
-        from services.core.operations.volumes import restoring
-        from services.promotions import guards, observations  # noqa: F401
-        from services.promotions.operations import prepare
-
-        service_choices.KEPT_VALUES.append(guards.with_current_models)
-        service_choices.GUARDS.append(guards.refusals)
-        restoring.BEFORE_APPLY.append(prepare.renew_pull_secret)
+        """Register the alert source and the operations."""
+        from services.promotions import observations  # noqa: F401
+        from services.promotions.operations import prepare  # noqa: F401

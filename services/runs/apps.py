@@ -10,8 +10,5 @@ class RunsConfig(AppConfig):
     label = api_tag = "runs"
 
     def ready(self) -> None:
-        """Register its operations, and save runs before an apply replaces their Jobs."""
-        from services.core.operations.volumes import restoring
-        from services.runs.operations import handlers
-
-        restoring.BEFORE_APPLY.append(handlers.save_before_apply)
+        """Register the operation handlers."""
+        from services.runs.operations import handlers  # noqa: F401

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterable, Mapping, Sequence
+from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, replace
 from typing import Any
 
@@ -15,11 +15,10 @@ from catalog.rules.corrections import with_defaults
 from catalog.rules.schema import generated_secrets
 from catalog.rules.validation import messages_by_path, problems
 from catalog.rules.values import MASK, find, holds, insert_secrets, is_masked, move_secrets, put, split_secrets
-from services.core import errors
+from services.core import errors, extensions
 from services.core.models import ReleaseState, Revision, Service, ServiceState
 from services.core.rules import conditions, domains, edits, found_secrets, refusals, sizes
 from services.core.rules.edits import Intent
-from services.core.rules.guards import GuardRefusal
 from services.core.selectors import effective_values, service_details
 
 PLACEHOLDER = "a-secret-that-is-kept-or-will-be-made"  # replaces a secret during validation; never stored
@@ -38,12 +37,6 @@ class Choice:
     values: Mapping[str, Any]
     secrets: dict[str, str]
     scaled: Sequence[str] = ()
-
-
-# Features keep values of their own through an edit or a rollback, given the new values and those that a person gave.
-KEPT_VALUES: list[Callable[[Service, Mapping[str, Any], Mapping[str, Any] | None], Mapping[str, Any]]] = []
-# Features add guards to those of the package.
-GUARDS: list[Callable[[Service, Choice], Iterable[GuardRefusal]]] = []
 
 
 def validated_choice(
@@ -143,7 +136,7 @@ def guard_problems(service: Service, choice: Choice) -> list[dict[str, str]]:
     if versions.key(choice.version.version) < versions.key(service.version.version):
         definition = refusals.for_downgrade(definition, before, new)
     found = refusals.all_refusals(definition, before, old, new, ran)
-    found += [refusal for guard in GUARDS for refusal in guard(service, choice)]
+    found += [refusal for guard in extensions.GUARDS for refusal in guard(service, choice)]
     return [{"code": r.code, "path": r.path, "detail": r.detail, "way": r.way} for r in found]
 
 
@@ -229,7 +222,7 @@ def _with_kept_values(
     service: Service, version: Version, plan: str, values: Mapping[str, Any], given: Mapping[str, Any] | None
 ) -> Mapping[str, Any]:
     """Return the values with what features keep, and each volume at least as large as it is now."""
-    for keep in KEPT_VALUES:
+    for keep in extensions.KEPT_VALUES:
         values = keep(service, values, given)
     now, after = effective_values.applied_values(service), effective_values.merged(version, plan, values)
     return sizes.with_grown(version.definition, values, now, after, given)

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Mapping, Sequence
 from typing import Any
 
 from django.db import IntegrityError, transaction
@@ -14,7 +14,7 @@ from anywhere.clusters.models import Cluster, ClusterState
 from anywhere.operations import actions as operations
 from anywhere.operations.models import ACTIVE, Operation
 from catalog.models import Version
-from services.core import errors
+from services.core import errors, extensions
 from services.core.access import check_reach
 from services.core.actions.label_requests import check_labels
 from services.core.actions.service_choices import (
@@ -31,11 +31,6 @@ from services.core.models import Service, ServiceState, Suspension
 from services.core.rules import names, procedures, suspension, undo
 from services.core.rules.refused_apply import RETRY_OPTIONS
 from services.core.selectors import bindings, effective_values, free_names, service_details
-
-# Features add the services that need a given one without being bound to it.
-USERS: list[Callable[[Service], list[Service]]] = []
-# Features add checks that raise to refuse an operation, given its service, kind and parent.
-CHECKS: list[Callable[[Service, str, Operation | None], None]] = []
 
 
 def request_install(
@@ -115,7 +110,7 @@ def start_operation(
         raise errors.service_protected(service.name)
     if service.suspension and kind not in ("suspend", "resume", "uninstall"):
         raise errors.service_suspended(service.name)
-    for check in CHECKS:
+    for check in extensions.OPERATION_CHECKS:
         check(service, kind, parent)
     operation = operations.request(
         kind=kind,
@@ -148,7 +143,7 @@ def lock_present(service: Service) -> Service:
 
 def users_of(service: Service) -> list[Service]:
     """Return the services that need this one."""
-    return [*bindings.bound_by(service), *(user for find in USERS for user in find(service))]
+    return [*bindings.bound_by(service), *(user for find in extensions.USERS for user in find(service))]
 
 
 def _check_present(service: Service) -> None:

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from base64 import b64decode
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Mapping, Sequence
 from typing import Any
 
 from anywhere.accounts.actions import write_audit
@@ -13,7 +13,7 @@ from anywhere.clusters.gateways import open_cluster
 from anywhere.kubernetes.errors import NotFound
 from anywhere.kubernetes.gateway import Ref
 from catalog.rules import reach
-from services.core import errors
+from services.core import errors, extensions
 from services.core.models import Service
 from services.core.operations.release import ownership
 from services.core.operations.release.binding import read_own
@@ -21,9 +21,6 @@ from services.core.rules import connection, domains, protocols
 from services.core.rules.conditions import in_force
 from services.core.selectors.effective_values import merged_values
 from services.core.selectors.service_details import binding_of, current_endpoints, domain_paths
-
-# Features add checks that raise to keep a service's credentials from a user.
-BEFORE_REVEAL: list[Callable[[Service, User], None]] = []
 
 
 def _facts(service: Service) -> dict[str, str]:
@@ -77,7 +74,7 @@ def reveal(service: Service, user: User) -> dict[str, str]:
 
     Raise BindingNotFound, ReleaseNotOwned or Unreachable.
     """
-    for check in BEFORE_REVEAL:
+    for check in extensions.BEFORE_REVEAL:
         check(service, user)
     binding = binding_of(service)
     if access := binding.get("access"):

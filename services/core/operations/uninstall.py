@@ -21,6 +21,7 @@ from anywhere.kubernetes.kinds import POD_KINDS
 from anywhere.lib.encryption import CannotDecrypt
 from anywhere.operations.registry import handler
 from anywhere.operations.run import Run
+from services.core import extensions
 from services.core.models import ReleaseState, Service, ServiceState, Stack, StackState, Verdict
 from services.core.operations import failures
 from services.core.operations.checks import permissions
@@ -50,7 +51,7 @@ def uninstall(run: Run) -> None:
         _delete_service(run, service)
         return
     if service.is_installed and (delete_data or run.input.get("delete_data_later")):
-        for prepare in restoring.BEFORE_DELETION:
+        for prepare in extensions.BEFORE_DELETION:
             prepare(run, service)
     with recovery.requeued_after_outage(run, service.cluster), run.connect(access_of(service.cluster)) as gateways:
         newest = recovery.recover_release(run, gateways, service)
@@ -66,7 +67,7 @@ def uninstall(run: Run) -> None:
         with run.step("gone"):
             _wait_until_deleted(run, gateways, _saved_workloads(run, service), "gone")
             binding_copies.delete_unused(gateways, service, is_leaving=True)
-            for clean_up in restoring.AFTER_UNINSTALL:
+            for clean_up in extensions.AFTER_UNINSTALL:
                 clean_up(gateways, service)
         with run.step("data"):
             kept, is_lost = _keep_or_delete_volumes(run, gateways, service, delete_data)

@@ -2,17 +2,14 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable
 from dataclasses import dataclass
 
 from catalog.models import Version
+from services.core import extensions
 from services.core.models import Service
 from services.core.rules import upgrades
 from services.core.rules.upgrades import Conversion
 from services.core.selectors import effective_values, service_details
-
-# Features add what else a change of the major version means for a service.
-WARNINGS: list[Callable[[Service], list[str]]] = []
 
 
 @dataclass(frozen=True)
@@ -42,4 +39,4 @@ def _offered(service: Service, version: Version) -> Conversion | None:
 
 def warnings(service: Service) -> list[str]:
     """Return what a person should know before the major version changes."""
-    return [warning for source in WARNINGS for warning in source(service)]
+    return [warning for source in extensions.UPGRADE_WARNINGS for warning in source(service)]

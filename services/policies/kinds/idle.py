@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Mapping
+from collections.abc import Mapping
 from datetime import timedelta
 from typing import Any
 
@@ -14,6 +14,7 @@ from anywhere.kubernetes.objects import is_running_and_ready, name_of
 from anywhere.lib.api.serializers import EmptyIn
 from anywhere.operations.run import Run
 from catalog.rules.values import find
+from services.core import extensions
 from services.core.actions.service_requests import request_suspend
 from services.core.models import Service
 from services.core.operations.procedures import commands
@@ -23,12 +24,10 @@ from services.core.selectors.effective_values import merged_values
 from services.policies import errors
 from services.policies.kinds.components import SUSPENDED
 from services.policies.models import Policy
-from services.policies.registry import Decision, PolicyKind, Request, Situation, Spec, register
+from services.policies.registry import Decision, PolicyKind, Situation, Spec, register
 
 ANSWER_SECONDS = 20
 ASK_AGAIN, DAY = timedelta(minutes=2), timedelta(days=1)
-# Backups add the request for one, or None where they are off: none is scheduled while a service is suspended.
-LAST_BACKUP: list[Callable[[Service], Request | None]] = []
 
 
 @register
@@ -65,7 +64,7 @@ class IdleSuspension(PolicyKind):
             return Decision(now + timedelta(seconds=minutes * 60 - seconds))
         reason = f"It was not used for {plural(seconds // 60, 'minute')}."
         if situation.policy.memory.get("backed_up_at", 0) < now.timestamp() - seconds:
-            for request in filter(None, (request_of(service) for request_of in LAST_BACKUP)):
+            for request in filter(None, (request_of(service) for request_of in extensions.LAST_BACKUP)):
                 return Decision(now, reason=reason, request=request, memory={"backed_up_at": now.timestamp()})
         return Decision(now + ASK_AGAIN, reason=reason, request=lambda row: request_suspend(row, None))
 

@@ -29,6 +29,7 @@ from anywhere.lib import redact
 from anywhere.lib.errors import AppError
 from anywhere.operations.models import ACTIVE, Operation, State
 from catalog.models import Version
+from services.core import extensions
 from services.core.actions.service_requests import lock_present
 from services.core.errors import ServiceUninstalled
 from services.core.models import Service
@@ -213,6 +214,6 @@ def _may_act(policy: Policy, service: Service, despite_pause: bool) -> bool:
     return (
         (service.generation, service.operation_id) == (judged.generation, judged.operation_id)
         and not selectors.operations(service).filter(state__in=ACTIVE).exists()
-        and not any(holds(service, policy.kind) for holds in registry.HOLDS)
+        and not any(holds(service, policy.kind) for holds in extensions.POLICY_HOLDS)
         and (despite_pause or not selectors.pauses(service.organization_id, service.cluster_id).exists())
     )

@@ -16,9 +16,9 @@ from anywhere.operations.models import ACTIVE, Operation
 from anywhere.operations.run import Run
 from services.backups.models import Storage, VolumeBackup
 from services.backups.rules import jobs
+from services.core import extensions
 from services.core.actions import service_requests
 from services.core.models import Service
-from services.core.operations.volumes import restoring
 from services.moves import errors, rules
 from services.moves.operations import failures, volumes
 from services.policies.actions import policies
@@ -220,7 +220,7 @@ def test_a_successor_that_has_run_is_stopped_first_and_keeps_its_volumes(world, 
     def fail(*_):
         raise OperationFailed("One of three is not ready.", code="operation.failed", title="Not ready")
 
-    monkeypatch.setattr(restoring, "AFTER_SETTLE", [fail])
+    monkeypatch.setattr(extensions, "AFTER_SETTLE", [fail])
     assert children(end(move(world, db))) == ["suspend db", "install db", "uninstall db", "resume db"]
     assert (present(), west.claims("db")) == ([("db", "home", "")], ["data-db-0"])
 

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Mapping
+from collections.abc import Callable, Iterable, Mapping
 from copy import copy
 from functools import partial
 from typing import Any, ClassVar
@@ -22,8 +22,8 @@ from anywhere.lib.api.pagination import CursorPages
 from anywhere.lib.api.schema import Schema
 from anywhere.lib.errors import AppError
 
-# Apps add functions that get the view and a call of its handler, for each request that may change something.
-AROUND_WRITES: list[Callable[[ApiView, Callable[[], Response]], Response]] = []
+# Set to the extension point of this name in services.core.extensions, which this layer cannot import.
+AROUND_WRITES: Iterable[Callable[[ApiView, Callable[[], Response]], Response]] = ()
 
 
 class ApiRequest(Request):

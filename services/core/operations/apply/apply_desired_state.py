@@ -24,6 +24,7 @@ from anywhere.operations.errors import Cancelled, OperationFailed, WaitFor
 from anywhere.operations.models import ACTIVE, Operation
 from anywhere.operations.registry import handler
 from anywhere.operations.run import Run
+from services.core import extensions
 from services.core.errors import service_uninstalled
 from services.core.models import Revision, Service, ServiceState
 from services.core.operations import failures
@@ -94,7 +95,7 @@ def _apply(run: Run, service: Service) -> None:
             ensure_namespace(run, gateways, service.cluster, service.namespace)
             binding_copies.ensure(run, gateways, service, "namespace")
             restoring.put_secrets_back(gateways, service)
-        for prepare in restoring.BEFORE_APPLY:
+        for prepare in extensions.BEFORE_APPLY:
             prepare(run, gateways, service)
         with _recorded_stop(run, service):
             if first is not wanted:
@@ -155,7 +156,8 @@ def _complete(run: Run, gateways: Gateways, service: Service, manifest: list[Obj
         settle(run, gateways, service, manifest, seconds=run.checkpoint.get("settle_seconds", TIMEOUT_SECONDS))
     for one in guided_scaling.rounds_after_settle(run):
         guided_scaling.run_commands_after(run, gateways, service, one)
-    restoring.complete(run, gateways, service, manifest)
+    for complete in extensions.AFTER_SETTLE:
+        complete(run, gateways, service, manifest)
     with run.step("binding", defer_end=True):
         found = binding.read(service, gateways, manifest, revision)
         if _save_applied_state(run, service, revision, found).number > 1:

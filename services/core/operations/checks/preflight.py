@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterable, Mapping, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, replace
 from typing import Any
 
@@ -20,14 +20,14 @@ from anywhere.helm.gateway import ReleaseRequest
 from anywhere.helm.storage import CLAIM
 from anywhere.kubernetes.errors import Forbidden, GatewayError, Stopped
 from anywhere.kubernetes.gateway import KubernetesGateway, Object
-from anywhere.lib.errors import AppError
 from anywhere.lib.log_context import ContextPool
 from anywhere.operations.registry import handler
 from anywhere.operations.run import Run
 from catalog.charts.reading import why_schema_is_unused
-from catalog.models import Package, Version
+from catalog.models import Version
 from catalog.rules.type_warnings import type_warnings
 from catalog.rules.typos import find_typos
+from services.core import extensions
 from services.core.models import Service
 from services.core.operations.checks import dry_run, fresh_inventory, ingress_checks, namespaces
 from services.core.operations.checks.namespaces import NamespaceState
@@ -43,10 +43,6 @@ from services.core.rules.stacks import bound_names
 from services.core.selectors import free_names, previews
 
 CLUSTERS_AT_ONCE = 4
-# Features add functions that say why a cluster takes no new services of these packages and names.
-INSTALL_REFUSALS: list[Callable[[Cluster, list[Package], list[str]], AppError | None]] = []
-# Features add checks of what their value steps need. An apply skips them, since it has run those steps by then.
-PREREQUISITES: list[Callable[[Cluster, Sequence[DesiredRelease]], list[Finding]]] = []
 
 
 @dataclass(frozen=True)
@@ -130,12 +126,12 @@ def findings(
 
 def missing_prerequisites(cluster: Cluster, releases: Sequence[DesiredRelease]) -> list[Finding]:
     """Return what features lack to prepare these releases, such as a registry for a build."""
-    return [finding for find in PREREQUISITES for finding in find(cluster, releases)]
+    return [finding for find in extensions.PREREQUISITES for finding in find(cluster, releases)]
 
 
 def _refusals(cluster: Cluster, releases: Sequence[DesiredRelease]) -> list[Finding]:
     packages, called = [wanted.version.package for wanted in releases], [wanted.release for wanted in releases]
-    refusals = (find(cluster, packages, called) for find in INSTALL_REFUSALS)
+    refusals = (find(cluster, packages, called) for find in extensions.INSTALL_REFUSALS)
     return [Finding("error", error.code, error.title, error.detail) for error in refusals if error]
 
 

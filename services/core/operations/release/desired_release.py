@@ -5,7 +5,7 @@ from __future__ import annotations
 import secrets as randomness
 import string
 import uuid
-from collections.abc import Callable, Iterator, Mapping
+from collections.abc import Iterator, Mapping
 from contextlib import contextmanager
 from dataclasses import dataclass, field
 from pathlib import Path
@@ -21,6 +21,7 @@ from catalog import selectors as catalog
 from catalog.models import Version
 from catalog.rules.schema import generated_secrets
 from catalog.rules.values import find, insert_secrets, overlay
+from services.core import extensions
 from services.core.models import Service
 from services.core.rules import found_secrets
 from services.core.rules.authority import new_authority
@@ -29,10 +30,6 @@ from services.core.selectors import effective_values
 _ALPHABET = string.ascii_letters + string.digits
 PASSWORD_LENGTH = 24
 SEED_LENGTH = 48  # a seed needs more entropy than each secret derived from it
-# Features add steps before preflight that write values of the service, such as a build; each says whether it did.
-VALUE_STEPS: list[Callable[[Run, Gateways, Service], bool]] = []
-# Features add values above a person's, given the service's id, the version and the merged values.
-ADDED_VALUES: list[Callable[[str, Version, Mapping[str, Any]], dict[str, Any]]] = []
 
 
 @dataclass(frozen=True)
@@ -76,7 +73,7 @@ def build(
     """Return the release for these choices: values layered chart < plan < user < features, with the secrets."""
     above = [effective_values.plan_values(version, plan), insert_secrets(values, secrets)]
     merged = effective_values.merged(version, plan, above[1])
-    added = [layer for add in ADDED_VALUES if owner and (layer := add(owner, version, merged))]
+    added = [layer for add in extensions.ADDED_VALUES if owner and (layer := add(owner, version, merged))]
     return DesiredRelease(
         release=name,
         namespace=namespace,
@@ -104,7 +101,7 @@ def of_service(service: Service) -> DesiredRelease:
 
 def after_value_steps(run: Run, gateways: Gateways, service: Service) -> DesiredRelease | None:
     """Run the steps that write values; return the new desired release, or None if it is the same."""
-    changed = [step(run, gateways, service) for step in VALUE_STEPS]
+    changed = [step(run, gateways, service) for step in extensions.VALUE_STEPS]
     return of_service(service) if any(changed) else None
 
 

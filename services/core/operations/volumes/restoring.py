@@ -6,8 +6,6 @@ volumes still expect its password, so it is saved and put back before Helm runs 
 
 from __future__ import annotations
 
-from collections.abc import Callable
-
 from anywhere.clusters.gateways import Gateways
 from anywhere.helm.storage import is_kept
 from anywhere.kubernetes.gateway import Object, Ref
@@ -22,14 +20,6 @@ from services.core.operations.release.uninstall_scope import applied_objects
 from services.core.operations.volumes import volumes
 
 ISSUED_BY_CLUSTER = "kubernetes.io/service-account-token"
-# Features add what must be in the namespace before Helm runs, such as volumes that are filled from a backup.
-BEFORE_APPLY: list[Callable[[Run, Gateways, Service], None]] = []
-# And what must be done while the service still runs, before an uninstall that deletes its data.
-BEFORE_DELETION: list[Callable[[Run, Service], None]] = []
-# And what needs the running service, given its manifest, such as the import of a backup.
-AFTER_SETTLE: list[Callable[[Run, Gateways, Service, list[Object]], None]] = []
-# And the removal of what they have put into the namespace, once the pods are gone.
-AFTER_UNINSTALL: list[Callable[[Gateways, Service], None]] = []
 
 
 def save_secrets(run: Run, gateways: Gateways, service: Service) -> None:
@@ -72,12 +62,6 @@ def put_secrets_back(gateways: Gateways, service: Service) -> None:
         secret = ownership.with_release_marks(secret, service)
         if gateways.kubernetes.find(Ref.of(secret)) is None:
             gateways.kubernetes.apply(secret, field_manager=HELM_FIELD_MANAGER)
-
-
-def complete(run: Run, gateways: Gateways, service: Service, manifest: list[Object]) -> None:
-    """Run what features have added for a service that is ready."""
-    for step in AFTER_SETTLE:
-        step(run, gateways, service, manifest)
 
 
 def finish(run: Run, service: Service) -> None:

@@ -9,10 +9,10 @@ import pytest
 from anywhere.kubernetes.health.scheduling import GRACE_SECONDS
 from anywhere.operations import actions, broker, process_heartbeats, pubsub, sweeper
 from anywhere.operations.models import Operation, ProcessHeartbeat
+from services.core import extensions
 from services.core.actions import service_requests
 from services.core.operations.apply import apply_desired_state
 from services.core.operations.readiness import settle
-from services.core.operations.volumes import restoring
 from services.watcher import writer
 from tests.services.core.operations.conftest import Killed, World, due, finish, let_pass, work, work_until_killed
 from tests.services.core.operations.procedures.test_guided_scaling import running
@@ -42,7 +42,7 @@ def become_ready(world: World) -> None:
 
 def test_the_watcher_wakes_it_and_nothing_is_repeated(world, service, monkeypatch):
     operation, events = service.operation, service.operation.events.count()
-    monkeypatch.setattr(restoring, "BEFORE_APPLY", [lambda *_: pytest.fail("prepared again")])
+    monkeypatch.setattr(extensions, "BEFORE_APPLY", [lambda *_: pytest.fail("prepared again")])
     assert (operation.state, operation.lease_owner, work(operation)) == ("running", "", "not_owner")
     writer.write_events([writer.ServiceEvent(service.pk, {**event("a"), "type": "Warning"})])
     wait_for(lambda: broker.queued_ids() == {str(operation.pk)})
