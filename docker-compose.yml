@@ -45,7 +45,8 @@ services:
       POSTGRES_DB: anywhere
       POSTGRES_PASSWORD: ${ANYWHERE_DATABASE_PASSWORD:-anywhere}
     volumes: ["postgres:/var/lib/postgresql"]
-    healthcheck: {test: [CMD, pg_isready, -U, anywhere], interval: 2s, timeout: 5s, retries: 30}
+    # By TCP: at the first start, a temporary server listens on the socket.
+    healthcheck: {test: [CMD, pg_isready, -h, 127.0.0.1, -U, anywhere], interval: 2s, timeout: 5s, retries: 30}
 
   valkey:
     image: docker.io/valkey/valkey:9.1
