@@ -18,6 +18,8 @@ from typing import Any
 from tests.support.http_server import listening
 
 TOKEN = "token-of-private-repositories"  # of those whose name begins with "private"
+# The URL of the registry of stand-in images, for a cluster without internet access. Empty: the official sources.
+MIRROR = os.environ.get("ANYWHERE_CLUSTER_MIRROR", "")
 
 
 def run(*command: Any, cwd: Path) -> str:
@@ -61,8 +63,7 @@ class BuildSources:
             "PIP_NO_INDEX": "1", "PIP_FIND_LINKS": f"{address}/wheels/", "PIP_TRUSTED_HOST": host,
             "npm_config_registry": f"{address}/",
         }  # fmt: skip
-        mirror = os.environ.get("ANYWHERE_CLUSTER_MIRROR", f"http://{host}:5000")  # the registry of the stand-ins
-        self.settings: dict[str, Any] = {"mirror": mirror, "variables": variables}
+        self.settings: dict[str, Any] = {"mirror": MIRROR, "variables": variables}
         (root / "wheels").mkdir(exist_ok=True)
 
     def url(self, name: str) -> str:
@@ -87,7 +88,7 @@ class BuildSources:
 
     def add_wheels(self, *requirements: str) -> None:
         """Download wheels for the Python of builds."""
-        platforms = [f"--platform=manylinux{version}_x86_64" for version in ("2014", "_2_28")]
+        platforms = [f"--platform=manylinux{version}_{os.uname().machine}" for version in ("2014", "_2_28")]
         options = ["--python-version=3.13", "--only-binary=:all:", *platforms]
         run(sys.executable, "-m", "pip", "download", "-q", *options, *requirements, cwd=self.root / "wheels")
 

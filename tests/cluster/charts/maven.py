@@ -1,11 +1,13 @@
-"""A Maven repository in the cluster, whose pods do not reach Maven Central."""
+"""A Maven repository in the cluster, for pods that do not reach Maven Central."""
 
 from typing import Any
 
 from kubernetes import client
 
 from tests.cluster.charts.release import SLOW, eventually
+from tests.support.build_sources import MIRROR
 
+CENTRAL = "https://repo1.maven.org/maven2"
 JMX_CHARTS = ("cassandra", "kafka")
 
 
@@ -36,5 +38,6 @@ def serve(api: client.CoreV1Api, namespace: str, image: str, command: list[str] 
 
 
 def jmx_metrics(api: client.CoreV1Api, namespace: str) -> dict[str, Any]:
-    """Start a repository with the JMX exporter; return the values that switch on the metrics of Kafka or Cassandra."""
-    return {"metrics": {"enabled": True, "download": {"repository": serve(api, namespace, "registry.test/maven:1")}}}
+    """Return the values that switch on the metrics of Kafka or Cassandra, with a repository of the JMX exporter."""
+    repository = serve(api, namespace, "registry.test/maven:1") if MIRROR else CENTRAL
+    return {"metrics": {"enabled": True, "download": {"repository": repository}}}

@@ -9,9 +9,10 @@ import psycopg2
 import psycopg2.extensions
 
 from tests.cluster.charts.release import Release, eventually, internal
+from tests.support.build_sources import MIRROR
 from tests.support.history import released_source
 
-PATRONI = {"image": {"tag": "3.13-slim-patroni"}}  # pods of the test cluster reach no package index
+PATRONI = {"image": {"tag": "3.13-slim-patroni" if MIRROR else "3.13-slim"}}  # with the wheels, or from PyPI
 # Values for servers with minimal resources.
 CHEAP = {
     "patroni": PATRONI,

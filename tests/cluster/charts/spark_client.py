@@ -11,6 +11,7 @@ from pyspark.sql.connect.session import SparkSession
 
 from tests.cluster.charts import maven
 from tests.cluster.charts.release import SLOW, Release, eventually
+from tests.support.build_sources import MIRROR
 
 # The smallest sizes that work: one worker with one core.
 TINY = {
@@ -43,7 +44,7 @@ print("COPIED", *spark.read.parquet(place).selectExpr("count(*)", "sum(id)").fir
 """
 
 # A Maven repository that has the jars of an image.
-MIRROR = """
+JARS = """
 import http.server
 
 class Jars(http.server.SimpleHTTPRequestHandler):
@@ -55,8 +56,9 @@ http.server.ThreadingHTTPServer(("", 8000), Jars).serve_forever()
 
 
 def serve_jars(api: client.CoreV1Api, namespace: str) -> str:
-    """Start a Maven repository with the jars of the connectors image and return its address."""
-    return maven.serve(api, namespace, "docker.io/apache/spark:4.1.4-connectors", ["python3", "-c", MIRROR])
+    """Return the address of a Maven repository with the jars of the connectors."""
+    image = "docker.io/apache/spark:4.1.4-connectors"
+    return maven.serve(api, namespace, image, ["python3", "-c", JARS]) if MIRROR else maven.CENTRAL
 
 
 def uri(release: Release, token: str | None = None) -> str:

@@ -8,15 +8,7 @@ from pathlib import Path
 import pytest
 
 from tests.cluster.charts.ledger import Ledger
-from tests.cluster.charts.postgresql_client import (
-    PATRONI,
-    Writer,
-    chart_at,
-    numbers,
-    primary,
-    reachable,
-    wait_for_copies,
-)
+from tests.cluster.charts.postgresql_client import Writer, chart_at, numbers, primary, reachable, wait_for_copies
 from tests.cluster.charts.release import Release
 
 pytestmark = [pytest.mark.cluster, pytest.mark.slow]
@@ -33,7 +25,7 @@ def index(release: Callable[[str, str], Release]) -> str:
     """Return the address of a package index in the namespace."""
     made = release("index", "postgresql")
     container = {
-        "name": "index", "image": f"docker.io/library/python:{PATRONI['image']['tag']}", "command": ["sh", "-c", INDEX],
+        "name": "index", "image": "docker.io/library/python:3.13-slim-patroni", "command": ["sh", "-c", INDEX],
         "securityContext": {"allowPrivilegeEscalation": False, "capabilities": {"drop": ["ALL"]}},
     }  # fmt: skip
     security = {"runAsNonRoot": True, "runAsUser": 999, "seccompProfile": {"type": "RuntimeDefault"}}

@@ -131,7 +131,7 @@ JARS = len({line.split()[2] for line in (ROOT / "spark/files/connectors-4.1.txt"
 
 @pytest.fixture(scope="module")
 def mirror(api: client.CoreV1Api, namespace: str) -> str:
-    """Return the address of a Maven repository in the namespace: the jars of the image with the connectors."""
+    """Return the address of a Maven repository with the jars of the connectors."""
     return serve_jars(api, namespace)
 
 

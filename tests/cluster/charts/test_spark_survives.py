@@ -154,7 +154,8 @@ def test_spark_connect_is_killed_and_clients_open_new_sessions(sums: Release) ->
 def lone(lake: Release, release: Callable[[str, str], Release]) -> tuple[Release, str]:
     """Return Spark with two workers, and a node that runs one of them and nothing else that clients need."""
     made = release("lone", "spark")
-    nodes = [item.metadata.name for item in made.api.list_node().items]
+    workers = made.api.list_node(label_selector="!node-role.kubernetes.io/control-plane").items
+    nodes = [item.metadata.name for item in workers]
     node = next(name for name in nodes if name not in lake.places())
     with made.closed(node):
         made.bring_up(values(workers=1), seconds=SLOW)

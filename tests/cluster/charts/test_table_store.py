@@ -1,6 +1,5 @@
-"""The table store with boto3. No package registry has ExtendDB, so its image must be in the test registry already."""
+"""The table store with boto3. ExtendDB has no stand-in, so a mirror must have a copy of its image."""
 
-import os
 from collections.abc import Callable
 from concurrent.futures import ThreadPoolExecutor
 
@@ -14,6 +13,7 @@ from services.core.operations.release.desired_release import make_secret
 from tests.charts.chart import ROOT
 from tests.cluster.charts.postgresql_client import CHEAP
 from tests.cluster.charts.release import Release, eventually
+from tests.support.build_sources import MIRROR
 
 pytestmark = [pytest.mark.cluster, pytest.mark.slow]
 DATABASE = {
@@ -56,10 +56,9 @@ def sql(database: Release, statement: str) -> None:
 def tables(release: Callable[[str, str], Release]) -> Release:
     """Return a table store with one item, whose first start was refused and whose second was interrupted."""
     chart = yaml.safe_load((ROOT / "table-store/values.yaml").read_text())
-    registry = os.environ.get("ANYWHERE_TEST_REGISTRY", "localhost:5000")
-    listed = httpx.get(f"http://{registry}/v2/{chart['image']['repository']}/tags/list")
-    if chart["serverVersion"] not in listed.json().get("tags", []):
-        pytest.skip(f"the image of ExtendDB is not in the registry {registry}")
+    tags = f"{MIRROR}/v2/{chart['image']['repository']}/tags/list"
+    if MIRROR and chart["serverVersion"] not in httpx.get(tags).json().get("tags", []):
+        pytest.skip(f"the image of ExtendDB is not in the registry {MIRROR}")
     database, tables = release("db", "postgresql"), release("tables", "table-store")
     database.bring_up(DATABASE)
     stops_with(tables, "Set auth.createDatabases=true")

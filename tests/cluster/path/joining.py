@@ -6,7 +6,7 @@ import json
 import os
 import subprocess
 from base64 import b64decode
-from collections.abc import Callable, Iterator, Sequence
+from collections.abc import Iterator, Sequence
 from contextlib import contextmanager
 from pathlib import Path
 from typing import Any
@@ -16,6 +16,7 @@ import yaml
 from anywhere.clusters.rules.access import account_name
 from anywhere.launcher.options import GATE
 from tests.charts.chart import find_helm
+from tests.support.build_sources import address_for_pods
 from tests.support.command_line import CommandLine
 from tests.support.firewall import Inside, firewall, without_a_way_out
 from tests.support.portal import Portal, running_portal
@@ -24,15 +25,10 @@ from tests.support.relay import relay
 EXEC = "client.authentication.k8s.io/v1"
 
 
-def this_machine(kubectl: Callable[..., str]) -> str:
-    """Return the address at which pods reach this machine, where the API server runs."""
-    return kubectl("get", "endpointslices", "kubernetes", "-o", "jsonpath={.endpoints[0].addresses[0]}")
-
-
 @contextmanager
-def portal_elsewhere(kubectl: Callable[..., str]) -> Iterator[Portal]:
+def portal_elsewhere() -> Iterator[Portal]:
     """Return a portal that connects to no loopback address, and whose gate the pods of the cluster reach."""
-    host = this_machine(kubectl)
+    host = address_for_pods()
     with running_portal(is_first_start=True, ANYWHERE_HOST="0.0.0.0") as started:
         started.stop()
         started.environment["ANYWHERE_GATE_URL"] = f"http://{host}:{started.port + 2}"
@@ -42,9 +38,9 @@ def portal_elsewhere(kubectl: Callable[..., str]) -> Iterator[Portal]:
 
 
 @contextmanager
-def portal_that_dials_nothing(kubectl: Callable[..., str]) -> Iterator[tuple[Portal, Inside]]:
+def portal_that_dials_nothing() -> Iterator[tuple[Portal, Inside]]:
     """Return a portal and its network, which allows no outbound connection; two local ports forward to the portal."""
-    host = this_machine(kubectl)
+    host = address_for_pods()
     with without_a_way_out() as inside, running_portal(is_first_start=True, ANYWHERE_HOST="0.0.0.0") as started:
         started.stop(seconds=60)
         door, gate = started.port, started.port + GATE

@@ -17,6 +17,7 @@ import yaml
 from anywhere.gate import manifest
 from anywhere.launcher.paths import ROOT
 from tests.bench.cluster import wait_for
+from tests.support.build_sources import address_for_pods
 from tests.support.command_line import CommandLine
 from tests.support.console import ConsolePerson
 from tests.support.portal import OF_THE_TEST_RUN, Portal, running_portal
@@ -34,9 +35,9 @@ def hidden(kubeconfig: str, kubectl: Kubectl) -> dict[str, Any]:
 
 
 @pytest.fixture(scope="module")
-def behind(kubectl: Kubectl) -> Iterator[Portal]:
+def behind(kubeconfig: str) -> Iterator[Portal]:
     """Return a portal whose gate the pods of the cluster reach."""
-    host = kubectl("get", "endpointslices", "kubernetes", "-o", "jsonpath={.endpoints[0].addresses[0]}")
+    host = address_for_pods()
     with running_portal(is_first_start=True, ANYWHERE_HOST="0.0.0.0") as portal:
         portal.environment["GATE"] = f"http://{host}:{portal.port + 2}"
         yield portal

@@ -16,7 +16,8 @@ from cryptography.hazmat.primitives.serialization import Encoding, PublicFormat
 
 from anywhere.gate import manifest
 from anywhere.launcher.options import GATE
-from tests.cluster.path.joining import is_connected, run, signed_in_by_program, this_machine
+from tests.cluster.path.joining import is_connected, run, signed_in_by_program
+from tests.support.build_sources import address_for_pods
 from tests.support.command_line import CommandLine
 from tests.support.company_proxy import company_proxy
 from tests.support.odd_server import make_certificates
@@ -49,9 +50,9 @@ class Company:
 
 
 @pytest.fixture(scope="module")
-def company(kubectl: Kubectl, kubeconfig: str, tmp_path_factory: pytest.TempPathFactory) -> Iterator[Company]:
+def company(kubeconfig: str, tmp_path_factory: pytest.TempPathFactory) -> Iterator[Company]:
     """Return a portal on the loopback interface, which no pod reaches without the proxy."""
-    folder, host = tmp_path_factory.mktemp("company"), this_machine(kubectl)
+    folder, host = tmp_path_factory.mktemp("company"), address_for_pods()
     authority, certificate = make_certificates(folder, HOST)
     (folder / "authority.pem").write_bytes(authority)
     key = x509.load_pem_x509_certificate(certificate.read_bytes()).public_key()

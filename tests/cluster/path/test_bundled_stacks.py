@@ -83,7 +83,7 @@ def ids_in_the_store(login: dict[str, str], port: int) -> list[int]:
 
 @pytest.fixture(scope="module")
 def mirror(kubeconfig: str, kubectl: Kubectl) -> Iterator[dict[str, Any]]:
-    """Return the values with which Spark fetches its connectors from a Maven repository in the cluster."""
+    """Return the values with which Spark fetches its connectors from a Maven repository."""
     namespace = f"maven-{secrets.token_hex(3)}"
     kubectl("create", "namespace", namespace)
     yield {

@@ -28,9 +28,9 @@ AGENT_BACK_WITHIN = 10.0
 
 
 @pytest.fixture(scope="module")
-def apart(kubectl: Kubectl) -> Iterator[tuple[Portal, Inside]]:
+def apart(kubeconfig: str) -> Iterator[tuple[Portal, Inside]]:
     """Return a portal that does not reach the cluster for as long as the tests last, and its network."""
-    with portal_that_dials_nothing(kubectl) as started:
+    with portal_that_dials_nothing() as started:
         yield started
 
 

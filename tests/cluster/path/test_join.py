@@ -18,9 +18,9 @@ Kubectl = Callable[..., str]
 
 
 @pytest.fixture(scope="module")
-def portal(kubectl: Kubectl) -> Iterator[Portal]:
+def portal(kubeconfig: str) -> Iterator[Portal]:
     """Return a portal that knows no cluster."""
-    with portal_elsewhere(kubectl) as started:
+    with portal_elsewhere() as started:
         yield started
 
 

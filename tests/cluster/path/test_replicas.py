@@ -6,7 +6,7 @@ import base64
 import os
 import secrets
 import signal
-from collections.abc import Callable, Iterator
+from collections.abc import Iterator
 from contextlib import ExitStack
 from urllib.parse import urlsplit
 
@@ -15,19 +15,19 @@ import pytest
 
 from anywhere.launcher.options import GATE
 from tests.cluster.path.joining import arrivals, is_connected, run, signed_in_by_program
+from tests.support.build_sources import address_for_pods
 from tests.support.command_line import CommandLine
 from tests.support.portal import Portal, running_portal
 from tests.support.relay import Address, relay
 
 pytestmark = [pytest.mark.cluster, pytest.mark.slow]  # two portals take a minute to start
-Kubectl = Callable[..., str]
 AGENT_BACK_WITHIN = 10.0
 
 
 @pytest.fixture(scope="module")
-def replicas(kubectl: Kubectl) -> Iterator[tuple[Portal, Portal]]:
+def replicas(kubeconfig: str) -> Iterator[tuple[Portal, Portal]]:
     """Return two portals that share everything; agents dial the first one, and the second when that is gone."""
-    host = kubectl("get", "endpointslices", "kubernetes", "-o", "jsonpath={.endpoints[0].addresses[0]}")
+    host = address_for_pods()
     gates: list[Address] = []
     with ExitStack() as stack:
         balancer = stack.enter_context(relay(gates, "0.0.0.0"))
