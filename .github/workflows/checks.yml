@@ -1,0 +1,88 @@
+# Every push and pull request gets lint, types and `make test`. The other jobs use the official images, weekly and by hand.
+name: Checks
+
+on:
+  push:
+  pull_request:
+  schedule:
+    - cron: "17 3 * * 1"
+  workflow_dispatch:
+
+permissions:
+  contents: read
+
+concurrency:
+  group: ${{ github.event_name }}-${{ github.ref }}
+  cancel-in-progress: true
+
+defaults:
+  run:
+    shell: bash # with pipefail
+
+env:
+  _TYPER_FORCE_DISABLE_TERMINAL: "1" # on GitHub, Typer colours help and errors even in a pipe
+
+jobs:
+  test:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 60
+    steps:
+      - &checkout
+        uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
+        with:
+          fetch-depth: 0 # the tests of released commits are skipped without the history
+          persist-credentials: false
+      # The arm64 runners have neither Chromium nor psql, and Ubuntu packages Chromium only as a snap.
+      - &prepare
+        name: Install what the tests need
+        run: |
+          make tools
+          .venv/bin/playwright install --with-deps --only-shell chromium
+          ln -s ~/.cache/ms-playwright/chromium_headless_shell-*/*/chrome-headless-shell .anywhere/bin/chromium-headless-shell
+          sudo apt-get install -y --no-install-recommends postgresql-client pgbouncer
+          PATH=$PWD/.anywhere/bin:$PATH python3 scripts/bootstrap test
+      - run: make -k lint types
+      - run: make test
+        if: ${{ !cancelled() }}
+
+  images:
+    if: github.event_name == 'schedule' || github.event_name == 'workflow_dispatch'
+    strategy:
+      fail-fast: false
+      matrix:
+        runner: [ubuntu-24.04, ubuntu-24.04-arm]
+    runs-on: ${{ matrix.runner }}
+    timeout-minutes: 40
+    steps:
+      - *checkout
+      - run: make check-images
+      - name: Start with Docker Compose and sign in
+        if: ${{ !cancelled() }}
+        run: |
+          ANYWHERE_ADMIN_PASSWORD=$(openssl rand -hex 16)
+          export ANYWHERE_ADMIN_PASSWORD
+          docker compose up --build --detach
+          ask() { curl --fail --silent --show-error --max-time 30 "http://127.0.0.1:8000$1" "${@:2}"; }
+          ask /readyz --retry 60 --retry-delay 5 --retry-all-errors
+          ask / | grep '<script'
+          jq -n '{email: "admin@anywhere.local", password: env.ANYWHERE_ADMIN_PASSWORD}' | ask /api/v1/auth/tokens/ --json @- |
+            jq -r '"Authorization: Bearer " + .token' | ask /api/v1/account/ --header @- | jq -e '.organizations[0].slug'
+      - run: docker compose logs --tail 200
+        if: failure()
+
+  cluster:
+    if: github.event_name == 'schedule' || github.event_name == 'workflow_dispatch'
+    strategy:
+      fail-fast: false
+      matrix:
+        runner: [ubuntu-24.04, ubuntu-24.04-arm]
+        target: [cluster-test, slice-test SLICE=backups, slice-test SLICE=backup-archive]
+    runs-on: ${{ matrix.runner }}
+    timeout-minutes: 90
+    steps:
+      - *checkout
+      - *prepare
+      - run: scripts/kind-cluster up --nodes 3
+      - run: eval "$(scripts/kind-cluster env)" && make ${{ matrix.target }}
+      - run: eval "$(scripts/kind-cluster env)" && kubectl get nodes,pods,events --all-namespaces -o wide
+        if: failure()
