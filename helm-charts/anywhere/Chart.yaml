@@ -2,8 +2,8 @@ apiVersion: v2
 name: anywhere
 description: An app store of managed open-source services for any Kubernetes cluster
 type: application
-version: 0.4.0
-appVersion: "0.1.0"
+version: 0.4.1
+appVersion: "0.4.0"
 kubeVersion: ">=1.29.0-0"
 keywords: [portal, app-store, self-service]
 annotations:
