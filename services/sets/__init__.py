@@ -1,1 +1,4 @@
-"""Sets: services and stacks that are described by files."""
+"""Sets: services and stacks that are described by files.
+
+A set has no table. `managed_by` of a service or stack names its set, and says whether the set created it.
+"""

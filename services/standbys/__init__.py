@@ -1,0 +1,6 @@
+"""Standbys: services that follow another through its archive, and their promotion.
+
+A standby is a restore with the value that the package names in `standby.enabled`. The portal knows the database only
+through the verbs of the package's command. The fence of a promotion is on the source's volumes, so the source's
+suspension and the standby's change can run side by side. A sweep finishes what an unreachable cluster has left undone.
+"""

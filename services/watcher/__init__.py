@@ -1,1 +1,6 @@
-"""The watcher: one asyncio process that watches every cluster and writes only changes to the database."""
+"""The watcher: one asyncio process that watches every cluster and writes only changes to the database.
+
+It always watches the kinds marked `watched` in `anywhere.kubernetes.kinds`, and Helm's records. It adds another kind
+with a health rule, or a custom resource, once a release has such an object. ConfigMaps and other Secrets are not
+watched.
+"""
