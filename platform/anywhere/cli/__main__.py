@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import atexit
 import gc
+import os
 import sys
 
 import typer
@@ -25,8 +26,9 @@ def main() -> None:
     given, client = split_arguments(sys.argv[1:])
     output.options.json = "--json" in given
     arguments = global_options_first([word for word in given if word != "--json"])
+    command = command_of(arguments) or ([] if "_ANYWHERE_COMPLETE" in os.environ else ["--help"])
     try:
-        code = application(command_of(arguments))(args=[*arguments, *client], standalone_mode=False)
+        code = application(*command)(args=[*arguments, *client], standalone_mode=False)
         sys.exit(code if isinstance(code, int) else 0)
     except CliError as exc:
         if output.options.json:

@@ -41,12 +41,12 @@ def global_options_first(words: list[str]) -> list[str]:
     return [*first, *rest]
 
 
-def command_of(words: list[str]) -> str:
-    """Return the first word after the leading --org and --server."""
+def command_of(words: list[str]) -> list[str]:
+    """Return the first two words after the leading --org and --server."""
     remaining = iter(words)
     for word in remaining:
         if word in ("--org", "--server"):
             next(remaining, None)
         elif word.partition("=")[0] not in ("--org", "--server"):
-            return word
-    return ""
+            return [word, *islice(remaining, 1)]
+    return []

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from copy import copy
 from importlib import import_module
 from typing import Annotated
 
@@ -11,71 +12,83 @@ from typer.core import TyperGroup
 from anywhere import __version__
 from anywhere.cli.lib import output
 
-# A function or a group in this package; a command of a group follows that group.
+# A function or a group in this package, and its line in the list of commands. A command of a group follows that group.
 COMMANDS = {
-    "up": "portal.up.up",
-    "login": "people.auth.login",
-    "logout": "people.auth.logout",
-    "account": "people.auth.account",
-    "api": "api.api",
-    "audit": "people.audit.audit",
-    "install": "services.install.install",
-    "deploy": "apps.deploy.deploy",
-    "apply": "services.sets.apply",
-    "diff": "services.sets.diff",
-    "deployments": "apps.deployments.app",
-    "logs": "observing.logs.logs",
-    "connect": "connecting.connect.connect",
-    "console": "connecting.console.console",
-    "open": "connecting.pages.open_page",
-    "metrics": "observing.metrics.metrics",
-    "publish": "catalog.publish.publish",
-    "status": "portal.status.status",
-    "timeline": "observing.timeline.timeline",
-    "usage": "services.usage.usage",
-    "clusters": "clusters.clusters.app",
-    "shares": "clusters.shares.app",
-    "approvals": "people.approvals.app",
-    "catalog": "catalog.catalog.app",
-    "repositories": "catalog.repositories.app",
-    "providers": "catalog.providers.app",
-    "rollouts": "catalog.rollouts.app",
-    "prices": "services.usage.prices_app",
-    "services": "services.services.app",
-    "services connect": "connecting.connect.connect",
-    "standbys": "data.standbys.app",
-    "services move": "data.move.move",
-    "copies": "services.copies.app",
-    "policies": "services.policies.app",
-    "healing": "services.healing.app",
-    "runs": "apps.runs.app",
-    "models": "apps.model_versions.app",
-    "backups": "data.backups.app",
-    "backups storage": "data.backups.storage_app",
-    "stacks": "services.stacks.app",
-    "volumes": "data.volumes.app",
-    "alerts": "observing.alerts.app",
-    "alerts channels": "observing.channels.app",
-    "support": "services.support.app",
-    "authentication": "people.sign_on.app",
-    "tokens": "people.tokens.app",
-    "service-accounts": "people.service_accounts.app",
-    "releases": "clusters.helm_releases.app",
-    "operations": "observing.operations.app",
-    "organizations": "people.organizations.app",
-    "teams": "people.teams.app",
-    "reset-password": "people.links.reset_password",
-    "organizations join": "people.links.join",
-    "admin": "portal.administration.app",
-    "admin people": "portal.administration.people_app",
-    "admin organizations": "portal.administration.organizations_app",
-    "admin mail": "portal.mail.app",
-    "admin audit": "people.audit.portal_audit",
+    "up": ("portal.up.up", "Run Anywhere on this machine until Ctrl-C."),
+    "login": ("people.auth.login", "Sign in through a browser on this or any other machine."),
+    "logout": ("people.auth.logout", "Revoke the token and remove it from this machine."),
+    "account": ("people.auth.account", "Show or change your name and time zone."),
+    "api": ("api.api", "Send a request to the REST API and print the response."),
+    "audit": ("people.audit.audit", "Show the audit trail of the organization, newest first."),
+    "install": ("services.install.install", "Install a package or a stack on a cluster."),
+    "deploy": ("apps.deploy.deploy", "Deploy an app from a folder, a git repository or an image."),
+    "apply": ("services.sets.apply", "Make services, apps and stacks match YAML files."),
+    "diff": ("services.sets.diff", "Show what apply would do."),
+    "deployments": ("apps.deployments.app", "See the builds of an app, roll back, and deploy on push."),
+    "logs": ("observing.logs.logs", "Print the logs of all containers of a service."),
+    "connect": ("connecting.connect.connect", "Show how to connect to a service, or forward a local port to it."),
+    "console": ("connecting.console.console", "Open a console of a service, such as psql, or a shell."),
+    "open": ("connecting.pages.open_page", "Open a service's web page once it responds, and print its URL."),
+    "metrics": ("observing.metrics.metrics", "Show a service's usage, now or over time."),
+    "publish": ("catalog.publish.publish", "Publish a chart and print the findings by file and line."),
+    "status": ("portal.status.status", "Show the state of the portal itself, for its administrators."),
+    "timeline": ("observing.timeline.timeline", "Show what happened to a service, oldest first."),
+    "usage": ("services.usage.usage", "Show the usage of a month and what it costs."),
+    "clusters": ("clusters.clusters.app", "Connect and show clusters."),
+    "shares": ("clusters.shares.app", "Offer namespaces of a cluster to other organizations, with quotas."),
+    "approvals": ("people.approvals.app", "Require a second person on a cluster, and approve requests."),
+    "catalog": ("catalog.catalog.app", "Find packages, and maintain your own."),
+    "repositories": ("catalog.repositories.app", "Import packages from Helm repositories and OCI registries."),
+    "providers": ("catalog.providers.app", "See and create the providers that your organizations publish for."),
+    "rollouts": ("catalog.rollouts.app", "Offer a version to a growing share of the services."),
+    "prices": ("services.usage.prices_app", "See and set what the plans of packages cost."),
+    "services": ("services.services.app", "Manage services."),
+    "services connect": ("connecting.connect.connect", ""),
+    "standbys": ("data.standbys.app", "Keep a standby of a database on another cluster, and promote it."),
+    "services move": ("data.move.move", ""),
+    "copies": ("services.copies.app", "Run a service without volumes on several clusters."),
+    "policies": ("services.policies.app", "Let the portal act on services by itself."),
+    "healing": ("services.healing.app", "Find and repair what was changed by hand or is stuck."),
+    "runs": ("apps.runs.app", "Run a job now, and read its run history."),
+    "models": ("apps.model_versions.app", "Approve and promote the versions of a model, and see their drift."),
+    "backups": ("data.backups.app", "Back services up, verify the backups and restore them."),
+    "backups storage": ("data.backups.storage_app", "Where the organization's backups go."),
+    "stacks": ("services.stacks.app", "Manage stacks: several services installed as one."),
+    "volumes": ("data.volumes.app", "Manage volumes that were kept when their service was uninstalled."),
+    "alerts": ("observing.alerts.app", "List the open alerts; acknowledge and mute them."),
+    "alerts channels": (
+        "observing.channels.app",
+        "",
+    ),
+    "support": ("services.support.app", "Ask the provider of a package for support with a service."),
+    "authentication": ("people.sign_on.app", "Set up single sign-on, and require it or a second factor."),
+    "tokens": ("people.tokens.app", "List, create and revoke your API tokens."),
+    "service-accounts": (
+        "people.service_accounts.app",
+        "Give programs and CI jobs their own, limited access. For owners.",
+    ),
+    "releases": ("clusters.helm_releases.app", "Adopt what Helm has installed on a cluster."),
+    "operations": ("observing.operations.app", "List, watch and cancel operations."),
+    "organizations": (
+        "people.organizations.app",
+        "See your organizations and their people, invite, accept an invitation.",
+    ),
+    "teams": ("people.teams.app", "Give a role to a group of members."),
+    "reset-password": ("people.links.reset_password", "Choose a new password with a reset link."),
+    "organizations join": ("people.links.join", ""),
+    "admin": ("portal.administration.app", "Administer the portal."),
+    "admin people": ("portal.administration.people_app", "Manage the accounts of all people."),
+    "admin organizations": ("portal.administration.organizations_app", "Manage all organizations."),
+    "admin mail": ("portal.mail.app", "Set the server that mails invitations, password resets and alerts."),
+    "admin audit": ("people.audit.portal_audit", ""),
 }
 
 
-def application(command: str = "") -> typer.Typer:
-    """Return the program with this command alone, or with all if there is none of this name."""
+def application(command: str = "", subcommand: str = "") -> typer.Typer:
+    """Return the program with this command alone, or with all if there is none of this name.
+
+    The options that end the program at once need only the list of commands, so none is loaded for them.
+    """
     app = typer.Typer(
         name="anywhere", cls=TyperGroup, no_args_is_help=True, add_completion=True, pretty_exceptions_enable=False,
         help="Install and manage open-source services on your own Kubernetes clusters.",
@@ -83,16 +96,22 @@ def application(command: str = "") -> typer.Typer:
         "ANYWHERE_CONFIG names the file that it writes.",
     )  # fmt: skip
     app.callback()(common)
+    if command in ("--help", "--version"):
+        for name in (path for path in COMMANDS if " " not in path):
+            app.command(name, help=COMMANDS[name][1])(lambda: None)
+        return app
     groups = {"": app}
     for path in [path for path in COMMANDS if path.split()[0] == command] or COMMANDS:
-        group, _, name = path.rpartition(" ")
-        module, attribute = COMMANDS[path].rsplit(".", 1)
+        (group, _, name), (place, summary) = path.rpartition(" "), COMMANDS[path]
+        module, attribute = place.rsplit(".", 1)
         found = getattr(import_module(f"anywhere.cli.{module}"), attribute)
         if isinstance(found, typer.Typer):
-            groups[group].add_typer(found, name=name)
-            groups[path] = found
+            called = [one for one in found.registered_commands if (path, one.name) == (command, subcommand)]
+            groups[path] = copy(found)
+            groups[path].registered_commands = called or [*found.registered_commands]
+            groups[group].add_typer(groups[path], name=name, help=summary or found.info.help)
         else:
-            groups[group].command(name)(found)
+            groups[group].command(name, short_help=summary or None)(found)
     return app
 
 

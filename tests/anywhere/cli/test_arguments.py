@@ -38,10 +38,32 @@ def test_two_dashes_may_stand_before_a_client():
 
 
 @pytest.mark.parametrize(
-    ("given", "command"), [("--org logs --server=x services list", "services"), ("--help", "--help"), ("--org", "")]
+    ("given", "command"),
+    [("--org logs --server=x services show a", "services show"), ("--help", "--help"), ("--org", "")],
 )
-def test_the_command_is_the_first_word_that_is_no_global_option(given, command):
-    assert command_of(given.split()) == command
+def test_the_command_begins_at_the_first_word_that_is_no_global_option(given, command):
+    assert command_of(given.split()) == command.split()
+
+
+def test_the_list_of_commands_is_whole_although_it_loads_none():
+    program = "import atexit, sys; atexit.register(lambda: print(*sys.modules, file=sys.stderr)); "
+    program += "from anywhere.cli.__main__ import main; main()"
+    environment = {"PYTHONPATH": python_path(), "COLUMNS": "200"}
+    done = subprocess.run(
+        [sys.executable, "-c", program, "--help"], env=environment, capture_output=True, text=True, check=True
+    )
+    listed = " ".join(done.stdout.split())
+    for name, command in typer.main.get_command(application()).commands.items():
+        assert f" {name} {command.short_help or command.help} " in listed
+    assert not set(done.stderr.split()) & {"anywhere.cli.services.services", "httpx2", "pydantic", "yaml"}
+
+
+def test_a_command_of_a_group_is_built_without_the_others():
+    def built(*words):
+        return set(typer.main.get_command(application(*words)).commands["services"].commands)
+
+    assert "list" in built("services", "list") and "show" not in built("services", "list")
+    assert {"list", "show", "move"} <= built("services", "lsit") == built("services", "--help")
 
 
 def test_a_command_loads_no_other():

@@ -15,7 +15,7 @@ from anywhere.cli.lib.completion import ClusterOfService, Namespace, ServiceName
 from anywhere.cli.lib.session import connected
 from anywhere.cli.lib.waiting import Timeout, Wait
 
-app = typer.Typer(no_args_is_help=True, help="See the builds of an app, roll back, and deploy on push.")
+app = typer.Typer(no_args_is_help=True)
 
 
 @app.command("list")

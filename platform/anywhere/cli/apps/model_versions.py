@@ -13,7 +13,7 @@ from anywhere.cli.lib.completion import ClusterOfService, Namespace, ServiceName
 from anywhere.cli.lib.session import connected
 from anywhere.cli.lib.waiting import Timeout
 
-app = typer.Typer(no_args_is_help=True, help="Approve and promote the versions of a model, and see their drift.")
+app = typer.Typer(no_args_is_help=True)
 Number = Annotated[int, typer.Argument(help="Its number in the registry.")]
 Comment = Annotated[str, typer.Option(help="For the audit trail.")]
 WaitForLive = Annotated[bool, output.wait_option("Wait until it is live; fail if it is stopped.")]

@@ -15,7 +15,7 @@ from anywhere.cli.lib.completion import ClusterOfService, Namespace, ServiceName
 from anywhere.cli.lib.errors import DONE, FAILED, TIMED_OUT, CliError
 from anywhere.cli.lib.session import connected
 
-app = typer.Typer(no_args_is_help=True, help="Run a job now, and read its run history.")
+app = typer.Typer(no_args_is_help=True)
 Number = Annotated[int | None, typer.Argument(min=1, help="The number of the run; by default the newest.")]
 POLL_SECONDS, OPERATION_SECONDS = 2, 300
 

@@ -15,7 +15,7 @@ from anywhere.cli.lib.completion import PackageName
 from anywhere.cli.lib.session import connected
 
 PACKAGES = "catalog/packages/"
-app = typer.Typer(no_args_is_help=True, help="Find packages, and maintain your own.")
+app = typer.Typer(no_args_is_help=True)
 for command in (releases.offer, releases.deprecate, releases.withdraw, releases.promote, releases.notes):
     app.command(command.__name__)(command)
 app.command("correct")(corrections.correct)

@@ -11,7 +11,7 @@ from anywhere.cli.lib.session import connected
 
 Provider = Annotated[str, typer.Argument(help="The short name of the provider.")]
 
-app = typer.Typer(no_args_is_help=True, help="See and create the providers that your organizations publish for.")
+app = typer.Typer(no_args_is_help=True)
 
 
 @app.command("list")

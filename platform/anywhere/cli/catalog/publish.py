@@ -12,8 +12,8 @@ from rich.text import Text
 
 from anywhere.cli.catalog import charts, corrections
 from anywhere.cli.lib import errors, files, output, run_token
-from anywhere.cli.lib.client import FINAL, Client
-from anywhere.cli.lib.errors import DONE, FAILED, TIMED_OUT, CliError
+from anywhere.cli.lib.client import Client
+from anywhere.cli.lib.errors import DONE, FAILED, FINAL, TIMED_OUT, CliError
 from anywhere.cli.lib.session import connected
 
 PAUSES = (0.3, 0.5, 1.0, 2.0)  # seconds between status polls; the last value repeats

@@ -11,7 +11,7 @@ from anywhere.cli.lib.client import Client
 from anywhere.cli.lib.errors import DONE
 from anywhere.cli.lib.session import connected
 
-app = typer.Typer(no_args_is_help=True, help="Import packages from Helm repositories and OCI registries.")
+app = typer.Typer(no_args_is_help=True)
 Name = Annotated[str, typer.Argument(help="The repository, as `anywhere repositories list` names it.")]
 User = Annotated[str, typer.Option(help="The user of a private repository.")]
 PasswordStdin = Annotated[

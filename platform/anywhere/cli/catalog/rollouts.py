@@ -13,7 +13,7 @@ from anywhere.cli.lib.client import Client
 from anywhere.cli.lib.completion import PackageName
 from anywhere.cli.lib.session import connected
 
-app = typer.Typer(no_args_is_help=True, help="Offer a version to a growing share of the services.")
+app = typer.Typer(no_args_is_help=True)
 Version = Annotated[str, typer.Argument(help="The version.")]
 ACTIVE = ("running", "paused")
 OFFERED_TO_ALL = "offered to everybody"

@@ -18,7 +18,7 @@ from anywhere.cli.lib.errors import DONE
 from anywhere.cli.lib.session import connected
 from anywhere.lib.times import parse_time
 
-app = typer.Typer(no_args_is_help=True, help="Connect and show clusters.")
+app = typer.Typer(no_args_is_help=True)
 GIB = 2**30
 app.command("join")(joining.join)
 app.command("monitoring")(monitoring.monitoring)

@@ -11,7 +11,7 @@ from anywhere.cli.lib.completion import clusters
 from anywhere.cli.lib.session import connected
 from anywhere.cli.lib.waiting import Timeout, WaitForEnd
 
-app = typer.Typer(no_args_is_help=True, help="Adopt what Helm has installed on a cluster.")
+app = typer.Typer(no_args_is_help=True)
 Cluster = Annotated[str, typer.Option("--cluster", help="The cluster.", autocompletion=clusters)]
 
 

@@ -12,7 +12,7 @@ from anywhere.cli.lib.session import connected
 from anywhere.cli.lib.waiting import Timeout
 from anywhere.lib import quantities
 
-app = typer.Typer(no_args_is_help=True, help="Offer namespaces of a cluster to other organizations, with quotas.")
+app = typer.Typer(no_args_is_help=True)
 Share = Annotated[str, typer.Argument(help="The share: NAMESPACE, CLUSTER/NAMESPACE or its id.")]
 Cpu = Annotated[str | None, typer.Option(help="The sum of CPU requests; at first 2.")]
 Memory = Annotated[str | None, typer.Option(help="The sum of memory limits; at first 4Gi.")]

@@ -13,8 +13,8 @@ from anywhere.cli.lib.completion import ClusterOfService, Namespace, ServiceName
 from anywhere.cli.lib.session import connected
 from anywhere.cli.lib.waiting import Timeout, Wait
 
-app = typer.Typer(help="Back services up, verify the backups and restore them.", no_args_is_help=True)
-storage_app = typer.Typer(help="Where the organization's backups go.", no_args_is_help=True)
+app = typer.Typer(no_args_is_help=True)
+storage_app = typer.Typer(no_args_is_help=True)
 HOURS = 4 * 3600
 SIMULATED = "On a practice cluster no data is copied, and sizes and counts are made up."
 CONTINUOUS = "Any moment since the oldest backup can be restored: `anywhere backups restore NAME --as NEW --at TIME`."

@@ -13,7 +13,7 @@ from anywhere.cli.lib.completion import ClusterOfService, Namespace, ServiceName
 from anywhere.cli.lib.session import connected
 from anywhere.cli.lib.waiting import Timeout, Wait, WaitForEnd
 
-app = typer.Typer(no_args_is_help=True, help="Keep a standby of a database on another cluster, and promote it.")
+app = typer.Typer(no_args_is_help=True)
 Yes = Annotated[bool, typer.Option("--yes", help="Do not ask for a confirmation.")]
 
 

@@ -11,7 +11,7 @@ from anywhere.cli.lib.client import Client
 from anywhere.cli.lib.session import connected
 from anywhere.cli.lib.waiting import Timeout, WaitForEnd
 
-app = typer.Typer(no_args_is_help=True, help="Manage volumes that were kept when their service was uninstalled.")
+app = typer.Typer(no_args_is_help=True)
 Cluster = Annotated[str, typer.Option("--cluster", help="Only those of this cluster.")]
 
 

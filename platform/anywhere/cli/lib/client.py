@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import itertools
 import json
+import ssl
 import time
 import uuid
 from collections.abc import Callable, Iterator, Mapping
@@ -14,10 +15,9 @@ import httpx2 as httpx
 
 from anywhere.cli.lib import config as configuration
 from anywhere.cli.lib import errors
-from anywhere.cli.lib.errors import FAILED, NOT_FOUND, TIMED_OUT, CliError, of_problem
+from anywhere.cli.lib.errors import FAILED, FINAL, NOT_FOUND, TIMED_OUT, CliError, of_problem
 from anywhere.cli.lib.rate_limits import PatientClient
 
-FINAL = {"succeeded", "failed", "cancelled", "superseded"}
 TIMEOUT = httpx.Timeout(30, connect=10)
 EDIT_ATTEMPTS = 3
 QUIET_ATTEMPTS = 4  # failed attempts before the user is told about the wait
@@ -57,7 +57,10 @@ class Client:
             headers["Authorization"] = f"Bearer {config.token}"
         self.fetch: Callable[[dict[str, Any]], None] | None = None  # called on package.not_fetched
         self.retry_until = 0.0  # monotonic time until which an unavailable server is retried
-        self.http = PatientClient(base_url=config.server.rstrip("/") + "/api/v1/", headers=headers, timeout=TIMEOUT)
+        # Loading the trusted certificates takes longer than a request. Without TLS a context that trusts none will do.
+        verify = ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT) if config.server.startswith("http://") else True
+        address = config.server.rstrip("/") + "/api/v1/"
+        self.http = PatientClient(base_url=address, headers=headers, timeout=TIMEOUT, verify=verify)
 
     # calls
 

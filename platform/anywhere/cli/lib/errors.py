@@ -9,6 +9,7 @@ from typing import Any
 DONE, FAILED, USAGE, NOT_FOUND, REFUSED, TIMED_OUT = 0, 1, 2, 3, 4, 5
 DIFFERS = 6  # of `anywhere diff`
 INTERRUPTED = 130  # the shell's exit code for Ctrl-C
+FINAL = {"succeeded", "failed", "cancelled", "superseded"}  # the states in which an operation has ended
 CHANGED_MEANWHILE = "request.changed_meanwhile"
 
 

@@ -11,7 +11,7 @@ from collections.abc import Callable, Iterable, Iterator, Sequence
 from contextlib import contextmanager, suppress
 from dataclasses import dataclass
 from datetime import UTC, datetime, timedelta
-from typing import Any
+from typing import TYPE_CHECKING, Any
 
 import typer
 from rich.console import Group
@@ -21,10 +21,12 @@ from rich.table import Table
 from rich.text import Text
 
 from anywhere.cli.lib import errors, terminal
-from anywhere.cli.lib.client import FINAL, Client
-from anywhere.cli.lib.errors import DONE, FAILED, INTERRUPTED
+from anywhere.cli.lib.errors import DONE, FAILED, FINAL, INTERRUPTED
 from anywhere.cli.lib.terminal import TextConsole
 from anywhere.lib.times import parse_time
+
+if TYPE_CHECKING:  # the list of commands needs no HTTP client
+    from anywhere.cli.lib.client import Client
 
 PLACE_SECONDS = 3.0
 FETCH_SECONDS = 300

@@ -19,7 +19,7 @@ from anywhere.cli.lib.times import length, local, moment
 from anywhere.cli.observing import channels
 from anywhere.lib.times import format_time
 
-app = typer.Typer(help="List the open alerts; acknowledge and mute them.")
+app = typer.Typer()
 
 SEVERITIES = {"critical": "red", "warning": "yellow", "info": "dim"}
 Service = Annotated[str, typer.Option(help="Only of this service, by its name or id.", autocompletion=services)]

@@ -8,10 +8,10 @@ import typer
 from rich.text import Text
 
 from anywhere.cli.lib import output
-from anywhere.cli.lib.client import FINAL
+from anywhere.cli.lib.errors import FINAL
 from anywhere.cli.lib.session import connected
 
-app = typer.Typer(no_args_is_help=True, help="List, watch and cancel operations.")
+app = typer.Typer(no_args_is_help=True)
 
 
 @app.command("list")

@@ -13,7 +13,7 @@ from anywhere.cli.lib.client import Client
 from anywhere.cli.lib.session import connected
 from anywhere.cli.lib.waiting import Timeout, Wait
 
-app = typer.Typer(no_args_is_help=True, help="Require a second person on a cluster, and approve requests.")
+app = typer.Typer(no_args_is_help=True)
 RequestId = Annotated[str, typer.Argument(help="The id of the request, or its beginning.")]
 Comment = Annotated[str, typer.Option(help="For the requester and the audit trail.")]
 

@@ -11,7 +11,7 @@ from anywhere.cli.lib import errors, output
 from anywhere.cli.lib.client import Client
 from anywhere.cli.lib.session import connected
 
-app = typer.Typer(no_args_is_help=True, help="See your organizations and their people, invite, accept an invitation.")
+app = typer.Typer(no_args_is_help=True)
 Role = Annotated[str, typer.Option(help="viewer, operator, member or owner.")]
 Slug = Annotated[str, typer.Argument(help="The short name of the organization.")]
 Yes = Annotated[bool, typer.Option("--yes", "-y", help="Do not ask.")]

@@ -13,7 +13,7 @@ from anywhere.cli.lib.client import Client
 from anywhere.cli.lib.session import connected
 from anywhere.cli.lib.times import local
 
-app = typer.Typer(no_args_is_help=True, help="Give programs and CI jobs their own, limited access. For owners.")
+app = typer.Typer(no_args_is_help=True)
 MINUTES = {"m": 1, "h": 60, "d": 24 * 60}
 SCOPES = ("read", "operate", "deploy", "credentials")
 

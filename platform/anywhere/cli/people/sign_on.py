@@ -10,7 +10,7 @@ from anywhere.cli.lib import errors, files, output
 from anywhere.cli.lib.client import Client
 from anywhere.cli.lib.session import connected
 
-app = typer.Typer(no_args_is_help=True, help="Set up single sign-on, and require it or a second factor.")
+app = typer.Typer(no_args_is_help=True)
 Portal = Annotated[bool, typer.Option("--portal", help="For the whole portal, as an administrator.")]
 Yes = Annotated[bool, typer.Option("--yes", help="Do not ask for a confirmation.")]
 Group = Annotated[str, typer.Argument(help="A group as the provider names it; * is everybody.")]

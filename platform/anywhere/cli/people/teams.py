@@ -11,7 +11,7 @@ from anywhere.cli.lib.client import Client
 from anywhere.cli.lib.session import connected
 from anywhere.cli.people.organizations import Role
 
-app = typer.Typer(no_args_is_help=True, help="Give a role to a group of members.")
+app = typer.Typer(no_args_is_help=True)
 Addresses = Annotated[list[str] | None, typer.Option(help="A member's address. May be repeated.")]
 
 

@@ -10,7 +10,7 @@ from anywhere.cli.lib import output
 from anywhere.cli.lib.session import connected
 from anywhere.cli.lib.times import local
 
-app = typer.Typer(no_args_is_help=True, help="List, create and revoke your API tokens.")
+app = typer.Typer(no_args_is_help=True)
 TOKENS = "account/tokens/"
 
 

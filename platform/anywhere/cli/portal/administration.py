@@ -13,9 +13,9 @@ from anywhere.cli.lib.session import connected
 from anywhere.cli.lib.times import local
 from anywhere.cli.people.organizations import Slug, Yes, delete_below
 
-app = typer.Typer(no_args_is_help=True, help="Administer the portal.")
-people_app = typer.Typer(no_args_is_help=True, help="Manage the accounts of all people.")
-organizations_app = typer.Typer(no_args_is_help=True, help="Manage all organizations.")
+app = typer.Typer(no_args_is_help=True)
+people_app = typer.Typer(no_args_is_help=True)
+organizations_app = typer.Typer(no_args_is_help=True)
 Search = Annotated[str, typer.Option(help="Only those with this text in their name or address.")]
 
 

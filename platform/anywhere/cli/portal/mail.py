@@ -9,7 +9,7 @@ import typer
 from anywhere.cli.lib import files, output
 from anywhere.cli.lib.session import connected
 
-app = typer.Typer(no_args_is_help=True, help="Set the server that mails invitations, password resets and alerts.")
+app = typer.Typer(no_args_is_help=True)
 MAIL = "admin/mail/"
 PORTS = {"tls": 465, "off": 25}
 

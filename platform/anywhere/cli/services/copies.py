@@ -14,7 +14,7 @@ from anywhere.cli.lib.session import connected
 from anywhere.cli.lib.values import Files, Jsons, SetFiles, Sets, Strings, ValueOptions
 from anywhere.cli.lib.waiting import Timeout, Wait, WaitForEnd
 
-app = typer.Typer(no_args_is_help=True, help="Run a service without volumes on several clusters.")
+app = typer.Typer(no_args_is_help=True)
 Source = Annotated[
     str, typer.Option("--from", help="The cluster of the copy to go by; by default the oldest.",
                       autocompletion=completion.clusters)

@@ -14,7 +14,7 @@ from anywhere.cli.lib.session import connected
 from anywhere.cli.lib.waiting import Timeout, Wait
 from anywhere.cli.services import policies
 
-app = typer.Typer(no_args_is_help=True, help="Find and repair what was changed by hand or is stuck.")
+app = typer.Typer(no_args_is_help=True)
 Ids = Annotated[list[str], typer.Argument(help="The ids that `anywhere healing check` shows.")]
 Playbooks = Annotated[list[str] | None, typer.Option(metavar="PLAYBOOK", help="Such as changed_fields; repeatable.")]
 

@@ -13,7 +13,7 @@ from anywhere.cli.lib.client import Client
 from anywhere.cli.lib.completion import ClusterOfService, Namespace, ServiceName
 from anywhere.cli.lib.session import connected
 
-app = typer.Typer(no_args_is_help=True, help="Let the portal act on services by itself.")
+app = typer.Typer(no_args_is_help=True)
 PolicyId = Annotated[str, typer.Argument(help="The policy's id as `anywhere policies list` shows it, or its kind.")]
 Component = Annotated[str, typer.Option(help="Which part to scale, if the service has several.")]
 WholeCluster = Annotated[str, typer.Option("--cluster", help="Only on this cluster, not in the whole organization.")]

@@ -21,7 +21,7 @@ from anywhere.cli.services import binds, edits, exports, labels, major_upgrade, 
 from anywhere.cli.services.binds import Binds
 from anywhere.lib import helm_yaml
 
-app = typer.Typer(no_args_is_help=True, help="Manage services.")
+app = typer.Typer(no_args_is_help=True)
 app.command("bindable")(binds.bindable)
 app.command("follow")(releases.follow)
 app.command("label")(labels.label)

@@ -17,7 +17,7 @@ from anywhere.cli.lib.values import Files, Jsons, SetFiles, Sets, Strings, Value
 from anywhere.cli.lib.waiting import Timeout, Wait, WaitForEnd
 from anywhere.cli.services import edits, removal, undo
 
-app = typer.Typer(no_args_is_help=True, help="Manage stacks: several services installed as one.")
+app = typer.Typer(no_args_is_help=True)
 Cluster = Annotated[
     str, typer.Option("--cluster", help="The cluster, when several have a stack of this name.", autocompletion=clusters)
 ]

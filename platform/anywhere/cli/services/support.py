@@ -13,7 +13,7 @@ from anywhere.cli.lib.completion import ClusterOfService, Namespace, ServiceName
 from anywhere.cli.lib.session import connected
 from anywhere.cli.lib.times import local
 
-app = typer.Typer(no_args_is_help=True, help="Ask the provider of a package for support with a service.")
+app = typer.Typer(no_args_is_help=True)
 Message = Annotated[str, typer.Argument(help="Your message.")]
 
 

@@ -11,7 +11,7 @@ from anywhere.cli.lib.client import package_address, reference_of
 from anywhere.cli.lib.completion import PackageName
 from anywhere.cli.lib.session import connected
 
-prices_app = typer.Typer(no_args_is_help=True, help="See and set what the plans of packages cost.")
+prices_app = typer.Typer(no_args_is_help=True)
 AMOUNTS = {
     "hours": "hours", "cpu_hours": "CPU hours", "memory_gib_hours": "GiB hours of memory",
     "storage_gib_hours": "GiB hours of storage",
