@@ -40,7 +40,7 @@ def measure() -> Iterator[Result]:
             time.sleep(ROUND_SECONDS - (time.monotonic() - began) % ROUND_SECONDS)
         messages = max(len(box.mails), len(hook.requests))
     yield Result(f"Messages about {SERVICES} alerts at once", messages, None, "messages", f"≤ {MOST_MESSAGES}",
-                 0 < messages <= MOST_MESSAGES, "to each receiver within a minute")  # fmt: skip
+                 0 < messages <= MOST_MESSAGES, "to each receiver within a minute", is_required=True)  # fmt: skip
     yield Result("Until all of them were told", told or MOST_SECONDS, None, "s", f"≤ {MOST_SECONDS:.0f} s", told > 0)
 
 

@@ -73,7 +73,9 @@ def _measure() -> Iterator[Result]:
             right += name in [row["name"] for row in answer["results"][:10]]
         found = "peer: helm search repo"
         yield _result(f"search with a typing error in {size} packages, p95", took, SEARCH_MS, helm, found)
-        yield Result("  found among the first ten", right, None, f"of {SEARCHES}", f"≥ {FOUND}", right >= FOUND)
+        yield Result(
+            "  found among the first ten", right, None, f"of {SEARCHES}", f"≥ {FOUND}", right >= FOUND, is_required=True
+        )
         cache.clear()
         first, _ = _timed(client, database, PACKAGES)
         pages = [_timed(client, database, PACKAGES)[0] for _ in range(PAGES)]

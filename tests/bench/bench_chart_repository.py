@@ -119,7 +119,7 @@ def _compare(part: str, ours: dict[str, float], helm: tuple[float, float], size:
         WHAT[part], ours["seconds"], helm[0], "CPU s", f"≤ {seconds:g} CPU s", ours["seconds"] <= seconds, note
     )
     yield Result(
-        "  its memory above the start", ours["memory"], helm[1], "MB", f"≤ {memory:g} MB", ours["memory"] <= memory
+        f"memory for the {WHAT[part]}", ours["memory"], helm[1], "MB", f"≤ {memory:g} MB", ours["memory"] <= memory
     )
 
 

@@ -68,10 +68,9 @@ def _compare(client: Any, pair: Pair, chart: Path) -> Result:
                 _remove(space)
         if number:
             ours, theirs = ours + took["ours"] / ROUNDS, theirs + took["theirs"] / ROUNDS
-    note = f"peer: the chart {pair.peer}" if isinstance(pair.peer, str) else "peer: plain workloads"
-    name = f"first use of {pair.package}, plan {pair.plan}"
-    if pair.compared:
-        name += ", " + " and ".join(workload.partition("/")[2] for workload in pair.compared)
+    peer = f"the chart {pair.peer}" if isinstance(pair.peer, str) else "plain workloads"
+    note = " and ".join(workload.partition("/")[2] for workload in pair.compared)
+    name = f"first use of {pair.package}, plan {pair.plan}, beside {peer}"
     return Result(name, ours, theirs, "s", f"≤ {GOAL:g} of the peer", ours <= GOAL * theirs, note)
 
 

@@ -24,7 +24,7 @@ from tests.support.charts import write_chart
 CHARTS = int(os.environ.get("ANYWHERE_BENCH_CHARTS", "60"))
 ROUNDS = int(os.environ.get("ANYWHERE_BENCH_ROUNDS", "6"))
 AT_ONCE = 8
-GOAL = 0.9
+GOAL = 1.0
 PATIENCE = 300.0
 TEMPLATE = (
     'apiVersion: v1\nkind: ConfigMap\nmetadata: {name: "{{ .Release.Name }}"}\ndata: {size: "{{ .Values.size }}"}\n'
@@ -65,7 +65,7 @@ def _measure(client: Any, folder: Path, spaces: list[str]) -> Iterator[Result]:
     rate, peer = charts / ours, charts / peers
     yield Result("install throughput", rate, peer, "installs/s", f"≥ {GOAL:g} of helm", rate >= GOAL * peer,
                  f"{charts} charts of one ConfigMap, {AT_ONCE} helms at once")  # fmt: skip
-    yield Result("installs lost or done twice", wrong, None, "installs", "0", wrong == 0)
+    yield Result("installs lost or done twice", wrong, None, "installs", "0", wrong == 0, is_required=True)
 
 
 def _portal(client: Any, archive: Path, space: str) -> float:

@@ -45,7 +45,7 @@ def measure() -> Iterator[Result]:
             ours, other = (min(run[name][figure] for run in runs) for name in ("ours", peer))
             unit = "MiB" if figure == "memory" else "ms"
             met = ours <= limit * other
-            yield Result(f"Kubernetes client, {figure}", ours, other, unit, f"≤ {limit:g}×", met, description)
+            yield Result(f"{figure}, beside the {peer} client", ours, other, unit, f"≤ {limit:g}×", met, description)
 
 
 def _run(name: str, kubeconfig: Path) -> dict[str, float]:

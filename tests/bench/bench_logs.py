@@ -116,7 +116,7 @@ def measure() -> Iterator[Result]:
         service = install(client, "writes", "writes", space)
         peer = _kubectl(space)
         ours = _stream(client, service)
-        yield from _results("Lines lost of a log", ours, peer)
+        yield from _results("of a log", ours, peer)
         with chromium() as browser, seat(browser, portal.address) as taken:
             sign_in(taken.open("/"))
             taken.open(f"/o/home/services/{service}/activity")
@@ -129,7 +129,7 @@ def measure() -> Iterator[Result]:
             before = page.evaluate(COUNTED)
             frames = page.evaluate(FRAMES, SECONDS * 1000)
             shown = _read_by_page(before, page.evaluate(COUNTED))
-    yield from _results("Lines lost on its page", shown, peer)
+    yield from _results("on its page", shown, peer)
     late, at_rest = percentile(frames, 0.95), percentile(still, 0.95)
     yield Result("Frames of the page meanwhile, p95", late, at_rest, "ms", f"≤ {GOAL_MS:.0f} ms", late <= GOAL_MS,
                  f"median {percentile(frames, 0.5):.0f} ms; the peer is a page where nothing moves")  # fmt: skip
@@ -138,8 +138,8 @@ def measure() -> Iterator[Result]:
 def _results(name: str, ours: Read, peer: Read) -> Iterator[Result]:
     """Yield a reader's lost lines and throughput; the peer is shown for comparison and affects no goal."""
     note = f"of {ours.lines}; {peer.lost} of {peer.lines} by kubectl"
-    yield Result(name, ours.lost, None, "lines", "0", ours.lost == 0, note)
-    yield Result("The same, speed", ours.rate, peer.rate, "MB/s", f"≥ {GOAL_RATE:g} MB/s", ours.rate >= GOAL_RATE,
+    yield Result(f"Lines lost {name}", ours.lost, None, "lines", "0", ours.lost == 0, note, is_required=True)
+    yield Result(f"Speed {name}", ours.rate, peer.rate, "MB/s", f"≥ {GOAL_RATE:g} MB/s", ours.rate >= GOAL_RATE,
                  f"{WRITTEN} MB/s are written")  # fmt: skip
 
 

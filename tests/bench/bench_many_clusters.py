@@ -84,7 +84,9 @@ def _add_watcher(stack: ExitStack, watchers: set[int]) -> dict[str, subprocess.P
 
 def _figure(what: str, ours: float, unit: str, limit: float | None = None, note: str = "") -> Result:
     goal = "none" if limit is None else f"≤ {limit:.4g} {unit}"
-    return Result(f"many clusters, {what}", ours, None, unit, goal, limit is None or ours <= limit, note)
+    return Result(
+        f"many clusters, {what}", ours, None, unit, goal, limit is None or ours <= limit, note, is_required=limit == 0
+    )
 
 
 def _growth(portal: Portal, fleet: Fleet, watchers: set[int], add_watcher: Callable[[], object]) -> Iterator[Result]:

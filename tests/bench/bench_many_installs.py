@@ -62,7 +62,7 @@ def measure() -> Iterator[Result]:
     late = [_at(step, "finished") - _at(step, "started") - READY_SECONDS for step in steps]
     usual, note = median(late), f"at most {max(late):.1f} s"
     yield Result("wait beyond the start time of the pods, median", usual, None, "s", "≤ 5", usual <= 5, note)
-    yield Result("installs failed or applied twice", wrong, None, "installs", "0", wrong == 0)
+    yield Result("installs failed or applied twice", wrong, None, "installs", "0", wrong == 0, is_required=True)
 
 
 def prepare(client: Any) -> str:

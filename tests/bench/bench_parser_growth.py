@@ -32,7 +32,14 @@ def measure() -> Iterator[Result]:
         )
         is_linear = long <= max(NOISE, GOAL * short)
         yield Result(
-            f"{name}, ten times the text", long * 1e3, short * 1e3, "ms", f"≤ {GOAL:g} times", is_linear, repr(token)
+            f"{name}, ten times the text",
+            long * 1e3,
+            short * 1e3,
+            "ms",
+            f"≤ {GOAL:g} times",
+            is_linear,
+            repr(token),
+            is_required=True,
         )
 
 

@@ -53,7 +53,9 @@ def _measure() -> Iterator[Result]:
     whole = len(client.get(f"/api/v1/organizations/{organization.slug}/services/?limit=50").content) / 1024
     yield Result("size of a page as it is sent", sent, whole, "KiB", "≤ 10 KiB", sent <= 10,
                  "peer: the whole documents, not compressed")  # fmt: skip
-    yield Result("queries of a page", many, few, "queries", "the same at 10 and 10 000 rows", many == few)
+    yield Result(
+        "queries of a page", many, few, "queries", "the same at 10 and 10 000 rows", many == few, is_required=True
+    )
 
 
 def _timed(call: Any) -> float:
