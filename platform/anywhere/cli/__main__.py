@@ -1,11 +1,15 @@
 """Entry point of the `anywhere` command."""
 
+# ruff: noqa: E402
 from __future__ import annotations
 
 import atexit
 import gc
 import os
 import sys
+
+# A command loads much code and makes little garbage: collecting it at the start and at the end is wasted time.
+gc.set_threshold(100_000)
 
 import typer
 
@@ -19,8 +23,6 @@ UsageFault: type[Exception] = typer.BadParameter.__mro__[1]  # raised for an inv
 
 def main() -> None:
     """Run the command; turn every error into a message and an exit code."""
-    # A command loads much code and makes little garbage: collecting it at the start and at the end is wasted time.
-    gc.set_threshold(100_000)
     atexit.register(gc.freeze)
     terminal.prepare()
     given, client = split_arguments(sys.argv[1:])

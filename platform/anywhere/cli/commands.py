@@ -97,8 +97,9 @@ def application(command: str = "", subcommand: str = "") -> typer.Typer:
     )  # fmt: skip
     app.callback()(common)
     if command in ("--help", "--version"):
+        app.rich_markup_mode = None  # in Rich's panels the list takes twice the time
         for name in (path for path in COMMANDS if " " not in path):
-            app.command(name, help=COMMANDS[name][1])(lambda: None)
+            app.command(name, short_help=COMMANDS[name][1])(lambda: None)
         return app
     groups = {"": app}
     for path in [path for path in COMMANDS if path.split()[0] == command] or COMMANDS:

@@ -48,11 +48,11 @@ def test_the_command_begins_at_the_first_word_that_is_no_global_option(given, co
 def test_the_list_of_commands_is_whole_although_it_loads_none():
     program = "import atexit, sys; atexit.register(lambda: print(*sys.modules, file=sys.stderr)); "
     program += "from anywhere.cli.__main__ import main; main()"
-    environment = {"PYTHONPATH": python_path(), "COLUMNS": "200"}
+    environment = {"PYTHONPATH": python_path()}
     done = subprocess.run(
         [sys.executable, "-c", program, "--help"], env=environment, capture_output=True, text=True, check=True
     )
-    listed = " ".join(done.stdout.split())
+    listed = " ".join(done.stdout.replace("-\n", "-").split())
     for name, command in typer.main.get_command(application()).commands.items():
         assert f" {name} {command.short_help or command.help} " in listed
     assert not set(done.stderr.split()) & {"anywhere.cli.services.services", "httpx2", "pydantic", "yaml"}
