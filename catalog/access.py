@@ -25,7 +25,7 @@ from catalog.models import (
     VersionState,
 )
 from catalog.models.packages import INSTALLABLE, UNLISTED
-from catalog.visibility import Visibility
+from catalog.visibility import Visibility, is_public_or_own
 
 MAX_VERSIONS_NAMED = 10  # versions that a refusal names
 
@@ -81,6 +81,9 @@ def get_package(user: User | None, reference: str) -> Package:
 
     Raise NotFoundFault if there is no match, or AmbiguousPackage with the candidates if there are several.
     """
+    nearest = references.nearest(Package.objects.select_related("provider__organization", "latest"), reference)
+    if user and nearest and is_public_or_own(user, nearest):  # the usual case, which needs no list of what is visible
+        return nearest
     return _only(visible_packages(user), reference)
 
 

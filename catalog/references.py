@@ -24,6 +24,12 @@ def find(rows: QuerySet[Package], references: Iterable[str], home: Provider | No
     return {reference: _matching(reference, packages) for reference in requested}
 
 
+def nearest(rows: QuerySet[Package], reference: str) -> Package | None:
+    """Return the package that `find` gives for a reference, None unless it is the only one; read at most two rows."""
+    found = _matching(reference, _by_precedence(rows.filter(named("", [reference])))[:2])
+    return found[0] if len(found) == 1 else None
+
+
 def _by_precedence(rows: QuerySet[Package], home: Provider | None = None) -> QuerySet[Package]:
     """Order the packages by their precedence in resolving a bare name."""
     nearness = Case(

@@ -8,13 +8,19 @@ from uuid import UUID
 
 from django.db.models import Q, QuerySet
 
-from anywhere.accounts.access import open_memberships
+from anywhere.accounts.access import open_memberships, role_of
 from anywhere.accounts.models import User
 from catalog import installs
 from catalog.models import Listing, Package, PackageShare, Provider
 from catalog.references import PORTAL
 
 PUBLIC = Q(listing=Listing.PUBLIC, is_offered=True)
+
+
+def is_public_or_own(user: User, package: Package) -> bool:
+    """Return whether a package is visible for one of the two reasons that take at most one small query."""
+    is_public = package.listing == Listing.PUBLIC and package.is_offered
+    return is_public or role_of(user, package.provider.organization_id) is not None
 
 
 @dataclass(frozen=True)

@@ -29,13 +29,11 @@ def get_join(organization: Organization, join_id: Any) -> Join:
 
 def get_cluster_by_name(organization: Organization, id_or_name: str) -> Cluster:
     """Return the organization's cluster of this id or name; NotFoundFault when there is none."""
-    rows = present().filter(organization=organization)
-    found = rows.filter(name=id_or_name).first()
-    if found is None and (id_ := uuid_of(id_or_name)):
-        found = rows.filter(pk=id_).first()
-    if found is None:
+    by_id = Q(pk=id_) if (id_ := uuid_of(id_or_name)) else Q()
+    found = present().filter(Q(name=id_or_name) | by_id, organization=organization)
+    if not found:
         raise errors.cluster_not_found(id_or_name)
-    return found
+    return max(found, key=lambda cluster: cluster.name == id_or_name)
 
 
 def check_filter(organization: Organization, id_or_name: str) -> None:

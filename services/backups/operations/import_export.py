@@ -21,7 +21,7 @@ LOGGED_LINES = 10
 
 def import_export(run: Run, gateways: Gateways, service: Service, manifest: Sequence[Object]) -> None:
     """Run the import of a service that is installed from an export. After a failure, only a retry repeats it."""
-    restore = PendingRestore.objects.filter(service=service).select_related("source").first()
+    restore = PendingRestore.objects.filter(service=service).first()
     if restore is None or hooks.EXPORT not in restore.snapshots:
         return
     if run.operation.kind not in ("install", "retry"):

@@ -22,7 +22,7 @@ RESTORED_FOR = "anywhere/restored-for"
 
 def fill_volumes(run: Run, gateways: Gateways, service: Service) -> None:
     """Restore the volumes of a service that is installed from backups. No operation applies it before that is done."""
-    restore = PendingRestore.objects.filter(service=service).select_related("source").first()
+    restore = PendingRestore.objects.filter(service=service).first()
     if restore is None or restore.has_volumes:
         return
     export = restore.snapshots.pop(hooks.EXPORT, None)

@@ -107,13 +107,15 @@ def secrets_of_predecessor(
 
     Those that no schema marks are reused only where `values` have their mask.
     """
+    masked = {leaf.path for leaf in found_secrets.leaves(values) if is_masked(leaf.value)}
+    if not masked and not version.secret_paths:
+        return {}
     rows = Service.objects.filter(
         cluster__in=clusters.registrations(cluster, removed=True), organization=cluster.organization_id,
         namespace=namespace, name=name, package=version.package_id, state=ServiceState.UNINSTALLED,
     )  # fmt: skip
     before = rows.exclude(data_kept=[], release=ReleaseState.NONE).order_by("-created_at").only("secrets_blob").first()
     secrets = (before.secrets if before else None) or {}
-    masked = {leaf.path for leaf in found_secrets.leaves(values) if is_masked(leaf.value)}
     unwanted = set(_unmarked(version, secrets)) - masked
     return {path: text for path, text in secrets.items() if path not in unwanted}
 

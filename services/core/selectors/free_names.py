@@ -9,7 +9,7 @@ from uuid import UUID
 from django.db.models import QuerySet
 
 from anywhere.clusters import selectors as clusters
-from anywhere.clusters.models import Cluster
+from anywhere.clusters.models import Cluster, ClusterState
 from anywhere.lib.locks import lock_until_commit
 from anywhere.operations.models import ACTIVE
 from services.core import errors
@@ -34,10 +34,14 @@ def name_conflict(
     A service of another registration holds its name once it has a release and, with `waiting`, while it has an active
     operation. A refused install holds its name only within its own registration.
     """
-    if namespace in clusters.guest_namespaces(cluster):
+    columns = ("pk", "organization", "state", "shares__namespace")
+    everywhere = clusters.registrations(cluster, removed=True).values(*columns)
+    is_shared = any(one["shares__namespace"] == namespace for one in everywhere)
+    if is_shared and namespace in clusters.guest_namespaces(cluster):
         return errors.namespace_of_guest(namespace)
-    rows = Service.objects.filter(cluster__in=clusters.registrations(cluster), namespace=namespace, name__in=names)
-    holders = rows.filter(state=ServiceState.PRESENT).exclude(pk__in=apart_from).order_by("name")
+    present = {one["pk"] for one in everywhere if one["state"] != ClusterState.REMOVED}
+    rows = Service.objects.filter(cluster__in=present, namespace=namespace, name__in=names, state=ServiceState.PRESENT)
+    holders = rows.exclude(pk__in=apart_from).order_by("name")
     for service in holders.values("name", "organization_id", "cluster_id", "cluster__name", *_HOLDS):
         own = service["cluster_id"] == cluster.pk
         if not own and not _holds_name(service, waiting=waiting):
@@ -47,8 +51,8 @@ def name_conflict(
         if own:
             return errors.service_name_taken(service["name"], namespace, cluster.name)
         return errors.service_name_taken_elsewhere(service["name"], namespace, cluster.name, service["cluster__name"])
-    others = clusters.registrations(cluster, removed=True).exclude(organization=cluster.organization_id)
-    if Volume.objects.filter(cluster__in=others, namespace=namespace, service__name__in=names).exists():
+    others = {one["pk"] for one in everywhere if one["organization"] != cluster.organization_id}
+    if others and Volume.objects.filter(cluster__in=others, namespace=namespace, service__name__in=names).exists():
         return errors.data_of_other_organization()
     return None
 

@@ -7,6 +7,7 @@ from contextlib import contextmanager
 from typing import Any
 from uuid import UUID
 
+from django.db import transaction
 from django.db.models.functions import Greatest
 
 from anywhere.clusters.connection import access_of
@@ -210,7 +211,10 @@ def _run_rounds_before_apply(
 
 def _load_service(run: Run) -> Service:
     rows = Service.objects.select_related("cluster", "version", "package", "organization")
-    return rows.defer(*(f"version__{name}" for name in UNUSED_OF_VERSION)).get(pk=str(run.operation.subject_id))
+    service = rows.defer(*(f"version__{name}" for name in UNUSED_OF_VERSION)).get(pk=str(run.operation.subject_id))
+    if service.version.package_id == service.package_id:
+        service.version.package = service.package  # saves reading it again
+    return service
 
 
 def _is_checked(run: Run, newest: Release | None) -> bool:
@@ -280,13 +284,14 @@ def ensure_namespace(run: Run, gateways: Gateways, cluster: Cluster, namespace: 
 
 def _save_applied_state(run: Run, service: Service, revision: int, found: Mapping[str, Any]) -> Revision:
     """Save binding, revision and applied generation in one fenced transaction; idempotent."""
-    with desired_release.locked(service), run.fenced():
+    with transaction.atomic():  # the update locks the service's row before the fence locks the operation's
         Service.objects.filter(pk=service.pk).update(
             binding=dict(found),
             applied_generation=Greatest("applied_generation", service.generation),
             release_revision=revision,
         )
-        return save_revision(run, service)
+        with run.fenced():
+            return save_revision(run, service)
 
 
 def _save_failed_revision(run: Run, service: Service) -> None:

@@ -40,7 +40,7 @@ def apply_release(
         run.left_behind = failures.revision_applied(newest.revision, service.namespace)
         run.skip(step, f"revision {newest.revision} was already applied")
         return newest
-    with run.step(step):
+    with run.step(step, defer_end=True):
         if rendered is None:
             rendered = _render(run, service, wanted, gateways)
         request = _prepare_request(run, service, helm_request(run, service, wanted, part), gateways, newest, rendered)

@@ -68,12 +68,12 @@ def check(
     if the check passes: the Helm process that renders then waits to carry it out.
     """
     kubernetes, namespace = gateways.kubernetes, wanted.namespace
-    there = namespaces.find(cluster, kubernetes, namespace)
     with ContextPool(1, "namespace") as pool:
-        space = pool.submit(namespaces.inspect, cluster, kubernetes, namespace, there)
+        there = pool.submit(namespaces.find, cluster, kubernetes, namespace)
+        space = pool.submit(lambda: namespaces.inspect(cluster, kubernetes, namespace, there.result()))
         begun = gateways.helm.begin_install(install) if install else None
         rendered = (
-            render_with_permissions(cluster, gateways, wanted, upgrade=upgrade, is_new=there is None)
+            render_with_permissions(cluster, gateways, wanted, upgrade=upgrade, is_new=there.result() is None)
             if begun is None
             else RenderedRelease(begun)
         )

@@ -141,11 +141,12 @@ def ensure_secrets(run: Run, service: Service) -> None:
     if not generate_missing(service.version, service.plan, service.values, service.secrets or {}):
         run.secrets |= service.secret_texts
         return
-    with locked(service), run.fenced():
-        row = Service.objects.get(pk=service.pk)  # a user may just have set a secret
+    with transaction.atomic():
+        row = Service.objects.select_for_update().only("secrets_blob").get(pk=service.pk)  # a user may have set one
         known = dict(row.secrets or {})
         made = generate_missing(service.version, service.plan, service.values, known)
         service.secrets = {**known, **made}
         if made:
-            Service.objects.filter(pk=service.pk).update(secrets_blob=service.secrets_blob)
+            with run.fenced():
+                Service.objects.filter(pk=service.pk).update(secrets_blob=service.secrets_blob)
     run.secrets |= service.secret_texts

@@ -6,6 +6,7 @@ from collections.abc import Iterator
 from contextlib import contextmanager
 from datetime import UTC, datetime, timedelta
 
+from django.db import transaction
 from django.db.models import QuerySet
 
 from anywhere.clusters.gateways import Gateways
@@ -89,10 +90,10 @@ def recorded_revision(run: Run, gateways: Gateways, service: Service, newest: Re
     Only one operation of a service runs at a time, so a recorded revision that is pending belongs to a lost worker.
     """
     ownership.check_owner(gateways.helm, service, installs=True)
-    with desired_release.locked(service):
-        run.save_checkpoint(checked=True, applying=newest.revision + 1 if newest else 1)  # also fences the transaction
+    with desired_release.locked(service) if service.is_installed else transaction.atomic():
         if not service.is_installed:
-            _set_release_marked(service)
+            _set_release_marked(service)  # also locks the service's row
+        run.save_checkpoint(checked=True, applying=newest.revision + 1 if newest else 1)  # also fences the transaction
     try:
         yield
     except GatewayError as error:
