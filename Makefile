@@ -76,7 +76,7 @@ schema: tools ## Write the API's description, the browser app's types from it, a
 	@if [ -f frontend/package.json ]; then cd frontend && npm run --silent api --if-present; fi
 
 lock: ## Pin the Python packages again (needs uv)
-	cd requirements && for name in run otel test node; do \
+	cd requirements && for name in run otel test node uv; do \
 	  uv pip compile --quiet --universal --generate-hashes --python-version 3.11 \
 	    --custom-compile-command "make lock" $$name.in -o $$name.txt || exit 1; done
 

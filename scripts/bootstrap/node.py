@@ -6,6 +6,7 @@ import subprocess
 from pathlib import Path
 
 from anywhere.launcher.steps import Progress, run
+from packages import install
 from paths import Paths
 
 NEEDED_MAJOR = 22
@@ -20,25 +21,9 @@ def provide_node(paths: Paths, progress: Progress) -> str | None:
         return f"{on_path} is used"
     folder = paths.home / "node"
     progress.show("fetching Node")
-    run([paths.maker or paths.python, "-m", "venv", "--clear", folder], progress, do="Run this again.")
-    run(
-        [
-            folder / "bin" / "python",
-            "-m",
-            "pip",
-            "install",
-            "--require-hashes",
-            "--no-input",
-            "--progress-bar",
-            "off",
-            "--disable-pip-version-check",
-            "-r",
-            paths.root / "requirements" / "node.txt",
-        ],
-        progress,
-        do=f"Check the network, or put Node {NEEDED_MAJOR} or newer on PATH, then run this again.",
-        describe=lambda line: "fetching Node",
-    )
+    run([paths.maker or paths.python, "-m", "venv", "--clear", "--without-pip", folder], progress, do="Run this again.")
+    do = f"Check the network, or put Node {NEEDED_MAJOR} or newer on PATH, then run this again."
+    install(paths, folder / "bin" / "python", [paths.root / "requirements" / "node.txt"], progress, do)
     paths.bin.mkdir(parents=True, exist_ok=True)
     for name in ("node", "npm", "npx"):
         link = paths.bin / name

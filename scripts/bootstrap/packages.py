@@ -1,18 +1,32 @@
 """The virtual environment and the Python packages in it, pinned with hashes."""
 
+import ast
 import hashlib
 import os
+import re
 import sys
+import tempfile
+from contextlib import suppress
 from pathlib import Path
 
+from anywhere.launcher.helm import with_pip
 from anywhere.launcher.steps import Progress, StepFailed, run, stamp_is, write_stamp
 from paths import Paths
 
 INSTALL_AGAIN = "Check the network (pip needs a package index, PIP_INDEX_URL names another), then run this again."
+# The files list every package, so there is nothing to resolve. Python compiles a module when it is first imported:
+# compiling all of them takes longer than the rest of the installation, and most are never imported.
+INSTALL = ("install", "--require-hashes", "--no-deps", "--no-compile")
+PIP_OPTIONS = ("--no-input", "--progress-bar", "off", "--disable-pip-version-check", "--no-warn-script-location")
+# pip's settings with uv's variable for each, if one is needed. With any other setting, pip installs.
+UV_VARIABLES = {
+    "index-url": "UV_DEFAULT_INDEX", "find-links": "UV_FIND_LINKS", "cert": "SSL_CERT_FILE",
+    "timeout": "UV_HTTP_TIMEOUT", "default-timeout": "UV_HTTP_TIMEOUT", "disable-pip-version-check": "",
+}  # fmt: skip
 
 
 def make_environment(paths: Paths, progress: Progress) -> str | None:
-    """Make the virtual environment; None when it is there."""
+    """Make the virtual environment, with uv if it can be had; None when it is there."""
     if paths.python.exists() and works(paths.python):
         return None
     progress.show("making it")
@@ -21,6 +35,9 @@ def make_environment(paths: Paths, progress: Progress) -> str | None:
         progress,
         do="Install Python's venv module (Debian: apt-get install python3-venv), then run this again.",
     )
+    with suppress(StepFailed):  # pip does the same work without it
+        pip = [paths.python, "-m", "pip", *INSTALL, *PIP_OPTIONS, "--only-binary=:all:", "--retries=0"]
+        run([*pip, "-r", paths.root / "requirements" / "uv.txt"], progress, do="", describe=lambda line: "fetching uv")
     return f"Python {sys.version.split()[0]} in {paths.venv.name}"
 
 
@@ -44,38 +61,36 @@ def install_packages(paths: Paths, files: list[str], stamp: str, progress: Progr
     if stamp_is(stamp_file, digest.hexdigest()):
         return None
     total = sum(line[:1].isalnum() and "==" in line for path in requirements for line in path.open())
-    seen = 0
-
-    def describe(line: str) -> str | None:
-        nonlocal seen
-        if line.startswith(("Collecting ", "Requirement already satisfied")):
-            seen += 1
-            return f"{seen} of {total}: {line.split()[1].partition('==')[0]}"
-        if line.startswith("Installing collected packages"):
-            return "unpacking"
-        return None
-
-    arguments = [part for path in requirements for part in ("-r", path)]
-    run(
-        [
-            paths.python,
-            "-m",
-            "pip",
-            "install",
-            "--require-hashes",
-            "--no-input",
-            "--progress-bar",
-            "off",
-            "--disable-pip-version-check",
-            "--no-warn-script-location",
-            *arguments,
-        ],
-        progress,
-        do=INSTALL_AGAIN,
-        describe=describe,
-    )
+    install(paths, paths.python, requirements, progress, INSTALL_AGAIN)
     write_stamp(stamp_file, digest.hexdigest())
     return f"{total} packages"
+
+
+def install(paths: Paths, target: Path, requirements: list[Path], progress: Progress, do: str) -> None:
+    """Install requirement files for the Python `target`: with uv, which is five times as fast, or else with pip."""
+    arguments = [*INSTALL, *(part for path in requirements for part in ("-r", path))]
+    uv = paths.venv / "bin" / "uv"
+    with suppress(StepFailed):  # pip tries next, and it is pip's error that a person reads
+        if uv.exists() and (variables := uv_variables(paths.python, progress)) is not None:
+            run([uv, "--no-config", "pip", *arguments, "--python", target], progress, do=do, env=variables)
+            return
+    with tempfile.TemporaryDirectory() as scratch:
+        python = with_pip(paths.maker or paths.python, Path(scratch), progress)
+        run([python, "-m", "pip", "--python", target, *arguments, *PIP_OPTIONS], progress, do=do)
+
+
+def uv_variables(python: Path, progress: Progress) -> dict[str, str] | None:
+    """Return pip's configuration as uv's environment variables; None when uv cannot follow all of it."""
+    listed = run([python, "-m", "pip", "config", "list"], progress, do="", describe=lambda line: None)
+    variables = {}
+    for section in ("global", "install", ":env:"):  # a later one wins
+        for name, value in re.findall(rf"^{section}\.([^=]+)=(.*)$", listed, re.MULTILINE):
+            if name not in UV_VARIABLES:
+                return None
+            if UV_VARIABLES[name]:
+                text = ast.literal_eval(value)
+                variables[UV_VARIABLES[name]] = ",".join(text.split()) if name == "find-links" else text
+    return variables
 
 
 def write_paths(paths: Paths) -> None:

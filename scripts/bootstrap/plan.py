@@ -24,7 +24,7 @@ def run_command(arguments: list[str]) -> int:
     command = arguments[0]
     paths = here()
     paths.home.mkdir(parents=True, exist_ok=True)
-    failed = run_steps(steps_for(command, paths))
+    failed = prepare(command, paths)
     if failed or command != "run":
         return failed
     os.environ.pop("PYTHONDONTWRITEBYTECODE", None)
@@ -33,28 +33,23 @@ def run_command(arguments: list[str]) -> int:
     os.execv(paths.python, [str(paths.python), "-m", "anywhere.launcher"])
 
 
-def steps_for(command: str, paths: Paths) -> list[Step]:
-    """Return the steps of a command in their order."""
+def prepare(command: str, paths: Paths) -> int:
+    """Run the steps of a command, independent ones side by side; return 0 when all succeeded."""
+    helm = Step("Helm", partial(provide_helm, paths.bin, paths.python))
+    node = Step("Browser app's packages", partial(node_for_tests, paths))
     if command == "helm":
-        return [Step("Helm", partial(provide_helm, paths.bin, paths.python))]
+        return run_steps([helm])
     if command == "lint":
-        return [
-            Step("shellcheck", partial(provide_program, "shellcheck", "lint", paths.bin)),
-            Step("Browser app's packages", partial(node_for_tests, paths)),
-        ]
+        return run_steps([Step("shellcheck", partial(provide_program, "shellcheck", "lint", paths.bin))], [node])
     files, stamp = (["run.txt"], "run") if command == "run" else (["run.txt", "test.txt"], "test")
-    steps = [
-        Step("Virtual environment", partial(make_environment, paths)),
-        Step("Python packages", partial(install_packages, paths, files, stamp)),
-        Step("Helm", partial(provide_helm, paths.bin, paths.python)),
-    ]
-    if command in ("run", "test"):
-        steps.append(Step("Browser app", partial(build_frontend, paths)))
+    lanes = [[Step("Python packages", partial(install_packages, paths, files, stamp)), helm]]
+    app = Step("Browser app", partial(build_frontend, paths))
+    if command == "run":
+        lanes += [[app]]
     if command == "test":
-        steps.append(Step("Browser app's packages", partial(node_for_tests, paths)))
-        steps.append(Step("Chromium", provide_chromium))
-        steps.append(Step("OCI registry", partial(provide_program, "docker-registry", "long-test", paths.bin)))
-    return steps
+        registry = Step("OCI registry", partial(provide_program, "docker-registry", "long-test", paths.bin))
+        lanes += [[app, node], [Step("Chromium", provide_chromium), registry]]
+    return run_steps([Step("Virtual environment", partial(make_environment, paths))]) or run_steps(*lanes)
 
 
 def node_for_tests(paths: Paths, progress: Progress) -> str | None:

@@ -7,7 +7,9 @@ import subprocess
 import sys
 import time
 from collections.abc import Callable, Iterable, Sequence
+from concurrent.futures import ThreadPoolExecutor
 from dataclasses import dataclass
+from itertools import takewhile
 from pathlib import Path
 
 
@@ -20,7 +22,10 @@ class StepFailed(Exception):
 
 
 class Progress:
-    """A step's progress line; rewritten in place on a terminal, printed periodically otherwise."""
+    """A step's progress line; rewritten in place on a terminal, printed periodically otherwise.
+
+    Each line is one write, so that the lines of steps that run side by side do not mix.
+    """
 
     def __init__(self, title: str, every: float = 10.0) -> None:
         self.title, self.every = title, every
@@ -36,13 +41,13 @@ class Progress:
             print("\r\033[K" + line[: width - 1], end="", flush=True)
         elif now - self.last >= self.every:
             self.last = now
-            print(f"  {self.title}: {detail} ({now - self.started:.0f} s)", flush=True)
+            print(f"  {self.title}: {detail} ({now - self.started:.0f} s)\n", end="", flush=True)
 
     def end(self, mark: str, note: str) -> None:
         """Close the line with the step's result and its time."""
         lead = "\r\033[K" if self.is_terminal else ""
         tail = f": {note}" if note else ""
-        print(f"{lead}{mark} {self.title}{tail} ({time.monotonic() - self.started:.1f} s)", flush=True)
+        print(f"{lead}{mark} {self.title}{tail} ({time.monotonic() - self.started:.1f} s)\n", end="", flush=True)
 
 
 @dataclass(frozen=True)
@@ -53,28 +58,33 @@ class Step:
     run: Callable[[Progress], str | None]
 
 
-def run_steps(steps: Iterable[Step]) -> int:
-    """Run the steps in order and return 0; on the first failure, print what to do and return 1."""
-    for step in steps:
-        progress = Progress(step.title)
-        try:
-            note = step.run(progress)
-        except StepFailed as failure:
-            progress.end("✗", failure.what)
-            if failure.output:
-                print(indented(failure.output), file=sys.stderr)
-            print(f"  What to do: {failure.do}", file=sys.stderr, flush=True)
-            return 1
-        except OSError as failure:
-            progress.end("✗", str(failure))
-            print(
-                "  What to do: free disk space or correct the permissions of that path, then run this again.",
-                file=sys.stderr,
-            )
-            return 1
-        if note is not None:
-            progress.end("✓", note)
-    return 0
+def run_steps(*lanes: Iterable[Step]) -> int:
+    """Run the lanes side by side, the steps of each in order, and return 0.
+
+    After a failure no other step begins; when the running ones have ended, print what to do and return 1.
+    """
+    failures: list[tuple[Progress, StepFailed]] = []
+
+    def run_lane(steps: Iterable[Step]) -> None:
+        for step in takewhile(lambda _: not failures, steps):
+            progress = Progress(step.title)
+            try:
+                if (note := step.run(progress)) is not None:
+                    progress.end("✓", note)
+            except StepFailed as failure:
+                failures.append((progress, failure))
+            except OSError as failure:
+                do = "free disk space or correct the permissions of that path, then run this again."
+                failures.append((progress, StepFailed(str(failure), do)))
+
+    with ThreadPoolExecutor(len(lanes)) as pool:
+        list(pool.map(run_lane, lanes))
+    for progress, failed in failures:
+        progress.end("✗", failed.what)
+        if failed.output:
+            print(indented(failed.output), file=sys.stderr)
+        print(f"  What to do: {failed.do}", file=sys.stderr, flush=True)
+    return 1 if failures else 0
 
 
 def run(
