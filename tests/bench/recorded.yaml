@@ -11,6 +11,9 @@ chart_repository:
 click_to_deployed:
   click to deployed, median: {noise: 0.15, ratio: 1.29}
   click to deployed, p95: {noise: 0.5, ratio: 1.41}
+command_start:
+  anywhere --help: {noise: 0.25, ratio: 0.544}
+  anywhere services list: {noise: 0.25, ratio: 0.811}
 crash_notice:
   Crash to notice on an open page, p95: {noise: 0.5, ratio: 1.33}
 exec_memory:
