@@ -27,6 +27,4 @@ def measure() -> Iterator[Result]:
     assert first, "index.html names no scripts"
     whole = sum(compressed(f) for f in (DIST / "assets").rglob("*") if f.suffix in {".js", ".css"})
     size = sum(compressed(f) for f in first)
-    yield Result(
-        "first screen, JS and CSS", size / 1024, whole / 1024, "KB gz", "≤ 200 KB", size <= LIMIT, is_required=True
-    )
+    yield Result("first screen, JS and CSS", size / 1024, whole / 1024, "KB gz", "≤ 200 KB", size <= LIMIT)

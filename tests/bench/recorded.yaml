@@ -18,6 +18,8 @@ crash_notice:
   Crash to notice on an open page, p95: {noise: 0.5, ratio: 1.33}
 exec_memory:
   Memory for a command that prints 20 MB: {noise: 4.0, ratio: 0.018}
+first_screen:
+  first screen, JS and CSS: {noise: 0.05, ratio: 0.258}
 first_use:
   first use of cassandra, plan small, beside the chart cassandra: {noise: 0.5, ratio: 0.24}
   first use of jupyter, plan small, beside plain workloads: {noise: 1.0, ratio: 0.4}
