@@ -2,23 +2,22 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Mapping
+from collections.abc import Callable, Iterable, Mapping
 from contextlib import suppress
 from dataclasses import asdict, dataclass
 from uuid import UUID, uuid5
 
-from anywhere.kubernetes import kinds
-from anywhere.kubernetes.errors import Invalid, NotFound
+from anywhere.kubernetes.errors import NotFound
 from anywhere.kubernetes.gateway import KubernetesGateway, Object, Ref
-from anywhere.kubernetes.objects import condition, is_condition_true, mappings_at, name_of, number_at, text_at
+from anywhere.kubernetes.objects import condition, is_condition_true, name_of, number_at, text_at
 from anywhere.lib import redact
 from anywhere.operations.models import Operation
 from anywhere.operations.run import Run
 from services.backups import selectors
 from services.backups.models import VolumeRepository
 from services.backups.rules import jobs, reports
+from services.core.operations import cluster_jobs
 
-START_SECONDS = 600
 LOG_LINES = 2000  # more than the snapshots of two days, at one every five minutes
 
 
@@ -40,25 +39,23 @@ def start(
     run: Run, kubernetes: KubernetesGateway, repository: VolumeRepository, meta: Object, pod: Callable[[str], Object]
 ) -> Ref:
     """Create a job unless an earlier attempt did; `pod` gets the name of its Secret, which is deleted with it."""
-    job, environment = jobs.job(meta, pod(meta["name"])), selectors.environment(repository)
+    job, secret = jobs.job(meta, pod(meta["name"])), jobs.secret(meta, selectors.environment(repository))
     if meta["name"] in run.input.get("ended_jobs", {}):
         return Ref.of(job)
-    kubernetes.apply(jobs.secret(meta, environment))
+    kubernetes.apply(secret)  # first, since a container that misses its environment is retried late
     try:
-        live = kubernetes.find(Ref.of(job)) or kubernetes.create(job)
+        cluster_jobs.start(kubernetes, job, [secret])
     except Exception:
-        kubernetes.delete(Ref.named("Secret", meta["name"], meta["namespace"]))
+        kubernetes.delete(Ref.of(secret))
         raise
-    kubernetes.apply(jobs.secret(jobs.owned_by(meta, live), environment))
     return Ref.of(job)
 
 
 def stop_drills(kubernetes: KubernetesGateway, repository: VolumeRepository, but: str = "") -> None:
     """Delete the jobs of drills that were stopped: they would keep the repository locked."""
-    namespace, selector = repository.service.namespace, f"{jobs.LABEL}={repository.pk}"
-    for job in kubernetes.list(kinds.collection("Job"), namespace, label_selector=selector):
-        if name_of(job).startswith("drill-") and name_of(job) != but:
-            kubernetes.delete(Ref.named("Job", name_of(job), namespace))
+    cluster_jobs.delete(
+        kubernetes, repository.service.namespace, f"{jobs.LABEL}={repository.pk}", prefix="drill-", but=but
+    )
 
 
 def wait_for_superseded(run: Run, kubernetes: KubernetesGateway, repository: VolumeRepository, step: str) -> None:
@@ -74,16 +71,16 @@ def finish(
     run: Run, kubernetes: KubernetesGateway, started: Mapping[VolumeRepository, Ref], step: str
 ) -> dict[VolumeRepository, JobOutcome]:
     """Wait for jobs to end, delete them, and return how each ended. That is saved first, so that none runs twice."""
-    outcomes, began = run.input.get("ended_jobs", {}), run.clock.now()
+    outcomes = run.input.get("ended_jobs", {})
+    waits = {ref: cluster_jobs.JobWait(run, kubernetes, ref) for ref in started.values()}
     for repository, ref in started.items():
         if ref.name in outcomes:
             continue
         run.detail(step, repository.volume)
-        while (ended := outcome(kubernetes, repository, job := kubernetes.get(ref))) is None:
-            if run.clock.now() - began > START_SECONDS and (why := _why_waiting(_last_pod(kubernetes, job))):
-                ended = JobOutcome([], f"Its job did not start: {why}"[:500])
-                break
-            run.sleep(1 if run.clock.now() - began < 60 else 10)
+        while (
+            ended := outcome(kubernetes, repository, kubernetes.get(ref)) or _not_started(waits[ref], waits)
+        ) is None:
+            waits[ref].pause(1, 10)
         outcomes[ref.name] = asdict(ended)
         run.add_to_input(ended_jobs=outcomes)
     for ref in started.values():
@@ -92,13 +89,25 @@ def finish(
     return {repository: JobOutcome(**outcomes[ref.name]) for repository, ref in started.items()}
 
 
+def _not_started(wait: cluster_jobs.JobWait, together: Iterable[Ref]) -> JobOutcome | None:
+    """Return the outcome of a job that is given up; later if any has a pod, since they may take turns in a quota."""
+    pod = cluster_jobs.last_pod(wait.kubernetes, wait.job)
+    has_pod = pod or any(cluster_jobs.last_pod(wait.kubernetes, ref) for ref in together if ref != wait.job)
+    why, is_final = wait.obstacle(pod, cluster_jobs.START_SECONDS if has_pod else cluster_jobs.REFUSED_SECONDS)
+    return JobOutcome([], f"Its job did not start: {why}"[:500]) if is_final else None
+
+
 def outcome(kubernetes: KubernetesGateway, repository: VolumeRepository, job: Object) -> JobOutcome | None:
-    """Return how a job ended; None while it runs."""
-    is_failed = is_condition_true(job, "Failed")
-    if not is_failed and not is_condition_true(job, "Complete"):
+    """Return how a job ended, by the log of the container that failed, else of the last one; None while it runs."""
+    if not cluster_jobs.has_ended(job):
         return None
-    lines = _output(kubernetes, _last_pod(kubernetes, job))
-    if not is_failed:
+    lines = []
+    if pod := cluster_jobs.last_pod(kubernetes, Ref.named("Job", name_of(job), job["metadata"]["namespace"])):
+        failed = (
+            name for name, state in cluster_jobs.states(pod).items() if number_at(state, "terminated", "exitCode")
+        )
+        lines = cluster_jobs.log(kubernetes, pod, next(failed, pod["spec"]["containers"][0]["name"]), LOG_LINES)
+    if not is_condition_true(job, "Failed"):
         return JobOutcome(lines)
     environment = selectors.environment(repository)
     secrets = {
@@ -106,35 +115,3 @@ def outcome(kubernetes: KubernetesGateway, repository: VolumeRepository, job: Ob
     } | repository.service.secret_texts
     cause = reports.cause([redact.text(line, secrets) for line in lines])
     return JobOutcome([], cause or text_at(condition(job, "Failed"), "message")[:500] or "Its job failed.")
-
-
-def _last_pod(kubernetes: KubernetesGateway, job: Object) -> Object | None:
-    selector = f"batch.kubernetes.io/job-name={name_of(job)}"
-    pods = kubernetes.list(kinds.collection("Pod"), job["metadata"]["namespace"], label_selector=selector)
-    return max(pods, key=lambda pod: text_at(pod, "metadata", "creationTimestamp"), default=None)
-
-
-def _statuses(pod: Object) -> list[Mapping[str, object]]:
-    return [*mappings_at(pod, "status", "initContainerStatuses"), *mappings_at(pod, "status", "containerStatuses")]
-
-
-def _output(kubernetes: KubernetesGateway, pod: Object | None) -> list[str]:
-    """Return the log of the container that failed, else of the last one."""
-    if pod is None:
-        return []
-    failed = [one for one in _statuses(pod) if number_at(one, "state", "terminated", "exitCode")]
-    container = text_at(failed[0], "name") if failed else pod["spec"]["containers"][0]["name"]
-    try:
-        return kubernetes.logs(pod["metadata"]["namespace"], name_of(pod), container, tail=LOG_LINES)
-    except (NotFound, Invalid):
-        return []
-
-
-def _why_waiting(pod: Object | None) -> str:
-    """Return why a pod or one of its containers does not start; "" when nothing holds them up."""
-    if pod is None:
-        return "the cluster did not create its pod. Check the namespace's quota and Pod Security level."
-    waiting = next(filter(None, (text_at(one, "state", "waiting", "message") for one in _statuses(pod))), "")
-    if waiting or any(one.get("containerID") for one in _statuses(pod)):
-        return waiting
-    return text_at(condition(pod, "PodScheduled"), "message") or "its pod is pending."

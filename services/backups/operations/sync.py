@@ -27,6 +27,7 @@ from services.backups.models import BackupSchedule, ServiceArchive, Storage, Vol
 from services.backups.operations import archiving, job_runs
 from services.backups.rules import archives, claims, hooks, jobs, reports
 from services.core.models import Service, ServiceState, Verdict
+from services.core.operations import cluster_jobs
 from services.core.operations.release import live_objects, ownership
 from services.policies.selectors import operations, pauses
 
@@ -91,7 +92,7 @@ def _sync_cron_job(
         for kind in ("CronJob", "Secret"):
             kubernetes.delete(Ref.named(kind, meta["name"], service.namespace))
         return
-    meta = jobs.owned_by(meta, owner)
+    meta = cluster_jobs.owned_by(meta, owner)
     if repository.volume != archives.ARCHIVE:
         kubernetes.apply(jobs.secret(meta, selectors.environment(repository)), force=True)
     if pod:  # while its pods are away, an export's CronJob stays

@@ -76,12 +76,6 @@ def secret(metadata: Object, environment: Mapping[str, str]) -> Object:
     return {"apiVersion": "v1", "kind": "Secret", "metadata": metadata, "data": data}
 
 
-def owned_by(metadata: Object, owner: Object) -> Object:
-    """Return the metadata of an object that is deleted with its owner."""
-    reference = {key: owner[key] for key in ("apiVersion", "kind")} | {"name": name_of(owner)}
-    return {**metadata, "ownerReferences": [{**reference, "uid": owner["metadata"]["uid"]}]}
-
-
 def backup_pod(name: str, mount: Mount, volume: str, paths: Sequence[str]) -> Object:
     """Return the pod that copies a volume; it runs on the node of the pod that has the volume attached."""
     beside = {"labelSelector": {"matchLabels": mount["labels"]}, "topologyKey": "kubernetes.io/hostname"}

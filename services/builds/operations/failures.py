@@ -54,7 +54,7 @@ def interrupted(why: str = "") -> OperationFailed:
 
 def not_started(why: str) -> OperationFailed:
     """Return the failure with the cluster's message."""
-    return _failure("build.not_started", "The build did not start", why or "Its pod is pending.", whose="cluster")
+    return _failure("build.not_started", "The build did not start", why, whose="cluster")
 
 
 def needs_baseline(namespace: str) -> OperationFailed:

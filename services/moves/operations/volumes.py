@@ -18,6 +18,7 @@ from services.backups.operations import job_runs
 from services.backups.operations.restore import RESTORED_FOR
 from services.backups.rules import claims, jobs, reports
 from services.core.models import Service
+from services.core.operations import cluster_jobs
 from services.core.operations.release import live_objects
 from services.moves import errors
 from services.moves.operations import failures
@@ -87,9 +88,7 @@ def _run_jobs(
 def delete_jobs(kubernetes: KubernetesGateway, source: Service) -> None:
     """Delete the jobs that copy or restore the source's volumes on a cluster: they keep those attached."""
     for repository in source.backup_repositories.filter(volume__startswith=FOLDER):
-        selector = f"{jobs.LABEL}={repository.pk}"
-        for job in kubernetes.list(kinds.collection("Job"), source.namespace, label_selector=selector):
-            kubernetes.delete(Ref.named("Job", name_of(job), source.namespace))
+        cluster_jobs.delete(kubernetes, source.namespace, f"{jobs.LABEL}={repository.pk}")
 
 
 def delete_restored(kubernetes: KubernetesGateway, successor: Service) -> None:

@@ -23,6 +23,7 @@ from services.core.models import Service
 from tests.catalog.archives import chart
 from tests.support import factories
 from tests.support.build_sources import TOKEN, serving_sources
+from tests.support.clock import SkippingClock
 
 pytestmark = pytest.mark.django_db(transaction=True)
 FILES = {
@@ -175,3 +176,23 @@ def test_a_former_dockerfile_is_no_reason_to_refuse_a_restricted_namespace(app, 
     practice.call("PATCH", "/api/v1/namespaces/default", labels, "application/merge-patch+json")
     app.call("post", "deployments/")
     assert app.work() == ["live", "superseded"] and app.row.builds.get(number=2).runtime == "python"
+
+
+class SlowerSkippingClock(SkippingClock):
+    """Counts whole seconds for each wait, and leaves the practice cluster's controllers a moment."""
+
+    def wait(self, event, seconds):
+        event.wait(0.1)
+        super().wait(event, max(seconds, 1))
+
+
+def test_a_build_under_a_quota_quotes_the_cluster_after_half_a_minute(app, practice):
+    app.work()
+    practice.configure(fail="quota")
+    app.call("post", "deployments/")
+    app.row.refresh_from_db()
+    runner.run(str(app.row.operation_id), clock := SlowerSkippingClock())
+    error = app.row.builds.get(number=2).operation.error
+    assert error["code"] == "build.not_started" and "exceeded quota: practice-quota" in error["detail"]
+    assert 30 < clock.now() < 120
+    assert practice.get("/apis/batch/v1/namespaces/default/jobs")["items"] == []

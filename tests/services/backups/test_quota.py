@@ -1,0 +1,69 @@
+"""Backups in a namespace whose quota refuses the pods of their jobs."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass, field
+
+import pytest
+
+from anywhere.kubernetes.gateway import Object
+from anywhere.operations import runner
+from services.backups import actions
+from services.core.models import Service
+from tests.services.backups.test_backups import JobCell, service
+from tests.services.core.operations.procedures.test_guided_scaling import RingCell
+from tests.support.clock import SkippingClock
+
+__all__ = ["service"]
+pytestmark = pytest.mark.django_db(transaction=True)
+REFUSAL = 'Error creating: pods "backup" is forbidden: exceeded quota: guest, requested: pods=1, limited: pods=2'
+
+
+@dataclass
+class QuotaCell(JobCell):
+    """A cluster that creates no pods for the next `refusals` jobs."""
+
+    refusals: int = 0
+    refused: list[Object] = field(default_factory=list)
+
+    def put(self, obj: Object) -> Object:
+        if obj["kind"] != "Job" or not self.refusals:
+            return super().put(obj)
+        self.refusals -= 1
+        self.refused.append(obj)
+        meta = {key: obj["metadata"][key] for key in ("name", "namespace")}
+        event = {"reason": "FailedCreate", "message": REFUSAL, "involvedObject": {"kind": "Job", **meta}}
+        super().put({"apiVersion": "v1", "kind": "Event", "metadata": meta, **event})
+        stored = RingCell.put(self, obj)
+        self.objects["batch/v1", "Job", meta["namespace"], meta["name"]]["status"] = {}
+        return stored
+
+
+@pytest.fixture
+def cell() -> QuotaCell:
+    return QuotaCell()
+
+
+def test_a_backup_quotes_the_cluster_after_half_a_minute(world, service):
+    world.cell.refusals = 100
+    operation = actions.request_backup(service, world.owner)
+    assert runner.run(str(operation.pk), clock := SkippingClock()) == "failed"
+    operation.refresh_from_db()
+    assert REFUSAL in operation.error["detail"]
+    assert 30 < clock.now() <= 32 * len(world.cell.refused)
+    assert world.cell.of("Job") == []
+
+
+def test_the_jobs_of_one_backup_may_take_turns(world, service):
+    class AdmittingClock(SkippingClock):
+        def wait(self, event, seconds):
+            super().wait(event, seconds)
+            if self.now() > 300:
+                world.cell.put(world.cell.refused.pop())
+
+    two_volumes = world.installed("pair", values={"replicas": 2})
+    Service.objects.filter(pk=two_volumes.pk).update(objects_seen={"claims": [{"name": "data"}]})
+    world.cell.refusals = 1
+    operation = actions.request_backup(two_volumes, world.owner)
+    assert runner.run(str(operation.pk), clock := AdmittingClock()) == "succeeded"
+    assert clock.now() > 300
