@@ -11,15 +11,14 @@ from datetime import timedelta
 from typing import Any
 from uuid import UUID
 
-from django.db import transaction
 from django.utils import timezone
 
 from anywhere.lib.errors import UserFault
 from anywhere.operations.errors import Cancelled, CheckAgain, OperationFailed, WaitFor
-from anywhere.operations.models import ACTIVE, Operation, State
+from anywhere.operations.models import ACTIVE, Operation
 from anywhere.operations.registry import handler
 from anywhere.operations.run import Run
-from services.core.operations.children import child_failure, stop_if_requested
+from services.core.operations import children
 from services.policies.errors import InvalidPolicy
 from services.sets.actions.requests import lock_sets
 from services.sets.actions.settings import save_settings
@@ -38,7 +37,7 @@ def apply_set(run: Run) -> None:
     run.left_behind, user, stored = KEPT, run.operation.requested_by, run.input
     if run.operation.superseded_by:
         raise Cancelled  # the newer one waits for the operations that have begun, or supersedes them
-    stop_if_requested(run)  # also when the requester has lost the permission
+    children.stop_if_requested(run)  # also when the requester has lost the permission
     if user is None:
         raise Cancelled
     applier = SetApplier(run.operation.organization, user, stored["name"], stored["take_over"])
@@ -97,39 +96,28 @@ def _step(run: Run, step: dict[str, Any], target: SetTarget) -> Iterator[None]:
             raise failure from error
 
 
-@contextmanager
-def _acting(run: Run) -> Iterator[None]:
-    """Open a transaction that commits only if this worker has the lease and nobody has asked it to stop."""
-    with transaction.atomic():
-        lock_sets(run.operation.organization)
-        yield
-        with run.fenced():
-            if Operation.objects.filter(pk=run.operation.pk, cancel_requested_at__isnull=False).exists():
-                raise Cancelled
-
-
 def _advance(run: Run, applier: SetApplier, step: dict[str, Any], target: SetTarget, child: Operation | None) -> None:
+    def request() -> Operation | None:
+        nonlocal child  # may be an operation that is only awaited, such as the one that an earlier attempt requested
+        lock_sets(applier.organization)
+        act = applier.start if target.specs else applier.prune
+        line, child = act(target, installed.find(applier.organization, target))
+        if target.approved is not None and line.changes not in ([], target.approved):
+            raise SetPlanOutdated(f"{target.name} or its package has changed since the approval.")
+        return None if line.action == "wait" else child
+
     if child is None:
-        with _acting(run):  # a repetition finds the operation that this has requested
-            act = applier.start if target.specs else applier.prune
-            line, child = act(target, installed.find(applier.organization, target))
-            if target.approved is not None and line.changes not in ([], target.approved):
-                raise SetPlanOutdated(f"{target.name} or its package has changed since the approval.")
-            if child and line.action != "wait":
-                Operation.objects.filter(pk=child.pk).update(parent=run.operation)
+        children.start(run, request)
     if child:
-        run.set_step_operation(step["name"], child.pk)
-        if child.state in ACTIVE:
-            raise WaitFor(child.pk)
-        if child.state != State.SUCCEEDED:
-            raise child_failure(child)
+        children.wait_for(run, step["name"], child)
     if target.has_settings or (target.specs and not (child and child.kind == "install")):
         _save_settings(run, applier, target, child)
 
 
 def _save_settings(run: Run, applier: SetApplier, target: SetTarget, child: Operation | None) -> None:
     try:
-        with _acting(run):
+        with children.unless_stopped(run):
+            lock_sets(applier.organization)
             if row := installed.find(applier.organization, target):
                 save_settings(applier.user, target, row)
     except InvalidPolicy:

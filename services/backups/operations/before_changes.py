@@ -8,14 +8,14 @@ from functools import partial
 from anywhere.clusters.gateways import Gateways
 from anywhere.lib.errors import AppError
 from anywhere.operations.errors import OperationFailed, OperationInProgress, WaitFor
-from anywhere.operations.models import ACTIVE, Operation, State
+from anywhere.operations.models import Operation, State
 from anywhere.operations.run import Run
 from services.backups import actions, selectors
 from services.backups.models import BackupSchedule
 from services.backups.operations import failures
 from services.backups.rules import jobs
 from services.core.models import Revision, Service
-from services.core.operations.release import desired_release
+from services.core.operations import children
 from services.core.rules.refused_apply import SKIP_BACKUP
 from services.core.selectors.effective_values import server_version
 
@@ -51,6 +51,10 @@ def _is_backed_up(service: Service) -> bool:
 
 def _back_up(run: Run, service: Service, failure: Callable[[str], OperationFailed], *, is_skipped: bool) -> None:
     """Return once a backup that began after the request has succeeded; the operation holds no worker meanwhile."""
+
+    def not_taken(backup: Operation) -> OperationFailed:
+        return failure("It was cancelled." if backup.state != State.FAILED else (backup.error or {})["detail"])
+
     has_begun = any(step["name"] == STEP for step in run.steps)
     if run.is_done(STEP) or not (has_begun or _is_backed_up(service)):
         return
@@ -62,23 +66,13 @@ def _back_up(run: Run, service: Service, failure: Callable[[str], OperationFaile
     run.extend_deadline(jobs.JOB_SECONDS, STEP)
     with run.step(STEP):
         try:
-            backup = Operation.objects.filter(parent=run.operation).first() or _request(run, service)
+            children.delegate(run, STEP, lambda: actions.request_backup(service, None), not_taken, kind="back_up")
         except OperationInProgress as busy:
             backup = Operation.objects.get(pk=busy.extra["operation"])
             run.set_step_operation(STEP, backup.pk)
             run.detail(STEP, f"Waiting for the end of “{backup.summary}”")
             raise WaitFor(backup.pk) from None
+        except OperationFailed:
+            raise
         except AppError as refusal:
             raise failure(refusal.detail) from refusal
-        run.set_step_operation(STEP, backup.pk)
-        if backup.state in ACTIVE:
-            raise WaitFor(backup.pk)
-        if backup.state != State.SUCCEEDED:
-            raise failure("It was cancelled." if backup.state != State.FAILED else (backup.error or {})["detail"])
-
-
-def _request(run: Run, service: Service) -> Operation:
-    with desired_release.locked(service), run.fenced():
-        backup = actions.request_backup(service, None)
-        Operation.objects.filter(pk=backup.pk).update(parent=run.operation)
-    return backup

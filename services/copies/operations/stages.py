@@ -9,9 +9,9 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 from contextlib import contextmanager, suppress
 from datetime import datetime, timedelta
+from functools import partial
 from typing import Any
 
-from django.db import transaction
 from django.utils import timezone
 
 from anywhere.lib.errors import UserFault
@@ -25,7 +25,7 @@ from services.copies.operations import failures
 from services.core.actions.service_choices import changed_fields, check_guards, choice_after_change
 from services.core.actions.service_requests import lock_present, save_choice, start_operation
 from services.core.models import Service, ServiceState, Verdict
-from services.core.operations.children import stop_if_requested, wait_for
+from services.core.operations import children
 from services.core.selectors.service_details import is_stale
 
 DEADLINE_SECONDS = 24 * 3600
@@ -69,7 +69,7 @@ def _begin(run: Run) -> tuple[StagedChange, list[Service]]:
     copies = selectors.staged_copies(change)
     run.confirm()
     run.left_behind = _progress(change, copies)
-    stop_if_requested(run)
+    children.stop_if_requested(run)
     return change, copies
 
 
@@ -123,9 +123,8 @@ def _run_stage(run: Run, change: StagedChange, copy: Service, earlier: Sequence[
             _check_still_healthy(run, other)
     if not run.is_done(rules.step_name("change", copy.pk)):
         with _step(run, "change", copy) as name:
-            if child := _child(run, copy, "change") or _start_change(run, change, copy):
-                wait_for(run, name, child)
-            else:
+            request = partial(_start_change, run, change, copy)
+            if not children.delegate(run, name, request, subject_id=copy.pk, kind="change"):
                 run.detail(name, "already changed")
     if not run.is_done(rules.step_name("watch", copy.pk)):
         with _step(run, "watch", copy):
@@ -133,39 +132,29 @@ def _run_stage(run: Run, change: StagedChange, copy: Service, earlier: Sequence[
             _watch(run, change, copy, datetime.fromisoformat(_state_of(run, "watch", copy)["started_at"]))
 
 
-def _child(run: Run, copy: Service, kind: str) -> Operation | None:
-    return Operation.objects.filter(parent=run.operation, subject_id=copy.pk, kind=kind).first()
-
-
-@contextmanager
-def _when_idle(run: Run, copy: Service) -> Iterator[Service]:
-    """Yield the locked copy in a fenced transaction; wait for the operation of a person or a policy on it."""
-    with transaction.atomic():
-        row = lock_present(copy)
-        if row.operation and row.operation.state in ACTIVE:
-            raise WaitFor(row.operation.pk)
-        if row.cluster.reachable is False:
-            raise errors.unreachable(row.cluster.name)
-        with run.fenced():
-            yield row
+def _lock_idle(copy: Service) -> Service:
+    """Lock and return a copy; wait for the operation of a person or a policy on it."""
+    row = lock_present(copy)
+    if row.operation and row.operation.state in ACTIVE:
+        raise WaitFor(row.operation.pk)
+    if row.cluster.reachable is False:
+        raise errors.unreachable(row.cluster.name)
+    return row
 
 
 def _start_change(run: Run, change: StagedChange, copy: Service) -> Operation | None:
     """Return the copy's new operation; None when it already runs with the change."""
-    with _when_idle(run, copy) as row:
-        choice = selectors.choice_for(row, change.request)
-        if not changed_fields(row, choice) and row.applied_generation >= row.generation:
-            return None
-        before = None if selectors.is_edited_since(change, row) else change.applied.get(str(row.pk))
-        working = row.revisions.exclude(status="failed").order_by("-number").values_list("number", flat=True).first()
-        changes, user = save_choice(row, choice), run.operation.requested_by
-        child = start_operation(row, user, "change", "Change with its copies", parent=run.operation, changes=changes)
-        change.applied[str(row.pk)] = {
-            "revision": before["revision"] if before else working,
-            "generation": row.generation,
-        }
-        change.save(update_fields=["applied"])
-        return child
+    row = _lock_idle(copy)
+    choice = selectors.choice_for(row, change.request)
+    if not changed_fields(row, choice) and row.applied_generation >= row.generation:
+        return None
+    before = None if selectors.is_edited_since(change, row) else change.applied.get(str(row.pk))
+    working = row.revisions.exclude(status="failed").order_by("-number").values_list("number", flat=True).first()
+    changes, user = save_choice(row, choice), run.operation.requested_by
+    child = start_operation(row, user, "change", "Change with its copies", parent=run.operation, changes=changes)
+    change.applied[str(row.pk)] = {"revision": before["revision"] if before else working, "generation": row.generation}
+    change.save(update_fields=["applied"])
+    return child
 
 
 def _health(copy: Service) -> tuple[str, timedelta]:
@@ -177,7 +166,8 @@ def _health(copy: Service) -> tuple[str, timedelta]:
 
 def _watch(run: Run, change: StagedChange, copy: Service, began: datetime) -> None:
     edits = selectors.edits_by_hand(copy).filter(created_at__gt=began)
-    is_edited = selectors.is_edited_since(change, copy) if _child(run, copy, "change") else edits.exists()
+    is_changed = children.find(run, subject_id=copy.pk, kind="change")
+    is_edited = selectors.is_edited_since(change, copy) if is_changed else edits.exists()
     if copy.state != ServiceState.PRESENT or copy.suspension or is_edited:
         raise failures.interrupted()
     verdict, lasted = _health(copy)
@@ -204,12 +194,8 @@ def _roll_back(run: Run, change: StagedChange, copy: Service) -> None:
     if _state_of(run, "back", copy)["state"] == "failed":
         return
     with suppress(OperationFailed), _step(run, "back", copy) as name:
-        child = _child(run, copy, "rollback")
-        if child is None and copy.state == ServiceState.PRESENT:
-            child = _start_rollback(run, change, copy)
-        if child:
-            wait_for(run, name, child)
-        else:
+        request = partial(_start_rollback, run, change, copy)
+        if not children.delegate(run, name, request, subject_id=copy.pk, kind="rollback"):
             run.detail(name, "left as it is")
             run.log(f"{copy.cluster.name}: {failures.LEFT_ALONE}", level="warning", step=name)
     if run.is_done(rules.step_name("back", copy.pk)):
@@ -219,14 +205,14 @@ def _roll_back(run: Run, change: StagedChange, copy: Service) -> None:
 
 
 def _start_rollback(run: Run, change: StagedChange, copy: Service) -> Operation | None:
-    """Return the copy's new operation; None when it never ran before the change, or a person has edited it since."""
+    """Return the copy's new operation; None when it is gone, never ran before the change, or was edited since."""
+    if copy.state != ServiceState.PRESENT:
+        return None
     number = change.applied[str(copy.pk)]["revision"]
-    with _when_idle(run, copy) as row:
-        if number is None or selectors.is_edited_since(change, row):
-            return None
-        choice = choice_after_change(row, {"revision": number})
-        check_guards(row, choice)
-        changes, summary = save_choice(row, choice), f"Roll back to revision {number}"
-        return start_operation(
-            row, run.operation.requested_by, "rollback", summary, None, run.operation, changes=changes
-        )
+    row = _lock_idle(copy)
+    if number is None or selectors.is_edited_since(change, row):
+        return None
+    choice = choice_after_change(row, {"revision": number})
+    check_guards(row, choice)
+    changes, summary = save_choice(row, choice), f"Roll back to revision {number}"
+    return start_operation(row, run.operation.requested_by, "rollback", summary, None, run.operation, changes=changes)

@@ -1,23 +1,64 @@
-"""For operations that start others as their steps, and wait for them without a worker."""
+"""For operations that start others as their steps, and wait for them without a worker.
+
+A child is created and given its parent in one transaction, so every later attempt of the parent finds it.
+"""
 
 from __future__ import annotations
 
-from collections.abc import Sequence
-from contextlib import suppress
+from collections.abc import Callable, Iterator, Sequence
+from contextlib import contextmanager, suppress
+from typing import Any
+
+from django.db import transaction
 
 from anywhere.operations import actions as operations
-from anywhere.operations.errors import NotCancellable, OperationFailed, WaitFor
+from anywhere.operations.errors import Cancelled, NotCancellable, OperationFailed, WaitFor
 from anywhere.operations.models import ACTIVE, Operation, State
 from anywhere.operations.run import Run
 
+Failure = Callable[[Operation], OperationFailed]
 
-def wait_for(run: Run, step: str, child: Operation) -> None:
-    """Return once the operation that carries out a step has succeeded; raise WaitFor, or its failure."""
+
+def find(run: Run, **match: Any) -> Operation | None:
+    """Return the newest child with these field values."""
+    return Operation.objects.filter(parent=run.operation, **match).order_by("-created_at").first()
+
+
+def delegate(
+    run: Run, step: str, request: Callable[[], Operation | None], failure: Failure | None = None, **match: Any
+) -> Operation | None:
+    """Request a step's operation unless a child matches, and `wait_for` it; return None if the request starts none."""
+    if child := find(run, **match) or start(run, request):
+        wait_for(run, step, child, failure)
+    return child
+
+
+def start(run: Run, request: Callable[[], Operation | None]) -> Operation | None:
+    """Call `request` in a transaction, and return its operation as a child."""
+    with unless_stopped(run):
+        if (child := request()) and child.parent_id != run.operation.pk:
+            Operation.objects.filter(pk=child.pk).update(parent=run.operation)
+    return child
+
+
+@contextmanager
+def unless_stopped(run: Run) -> Iterator[None]:
+    """Open a transaction that commits only if this worker has the lease and does not have to stop."""
+    with transaction.atomic():
+        yield
+        with run.fenced():  # last, since requests lock the subject's row before that of an operation
+            stopping = Operation.objects.filter(pk=run.operation.pk, cancel_requested_at__isnull=False)
+            if not run.ignores_stops and stopping.exists():
+                raise Cancelled
+
+
+def wait_for(run: Run, step: str, child: Operation, failure: Failure | None = None) -> None:
+    """Return once the operation that carries out a step has succeeded; raise WaitFor, or its `failure`."""
     run.set_step_operation(step, child.pk)
     if child.state in ACTIVE:
         raise WaitFor(child.pk)
     if child.state != State.SUCCEEDED:
-        raise child_failure(child)
+        raise (failure or child_failure)(child)
 
 
 def stop_if_requested(run: Run) -> None:

@@ -9,6 +9,7 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 from contextlib import contextmanager
 from dataclasses import replace
+from functools import partial
 from typing import Any
 
 from django.db import IntegrityError, transaction
@@ -17,15 +18,14 @@ from django.db.models import F
 from anywhere.clusters.connection import access_of
 from anywhere.clusters.rules.findings import Finding
 from anywhere.helm.errors import InvalidChart
-from anywhere.operations.errors import Cancelled, OperationFailed, WaitFor
+from anywhere.operations.errors import OperationFailed
 from anywhere.operations.models import ACTIVE, Operation, State
 from anywhere.operations.registry import handler
 from anywhere.operations.run import Run
 from services.core.actions import service_requests
 from services.core.models import Service, ServiceState, Stack, StackState
-from services.core.operations import failures
+from services.core.operations import children, failures
 from services.core.operations.checks import permissions, preflight
-from services.core.operations.children import child_failure, stop_if_requested
 from services.core.operations.release import desired_release, recovery
 from services.core.rules import preflight_findings, undo
 from services.core.rules import stacks as rules
@@ -39,6 +39,7 @@ UNINSTALL = {
     "title": "Uninstall",
     "detail": "Remove all services of the stack; their volumes are kept.",
 }
+UNINSTALL_REST = {"action": "uninstall", "title": "Uninstall the rest", "detail": "Continues where it stopped."}
 
 
 @handler("install_stack", steps=(), deadline_seconds=DEADLINE_SECONDS, verifies=True, stops_itself=True)
@@ -57,7 +58,7 @@ def _apply_members(run: Run, verb: str) -> None:
     stack = _load_stack(run)
     run.confirm()
     run.left_behind = _progress(stack, verb)
-    stop_if_requested(run)
+    children.stop_if_requested(run)
     _preflight(run, stack)
     for service in stack_details.members(stack):
         if not run.is_done(service.member):
@@ -174,23 +175,16 @@ def _apply_member(run: Run, stack: Stack, service: Service, verb: str) -> None:
         return
     with run.step(service.member):
         child = _current_operation(run, service)
+        if child is None and (_has_failed(service) or not _is_installed(service)):
+            child = children.start(run, partial(_request_apply, run, stack, service, verb))
         if child is None:
-            if _is_installed(service) and not _has_failed(service):
-                run.detail(service.member, "already installed" if verb == "installed" else "unchanged")
-                return
-            child = _start_member_operation(run, stack, service, verb)
-        run.set_step_operation(service.member, child.pk)
-        if child.state in ACTIVE:
-            raise WaitFor(child.pk)
-        if child.state != State.SUCCEEDED:
-            change = {**CHANGE, "title": f"Change values of {service.name}"}
-            offered = any(action["action"] == "change" for action in (child.error or {}).get("next") or [])
-            next_actions = [change, RETRY, UNINSTALL] if offered else [RETRY, UNINSTALL]
-            raise _member_failure(run, stack, service, child, verb, next_actions)
+            run.detail(service.member, "already installed" if verb == "installed" else "unchanged")
+            return
+        children.wait_for(run, service.member, child, partial(_member_failure, stack, service, verb))
         run.log(f"{service.name} is {verb}.", step=service.member)
 
 
-def _start_member_operation(run: Run, stack: Stack, service: Service, verb: str) -> Operation:
+def _request_apply(run: Run, stack: Stack, service: Service, verb: str) -> Operation:
     changes = (run.input.get("changes") or {}).get(service.member)
     if not service.is_installed:
         return _start_operation(run, service, "install", f"{service_requests.install_summary(service)} in {stack.name}")
@@ -211,28 +205,21 @@ def _has_failed(service: Service) -> bool:
     return service.operation is not None and service.operation.state != State.SUCCEEDED
 
 
-def _start_operation(
-    run: Run,
-    service: Service,
-    kind: str,
-    summary: str,
-    extra: dict[str, Any] | None = None,
-    changes: Sequence[dict[str, Any]] | None = None,
-) -> Operation:
-    with desired_release.locked(service), run.fenced():
-        if Operation.objects.filter(pk=run.operation.pk, cancel_requested_at__isnull=False).exists():
-            raise Cancelled(run.left_behind)
+def _start_operation(run: Run, service: Service, kind: str, summary: str, **options: Any) -> Operation:
+    with desired_release.locked(service):
         who = run.operation.requested_by
-        child = service_requests.start_operation(service, who, kind, summary, extra, run.operation, changes=changes)
-    run.log(f"{summary}: {service.name}.", step=service.member)
+        child = service_requests.start_operation(service, who, kind, summary, parent=run.operation, **options)
+    transaction.on_commit(lambda: run.log(f"{summary}: {service.name}.", step=service.member))
     return child
 
 
-def _member_failure(
-    run: Run, stack: Stack, service: Service, child: Operation, verb: str, next_actions: Sequence[dict[str, str]]
-) -> OperationFailed:
+def _member_failure(stack: Stack, service: Service, verb: str, child: Operation) -> OperationFailed:
     """Return the failure of the stack's operation: the cause is the member's."""
-    return child_failure(child, f"{service.name}: ", _progress(stack, verb), next_actions)
+    next_actions = [UNINSTALL_REST] if verb == "uninstalled" else [RETRY, UNINSTALL]
+    offered = (action["action"] for action in (child.error or {}).get("next") or [])
+    if verb != "uninstalled" and "change" in offered:
+        next_actions.insert(0, {**CHANGE, "title": f"Change values of {service.name}"})
+    return children.child_failure(child, f"{service.name}: ", _progress(stack, verb), next_actions)
 
 
 # uninstall
@@ -244,7 +231,7 @@ def uninstall_stack(run: Run) -> None:
     stack = _load_stack(run)
     run.confirm()
     run.left_behind = _progress(stack, "uninstalled")
-    stop_if_requested(run)
+    children.stop_if_requested(run)
     members = stack_details.members(stack)
     for service in reversed(members):
         if not run.is_done(service.member):
@@ -270,7 +257,7 @@ def _drop_planned(stack: Stack, service: Service) -> None:
 
 def _uninstall_member(run: Run, stack: Stack, service: Service) -> None:
     if service.state == ServiceState.UNINSTALLED:
-        child = Operation.objects.filter(parent=run.operation, subject_id=service.pk, state=State.SUCCEEDED).first()
+        child = children.find(run, subject_id=service.pk, state=State.SUCCEEDED)
         with run.step(service.member):
             if child is None:
                 run.detail(service.member, "already uninstalled")
@@ -283,13 +270,9 @@ def _uninstall_member(run: Run, stack: Stack, service: Service) -> None:
             with _locked(stack), run.fenced():
                 _drop_planned(stack, service)
             return
-        child = Operation.objects.filter(parent=run.operation, subject_id=service.pk).order_by("-created_at").first()
-        if child is None:
-            data = {key: bool(run.input.get(key)) for key in ("delete_data", "delete_data_later")}
-            summary = f"{undo.uninstall_summary(**data)} with {stack.name}"
-            child = _start_operation(run, service, "uninstall", summary, data)
-        run.set_step_operation(service.member, child.pk)
-        if child.state in ACTIVE:
-            raise WaitFor(child.pk)
-        again = {**RETRY, "action": "uninstall", "title": "Uninstall the rest", "detail": "Continues where it stopped."}
-        raise _member_failure(run, stack, service, child, "uninstalled", [again])
+        data = {key: bool(run.input.get(key)) for key in ("delete_data", "delete_data_later")}
+        summary = f"{undo.uninstall_summary(**data)} with {stack.name}"
+        request = partial(_start_operation, run, service, "uninstall", summary, extra=data)
+        failure = partial(_member_failure, stack, service, "uninstalled")
+        children.delegate(run, service.member, request, failure, subject_id=service.pk)
+        run.log(f"{service.name} is uninstalled.", step=service.member)

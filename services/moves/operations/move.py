@@ -58,7 +58,7 @@ class MovingService:
 
     def child(self, part: rules.Part) -> Operation | None:
         """Return the operation of a step, once it is requested."""
-        return Operation.objects.filter(pk__in=[self.run.checkpoint.get(self.step(part))]).first()
+        return children.find(self.run, pk__in=[self.run.checkpoint.get(self.step(part))])
 
     def source(self) -> Service:
         """Return the present row of the service that moves."""
@@ -72,15 +72,17 @@ class MovingService:
 
     def delegate(self, part: rules.Part, request: Callable[[], Operation]) -> None:
         """Request a step's operation once, and return when it has succeeded."""
-        if (child := self.child(part)) is None:
-            try:
-                with transaction.atomic():
-                    child = request()
-                    Operation.objects.filter(pk=child.pk).update(parent=self.run.operation)
-                    self.run.save_checkpoint(**{self.step(part): str(child.pk)})
-            except OperationInProgress as busy:
-                raise WaitFor(busy.extra["operation"]) from None
-        children.wait_for(self.run, self.step(part), child)
+        step = self.step(part)
+
+        def request_and_save() -> Operation:
+            child = request()
+            self.run.save_checkpoint(**{step: str(child.pk)})
+            return child
+
+        try:
+            children.delegate(self.run, step, request_and_save, pk__in=[self.run.checkpoint.get(step)])
+        except OperationInProgress as busy:
+            raise WaitFor(busy.extra["operation"]) from None
 
 
 @handler("move", steps=(), deadline_seconds=DEADLINE_SECONDS, verifies=True, stops_itself=True)

@@ -25,7 +25,7 @@ from catalog.rules.values import put
 from services.core.actions.service_choices import choice_after_change
 from services.core.actions.service_requests import save_choice, start_operation
 from services.core.models import Service, ServiceState, Suspension
-from services.core.operations.children import wait_for
+from services.core.operations import children
 from services.standbys import actions, selectors
 from services.standbys.models import Stage, Standby
 from services.standbys.operations import failures
@@ -75,9 +75,9 @@ def promote_standby(run: Run) -> None:
 def reopen_source(run: Run) -> None:
     """Wait for a source that is being started, and lift its fence."""
     standby = _load(run)
-    if start := _child(run, "resume") or _child(run, "install"):
+    if start := children.find(run, kind="resume") or children.find(run, kind="install"):
         with run.step("resume"):
-            wait_for(run, "resume", start)
+            children.wait_for(run, "resume", start)
     run.skip("resume", "it runs")
     with run.step("unfence"), servers_of(standby.source, run.connect) as source:
         source.run("unfence")  # a server that is down must not keep clients from the others
@@ -99,10 +99,6 @@ def _locked(run: Run) -> Standby:
 def _save(run: Run, **fields: Any) -> None:
     with run.fenced():
         Standby.objects.filter(operation=run.operation).update(**fields)
-
-
-def _child(run: Run, kind: str) -> Operation | None:
-    return Operation.objects.filter(parent=run.operation, kind=kind).first()
 
 
 def _check_standby(run: Run, standby: Standby) -> None:
@@ -157,7 +153,7 @@ def _suspend_source(run: Run) -> None:
 
 def _has_stopped(run: Run, source: Service) -> bool:
     """Wait a little for the suspension: a pod on a lost node must not hold up the promotion."""
-    suspend = _child(run, "suspend")
+    suspend = children.find(run, kind="suspend")
     if suspend is None:
         return True
     is_recent = timezone.now() - suspend.created_at < STOP_PATIENCE
@@ -171,16 +167,16 @@ def _promote(run: Run, standby: Standby) -> None:
         with run.step("promote"):
             if run.input["is_source_off"]:  # without a fence, and it may still archive as it stops
                 _has_stopped(run, standby.source)
-            wait_for(run, "promote", _child(run, "change") or _request_change(run))
+            children.delegate(run, "promote", lambda: _request_change(run), kind="change")
             with servers_of(standby.service, run.connect) as target:
                 target.run("promote", seconds=PROMOTE_SECONDS)
             if standby.source.secrets != standby.service.secrets:
                 run.log(failures.OTHER_SECRETS, level="warning", step="promote")
             _save(run, stage=Stage.PROMOTED)
     except OperationFailed as failure:
-        change = _child(run, "change")
+        change = children.find(run, kind="change")
         is_untouched = change and change.state != State.SUCCEEDED and not change.memory.get("checked")
-        if is_untouched and _child(run, "suspend") and not run.input["is_source_off"]:
+        if is_untouched and children.find(run, kind="suspend") and not run.input["is_source_off"]:
             _take_back(run, failure)
             _undo(run)
         raise failures.stopped(failure.as_error(), failures.HALF_PROMOTED) from failure
@@ -192,12 +188,10 @@ def _set_following(service: Service, *, follows: bool) -> list[dict[str, Any]]:
     return save_choice(service, choice_after_change(service, {"values": values, "merge": True}))
 
 
-@transaction.atomic
 def _request_change(run: Run) -> Operation:
     service, parent = _locked(run).service, run.operation
-    with run.fenced():
-        changes = _set_following(service, follows=False)
-        return start_operation(service, parent.requested_by, "change", "Promote", parent=parent, changes=changes)
+    changes = _set_following(service, follows=False)
+    return start_operation(service, parent.requested_by, "change", "Promote", parent=parent, changes=changes)
 
 
 @transaction.atomic
