@@ -12,11 +12,12 @@ from uuid import UUID
 from anywhere.clusters.connection import access_of
 from anywhere.clusters.gateways import open_cluster
 from anywhere.kubernetes.errors import GatewayError
-from anywhere.kubernetes.objects import is_condition_true
+from anywhere.kubernetes.objects import name_of
 from anywhere.lib import redact
 from catalog.rules.values import find
 from services.core.models import Service, ServiceState
 from services.core.operations.procedures import commands
+from services.core.operations.procedures.pods import CommandTarget
 from services.core.operations.release import ownership
 from services.core.selectors.effective_values import last_running_values
 from services.protection import rules, selectors
@@ -44,14 +45,12 @@ def read_backups(service: Service) -> BackupList:
     declared, problem = selectors.declared_backups(service), ""
     has_containers = service.state == ServiceState.PRESENT and not service.cluster.is_practice
     if has_containers and "list" in declared and find(last_running_values(service), declared["enabled"]):
-        secrets = service.secret_texts
         try:
             with _turn(service.organization_id):
-                output = _run(service, declared["list"])
-            return BackupList(rules.listed_backups(redact.text(output, secrets, len(output) + 1000)), True)
+                return BackupList(rules.listed_backups(_run(service, declared["list"])), True)
         except (GatewayError, _NotListed) as exc:
             reason = exc.detail if isinstance(exc, GatewayError) else str(exc)
-            problem = f"The backups could not be listed: {redact.text(reason, secrets, 300)}"
+            problem = f"The backups could not be listed: {redact.text(reason, service.secret_texts, 300)}"
     return BackupList(selectors.recorded_backups(service), False, problem)
 
 
@@ -70,13 +69,12 @@ def _run(service: Service, command: Mapping[str, Any]) -> str:
     with open_cluster(access_of(service.cluster)) as gateways:
         ownership.check_owner(gateways.helm, service)
         task = commands.plan_tasks(gateways.kubernetes, service, "list", [command])[0]
-        pods = commands.pods_of(gateways.kubernetes, service.namespace, task.workload)
-        pod = next((pod["metadata"]["name"] for pod in pods if is_condition_true(pod, "Ready")), None)
-        if pod is None:
-            raise _NotListed("no pod is ready.")
-        ran = gateways.kubernetes.run(
-            service.namespace, pod, task.argv_for(pod), container=task.container or None, seconds=LIST_SECONDS
+        target = CommandTarget(
+            gateways.kubernetes, service.namespace, task.workload, task.container, service.secret_texts
         )
+        if not (pods := target.ready()):
+            raise _NotListed("no pod is ready.")
+        ran = target.run(pods[0], task.argv_for(name_of(pods[0])), LIST_SECONDS)
     if ran.exit_code:
-        raise _NotListed((ran.errors or ran.output).strip() or f"the command ended with exit code {ran.exit_code}.")
-    return ran.output
+        raise _NotListed(" ".join(ran.error_lines))
+    return "\n".join(ran.lines)

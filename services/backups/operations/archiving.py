@@ -13,8 +13,7 @@ from anywhere.clusters.connection import access_of
 from anywhere.clusters.gateways import Gateways, open_cluster
 from anywhere.kubernetes.errors import GatewayError
 from anywhere.kubernetes.gateway import Object, Ref
-from anywhere.kubernetes.objects import is_condition_true, name_of
-from anywhere.lib import redact
+from anywhere.kubernetes.objects import name_of
 from anywhere.lib.errors import AppError
 from anywhere.operations.run import Run
 from catalog.models import Version
@@ -24,7 +23,7 @@ from services.backups.models import BackupSchedule, ServiceArchive, Storage, Vol
 from services.backups.operations import failures
 from services.backups.rules import archives, claims, jobs, reports
 from services.core.models import Service, ServiceState
-from services.core.operations.procedures import commands
+from services.core.operations.procedures.pods import CommandTarget
 from services.core.operations.release import desired_release, ownership
 from services.core.operations.release.rendering import template
 from services.core.selectors.effective_values import merged_values
@@ -146,14 +145,13 @@ def check(gateways: Gateways, service: Service) -> ArchiveCheck | None:
     writer = writer_of(service, gateways.helm.manifest(service.name, service.namespace)) if has_release else None
     if writer is None:
         return None
-    command, container = [*writer.declared["command"], "check"], writer.container["name"]
-    pods = commands.pods_of(gateways.kubernetes, service.namespace, name_of(writer.workload))
-    for pod in (name_of(pod) for pod in pods if is_condition_true(pod, "Ready")):
+    workload, container = name_of(writer.workload), writer.container["name"]
+    target = CommandTarget(gateways.kubernetes, service.namespace, workload, container, service.secret_texts)
+    for pod in target.ready():
         with suppress(GatewayError):
-            ran = gateways.kubernetes.run(service.namespace, pod, command, container=container, seconds=CHECK_SECONDS)
+            ran = target.run(pod, [*writer.declared["command"], "check"], CHECK_SECONDS)
             if ran.exit_code in (0, archives.NEEDS_BACKUP):
                 return ArchiveCheck(needs_backup=ran.exit_code == archives.NEEDS_BACKUP)
             if ran.exit_code != archives.NOT_WRITING:
-                lines = redact.text(ran.output + ran.errors, service.secret_texts).splitlines()
-                return ArchiveCheck(reports.cause(lines) or f"Its check ended with exit code {ran.exit_code}.")
+                return ArchiveCheck(reports.cause(ran.error_lines))
     return None

@@ -7,7 +7,7 @@ from collections.abc import Mapping
 from typing import Any
 
 from anywhere.clusters.connection import access_of
-from anywhere.clusters.gateways import Gateways, open_cluster
+from anywhere.clusters.gateways import open_cluster
 from anywhere.kubernetes.errors import CommandTimedOut, Forbidden, GatewayError
 from anywhere.kubernetes.gateway import Object
 from anywhere.kubernetes.objects import is_condition_true
@@ -15,9 +15,8 @@ from anywhere.lib import redact
 from anywhere.lib.log_context import ContextPool
 from services.core.models import Service
 from services.core.operations import failures
-from services.core.operations.procedures import commands
+from services.core.operations.procedures.pods import CommandTarget
 from services.core.operations.release import ownership
-from services.core.rules.commands import workloads
 
 ANSWER_SECONDS = 4.0  # for one probe in one pod
 TOTAL_SECONDS = 10.0  # for all probes
@@ -34,25 +33,20 @@ def read_nodes(service: Service) -> list[dict[str, Any]]:
     entries = service.version.definition.get("nodes") or []
     if not entries:
         return []
-    known = {w.component: w for w in workloads(service.version.definition, service.name)}
     zones = {n["name"]: n.get("zone") or "" for n in (service.cluster.inventory or {}).get("nodes") or []}
     ends = time.monotonic() + TOTAL_SECONDS
     most = 0 if service.cluster.is_practice else MAX_NODES  # there are no containers to ask
-    secrets = list(service.secret_texts)
     with open_cluster(access_of(service.cluster)) as gateways, ContextPool(MAX_CONNECTIONS) as pool:
         ownership.check_owner(gateways.helm, service)
-        found = [
-            (entry, pod)
-            for entry in entries
-            for pod in commands.pods_of(gateways.kubernetes, service.namespace, known[entry["component"]].name)
-        ]
+        targets = [(entry, CommandTarget.of(gateways.kubernetes, service, entry["component"])) for entry in entries]
+        found = [(entry, target, pod) for entry, target in targets for pod in target.all()]
         probes = [
-            pool.submit(_ask, gateways, service.namespace, pod, entry, secrets, ends) if number < most else None
-            for number, (entry, pod) in enumerate(found)
+            pool.submit(_ask, target, pod, entry, ends) if number < most else None
+            for number, (entry, target, pod) in enumerate(found)
         ]
         return [
             {**_row(entry, pod, zones), **(answer.result() if answer else _no_answer())}
-            for (entry, pod), answer in zip(found, probes, strict=True)
+            for (entry, _, pod), answer in zip(found, probes, strict=True)
         ]
 
 
@@ -68,11 +62,8 @@ def _no_answer(problem: str = "") -> dict[str, Any]:
     return {"role": None, "lag": None, "problem": problem}
 
 
-def _ask(
-    gateways: Gateways, namespace: str, pod: Object, entry: Mapping[str, Any], secrets: list[str], ends: float
-) -> dict[str, Any]:
-    container = commands.container_of(pod, str(entry.get("container") or ""))
-    if not commands.is_running(pod, container):
+def _ask(target: CommandTarget, pod: Object, entry: Mapping[str, Any], ends: float) -> dict[str, Any]:
+    if not target.is_running(pod):
         return _no_answer("It is not running.")
     answer = _no_answer()
     for what in ("role", "lag"):
@@ -82,16 +73,14 @@ def _ask(
         if seconds <= 0:
             return {**answer, "problem": "It was not queried: the others took too long."}
         try:
-            ran = gateways.kubernetes.run(
-                namespace, pod["metadata"]["name"], probe["command"], container=container, seconds=seconds
-            )
+            ran = target.run(pod, probe["command"], seconds)
         except CommandTimedOut:
             return {**answer, "problem": f"It did not report its {what} within {seconds:.0f} seconds."}
         except Forbidden:
             return {**answer, "problem": failures.exec_forbidden().detail}
         except GatewayError as exc:
-            return {**answer, "problem": redact.text(exc.detail, secrets, 200)}
-        output = redact.text(ran.output, secrets).split()
+            return {**answer, "problem": redact.text(exc.detail, target.secrets, 200)}
+        output = " ".join(ran.lines).split()
         if ran.exit_code or not output:
             return {**answer, "problem": f"It did not report its {what}: {' '.join(output)[-200:] or 'no output'}"}
         answer[what] = output[0][:40] if what == "role" else _lag(output[0], probe["unit"])

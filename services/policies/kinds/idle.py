@@ -10,14 +10,14 @@ from django.utils import timezone
 
 from anywhere.clusters.gateways import Gateways
 from anywhere.kubernetes.health.sentences import plural
-from anywhere.kubernetes.objects import is_running_and_ready, name_of
+from anywhere.kubernetes.objects import is_running_and_ready
 from anywhere.lib.api.serializers import EmptyIn
 from anywhere.operations.run import Run
 from catalog.rules.values import find
 from services.core import extensions
 from services.core.actions.service_requests import request_suspend
 from services.core.models import Service
-from services.core.operations.procedures import commands
+from services.core.operations.procedures.pods import CommandTarget
 from services.core.operations.release import ownership
 from services.core.rules.commands import workloads
 from services.core.selectors.effective_values import merged_values
@@ -81,16 +81,14 @@ def _idle_seconds(gateways: Gateways, service: Service) -> int | None:
     ownership.check_owner(gateways.helm, service)
     answers = []
     for workload in workloads(service.version.definition, service.name):
-        for pod in commands.pods_of(gateways.kubernetes, service.namespace, workload.name):
+        target = CommandTarget.of(gateways.kubernetes, service, workload.component)
+        for pod in target.all():
             if not is_running_and_ready(pod):
                 return None
-            ran = gateways.kubernetes.run(
-                service.namespace, name_of(pod), declared["command"], seconds=ANSWER_SECONDS,
-                container=commands.container_of(pod, workload.container),
-            )  # fmt: skip
-            if ran.exit_code or not ran.output.strip().isdecimal():
+            ran = target.run(pod, declared["command"], ANSWER_SECONDS)
+            if ran.exit_code or not ran.answer.isdecimal():
                 return None
-            answers.append(int(ran.output))
+            answers.append(int(ran.answer))
     return min(answers, default=None)
 
 

@@ -8,12 +8,9 @@ from typing import Any
 import jsonschema_rs
 
 from anywhere.clusters.gateways import Gateways
-from anywhere.kubernetes.objects import is_condition_true, name_of
-from anywhere.lib import redact
 from services.core.models import Service
-from services.core.operations.procedures import commands
+from services.core.operations.procedures.pods import CommandTarget
 from services.core.operations.release import ownership
-from services.core.rules.commands import CommandContext, workloads
 from services.promotions import errors, selectors
 
 FREEZE_SECONDS = 1800
@@ -42,7 +39,7 @@ def ask(gateways: Gateways, service: Service, verb: str, *arguments: str | int) 
         raise errors.ModelRegistryFailed("A practice cluster runs no real registry, so no version arrives.")
     output = _run(gateways, registry, [verb, *map(str, arguments)], FREEZE_SECONDS if verb == "freeze" else 30)
     try:
-        answer = json.loads(output.strip().rpartition("\n")[2], parse_constant=str)
+        answer = json.loads(output.rpartition("\n")[2], parse_constant=str)
         if (verb, answer) != ("next", {}):
             jsonschema_rs.validate({"type": "object", "properties": FIELDS[verb], "required": [*FIELDS[verb]]}, answer)
     except ValueError:
@@ -51,18 +48,12 @@ def ask(gateways: Gateways, service: Service, verb: str, *arguments: str | int) 
 
 
 def _run(gateways: Gateways, registry: Service, arguments: list[str], seconds: int) -> str:
-    definition, namespace = registry.version.definition, registry.namespace
-    context = CommandContext(registry.name, namespace, workloads(definition, registry.name))
-    workload = context.workload_of(definition["modelRegistry"]["component"])
-    pods = commands.pods_of(gateways.kubernetes, namespace, workload.name)
-    pod = next((pod for pod in pods if is_condition_true(pod, "Ready")), None)
-    if pod is None:
+    declared = registry.version.definition["modelRegistry"]
+    target = CommandTarget.of(gateways.kubernetes, registry, declared["component"])
+    if not (pods := target.ready()):
         raise errors.ModelRegistryFailed(f"The registry {registry.name} is not running.")
     ownership.check_owner(gateways.helm, registry)
-    command = [*definition["modelRegistry"]["command"], *arguments]
-    container = commands.container_of(pod, workload.container)
-    result = gateways.kubernetes.run(namespace, name_of(pod), command, container=container, seconds=seconds)
+    result = target.run(pods[0], [*declared["command"], *arguments], seconds)
     if result.exit_code:
-        message = redact.text(result.errors.strip().rpartition("\n")[2], registry.secret_texts, 400)
-        raise errors.ModelRegistryFailed(message or f"A command in {registry.name} ended with {result.exit_code}.")
-    return result.output
+        raise errors.ModelRegistryFailed(result.error_lines[-1][:400])
+    return result.answer

@@ -15,6 +15,7 @@ from services.core.models import Service
 from services.core.operations import failures
 from services.core.operations.checks import plan
 from services.core.operations.procedures import commands
+from services.core.operations.procedures.pods import CommandTarget
 from services.core.operations.release import desired_release, external_scaling
 from services.core.operations.release.desired_release import DesiredRelease
 from services.core.rules.commands import Task, choose
@@ -49,25 +50,21 @@ def blockers(
     if command := conversion.guide.get("checkBack" if conversion.is_back else "check"):
         commands.check_exec_permission(run, gateways, service.namespace)
         for task in commands.plan_tasks(gateways.kubernetes, service, "check", [command]):
-            reasons += _of_pods(gateways, service.namespace, task, needs_all=not conversion.is_back)
+            target = CommandTarget(gateways.kubernetes, service.namespace, task.workload, task.container, run.secrets)
+            reasons += _of_pods(target, task, needs_all=not conversion.is_back)
     return list(dict.fromkeys(reasons))[:MAX_BLOCKERS]
 
 
-def _of_pods(gateways: Gateways, namespace: str, task: Task, *, needs_all: bool) -> Iterator[str]:
-    pods = commands.pods_of(gateways.kubernetes, namespace, task.workload)
+def _of_pods(target: CommandTarget, task: Task, *, needs_all: bool) -> Iterator[str]:
+    pods = target.all()
     ready = {name_of(pod): pod for pod in pods if is_condition_true(pod, "Ready")}
-    workload = commands.find_workload(gateways.kubernetes, namespace, task.workload) or {}
-    if needs_all and len(ready) < max(len(pods), (workload.get("spec") or {}).get("replicas") or 1):
+    if needs_all and len(ready) < max(len(pods), target.replicas() or 1):
         yield failures.not_ready_for_upgrade(task.workload)
     for name in choose(task, [(name, True) for name in ready]):
-        container = commands.container_of(ready[name], task.container)
         try:
-            ran = gateways.kubernetes.run(
-                namespace, name, task.argv_for(name), container=container, seconds=task.seconds
-            )
+            ran = target.run(ready[name], task.argv_for(name), task.seconds)
         except CommandTimedOut as timeout:
             yield failures.check_without_answer(name, timeout.detail)
             continue
         if ran.exit_code:
-            lines = [line for line in ran.output.splitlines() if line.strip()]
-            yield from lines or [failures.check_without_answer(name, f"Its exit code is {ran.exit_code}.")]
+            yield from ran.lines or [failures.check_without_answer(name, f"Its exit code is {ran.exit_code}.")]

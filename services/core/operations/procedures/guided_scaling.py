@@ -22,6 +22,7 @@ from catalog.rules.values import find
 from services.core.models import Service
 from services.core.operations import failures
 from services.core.operations.procedures import commands
+from services.core.operations.procedures.pods import CommandTarget
 from services.core.operations.release import ownership, recovery
 from services.core.operations.release.desired_release import DesiredRelease
 from services.core.operations.release.rendering import template
@@ -112,10 +113,11 @@ def _current_and_desired_sizes(
     now: dict[str, LiveWorkload] = {}
     for entry in scaling:
         name = rules.workload_of(entry, definition, service.name)
-        obj = commands.find_workload(gateways.kubernetes, service.namespace, name)
+        target = CommandTarget(gateways.kubernetes, service.namespace, name)
+        obj = target.owner()
         if obj is not None:
             is_set = obj["kind"] == "StatefulSet"
-            pods = [] if is_set else commands.pods_of(gateways.kubernetes, service.namespace, name)
+            pods = [] if is_set else target.all()
             now[name] = rules.live(obj, pods)
     return now, goal
 
