@@ -147,7 +147,7 @@ def command(server: http.server.ThreadingHTTPServer, tmp_path: Path) -> Callable
         program = tmp_path / "backup.py"
         text = (FILES / program.name).read_text().replace("/etc/anywhere/settings.json", str(settings))
         program.write_text(text.replace("TRIES = 5", "TRIES = 1").replace("PART = 16 << 20", "PART = 1 << 16"))
-        text = (FILES / "s3.py").read_text()
+        text = (ROOT / "common/files/s3.py").read_text()
         (tmp_path / "s3.py").write_text(text.replace("/bindings/object-store", str(binding)))
         return [sys.executable, str(program), *words]
 

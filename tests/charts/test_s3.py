@@ -1,4 +1,4 @@
-"""Tests of the S3 client of JupyterLab and the model server: identical in both charts, and signs as boto does."""
+"""Tests of the S3 client of JupyterLab and the model server, which signs as boto does."""
 
 import base64
 import http.server
@@ -18,7 +18,7 @@ from botocore.credentials import Credentials
 from tests.charts.chart import ROOT
 from tests.cluster.charts.certificates import Authority
 
-FILES = [ROOT / chart / "files/s3.py" for chart in ("jupyter", "model-server")]
+FILE = ROOT / "common/files/s3.py"
 KEYS = ["model.bin", "a folder/ü+&=~%2F.tar.gz", "a//b/../c", ""]
 QUERIES = [{}, {"uploads": ""}, {"list-type": "2", "prefix": "a b/ü", "continuation-token": "1/+=="}]
 
@@ -35,15 +35,11 @@ def binding(tmp_path: Path) -> Path:
 @pytest.fixture
 def s3(binding: Path) -> ModuleType:
     """Return the S3 client file, configured with the binding's entries."""
-    spec = importlib.util.spec_from_file_location("s3", FILES[0])
+    spec = importlib.util.spec_from_file_location("s3", FILE)
     module = importlib.util.module_from_spec(spec)
     spec.loader.exec_module(module)
     module.BINDING = binding
     return module
-
-
-def test_both_charts_have_the_same_file() -> None:
-    assert len({file.read_text() for file in FILES}) == 1
 
 
 @pytest.mark.parametrize("key", KEYS)

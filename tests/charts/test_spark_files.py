@@ -1,4 +1,4 @@
-"""Tests of the Spark charts' files: identical in both, with a fetcher that accepts only the tested jars."""
+"""Tests of the Spark charts' files, with a fetcher that accepts only the tested jars."""
 
 import hashlib
 import http.server
@@ -15,13 +15,7 @@ import yaml
 
 from tests.charts.chart import REPOSITORY, ROOT, Chart
 
-FILES = ROOT / "spark/files"
-SHARED = ("start.sh", "fetch.py", "connectors-4.0.txt", "connectors-4.1.txt")
-
-
-@pytest.mark.parametrize("name", SHARED)
-def test_both_charts_have_the_same_file(name: str) -> None:
-    assert (ROOT / "spark-job/files" / name).read_text() == (FILES / name).read_text()
+FILES = ROOT / "common/files/spark"
 
 
 def test_the_image_for_tests_has_the_jars_that_the_chart_fetches() -> None:
@@ -67,7 +61,7 @@ STAGE = {"numTasks": 2, "numCompleteTasks": 1, "numActiveTasks": 0}
     ],
 )
 def test_spark_connect_detects_when_it_waits_in_vain(state: dict, stages: list[dict], waits: bool) -> None:
-    spec = importlib.util.spec_from_file_location("watch", FILES / "watch.py")
+    spec = importlib.util.spec_from_file_location("watch", ROOT / "spark/files/watch.py")
     watch = importlib.util.module_from_spec(spec)
     spec.loader.exec_module(watch)
     cores = max((stage.get("cores", 1) for stage in stages), default=1)

@@ -10,3 +10,5 @@ data:
   {{ base $path }}: |
     {{- $.Files.Get $path | nindent 4 }}
   {{- end }}
+  s3.py: |
+    {{- include "common.file" (dict "context" . "name" "s3.py") | nindent 4 }}

@@ -2,7 +2,9 @@
 
 {{/* The scripts, as entries of a ConfigMap. Takes the context. */}}
 {{- define "kserve.scripts" -}}
-{{- (.Files.Glob "files/*.{py,sh}").AsConfig -}}
+{{- $scripts := dict "s3.py" (include "common.file" (dict "context" . "name" "s3.py")) -}}
+{{- range $path, $_ := .Files.Glob "files/*.{py,sh}" }}{{ $_ := set $scripts (base $path) ($.Files.Get $path) }}{{ end -}}
+{{- toYaml $scripts -}}
 {{- end }}
 
 {{/* Checks the model's digest and then, unless the version's image has them, installs its requirements. */}}

@@ -33,7 +33,7 @@ spec:
       labels:
         {{- include "common.selector" $part | nindent 8 }}
       annotations:
-        checksum/model: {{ include "common.checksum" (cat (include "models.settings" $here) $model.uri $model.sha256 ($.Files.Get "files/fetch.py") ($.Files.Get "files/s3.py")) }}
+        checksum/model: {{ include "common.checksum" (cat (include "models.settings" $here) $model.uri $model.sha256 ($.Files.Get "files/fetch.py") (include "common.file" (dict "context" $ "name" "s3.py"))) }}
         {{- if $isMlflow }}
         checksum/scripts: {{ include "common.checksum" (include "kserve.scripts" $) }}
         {{- end }}

@@ -16,7 +16,7 @@ spec:
       {{- include "common.containerSecurity" . | nindent 6 }}
       command: [bash, /etc/spark/settings/start.sh, login]
       env:
-        - {name: SERIES, value: {{ include "job.series" . | quote }}}
+        - {name: SERIES, value: {{ include "common.sparkSeries" . | quote }}}
       resources:
         requests: {cpu: 50m, memory: 64Mi}
         limits: {memory: 64Mi}

@@ -1,7 +1,3 @@
-{{- define "job.series" -}}
-{{- regexFind "^[0-9]+[.][0-9]+" .Values.serverVersion -}}
-{{- end }}
-
 {{/* The memory overhead of a pod in MiB: off-heap JVM memory and Python. Takes the quantity. */}}
 {{- define "job.overhead" -}}
 {{- $memory := include "common.mebibytes" . | int64 -}}
@@ -10,15 +6,6 @@
 
 {{- define "job.heap" -}}
 {{- printf "%dm" (sub (include "common.mebibytes" . | int64) (include "job.overhead" . | int64)) -}}
-{{- end }}
-
-{{/* What must be fetched before the driver starts. */}}
-{{- define "job.fetched" -}}
-{{- $found := list -}}
-{{- if eq .Values.connectors.source "download" -}}
-{{- range include "common.boundNames" (dict "context" .) | fromJsonArray }}{{ $found = append $found (kebabcase .) }}{{ end -}}
-{{- end -}}
-{{- toJson $found -}}
 {{- end }}
 
 {{- define "job.main" -}}
@@ -82,20 +69,7 @@ executor.yaml: |
 {{- define "job.driver" -}}
 {{- $root := .context -}}
 terminationGracePeriodSeconds: {{ $root.Values.terminationGracePeriodSeconds }}
-{{- with include "job.fetched" $root | fromJsonArray }}
-initContainers:
-  - name: connectors
-    {{- include "common.containerImage" (dict "context" $root) | nindent 4 }}
-    terminationMessagePolicy: FallbackToLogsOnError
-    {{- include "common.containerSecurity" $root | nindent 4 }}
-    command: [python3, /etc/spark/settings/fetch.py, /etc/spark/settings/connectors.txt, {{ $root.Values.connectors.repository | quote }}, /connectors, {{ join ", " . }}]
-    resources:
-      requests: {cpu: 50m, memory: 128Mi}
-      limits: {memory: 128Mi}
-    volumeMounts:
-      - {name: settings, mountPath: /etc/spark/settings, readOnly: true}
-      - {name: connectors, mountPath: /connectors}
-{{- end }}
+{{- include "common.sparkConnectors" (dict "context" $root) }}
 containers:
   - name: driver
     {{- include "common.containerImage" (dict "context" $root) | nindent 4 }}
@@ -105,7 +79,7 @@ containers:
     command: {{ concat (list "bash" "/etc/spark/settings/start.sh" "driver") .command | toJson | replace "$" "$$" }}
     workingDir: /scratch
     env:
-      - {name: SERIES, value: {{ include "job.series" $root | quote }}}
+      - {name: SERIES, value: {{ include "common.sparkSeries" $root | quote }}}
       - {name: POD_IP, valueFrom: {fieldRef: {fieldPath: status.podIP}}}
       - {name: POD_NAME, valueFrom: {fieldRef: {fieldPath: metadata.name}}}
       - {name: SPARK_LOCAL_DIRS, value: /scratch}

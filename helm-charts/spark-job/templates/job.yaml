@@ -2,7 +2,7 @@
 {{- $command := concat (ternary (list "--class" .Values.main.class) list (not (empty .Values.main.class))) (list (include "job.main" .)) .Values.arguments -}}
 {{- $pod := include "job.driver" (dict "context" . "command" $command) -}}
 {{- /* Even a changed comment in these parts renames the Job, and an upgrade then runs the user's program again. */ -}}
-{{- $what := cat $pod (include "job.configuration" .) .Values.main.text (.Files.Get "files/start.sh") .Values.run -}}
+{{- $what := cat $pod (include "job.configuration" .) .Values.main.text (include "common.file" (dict "context" . "name" "spark/start.sh")) .Values.run -}}
 {{- $spec := include "job.run" (dict "context" . "component" "driver" "pod" $pod "what" $what) -}}
 {{ include "common.runs" (dict "context" . "component" "driver" "spec" $spec "what" $what) }}
 {{- if .Values.networkPolicy.enabled }}

@@ -5,11 +5,6 @@
 {{- include "common.secretValue" (dict "context" . "key" "secret" "given" .Values.auth.secret "length" 40) -}}
 {{- end }}
 
-{{/* major.minor: master, workers and drivers of different series are incompatible. */}}
-{{- define "spark.series" -}}
-{{- regexFind "^[0-9]+[.][0-9]+" .Values.serverVersion -}}
-{{- end }}
-
 {{- define "spark.masterHost" -}}
 {{- include "common.host" (dict "context" . "component" "master") -}}
 {{- end }}
@@ -34,15 +29,6 @@
 {{- if .Values.history.enabled }}{{ ternary "/events" "s3a" (not (empty .Values.history.claim)) }}{{ end -}}
 {{- end }}
 
-{{/* The connectors that a component must fetch before it starts. Takes (dict "context" $ "bindings" (list "kafka")). */}}
-{{- define "spark.fetched" -}}
-{{- $found := list -}}
-{{- if eq .context.Values.connectors.source "download" -}}
-{{- range include "common.boundNames" (dict "context" .context "only" .bindings) | fromJsonArray }}{{ $found = append $found (kebabcase .) }}{{ end -}}
-{{- end -}}
-{{- toJson $found -}}
-{{- end }}
-
 {{/* Settings for all components: traffic between them is authenticated and encrypted with the shared secret. */}}
 {{- define "spark.common" -}}
 spark.authenticate true
@@ -57,7 +43,7 @@ master.conf: |
   {{- include "spark.common" . | nindent 2 }}
   spark.deploy.recoveryMode ROCKSDB
   # One folder per series: one series cannot read what another has written.
-  spark.deploy.recoveryDirectory /data/{{ include "spark.series" . }}
+  spark.deploy.recoveryDirectory /data/{{ include "common.sparkSeries" . }}
   spark.deploy.recoveryTimeout 30s
   spark.worker.timeout 30
   spark.master.rest.enabled false
@@ -119,7 +105,7 @@ metrics.properties: |
 {{/* Checksums that restart a component: its settings and its scripts. Takes (dict "context" $ "part" "master"). */}}
 {{- define "spark.annotations" -}}
 {{- $settings := include "spark.configuration" .context | fromYaml -}}
-{{- $scripts := list (.context.Files.Get "files/start.sh") (ternary (.context.Files.Get "files/leave.sh") "" (eq .part "worker")) (ternary (.context.Files.Get "files/watch.py") "" (eq .part "connect")) -}}
+{{- $scripts := list (include "common.file" (dict "context" .context "name" "spark/start.sh")) (ternary (.context.Files.Get "files/leave.sh") "" (eq .part "worker")) (ternary (.context.Files.Get "files/watch.py") "" (eq .part "connect")) -}}
 checksum/configuration: {{ include "common.checksum" (cat (get $settings (printf "%s.conf" .part)) (get $settings "metrics.properties") (join "\n" $scripts)) }}
 checksum/secrets: {{ include "common.checksum" (cat (include "spark.secret" .context) (ternary (include "spark.token" .context) "" (eq .part "connect"))) }}
 {{- if ne .part "history" }}
@@ -128,7 +114,7 @@ checksum/secrets: {{ include "common.checksum" (cat (include "spark.secret" .con
 {{- end }}
 
 {{- define "spark.environment" -}}
-- {name: SERIES, value: {{ include "spark.series" . | quote }}}
+- {name: SERIES, value: {{ include "common.sparkSeries" . | quote }}}
 - {name: MASTER_HOST, value: {{ include "spark.masterHost" . }}}
 - {name: POD_IP, valueFrom: {fieldRef: {fieldPath: status.podIP}}}
 - {name: SPARK_LAUNCHER_OPTS, value: "-XX:+UseSerialGC -XX:TieredStopAtLevel=1"}
@@ -154,24 +140,6 @@ checksum/secrets: {{ include "common.checksum" (cat (include "spark.secret" .con
   emptyDir: {medium: Memory, sizeLimit: 16Mi}
 - name: tmp
   emptyDir: {sizeLimit: 512Mi}
-{{- end }}
-
-{{/* Fetches the connectors before the component starts. Takes (dict "context" $ "bindings" (list "kafka")). */}}
-{{- define "spark.connectors" -}}
-{{- with include "spark.fetched" . | fromJsonArray }}
-initContainers:
-  - name: connectors
-    {{- include "common.containerImage" (dict "context" $.context) | nindent 4 }}
-    terminationMessagePolicy: FallbackToLogsOnError
-    {{- include "common.containerSecurity" $.context | nindent 4 }}
-    command: [python3, /etc/spark/settings/fetch.py, /etc/spark/settings/connectors.txt, {{ $.context.Values.connectors.repository | quote }}, /connectors, {{ join ", " . }}]
-    resources:
-      requests: {cpu: 50m, memory: 128Mi}
-      limits: {memory: 128Mi}
-    volumeMounts:
-      - {name: settings, mountPath: /etc/spark/settings, readOnly: true}
-      - {name: connectors, mountPath: /connectors}
-{{- end }}
 {{- end }}
 
 {{- define "spark.refuse" -}}

@@ -22,7 +22,7 @@ spec:
       {{- include "common.pod" (dict "context" . "uid" (int .Values.image.user)) | nindent 6 }}
       {{- include "common.spread" $part | nindent 6 }}
       terminationGracePeriodSeconds: 60
-      {{- include "spark.connectors" (dict "context" . "bindings" $all) | nindent 6 }}
+      {{- include "common.sparkConnectors" (dict "context" . "only" $all) | nindent 6 }}
       containers:
         - name: spark
           {{- include "common.containerImage" (dict "context" .) | nindent 10 }}

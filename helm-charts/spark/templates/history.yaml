@@ -21,7 +21,7 @@ spec:
       {{- include "common.spread" $part | nindent 6 }}
       terminationGracePeriodSeconds: 30
       {{- if $store }}
-      {{- include "spark.connectors" (dict "context" . "bindings" $store) | nindent 6 }}
+      {{- include "common.sparkConnectors" (dict "context" . "only" $store) | nindent 6 }}
       {{- end }}
       containers:
         - name: spark
