@@ -22,6 +22,7 @@ from scripts.slices import CONTRACTS, Slice
 ROOT = Path(__file__).resolve().parents[1]
 WORKERS = os.environ.get("ANYWHERE_TEST_WORKERS", "3")  # processes for the Python tests, which mostly wait
 PYTEST = (sys.executable, "-m", "pytest", "-q")
+VITEST = ("npm", "test", "--", "--maxWorkers=1")  # beside the Python tests, a second one only repeats the imports
 PORTALS = os.environ.get("ANYWHERE_TEST_PORTALS", "1")  # processes, each with a portal, for the tests on a cluster
 QUICK = "not slow and not portal"
 SEPARATE_SUITES = ("cluster", "browser", "bench", "package")  # folders that `make test` does not run with the others
@@ -104,7 +105,7 @@ def slice_tests(one: Slice, minutes: float) -> Check:
 CHECKS = {
     "test": [
         python_tests("not long"),
-        Check("Browser app's tests", ["npm", "test"], "frontend/package.json", "frontend", lane="browser"),
+        Check("Browser app's tests", VITEST, "frontend/package.json", "frontend", lane="browser"),
         browser_tests("not long"),
     ],
     "long": [python_tests("long"), browser_tests("long")],

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import gc
 import os
 from pathlib import Path
 from typing import Any
@@ -10,6 +11,8 @@ import pytest
 from django.contrib.auth.hashers import PBKDF2PasswordHasher
 from django.contrib.contenttypes.management import create_contenttypes
 from django.db import connection
+from django.db.migrations import Migration
+from django.db.migrations.state import ProjectState
 from django.db.models.signals import post_migrate
 from hypothesis import HealthCheck, settings
 from whitenoise.base import WhiteNoise
@@ -17,6 +20,7 @@ from whitenoise.base import WhiteNoise
 from anywhere.operations import pubsub
 from anywhere.operations.task_queues import QUEUES
 from scripts.slices import slice_of
+from tests.support.embedded import migrated_once
 
 pytest.register_assert_rewrite("tests.faults")
 # the machine may be busy with other tests, so the duration of an example is meaningless
@@ -27,6 +31,7 @@ PBKDF2PasswordHasher.iterations = 1  # the real number takes half a second for e
 os.environ.setdefault("GOGC", "800")
 os.environ.setdefault("GOMAXPROCS", "1")
 read_static_files = WhiteNoise.update_files_dictionary
+mutate_state = Migration.mutate_state
 static_files: dict[tuple[str, str], dict[str, Any]] = {}
 # Seconds for a test with its fixtures, by marker; pyproject.toml has the limit of the others.
 LIMITS = {"smoke": 900, "long": 1200, "cluster": 1200, "portal": 2400, "slow": 3600}
@@ -41,7 +46,15 @@ def _read_static_files_once(self: WhiteNoise, root: str, prefix: str) -> None:
     self.files.update(static_files[root, prefix])
 
 
+def _mutate_state_lazily(self: Migration, project_state: ProjectState, preserve: bool = True) -> ProjectState:
+    """Pass over a migration that is not run without building model classes; they are built when next needed."""
+    state = project_state.clone() if preserve else project_state
+    vars(state).pop("apps", None)
+    return mutate_state(self, state, preserve=False)
+
+
 WhiteNoise.update_files_dictionary = _read_static_files_once
+Migration.mutate_state = _mutate_state_lazily
 
 
 @pytest.hookimpl(tryfirst=True)  # before -m selects tests by marker
@@ -61,6 +74,11 @@ def pytest_collection_modifyitems(items: list[pytest.Item]) -> None:
     items.sort(key=lambda item: item.path.name == "test_alerts.py")
 
 
+def pytest_collection_finish() -> None:
+    """Keep the modules and the collected tests, which live to the end, out of every later garbage collection."""
+    gc.freeze()
+
+
 @pytest.fixture
 def empty_queues() -> None:
     """Delete the messages of earlier tests, which no worker takes."""
@@ -68,8 +86,14 @@ def empty_queues() -> None:
 
 
 @pytest.fixture(scope="session")
-def django_db_setup(django_db_setup: None) -> None:
-    """Flush tables with DELETE after a transactional test, because TRUNCATE recreates all their files."""
+def django_db_setup(request: pytest.FixtureRequest, django_db_blocker: Any) -> None:
+    """Create the database; flush with DELETE after a transactional test, as TRUNCATE recreates the tables' files."""
+    with migrated_once(connection.settings_dict):
+        request.getfixturevalue("django_db_setup")
+    # With a handful of rows, the search for the best order of joins takes longer than any order does.
+    with django_db_blocker.unblock(), connection.cursor() as cursor:
+        name = connection.ops.quote_name(connection.settings_dict["NAME"])
+        cursor.execute(f"ALTER DATABASE {name} SET join_collapse_limit = 1; SET join_collapse_limit = 1")
 
     def delete(_style: Any, tables: list[str], **_options: bool) -> list[str]:
         return [f"DELETE FROM {connection.ops.quote_name(table)}" for table in tables if table not in KEPT]

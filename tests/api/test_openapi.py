@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import re
+from functools import cache as cache_result
 
 import pytest
 import schemathesis
@@ -28,6 +29,7 @@ DOCUMENT = settings.ROOT / "docs" / "reference" / "openapi.yaml"
 CHECKS = [content_type_conformance, response_schema_conformance, status_code_conformance]
 
 
+@cache_result
 def generate():
     return SchemaGenerator().get_schema(request=None, public=True)
 
@@ -36,7 +38,8 @@ def test_the_committed_document_is_up_to_date():
     from drf_spectacular.renderers import OpenApiYamlRenderer
 
     written = OpenApiYamlRenderer().render(generate(), renderer_context={}).decode()
-    assert yaml.safe_load(written) == yaml.safe_load(DOCUMENT.read_text()), "Run `make schema`."
+    committed = yaml.load(DOCUMENT.read_text(), yaml.CSafeLoader)
+    assert yaml.load(written, yaml.CSafeLoader) == committed, "Run `make schema`."
 
 
 def test_every_address_is_in_the_document_with_its_own_name():

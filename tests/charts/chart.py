@@ -1,5 +1,6 @@
 """A packed chart, with helpers to render and inspect it."""
 
+import json
 import os
 import re
 import shutil
@@ -10,6 +11,8 @@ from functools import cache, cached_property
 from pathlib import Path
 
 import yaml
+
+from tests.support.workers import only_worker
 
 REPOSITORY = Path(__file__).resolve().parents[2]
 ROOT = REPOSITORY / "helm-charts"
@@ -95,10 +98,14 @@ class Chart:
 
     @cached_property
     def texts(self) -> dict[str, str]:
-        """Return the rendered text of every example by file name; cached."""
-        answers = {file.name: self.template(file) for file in self.examples()}
-        assert not any(answer.returncode for answer in answers.values()), answers
-        return {name: answer.stdout for name, answer in answers.items()}
+        """Return the rendered text of every example by file name; rendered once for all workers of a test run."""
+        shared = Path(os.environ["ANYWHERE_TEST_HOME"]) / f"rendered-{self.name}.json"
+        with only_worker(shared.stem):
+            if not shared.exists():
+                answers = {file.name: self.template(file) for file in self.examples()}
+                assert not any(answer.returncode for answer in answers.values()), answers
+                shared.write_text(json.dumps({name: answer.stdout for name, answer in answers.items()}))
+        return json.loads(shared.read_text())
 
     @cached_property
     def rendered(self) -> dict[str, list[dict]]:

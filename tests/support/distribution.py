@@ -2,8 +2,13 @@
 
 from __future__ import annotations
 
+from collections.abc import Generator
+from contextlib import nullcontext
+
 import pytest
 from xdist.scheduler import LoadFileScheduling
+
+from tests.support.workers import only_worker
 
 # Each takes a minute or two: if it started last, all other workers would wait for it.
 LONGEST = (
@@ -18,6 +23,14 @@ LONGEST = (
     "tests/services/consoles/",
     "tests/services/forwarding/",
 )
+
+
+@pytest.hookimpl(wrapper=True)
+def pytest_make_collect_report(collector: pytest.Collector) -> Generator[None, object, object]:
+    """Import a test file in one worker at a time: the first compiles it, and the others find its bytecode."""
+    is_file = isinstance(collector, pytest.Module)
+    with only_worker(f"import-{collector.path.stem}") if is_file else nullcontext():
+        return (yield)
 
 
 def pytest_collection_modifyitems(items: list[pytest.Item]) -> None:

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import fcntl
 import json
 import os
 import re
@@ -23,6 +22,7 @@ from anywhere.launcher.kernel import die_with_parent
 from anywhere.launcher.paths import ROOT
 from anywhere.launcher.ports import is_free
 from tests.support.waiting import PATIENCE, wait_for
+from tests.support.workers import only_worker
 
 EMAIL, PASSWORD = "owner@example.com", "correct-horse-battery"
 READY = "Anywhere is ready at"
@@ -154,8 +154,7 @@ def running_portal(*, is_first_start: bool = False, **environment: str) -> Itera
 def _home_after_a_start() -> Path:
     """Return the home of a portal that was started and stopped once; all processes of a test run copy it."""
     home = Path(os.environ["ANYWHERE_TEST_HOME"]) / "portal"
-    with home.with_suffix(".lock").open("w") as lock:
-        fcntl.flock(lock, fcntl.LOCK_EX)
+    with only_worker("portal"):
         if not home.exists():
             begun = Portal(home.with_suffix(".begun"), free_ports())
             begun.start()

@@ -128,7 +128,7 @@ def test_a_number_is_refused_as_a_boolean_or_label_except_by_released_flags():
 
 def test_the_portal_serves_its_own_description(client):
     as_json = client.get(f"{API}openapi.json").json()
-    as_yaml = yaml.safe_load(client.get(f"{API}openapi.yaml").content)
+    as_yaml = yaml.load(client.get(f"{API}openapi.yaml").content, yaml.CSafeLoader)
     assert as_json == as_yaml
     events = as_json["paths"]["/api/v1/operations/{id}/events/"]["get"]
     assert set(events["responses"]["200"]["content"]) == {"application/json", "text/event-stream"}
