@@ -36,7 +36,7 @@ def make_environment(paths: Paths, progress: Progress) -> str | None:
         do="Install Python's venv module (Debian: apt-get install python3-venv), then run this again.",
     )
     with suppress(StepFailed):  # pip does the same work without it
-        pip = [paths.python, "-m", "pip", *INSTALL, *PIP_OPTIONS, "--only-binary=:all:", "--retries=0"]
+        pip = [str(paths.python), "-m", "pip", *INSTALL, *PIP_OPTIONS, "--only-binary=:all:", "--retries=0"]
         run([*pip, "-r", paths.root / "requirements" / "uv.txt"], progress, do="", describe=lambda line: "fetching uv")
     return f"Python {sys.version.split()[0]} in {paths.venv.name}"
 
