@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterable, Mapping
+from collections.abc import Callable, Mapping
 from contextlib import suppress
 from dataclasses import asdict, dataclass
 from uuid import UUID, uuid5
@@ -76,25 +76,23 @@ def finish(
     for repository, ref in started.items():
         if ref.name in outcomes:
             continue
-        run.detail(step, repository.volume)
-        while (
-            ended := outcome(kubernetes, repository, kubernetes.get(ref)) or _not_started(waits[ref], waits)
-        ) is None:
-            waits[ref].pause(1, 10)
+        wait, shown = waits[ref], None
+        while (ended := outcome(kubernetes, repository, kubernetes.get(ref))) is None:
+            # A quota may be full for minutes, with another backup or a rolling update.
+            why, is_final = wait.obstacle(cluster_jobs.last_pod(kubernetes, ref), cluster_jobs.START_SECONDS)
+            if is_final:
+                ended = JobOutcome([], f"Its job did not start: {why}"[:500])
+                break
+            if why != shown:
+                run.detail(step, f"{repository.volume}: {why}" if why else repository.volume)
+                shown = why
+            wait.pause(1, 10)
         outcomes[ref.name] = asdict(ended)
         run.add_to_input(ended_jobs=outcomes)
     for ref in started.values():
         kubernetes.delete(ref)
     run.detail(step, "")
     return {repository: JobOutcome(**outcomes[ref.name]) for repository, ref in started.items()}
-
-
-def _not_started(wait: cluster_jobs.JobWait, together: Iterable[Ref]) -> JobOutcome | None:
-    """Return the outcome of a job that is given up; later if any has a pod, since they may take turns in a quota."""
-    pod = cluster_jobs.last_pod(wait.kubernetes, wait.job)
-    has_pod = pod or any(cluster_jobs.last_pod(wait.kubernetes, ref) for ref in together if ref != wait.job)
-    why, is_final = wait.obstacle(pod, cluster_jobs.START_SECONDS if has_pod else cluster_jobs.REFUSED_SECONDS)
-    return JobOutcome([], f"Its job did not start: {why}"[:500]) if is_final else None
 
 
 def outcome(kubernetes: KubernetesGateway, repository: VolumeRepository, job: Object) -> JobOutcome | None:

@@ -9,7 +9,6 @@ import pytest
 from anywhere.kubernetes.gateway import Object
 from anywhere.operations import runner
 from services.backups import actions
-from services.core.models import Service
 from tests.services.backups.test_backups import JobCell, service
 from tests.services.core.operations.procedures.test_guided_scaling import RingCell
 from tests.support.clock import SkippingClock
@@ -44,26 +43,28 @@ def cell() -> QuotaCell:
     return QuotaCell()
 
 
-def test_a_backup_quotes_the_cluster_after_half_a_minute(world, service):
+def test_a_backup_that_gets_no_room_in_ten_minutes_quotes_the_cluster(world, service):
     world.cell.refusals = 100
     operation = actions.request_backup(service, world.owner)
     assert runner.run(str(operation.pk), clock := SkippingClock()) == "failed"
     operation.refresh_from_db()
     assert REFUSAL in operation.error["detail"]
-    assert 30 < clock.now() <= 32 * len(world.cell.refused)
+    assert 600 < clock.now() <= 611 * len(world.cell.refused)
     assert world.cell.of("Job") == []
 
 
-def test_the_jobs_of_one_backup_may_take_turns(world, service):
+def test_a_backup_waits_for_room_and_shows_why(world, service):
+    shown = []
+
     class AdmittingClock(SkippingClock):
         def wait(self, event, seconds):
             super().wait(event, seconds)
             if self.now() > 300:
+                operation.refresh_from_db()
+                shown.append(str(operation.steps))
                 world.cell.put(world.cell.refused.pop())
 
-    two_volumes = world.installed("pair", values={"replicas": 2})
-    Service.objects.filter(pk=two_volumes.pk).update(objects_seen={"claims": [{"name": "data"}]})
     world.cell.refusals = 1
-    operation = actions.request_backup(two_volumes, world.owner)
+    operation = actions.request_backup(service, world.owner)
     assert runner.run(str(operation.pk), clock := AdmittingClock()) == "succeeded"
-    assert clock.now() > 300
+    assert clock.now() > 300 and "exceeded quota" in shown[0]
