@@ -4,6 +4,7 @@ VENV ?= .venv
 ANYWHERE_HOME ?= .anywhere
 PY := $(VENV)/bin/python
 export ANYWHERE_HOME
+unexport PYTHONDONTWRITEBYTECODE
 export PATH := $(abspath $(ANYWHERE_HOME))/bin:$(abspath $(VENV))/bin:$(PATH)
 # What the commands below need when no portal is running: settings stop the start when a variable is missing.
 SETTINGS := DATABASE_URL=$${DATABASE_URL:-postgresql://anywhere@127.0.0.1/anywhere} \

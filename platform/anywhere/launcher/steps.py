@@ -3,6 +3,7 @@
 import hashlib
 import os
 import shutil
+import signal
 import subprocess
 import sys
 import time
@@ -114,7 +115,9 @@ def run(
         detail = describe(line)
         if detail:
             progress.show(detail)
-    if process.wait() != 0:
+    if process.wait() in (-signal.SIGINT, 128 + signal.SIGINT):  # only the main thread gets Ctrl-C itself
+        raise KeyboardInterrupt
+    if process.returncode:
         name = Path(str(command[0])).name
         raise StepFailed(f"{name} ended with {process.returncode}", do, "".join(lines[-25:]))
     return "".join(lines)
