@@ -41,7 +41,8 @@ def measure() -> Iterator[Result]:
         messages = max(len(box.mails), len(hook.requests))
     yield Result(f"Messages about {SERVICES} alerts at once", messages, None, "messages", f"≤ {MOST_MESSAGES}",
                  0 < messages <= MOST_MESSAGES, "to each receiver within a minute", is_required=True)  # fmt: skip
-    yield Result("Until all of them were told", told or MOST_SECONDS, None, "s", f"≤ {MOST_SECONDS:.0f} s", told > 0)
+    yield Result("Until all of them were told", told or MOST_SECONDS, None, "s", f"≤ {MOST_SECONDS:.0f} s", told > 0,
+                 is_required=True)  # fmt: skip
 
 
 def _organization(url: str) -> Any:

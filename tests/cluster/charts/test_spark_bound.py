@@ -126,7 +126,7 @@ def test_a_job_moves_records_with_the_same_credentials_and_shows_in_the_history(
 
 
 # Two of the connectors share a jar.
-JARS = len({line.split()[2] for line in (ROOT / "spark/files/connectors-4.1.txt").read_text().splitlines()[1:]})
+JARS = len({line.split()[2] for line in (ROOT / "common/files/spark/connectors-4.1.txt").read_text().splitlines()[1:]})
 
 
 @pytest.fixture(scope="module")
