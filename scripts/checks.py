@@ -43,7 +43,7 @@ LIMITS = {
 CLEANUP = 180  # seconds that a timed-out check gets to exit on its own
 NOTHING_COLLECTED = 5  # pytest's exit code
 TAIL_LINES = 120  # lines of a failed check repeated at the end
-INTERRUPTED = 130  # the shell's exit code for Ctrl-C
+INTERRUPTED, TIMED_OUT = 130, 124  # the exit codes of the shell for Ctrl-C, and of `timeout`
 
 
 @dataclass(frozen=True)
@@ -99,7 +99,8 @@ def browser_tests(marks: str) -> Check:
 def slice_tests(one: Slice, minutes: float) -> Check:
     """Return the check of a slice of the long tests; tests/conftest.py gives each of them its marker."""
     where = ["tests/cluster"] if one.needs_cluster else ["tests", "--ignore=tests/cluster", *spread("2")]
-    return Check(one.name, [*PYTEST, *where, "-m", f"slice(name='{one.name}')", TIMES], "tests", minutes=minutes)
+    command = [*PYTEST, *where, "-m", f"slice(name='{one.name}')", "--exitfirst", TIMES]
+    return Check(one.name, command, "tests", minutes=minutes)
 
 
 CHECKS = {
@@ -191,8 +192,13 @@ def interrupt(*_: object) -> None:
     """Interrupt the running checks as Ctrl-C does, so that they clean up and end, and start no others."""
     interrupted.set()
     for process in tuple(running):
-        with suppress(ProcessLookupError):
-            os.killpg(process.pid, signal.SIGINT)
+        send(process, signal.SIGINT)
+
+
+def send(process: subprocess.Popen[str], number: int) -> None:
+    """Send a signal to a check and to the programs that it has started."""
+    with suppress(ProcessLookupError):
+        os.killpg(process.pid, number)
 
 
 def run(check: Check, prefix: str = "") -> Outcome:
@@ -220,8 +226,8 @@ def run(check: Check, prefix: str = "") -> Outcome:
     output: list[str] = []
     limit = 60 * check.minutes
     over = [
-        threading.Timer(limit, process.send_signal, [signal.SIGINT]),  # it can still clean up and report its progress
-        threading.Timer(limit + CLEANUP, process.kill),
+        threading.Timer(limit, send, [process, signal.SIGINT]),  # it can still clean up and report its progress
+        threading.Timer(limit + CLEANUP, send, [process, signal.SIGKILL]),
     ]
     for timer in over:
         timer.daemon = True  # an abandoned check does not wait for its time limit
@@ -236,7 +242,7 @@ def run(check: Check, prefix: str = "") -> Outcome:
     for timer in over:
         timer.cancel()
     if seconds >= limit:
-        return Outcome(check, code or 1, f"not done within {check.minutes:.0f} min", seconds, output[-TAIL_LINES:])
+        return Outcome(check, TIMED_OUT, f"not done within {check.minutes:.0f} min", seconds, output[-TAIL_LINES:])
     last = "no test was found" if code == NOTHING_COLLECTED else next((text for text in reversed(output) if text), "")
     return Outcome(check, code, last.strip(), seconds, output[-TAIL_LINES:])
 

@@ -1,7 +1,7 @@
 """Lists and runs the slices that are owed: those that have not passed since the last change to a path they cover.
 
-The record has a line for each slice that has run: its name, the commit at which it last passed, and the seconds that
-it took. The first slice that fails ends the run, since it may leave a node switched off.
+The record has a line for each slice that has run: its name, and the commit at which it last passed. The first failure
+ends the run, since it may leave a node switched off.
 """
 
 from __future__ import annotations
@@ -9,6 +9,7 @@ from __future__ import annotations
 import argparse
 import math
 import os
+import re
 import shlex
 import shutil
 import subprocess
@@ -24,17 +25,16 @@ from scripts.slices import DATA_SAFETY, MINUTES, SLICES, Slice
 
 RECORD = "scripts/passed.txt"
 FAILED = "failed"  # in the place of a commit
-MARGIN = 1.5  # a slice starts only if this multiple of its recorded time is left
+STILL_FAILED = "failed in its last run"
 
 
 @dataclass(frozen=True)
 class OwedSlice:
-    """A slice with the reason why it is owed, its place in the order, and the seconds to allow for it."""
+    """A slice with the reason why it is owed, and its place in the order."""
 
     slice: Slice
     reason: str
     rank: tuple[float, ...]
-    seconds: float
 
     def __str__(self) -> str:
         return f"  {self.slice.name:24}{'data safety' if self.slice in DATA_SAFETY else '':13}{self.reason}"
@@ -63,9 +63,9 @@ def changes_since(root: Path, commit: str) -> dict[str, float] | None:
     return {file: times.get(file, 0) for file in (*files, *new)}
 
 
-def read_record(root: Path) -> dict[str, list[str]]:
-    """Return the commit and the seconds of each slice in the record, the one that ran longest ago first."""
-    return {name: rest for name, *rest in map(str.split, filter(str.strip, (root / RECORD).read_text().splitlines()))}
+def read_record(root: Path) -> dict[str, str]:
+    """Return the commit of each slice in the record, the one that ran longest ago first; other lines are ignored."""
+    return dict(re.findall(rf"^([\w-]+) +([0-9a-f]{{7,}}|{FAILED}) *$", (root / RECORD).read_text(), re.MULTILINE))
 
 
 def owed(root: Path) -> list[OwedSlice]:
@@ -77,12 +77,12 @@ def owed(root: Path) -> list[OwedSlice]:
     beginning = (git(root, "log", "--format=%H", "--", RECORD) or ["HEAD"])[-1]
     found = []
     for name, one in SLICES.items():
-        commit, seconds = record.get(name, ("", "inf"))
+        commit = record.get(name, "")
         has_passed = commit not in ("", FAILED) and since(commit) is not None
         changes = since(commit if has_passed else beginning) or {}
         changed = {file: at for file, at in changes.items() if one.covers(file)}
         if commit == FAILED:
-            group, reason = 0, "failed in its last run"
+            group, reason = 0, STILL_FAILED
         elif changed:
             more = f" and {len(changed) - 1} more" if len(changed) > 1 else ""
             group, reason = 1, f"changed: {max(changed, key=changed.__getitem__)}{more}"
@@ -92,7 +92,7 @@ def owed(root: Path) -> list[OwedSlice]:
             continue
         last_run = list(record).index(name) if name in record else -1
         rank = (group, one not in DATA_SAFETY, -max(changed.values(), default=0), last_run)
-        found.append(OwedSlice(one, reason, rank, min(60 * MINUTES, MARGIN * float(seconds))))
+        found.append(OwedSlice(one, reason, rank))
     return sorted(found, key=lambda entry: entry.rank)
 
 
@@ -103,41 +103,42 @@ def lacks(one: Slice) -> str:
     return ", ".join(unset + [program for program in one.programs.split() if not shutil.which(program)])
 
 
-def run_tests(one: Slice, needed: float, ends: float) -> checks.Outcome | None:
-    """Provide a slice's images and run its tests; None when the images leave less than the seconds `needed`."""
+def run_tests(one: Slice, ends: float) -> checks.Outcome | None:
+    """Provide a slice's images and run its tests; None when the run's time ends first and no test has failed."""
+
+    def minutes(limit: float) -> float:
+        return min(limit, (ends - time.monotonic()) / 60)
+
+    outcome = None
     if one.images:
         command = [*shlex.split(os.environ["ANYWHERE_CLUSTER_TOOL"]), "images", *one.images.split()]
-        spare = min(ends - time.monotonic() - needed, 3600)
-        built = checks.run(checks.Check(f"Images of {one.name}", command, "tests", minutes=spare / 60))
-        if time.monotonic() + needed > ends:
-            return None
-        if built.code:
-            return built
-    return checks.run(checks.slice_tests(one, min(MINUTES, (ends - time.monotonic()) / 60)))
+        outcome = checks.run(checks.Check(f"Images of {one.name}", command, "tests", minutes=minutes(60)))
+    if not (outcome and outcome.code):
+        outcome = checks.run(checks.slice_tests(one, minutes(MINUTES)))
+    has_failure = any(line.startswith(("FAILED ", "ERROR ")) for line in outcome.output)
+    return None if outcome.code == checks.TIMED_OUT and time.monotonic() >= ends and not has_failure else outcome
 
 
 def take(
     root: Path,
-    wanted: Sequence[OwedSlice],
+    wanted: Sequence[Slice],
     minutes: float,
-    run: Callable[[Slice, float, float], checks.Outcome | None] = run_tests,
+    run: Callable[[Slice, float], checks.Outcome | None] = run_tests,
 ) -> list[checks.Outcome]:
-    """Run the slices that fit into the minutes, until one fails, and record each result."""
+    """Run slices until one fails or the minutes are over, and record each result."""
     ends, outcomes = time.monotonic() + 60 * minutes, []
-    for entry in wanted:
-        one, (commit,) = entry.slice, git(root, "rev-parse", "HEAD")
-        if lacks(one) or time.monotonic() + entry.seconds > ends or not (outcome := run(one, entry.seconds, ends)):
-            continue
-        outcomes.append(outcome)
-        if checks.interrupted.is_set():
+    for one in (one for one in wanted if not lacks(one) and time.monotonic() + 60 < ends):
+        (commit,) = git(root, "rev-parse", "HEAD")
+        if (outcome := run(one, ends)) is None or checks.interrupted.is_set():
+            print(f"Stopped: {one.name} has not finished, and stays owed.")
             break
-        record = read_record(root)
-        seconds = record.pop(one.name, ("", "inf"))[1]
+        outcomes.append(outcome)
         if not outcome.code and any(map(one.covers, changes_since(root, commit) or ())):
             print(f"The pass of {one.name} is not recorded, because files that it covers are not committed.")
             continue
-        record[one.name] = [FAILED, seconds] if outcome.code else [commit, f"{outcome.seconds:.0f}"]
-        (root / RECORD).write_text("".join(f"{name} {' '.join(rest)}\n" for name, rest in record.items()))
+        record = {name: at for name, at in read_record(root).items() if name != one.name}
+        record[one.name] = FAILED if outcome.code else commit
+        (root / RECORD).write_text("".join(f"{name} {at}\n" for name, at in record.items()))
         if outcome.code:
             break
     return outcomes
@@ -151,24 +152,24 @@ def report(entries: Sequence[OwedSlice], title: str) -> None:
 
 
 def main(arguments: Sequence[str]) -> int:
-    """List the owed slices, run them or the named ones, and list what is still owed; 0 when none failed."""
+    """List the owed slices, run them or the named ones, and list what is still owed; 0 unless one has failed."""
     parser = argparse.ArgumentParser(prog="python -m scripts.owed", description=__doc__)
     parser.add_argument("names", nargs="*", metavar="SLICE", help="run these, owed or not")
-    parser.add_argument("--minutes", type=float, default=math.inf, help="start only what fits; 0 only lists")
+    parser.add_argument("--minutes", type=float, default=math.inf, help="stop after these; 0 only lists")
     options = parser.parse_args(arguments)
     for name in options.names:
         if name not in SLICES:
             parser.error(f"There is no slice {name}. There are: {', '.join(sorted(SLICES))}.")
         if missing := lacks(SLICES[name]):
             parser.error(f"The slice {name} needs {missing}; see docs/how-to/develop.md.")
-    wanted = [OwedSlice(SLICES[name], "", (), 0) for name in options.names]
-    if not wanted:
-        report(wanted := owed(checks.ROOT), "Owed")
     checks.handle_signals()
-    outcomes = take(checks.ROOT, wanted, options.minutes)
-    if outcomes and not options.names:
-        report(owed(checks.ROOT), "Still owed")
-    return checks.summarize(outcomes)
+    if options.names:
+        return checks.summarize(take(checks.ROOT, [SLICES[name] for name in options.names], options.minutes))
+    report(entries := owed(checks.ROOT), "Owed")
+    outcomes = take(checks.ROOT, [entry.slice for entry in entries], options.minutes)
+    if outcomes:
+        report(entries := owed(checks.ROOT), "Still owed")
+    return checks.summarize(outcomes) or int(any(entry.reason == STILL_FAILED for entry in entries))
 
 
 if __name__ == "__main__":

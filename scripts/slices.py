@@ -20,6 +20,7 @@ TOO_LONG = (f"{PATH}package_alerts.py::test_panels_get_data_and_a_fault_fires_an
 MODELS = "mlserver mlserver-model"
 MONITORING = "prometheus postgres-exporter haproxy maven"
 SPARK = "spark spark-connectors"
+IMAGES = {"postgresql": "postgres patroni", "valkey": "valkey", "kafka": "kafka", "object-store": "seaweedfs"}
 Paths = tuple[str, ...]
 
 
@@ -77,8 +78,9 @@ def below(folder: str, names: str) -> Paths:
 
 
 def chart(names: str) -> Paths:
-    """Return the paths of charts, with their library."""
-    return below("helm-charts", f"common {names}")
+    """Return the paths of charts, with their library and their images among those of every run."""
+    images = " ".join(IMAGES[name] for name in names.split() if name in IMAGES)
+    return below("helm-charts", f"common {names}") + below("tests/cluster/images", images)
 
 
 def app(names: str) -> Paths:
@@ -96,11 +98,11 @@ def platform(names: str) -> Paths:
     return below("platform/anywhere", names)
 
 
-BACKUPS = app("backups core/extensions.py") + core("volumes")
+BACKUPS = app("backups core/extensions.py") + core("volumes procedures cluster_jobs.py uninstall.py")
 MOVES = BACKUPS + app("moves") + core("children.py suspend.py")
 STANDBYS = MOVES + app("standbys") + chart("postgresql")
 KILLS = STANDBYS + app("healing rollouts") + platform("operations")
-BUILDS = app("builds") + chart("registry")
+BUILDS = app("builds") + core("cluster_jobs.py") + chart("registry")
 ALERTS = app("alerting") + platform("alerts")
 POSTGRESQL, VALKEY, KAFKA, CASSANDRA, STORE = map(chart, ("postgresql", "valkey", "kafka", "cassandra", "object-store"))
 PORTAL, PAGES = ("platform/", "catalog/", "services/", "requirements/run.txt"), ("frontend/",)

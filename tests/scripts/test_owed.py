@@ -31,18 +31,19 @@ class Checkout:
         owed.git(self.root, "add", "-A")
         owed.git(self.root, "-c", "user.name=Test", "-c", "user.email=test@example.com", "commit", "-qm", "Change")
 
-    def record_all(self, seconds=60):
+    def record_all(self):
         (commit,) = owed.git(self.root, "rev-parse", "HEAD")
-        (self.root / owed.RECORD).write_text("".join(f"{name} {commit} {seconds}\n" for name in SLICES))
+        (self.root / owed.RECORD).write_text("".join(f"{name} {commit}\n" for name in SLICES))
 
     def owed(self):
         return [entry.slice.name for entry in owed.owed(self.root)]
 
     def take(self, minutes=math.inf, failing=""):
-        def run(one, needed, ends):
+        def run(one, ends):
             return checks.Outcome(checks.slice_tests(one, 1), int(one.name == failing), "", 60)
 
-        return [outcome.check.title for outcome in owed.take(self.root, owed.owed(self.root), minutes, run)]
+        wanted = [SLICES[name] for name in self.owed()]
+        return [outcome.check.title for outcome in owed.take(self.root, wanted, minutes, run)]
 
 
 @pytest.fixture
@@ -90,38 +91,52 @@ def test_an_uncommitted_change_comes_first_and_its_pass_is_not_recorded(checkout
     assert checkout.owed() == OF_MOVES
 
 
-def test_a_failure_ends_the_run_and_stays_first_until_the_slice_passes(checkout):
+def test_a_failure_ends_the_run_and_stays_first_until_the_slice_passes(checkout, monkeypatch):
     checkout.record_all()
     checkout.commit(MOVE)
     assert checkout.take(failing="path-standby") == ["moves", "path-standby"]
     owed.git(checkout.root, "checkout", "HEAD~", "--", MOVE)
     checkout.commit(KAFKA)
+    monkeypatch.setattr(checks, "ROOT", checkout.root)
+    monkeypatch.setattr(checks, "handle_signals", lambda: None)
+    assert owed.main(["--minutes", "0"]) == 1
     assert checkout.take()[0] == "path-standby"
+    assert owed.main(["--minutes", "0"]) == 0
     assert checkout.owed() == []
 
 
-def test_a_pass_at_an_unknown_commit_does_not_count(checkout):
+def test_a_pass_at_an_unknown_commit_does_not_count_and_conflict_markers_do_no_harm(checkout):
     checkout.record_all()
     with (checkout.root / owed.RECORD).open("a") as record:
-        record.write(f"webapp {'1' * 40} 60\n")
+        record.write(f"=======\nwebapp {'1' * 40}\n>>>>>>> other\n")
     assert checkout.owed() == ["webapp"]
 
 
-def test_only_what_fits_the_time_and_this_shell_runs(checkout, monkeypatch):
-    assert checkout.take(minutes=17) == []
-    checkout.record_all(seconds=600)
+def test_nothing_starts_without_time_and_cluster_slices_need_the_tool(checkout, monkeypatch):
+    checkout.record_all()
     checkout.commit(MOVE)
-    assert checkout.take(minutes=14) == []
+    assert checkout.take(minutes=1) == []
     monkeypatch.delenv("ANYWHERE_CLUSTER_TOOL")
-    assert checkout.take(minutes=16) == ["practice-kills", "portal"]
+    assert checkout.take(minutes=2) == ["practice-kills", "portal"]
     assert checkout.owed() == OF_MOVES[:3]
 
 
-def test_images_that_fail_fail_the_slice_and_slow_ones_leave_it_owed(monkeypatch):
+def test_images_that_fail_fail_the_slice(monkeypatch):
     monkeypatch.setenv("ANYWHERE_CLUSTER_TOOL", "false")
-    assert owed.run_tests(SLICES["moves"], 0, math.inf).code == 1
-    monkeypatch.setenv("ANYWHERE_CLUSTER_TOOL", "sh -c 'exec sleep 600'")
-    assert owed.run_tests(SLICES["moves"], 60, time.monotonic() + 60.2) is None
+    assert owed.run_tests(SLICES["moves"], math.inf).code == 1
+
+
+@pytest.mark.parametrize(
+    ("printed", "limit", "left", "is_failed"),
+    [("2 passed", 600, 2, False), ("FAILED test_it", 600, 2, True), ("2 passed", 2, 600, True)],
+    ids=["the run ends", "after a failure", "the slice's own limit"],
+)
+def test_a_slice_that_is_cut_off_fails_only_by_its_own_fault(monkeypatch, printed, limit, left, is_failed):
+    command = ["sh", "-c", f"echo {printed}; sleep 600 | cat"]
+    monkeypatch.setattr(checks, "PYTEST", command)
+    monkeypatch.setattr(owed, "MINUTES", limit / 60)
+    outcome = owed.run_tests(SLICES["browser"], time.monotonic() + left)
+    assert (outcome and outcome.code) == (checks.TIMED_OUT if is_failed else None)
 
 
 @pytest.mark.parametrize(("name", "message"), [("none", "no slice none"), ("moves", "needs $KUBECONFIG")])

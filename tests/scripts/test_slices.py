@@ -29,6 +29,9 @@ def test_every_source_file_is_covered_and_every_chart_on_a_cluster() -> None:
     [
         ("moves", "services/moves/operations/move.py", True),
         ("moves", "tests/cluster/path/test_move.py", True),
+        ("backups", "services/core/operations/cluster_jobs.py", True),
+        ("path-standby", "services/core/operations/procedures/pods.py", True),
+        ("postgresql-failures", "tests/cluster/images/postgres/Containerfile", True),
         ("moves", "tests/cluster/path/second_cluster.py", True),
         ("moves", "tests/cluster/images/restic/Containerfile", True),
         ("moves", "tests/cluster/path/test_deploy.py", False),
