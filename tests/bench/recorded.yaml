@@ -9,8 +9,8 @@ chart_repository:
   import of the same with new times in every entry: {noise: 0.5, ratio: 0.107}
   memory for the import of 10 000 packages x 3 versions: {noise: 1.0, ratio: 0.018}
 click_to_deployed:
-  click to deployed, median: {noise: 0.15, ratio: 1.29}
-  click to deployed, p95: {noise: 0.5, ratio: 1.41}
+  click to deployed, median: {noise: 0.15, ratio: 1.34}
+  click to deployed, p95: {noise: 0.5, ratio: 1.3}
 command_start:
   anywhere --help: {noise: 0.25, ratio: 0.544}
   anywhere services list: {noise: 0.25, ratio: 0.811}
@@ -38,7 +38,7 @@ first_use:
 git_to_url:
   Git to URL: {noise: 0.25, ratio: 1.24}
 install_throughput:
-  install throughput: {noise: 0.15, ratio: 0.83}
+  install throughput: {noise: 0.15, ratio: 0.839}
 kubernetes_client:
   list of 2 000 pods, CPU, beside the dynamic client: {noise: 0.25, ratio: 0.26}
   list of 2 000 pods, CPU, beside the official client: {noise: 0.25, ratio: 0.96}

@@ -1,7 +1,8 @@
-"""What a worker cleans up when it starts."""
+"""What a worker does when it starts."""
 
 from __future__ import annotations
 
+import gc
 from pathlib import Path
 from typing import Any
 
@@ -15,3 +16,9 @@ from anywhere.helm import private_dirs
 def remove_abandoned_files(**kwargs: Any) -> None:
     """Remove the kubeconfigs and values that a killed worker left: its successor may not run Helm for days."""
     private_dirs.sweep(Path(settings.RUN_DIR))
+
+
+@worker_ready.connect
+def freeze_loaded_code(**kwargs: Any) -> None:
+    """Keep full garbage collections from scanning all loaded code again, while every operation waits."""
+    gc.freeze()
