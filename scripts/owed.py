@@ -64,8 +64,13 @@ def changes_since(root: Path, commit: str) -> dict[str, float] | None:
 
 
 def read_record(root: Path) -> dict[str, str]:
-    """Return the commit of each slice in the record, the one that ran longest ago first; other lines are ignored."""
-    return dict(re.findall(rf"^([\w-]+) +([0-9a-f]{{7,}}|{FAILED}) *$", (root / RECORD).read_text(), re.MULTILINE))
+    """Return the commit of each slice in the record, the one that ran longest ago first.
+
+    Other lines are ignored. Of several lines for one slice, as a merge leaves them, a failure counts.
+    """
+    text = (root / RECORD).read_text() if (root / RECORD).exists() else ""
+    lines = re.findall(rf"^([\w-]+) +([0-9a-f]{{7,}}|{FAILED}) *$", text, re.MULTILINE)
+    return dict(lines) | {name: FAILED for name, commit in lines if commit == FAILED}
 
 
 def owed(root: Path) -> list[OwedSlice]:
@@ -157,6 +162,8 @@ def main(arguments: Sequence[str]) -> int:
     parser.add_argument("names", nargs="*", metavar="SLICE", help="run these, owed or not")
     parser.add_argument("--minutes", type=float, default=math.inf, help="stop after these; 0 only lists")
     options = parser.parse_args(arguments)
+    if not (checks.ROOT / ".git").exists():
+        parser.error("This needs a clone of the repository, since git tells what has changed.")
     for name in options.names:
         if name not in SLICES:
             parser.error(f"There is no slice {name}. There are: {', '.join(sorted(SLICES))}.")

@@ -105,11 +105,12 @@ def test_a_failure_ends_the_run_and_stays_first_until_the_slice_passes(checkout,
     assert checkout.owed() == []
 
 
-def test_a_pass_at_an_unknown_commit_does_not_count_and_conflict_markers_do_no_harm(checkout):
+def test_a_pass_at_an_unknown_commit_does_not_count_and_a_merge_hides_no_failure(checkout):
     checkout.record_all()
+    (commit,) = owed.git(checkout.root, "rev-parse", "HEAD")
     with (checkout.root / owed.RECORD).open("a") as record:
-        record.write(f"=======\nwebapp {'1' * 40}\n>>>>>>> other\n")
-    assert checkout.owed() == ["webapp"]
+        record.write(f"webapp {'1' * 40}\nmlflow failed\n=======\nmlflow {commit}\n>>>>>>> other\n")
+    assert checkout.owed() == ["mlflow", "webapp"]
 
 
 def test_nothing_starts_without_time_and_cluster_slices_need_the_tool(checkout, monkeypatch):
