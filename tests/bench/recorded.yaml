@@ -12,8 +12,8 @@ click_to_deployed:
   click to deployed, median: {noise: 0.15, ratio: 1.34}
   click to deployed, p95: {noise: 0.5, ratio: 1.3}
 command_start:
-  anywhere --help: {noise: 0.25, ratio: 0.544}
-  anywhere services list: {noise: 0.25, ratio: 0.811}
+  anywhere --help: {noise: 0.25, ratio: 0.522}
+  anywhere services list: {noise: 0.25, ratio: 0.799}
 crash_notice:
   Crash to notice on an open page, p95: {noise: 0.5, ratio: 1.33}
 exec_memory:
@@ -60,9 +60,9 @@ reverse_proxy:
 services_list:
   list of services, p95: {noise: 0.5, ratio: 1.13}
 sets:
-  apply of 50 new services: {noise: 0.2, ratio: 0.65}
-  diff of 50 unchanged services, PostgreSQL: {noise: 0.5, ratio: 0.094}
-  diff of 50 unchanged services, one ConfigMap: {noise: 0.5, ratio: 0.15}
+  apply of 50 new services: {noise: 0.2, ratio: 0.682}
+  diff of 50 unchanged services, PostgreSQL: {noise: 0.5, ratio: 0.0786}
+  diff of 50 unchanged services, one ConfigMap: {noise: 0.5, ratio: 0.13}
 tunnel:
   LIST of 20 MB through the tunnel: {noise: 0.25, ratio: 0.8}
   The same beside a stream that nobody reads: {noise: 0.3, ratio: 1.04}
