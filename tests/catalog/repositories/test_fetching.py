@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import pytest
 
+from anywhere.accounts.models import Role
 from catalog import access
 from catalog.errors import NotFetched
 from catalog.models import ListedVersion, Package, Repository
@@ -56,7 +57,7 @@ def test_an_installed_package_gets_its_upgrade_fetched_and_outlives_its_reposito
     package = Package.objects.get(name="web")
     package.latest = fetching.fetch(package, "1.0.0")
     owner = factories.user()
-    row.organization.memberships.create(user=owner, role=3)
+    row.organization.memberships.create(user=owner, role=Role.OWNER)
     service = factories.service(row.organization, package=package)
     charts.publish(at("1.1.0"))
     assert refresh(row).refused == 0

@@ -238,6 +238,7 @@ def test_a_standby_is_deleted_only_if_it_was_not_promoted(world, west, verb, lef
         input={"cluster": str(Cluster.objects.get(name="west").pk), "services": [source]},
     )  # fmt: skip
     Operation.objects.filter(pk=moving.pk).update(memory={"prepare-0": str(pair.standby.operation_id)})
+    Operation.objects.filter(pk=pair.standby.operation_id).update(parent=moving)
     assert pair.end(moving).state == ("failed" if verb else "succeeded")
     assert [name for name, *_ in present()] == left.split()
 
