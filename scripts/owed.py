@@ -25,7 +25,6 @@ from scripts.slices import DATA_SAFETY, MINUTES, SLICES, Slice
 
 RECORD = "scripts/passed.txt"
 FAILED = "failed"  # in the place of a commit
-STILL_FAILED = "failed in its last run"
 
 
 @dataclass(frozen=True)
@@ -87,7 +86,7 @@ def owed(root: Path) -> list[OwedSlice]:
         changes = since(commit if has_passed else beginning) or {}
         changed = {file: at for file, at in changes.items() if one.covers(file)}
         if commit == FAILED:
-            group, reason = 0, STILL_FAILED
+            group, reason = 0, "failed in its last run"
         elif changed:
             more = f" and {len(changed) - 1} more" if len(changed) > 1 else ""
             group, reason = 1, f"changed: {max(changed, key=changed.__getitem__)}{more}"
@@ -175,8 +174,8 @@ def main(arguments: Sequence[str]) -> int:
     report(entries := owed(checks.ROOT), "Owed")
     outcomes = take(checks.ROOT, [entry.slice for entry in entries], options.minutes)
     if outcomes:
-        report(entries := owed(checks.ROOT), "Still owed")
-    return checks.summarize(outcomes) or int(any(entry.reason == STILL_FAILED for entry in entries))
+        report(owed(checks.ROOT), "Still owed")
+    return checks.summarize(outcomes) or int(FAILED in read_record(checks.ROOT).values())
 
 
 if __name__ == "__main__":

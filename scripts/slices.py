@@ -216,7 +216,7 @@ def matches(pattern: str, test: str) -> bool:
 def slice_of(test: str, marks: Collection[str]) -> Slice | None:
     """Return the slice of a test by its ID and markers; None for one that every run takes, or that fits in no slice."""
     if test.startswith("tests/cluster/"):
-        is_long = "slow" in marks or "portal" in marks
+        is_long = "slow" in marks or "portal" in marks or test.startswith(CHARTS)
     else:
         is_long = "long" in marks or test.startswith("tests/package/")
     if not is_long or test.startswith((*CONTRACTS, *TOO_LONG)):

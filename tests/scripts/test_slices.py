@@ -53,6 +53,7 @@ def test_a_slice_covers_its_paths_tests_fixtures_and_images(name: str, file: str
         ("tests/new/test_new.py", "long", False),
         ("tests/cluster/test_new.py", "slow", True),
         ("tests/cluster/charts/test_new.py", "slow", True),
+        ("tests/cluster/charts/test_new.py", "cluster", True),
         ("tests/cluster/new/test_new.py", "portal", True),
     ],
 )
