@@ -98,7 +98,8 @@ def platform(names: str) -> Paths:
     return below("platform/anywhere", names)
 
 
-BACKUPS = app("backups core/extensions.py") + core("volumes procedures cluster_jobs.py uninstall.py")
+SUCCESSION = app("core/actions/succession.py core/rules/carry.py") + core("checks/carry_check.py")
+BACKUPS = app("backups core/extensions.py") + core("volumes procedures cluster_jobs.py uninstall.py") + SUCCESSION
 MOVES = BACKUPS + app("moves") + core("children.py suspend.py")
 STANDBYS = MOVES + app("standbys") + chart("postgresql")
 KILLS = STANDBYS + app("healing rollouts") + platform("operations")

@@ -218,6 +218,8 @@ def _command_problems(definition: Mapping[str, Any]) -> Iterator[str]:
     """Yield the problems with the commands: pod groups that exist only during scaling, and unknown components."""
     named = [*(definition.get("nodes") or []), *(definition.get("scaling") or [])]
     components = {entry["component"] for entry in named}
+    if (find := definition.get("carry", {}).get("find")) and find["component"] not in components:
+        yield f"carry names the component {find['component']}, which is not defined in nodes or scaling."
     for entry in definition.get("rebuild") or []:
         if entry["component"] not in components:
             yield f"rebuild names the component {entry['component']}, which is not defined in nodes or scaling."

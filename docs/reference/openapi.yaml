@@ -14173,6 +14173,56 @@ paths:
               schema:
                 $ref: '#/components/schemas/Problem'
           description: A refusal, with a stable code.
+  /api/v1/services/{id}/volume-backups/restore/plan/:
+    post:
+      operationId: backups_plan_restore
+      description: Return the values that the new service would not inherit, and what
+        its data would lack. Nothing changes.
+      parameters:
+      - in: header
+        name: Idempotency-Key
+        schema:
+          type: string
+          minLength: 1
+          maxLength: 200
+          pattern: ^[ -~]+$
+        description: The same key with the same body replays the first response, for
+          24 hours.
+      - in: header
+        name: If-Match
+        schema:
+          type: string
+        description: The ETag of this resource or, for an action, of its parent resource.
+          If the ETag has changed, the response is 412.
+      - in: path
+        name: id
+        schema:
+          type: string
+          format: uuid
+        required: true
+      tags:
+      - backups
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: '#/components/schemas/PlanRestoreRequest'
+      security:
+      - token: []
+      - cookieAuth: []
+      responses:
+        '200':
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/RestorePlan'
+          description: ''
+        default:
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+          description: A refusal, with a stable code.
   /api/v1/services/{id}/volume-backups/schedule/:
     post:
       operationId: backups_schedule
@@ -17315,6 +17365,10 @@ components:
           $ref: '#/components/schemas/ServiceStateEnum'
         installed:
           type: boolean
+        is_standby:
+          type: boolean
+          description: Return whether it is a read-only standby of another service.
+          readOnly: true
         has_runs:
           type: boolean
           description: Return whether it is a job, with a run history.
@@ -17396,6 +17450,7 @@ components:
       - health
       - id
       - installed
+      - is_standby
       - labels
       - name
       - namespace
@@ -20846,6 +20901,11 @@ components:
         changes_storage_class:
           type: boolean
           description: The cluster lacks its class; it gets the default.
+        notes:
+          type: array
+          items:
+            type: string
+          description: What would not survive.
       required:
       - bytes
       - changes_storage_class
@@ -22754,6 +22814,19 @@ components:
           minLength: 1
           maxLength: 40
       additionalProperties: false
+    PlanRestoreRequest:
+      type: object
+      description: By default the newest backup is restored, on the cluster of the
+        old service.
+      properties:
+        cluster:
+          type: string
+          format: uuid
+        at:
+          type: string
+          format: date-time
+          description: The newest backup up to it; of an archive, this moment.
+      additionalProperties: false
     PlannedChange:
       type: object
       description: A change at a path of a document; secrets are masked.
@@ -24373,6 +24446,18 @@ components:
       required:
       - playbook
       additionalProperties: false
+    ReplacedValue:
+      type: object
+      description: A value of the old service that the new one does not get, or gets
+        changed.
+      properties:
+        path:
+          type: string
+        reason:
+          type: string
+      required:
+      - path
+      - reason
     Replicas:
       type: object
       description: The desired replicas by component, and the generation of the desired
@@ -24829,6 +24914,13 @@ components:
       description: The new service. By default it is beside the old one, and has the
         newest backup.
       properties:
+        cluster:
+          type: string
+          format: uuid
+        at:
+          type: string
+          format: date-time
+          description: The newest backup up to it; of an archive, this moment.
         name:
           type: string
           minLength: 1
@@ -24839,16 +24931,32 @@ components:
           minLength: 1
           maxLength: 63
           pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?$
-        cluster:
-          type: string
-          format: uuid
-        at:
-          type: string
-          format: date-time
-          description: The newest backup up to it; of an archive, this moment.
+        values:
+          oneOf:
+          - type: object
+            additionalProperties: {}
+          - type: string
+            description: The text of a values file.
+          description: A merge patch over the values that it inherits.
       required:
       - name
       additionalProperties: false
+    RestorePlan:
+      type: object
+      description: How the new service would differ from the old one.
+      properties:
+        replaced:
+          type: array
+          items:
+            $ref: '#/components/schemas/ReplacedValue'
+        notes:
+          type: array
+          items:
+            type: string
+          description: What its data lacks, and what both share.
+      required:
+      - notes
+      - replaced
     Retraining:
       type: object
       description: A run that drift has started.
@@ -25611,6 +25719,10 @@ components:
           $ref: '#/components/schemas/ServiceStateEnum'
         installed:
           type: boolean
+        is_standby:
+          type: boolean
+          description: Return whether it is a read-only standby of another service.
+          readOnly: true
         has_runs:
           type: boolean
           description: Return whether it is a job, with a run history.
@@ -25686,6 +25798,7 @@ components:
       - health
       - id
       - installed
+      - is_standby
       - labels
       - name
       - namespace
@@ -26026,6 +26139,8 @@ components:
           $ref: '#/components/schemas/ServiceStateEnum'
         installed:
           type: boolean
+        is_standby:
+          type: boolean
         cluster:
           $ref: '#/components/schemas/ClusterName'
         package:
@@ -26077,6 +26192,7 @@ components:
       - health
       - id
       - installed
+      - is_standby
       - labels
       - name
       - namespace
@@ -27174,11 +27290,18 @@ components:
           allOf:
           - $ref: '#/components/schemas/OperationLine'
           nullable: true
+        notes:
+          type: array
+          items:
+            type: string
+          description: Return what does not survive a promotion.
+          readOnly: true
       required:
       - can_hand_over
       - complete_until
       - lag_seconds
       - measured_at
+      - notes
       - operation
       - primary
       - problem

@@ -128,6 +128,9 @@ procedures:
     summary: Moves as few replicas as possible so that all brokers hold the same number.
     steps:
       - {title: Rebalance partitions across all brokers, pods: one, component: server, container: kafka, command: [bash, /etc/kafka/settings/move.sh, spread, "{replicas}"], timeoutSeconds: 86400}
+carry:
+  values:
+    - {path: external, reason: Its node ports and its host belong to the original.}
 volumeBackups:
   - note: Only topics with their settings, users and ACLs are backed up. Records and consumer offsets are not; mirror them to a second cluster.
     hooks:

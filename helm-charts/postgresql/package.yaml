@@ -138,6 +138,30 @@ backups:
     command: [bash, /etc/postgresql/conf/archive.sh]
     unit: rows
 standby: {enabled: restore.follow, component: server, command: [bash, /etc/postgresql/conf/standby.sh]}
+carry:
+  find: {component: server, command: [bash, /etc/postgresql/conf/carry.sh]}
+  losses:
+    - name: subscription
+      lostBy: [restore]
+      text: Subscriptions are disabled and detached from their slots, so that the copy takes no rows from the original.
+    - name: subscription
+      lostBy: [promotion]
+      blocks: [promotion, move]
+      text: An enabled subscription would write past the fence. Disable it first, and enable it on the new primary.
+    - {name: cron, lostBy: [restore], text: The jobs of pg_cron are turned off.}
+    - {name: unlogged, lostBy: [restore, promotion], blocks: [move], text: Unlogged tables are empty afterwards.}
+    - {name: slot, lostBy: [restore, promotion, upgrade], blocks: [move], text: Logical replication slots are not copied.}
+    - name: setting
+      lostBy: [restore, promotion]
+      text: Settings made by ALTER SYSTEM since the base backup are lost, as at a failover. Put them into settings.extra.
+    - name: password
+      lostBy: [restore, promotion, move, upgrade]
+      text: A password that was changed by SQL is reset to the one in the values. Change it under auth.
+  values:
+    - path: settings.extra.max_logical_replication_workers
+      set: 0
+      versions: "<1.5.0"
+      reason: No subscription runs in the copy. Disable its subscriptions and set their slot_name to NONE before you remove this value.
 volumeBackups:
   - {when: {path: restore.follow, equals: true}, unsupported: A standby is backed up once it is promoted.}
 rebuild:

@@ -5,6 +5,7 @@ from __future__ import annotations
 from django.db import models
 
 from anywhere.clusters.models import Cluster
+from anywhere.lib.inheritance import NOT_INHERITED
 from services.core.models import Service
 
 
@@ -41,6 +42,8 @@ class ActiveRule(models.Model):
     title = models.CharField(max_length=200)
     detail = models.CharField(max_length=1000, blank=True)
     next = models.CharField(max_length=500, blank=True)
+
+    INHERITANCE = NOT_INHERITED
 
     class Meta:
         app_label = "services"  # the migrations of services.core create the table

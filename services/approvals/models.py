@@ -6,6 +6,7 @@ from django.db import models
 
 from anywhere.accounts.models import Organization
 from anywhere.lib.encryption import Sealed, SealedField
+from anywhere.lib.inheritance import NOT_INHERITED
 from anywhere.lib.models import Row
 
 
@@ -65,6 +66,8 @@ class HeldRequest(Row):
 
     plan = Sealed("plan_blob")
     call = Sealed("call_blob")
+
+    INHERITANCE = NOT_INHERITED
 
     class Meta:
         indexes = [models.Index(fields=["state", "expires_at"])]

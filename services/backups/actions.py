@@ -5,6 +5,7 @@ from __future__ import annotations
 import re
 import secrets
 from collections.abc import Callable, Mapping
+from contextlib import suppress
 from datetime import datetime
 from functools import partial
 from typing import Any
@@ -16,17 +17,19 @@ from django.utils import timezone
 from anywhere.accounts.actions import write_audit
 from anywhere.accounts.models import Organization, User
 from anywhere.clusters.models import Cluster
+from anywhere.lib.errors import ConflictFault
+from anywhere.lib.inheritance import Occasion
 from anywhere.operations import actions as operations
 from anywhere.operations.models import ACTIVE, Operation
-from services.backups import errors, selectors
+from services.backups import errors, restore_plans, selectors
 from services.backups.models import BackupHooks, BackupSchedule, PendingRestore, ServiceArchive, Storage, VolumeBackup
-from services.backups.rules import archives, hooks
-from services.core.actions import service_requests
+from services.backups.rules import hooks
+from services.core.actions import service_requests, succession
 from services.core.errors import service_suspended
-from services.core.models import Revision, Service, ServiceState
+from services.core.models import Service, ServiceState
 from services.core.rules import schedules
 from services.core.rules.edits import patched
-from services.core.selectors.effective_values import is_standby, server_version
+from services.core.selectors.effective_values import is_standby
 from services.policies.rules import cron
 
 STORAGE_FIELDS = ("endpoint", "bucket", "access_key_id", "secret_access_key")
@@ -200,53 +203,43 @@ def request_restore(
     cluster: Cluster,
     at: datetime | None,
     values: Mapping[str, Any] | None = None,
+    as_standby: bool = False,
 ) -> Operation:
     """Return the install of a new service from backups, with the version, values and secrets of their time.
 
-    `values` are a merge patch over those values.
+    `values` are a merge patch over what `restore_plans.plan` leaves of those values.
     """
-    backups = selectors.newest_of_each_volume(source, at or timezone.now())
-    if not backups:
-        raise errors.no_backup(source.name, has_time=at is not None)
-    if cluster.is_practice != source.cluster.is_practice:
-        raise errors.InvalidBackupSettings.of_field("cluster", "Practice clusters and real ones do not share backups.")
-    snapshots = {backup.repository.volume: backup.snapshot for backup in backups}
-    if hooks.EXPORT in snapshots and not selectors.hooks_of(source):
-        raise errors.no_import(source.name)
-    then = _state_at(source, max(one.taken_at for one in backups))
-    inherited = then.values
-    if is_archive := archives.ARCHIVE in snapshots:
-        then = _state_in_archive(source, then, at)
-        inherited = archives.inherited(selectors.declared_archive(then.version), then.values)
-    values = patched(inherited, {"fullnameOverride": None, **(values or {})})
+    plan = restore_plans.plan(source, cluster, at, as_standby=as_standby)
     service, operation = service_requests.request_install(
-        source.organization, user, cluster=cluster, version=then.version, name=name, namespace=namespace,
-        plan=then.plan or None, values=values, labels=source.labels, secrets=then.secrets,
+        source.organization, user, cluster=cluster, version=plan.state.version, name=name, namespace=namespace,
+        plan=plan.state.plan or None, values=patched(plan.values, values or {}), labels=source.labels,
+        secrets=plan.state.secrets, hook_seconds=source.hook_seconds,
     )  # fmt: skip
-    for own in BackupHooks.objects.filter(service=source):
-        save_hooks(service, own.commands)
-    if is_archive:
-        ServiceArchive.objects.create(
-            service=service, source=source, source_folder=backups[0].repository.folder, moment=at
-        )
+    succession.inherit(source, service, Occasion.RESTORE)
+    if plan.archive_folder:
+        ServiceArchive.objects.create(service=service, source=source, source_folder=plan.archive_folder, moment=at)
     else:
-        PendingRestore.objects.create(service=service, source=source, snapshots=snapshots)
+        PendingRestore.objects.create(service=service, source=source, snapshots=plan.snapshots)
     write_audit(source.organization, user, "service.restore_backup", source, {"name": name})
     return operation
 
 
-def _state_at(service: Service, moment: datetime) -> Revision | Service:
-    revisions = service.revisions.exclude(status="failed").order_by("-number")
-    return revisions.filter(created_at__lte=moment).first() or revisions.last() or service
+def inherit_hooks(original: Service, heir: Service, occasion: Occasion) -> None:
+    """Give the heir the hooks that a person has set for the original."""
+    for own in BackupHooks.objects.filter(service=original):
+        BackupHooks.objects.filter(service=heir).delete()
+        save_hooks(heir, own.commands)
 
 
-def _state_in_archive(service: Service, backed_up: Revision | Service, at: datetime | None) -> Revision | Service:
-    """Return the state at a moment that the log leads to from a base backup, which it does within a major version."""
-    if at and at > timezone.now():
-        raise errors.time_in_future()
-    then = _state_at(service, at or timezone.now())
-    before, after = (server_version(one.version, one.plan, one.values) for one in (backed_up, then))
-    state = next((one for one in (then, backed_up) if selectors.declared_archive(one.version)), None)
-    if state is None or before.partition(".")[0] != after.partition(".")[0]:
-        raise errors.no_backup_of_version(service.name, after)
-    return state
+def inherit_schedule(original: Service, heir: Service, occasion: Occasion) -> None:
+    """Give a successor the original's schedule and request its first backup. "Off" has to be there for its install."""
+    schedule, now = BackupSchedule.objects.filter(service=original).first(), timezone.now()
+    if schedule is None or schedule.enabled == (occasion == Occasion.MOVE_INSTALL):
+        return
+    if not schedule.enabled:  # or it would get backups, as any new service
+        BackupSchedule.objects.create(service=heir, enabled=False, cron=schedule.cron, saved_at=schedule.saved_at)
+        return
+    settings = {"enabled": True, "cron": schedule.cron, "saved_at": now, "next_sync_at": now}
+    if not BackupSchedule.objects.update_or_create(service=heir, defaults=settings)[0].operation_id:
+        with suppress(ConflictFault):
+            request_backup(heir, None)

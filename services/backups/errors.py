@@ -107,3 +107,13 @@ def no_backup_of_version(service: str, version: str) -> NoBackup:
 def no_backup(service: str, *, has_time: bool = False) -> NoBackup:
     """Return the error for a restore or a drill without a backup."""
     return NoBackup(f"{service} has no backup{' from that time or earlier' if has_time else ''}.")
+
+
+def shares_binding(other: str) -> str:
+    """Return the note of a restore whose original is bound to another service."""
+    return f"Like the original, it is bound to {other} and can write to it, unless you give other values."
+
+
+def repeats_schedule(cron_job: str) -> str:
+    """Return the note of a restore whose chart has a CronJob that the portal knows nothing about."""
+    return f"Its chart has the CronJob {cron_job}, which runs for the copy too unless you turn it off in the values."

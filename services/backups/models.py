@@ -6,6 +6,7 @@ from django.db import models
 
 from anywhere.accounts.models import Organization
 from anywhere.lib.encryption import Sealed, SealedField
+from anywhere.lib.inheritance import NOT_INHERITED, TAKEOVERS, Inheritance, Occasion
 from anywhere.lib.models import Row
 from anywhere.operations.models import Operation
 from services.core.models import Service
@@ -38,6 +39,8 @@ class BackupSchedule(Row):
     problem = models.CharField(max_length=600, blank=True)  # why the cluster does not have the schedule
     operation = models.ForeignKey(Operation, null=True, on_delete=models.SET_NULL, related_name="+")
 
+    INHERITANCE = Inheritance((Occasion.MOVE_INSTALL, *TAKEOVERS), by="services.backups.actions.inherit_schedule")
+
     def __str__(self) -> str:
         return self.cron
 
@@ -49,6 +52,10 @@ class BackupHooks(Row):
     commands_blob = SealedField()  # rules.hooks.Hooks
 
     commands = Sealed("commands_blob")
+
+    INHERITANCE = Inheritance(
+        (Occasion.RESTORE, Occasion.MOVE_INSTALL, *TAKEOVERS), by="services.backups.actions.inherit_hooks"
+    )
 
     def __str__(self) -> str:
         return str(self.service_id)
@@ -65,6 +72,8 @@ class VolumeRepository(Row):
     problem = models.CharField(max_length=600, blank=True)  # why that job failed
     drill_problem = models.CharField(max_length=600, blank=True)  # why the last drill failed
     check_problem = models.CharField(max_length=600, blank=True, default="", db_default="")  # why an archive is behind
+
+    INHERITANCE = NOT_INHERITED  # each service writes to folders of its own
 
     class Meta:
         constraints = [models.UniqueConstraint(fields=["service", "volume"], name="backup_repository_once")]
@@ -106,6 +115,8 @@ class ServiceArchive(Row):
     source_folder = models.CharField(max_length=300, blank=True)
     moment = models.DateTimeField(null=True, blank=True)  # null: the end of the source's archive
 
+    INHERITANCE = NOT_INHERITED
+
     def __str__(self) -> str:
         return str(self.service_id)
 
@@ -117,6 +128,8 @@ class PendingRestore(Row):
     source = models.ForeignKey(Service, null=True, on_delete=models.SET_NULL, related_name="+")
     snapshots = models.JSONField()  # by the `volume` of the source's repository
     has_volumes = models.BooleanField(default=False)  # only the export is left
+
+    INHERITANCE = NOT_INHERITED
 
     def __str__(self) -> str:
         return str(self.service_id)

@@ -6,6 +6,7 @@ from django.db import models
 
 from anywhere.accounts.models import Organization
 from anywhere.lib.encryption import Sealed, SealedField
+from anywhere.lib.inheritance import NOT_INHERITED, TAKEOVERS, Inheritance
 from anywhere.lib.models import Row
 from anywhere.operations.models import Operation
 from services.core.models import Service
@@ -60,6 +61,8 @@ class Build(Row):
     log = models.JSONField(default=list)
     finished_at = models.DateTimeField(null=True, blank=True)
 
+    INHERITANCE = NOT_INHERITED
+
     class Meta:
         constraints = [models.UniqueConstraint(fields=["service", "number"], name="build_number_once")]
 
@@ -80,6 +83,10 @@ class PushTrigger(Row):
     problem = models.TextField(blank=True)
 
     secret = Sealed("secret_blob")
+
+    INHERITANCE = Inheritance(  # a webhook's URL names the service
+        TAKEOVERS, without=("webhook", "secret_blob", "pending", "polled_at", "problem")
+    )
 
     def __str__(self) -> str:
         return str(self.service_id)

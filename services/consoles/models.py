@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from django.db import models
 
+from anywhere.lib.inheritance import NOT_INHERITED
 from anywhere.lib.models import Row
 from services.core.models import Service
 
@@ -17,6 +18,8 @@ class OpenConsole(Row):
     pod = models.CharField(max_length=253)
     container = models.CharField(max_length=63)
     seen_at = models.DateTimeField()  # the last heartbeat of the process that serves it
+
+    INHERITANCE = NOT_INHERITED
 
     class Meta:
         app_label = "services"  # the migrations of services.core create the table

@@ -11,6 +11,7 @@ from anywhere.accounts.actions import write_audit
 from anywhere.accounts.models import User
 from anywhere.clusters.models import Cluster
 from anywhere.lib.errors import UserFault
+from anywhere.lib.inheritance import Occasion
 from anywhere.lib.locks import lock_until_commit
 from anywhere.operations import actions as operations
 from anywhere.operations.errors import operation_in_progress
@@ -20,7 +21,7 @@ from catalog.rules.values import insert_secrets
 from services.approvals import plans
 from services.copies import errors, rules, selectors
 from services.copies.models import StagedChange
-from services.core.actions import service_requests
+from services.core.actions import service_requests, succession
 from services.core.actions.service_choices import changed_fields
 from services.core.errors import service_suspended
 from services.core.models import Service, ServiceState
@@ -53,11 +54,12 @@ def request_copy(service: Service, user: User, cluster: Cluster) -> Operation:
         raise errors.not_running(source.name)
     _check_bindings(source, cluster)
     plans.note(source.cluster, source.name, f"Copy its values and secrets to {cluster.name}")
-    _, operation = service_requests.request_install(
+    copy, operation = service_requests.request_install(
         source.organization, user, cluster=cluster, version=get_offered(user, source.package, source.version.version),
         name=source.name, namespace=source.namespace, plan=source.plan, hook_seconds=source.hook_seconds,
         values=insert_secrets(source.values, source.secrets or {}), secrets=source.secrets, labels=source.labels,
     )  # fmt: skip
+    succession.inherit(source, copy, Occasion.COPY)
     return operation
 
 

@@ -5,6 +5,7 @@ from __future__ import annotations
 from django.db import models
 
 from anywhere.lib.encryption import Sealed, SealedField
+from anywhere.lib.inheritance import NOT_INHERITED
 from anywhere.lib.models import Row
 from anywhere.operations.models import ACTIVE, Operation
 from services.core.models import Service
@@ -22,6 +23,8 @@ class StagedChange(Row):
     request_blob = SealedField()  # {version, plan, values, generated}; null once nothing is left to apply
 
     request = Sealed("request_blob")
+
+    INHERITANCE = NOT_INHERITED
 
     def __str__(self) -> str:
         return str(self.operation_id)

@@ -488,6 +488,21 @@ def service_suspended(name: str) -> ServiceSuspended:
     return ServiceSuspended(f"{name} is suspended. Resume it first.")
 
 
+class SecondPrimary(ConflictFault):
+    """Another service has taken over this data, and runs."""
+
+    code = "service.second_primary"
+    title = "Its data is served elsewhere"
+
+
+def second_primary(name: str, cluster: str, other: str, other_cluster: str) -> SecondPrimary:
+    """Return the error of starting a service on data that a move or a promotion has left behind."""
+    return SecondPrimary(
+        f"{other} on {other_cluster} runs with the data of {name} on {cluster}, and both would take writes. Suspend "
+        f"or uninstall that one first. For a new, empty service, choose another name or delete the data on {cluster}."
+    )
+
+
 class ServiceNotSuspended(ConflictFault):
     """Only a suspended service can be resumed."""
 

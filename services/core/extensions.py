@@ -73,6 +73,7 @@ OPERATION_CHECKS: Point[Callable[[Service, str, Operation | None], None]] = Poin
     "services.moves.actions.check_operation",
     "services.sharing.actions.check_operation",
     "services.standbys.actions.check_operation",
+    "services.core.actions.succession.check_operation",
 )
 
 # Preflight
@@ -125,7 +126,10 @@ AFTER_UNINSTALL: Point[Callable[[Gateways, Service], None]] = Point(
 # Policies, for the features above them
 
 # Says whether a kind of policy has to wait for a feature's work on a service.
-POLICY_HOLDS: Point[Callable[[Service, str], bool]] = Point("services.moves.selectors.holds_policy")
+POLICY_HOLDS: Point[Callable[[Service, str], bool]] = Point(
+    "services.moves.selectors.holds_policy",
+    "services.standbys.selectors.holds_policy",
+)
 # Returns the request for a backup before an idle service is suspended, or None where backups are off.
 LAST_BACKUP: Point[Callable[[Service], Callable[[Service], Operation] | None]] = Point(
     "services.backups.actions.backup_if_scheduled",

@@ -11,6 +11,7 @@ from django.db.models import Case, Q, Value, When
 from anywhere.accounts.models import Organization
 from anywhere.clusters.models import Cluster
 from anywhere.lib.encryption import Sealed, SealedField
+from anywhere.lib.inheritance import NOT_INHERITED
 from anywhere.lib.models import Row
 from anywhere.operations.models import Operation
 from catalog.models import Package, ReleaseChannel, Version
@@ -119,6 +120,7 @@ class Service(Row):
     stack = models.ForeignKey(Stack, null=True, blank=True, on_delete=models.SET_NULL, related_name="services")
     member = models.CharField(max_length=20, blank=True)  # its name in the stack
     managed_by = models.JSONField(null=True, blank=True)  # {name, file, is_created} of the set that describes it
+    lineage = models.UUIDField(null=True, blank=True)  # shared with the services that it replaced or was replaced by
     # desired: what the person asked for
     version = models.ForeignKey(Version, on_delete=models.PROTECT, related_name="services")
     channel = models.ForeignKey(ReleaseChannel, null=True, on_delete=models.SET_NULL, related_name="services")
@@ -220,6 +222,8 @@ class Volume(Row):
     made_at = models.DateTimeField(null=True, blank=True)  # when the claim was created; `created_at`: when it was left
     operation = models.ForeignKey(Operation, null=True, on_delete=models.SET_NULL, related_name="+")
 
+    INHERITANCE = NOT_INHERITED
+
     class Meta:
         constraints = [models.UniqueConstraint(fields=["cluster", "namespace", "name"], name="volume_name_once")]
         indexes = [models.Index(fields=["organization", "-created_at"])]
@@ -246,6 +250,8 @@ class Revision(Row):
 
     secrets = Sealed("secrets_blob")
 
+    INHERITANCE = NOT_INHERITED
+
     class Meta:
         constraints = [models.UniqueConstraint(fields=["service", "number"], name="revision_number_once")]
 
@@ -265,6 +271,8 @@ class Sighting(Row):
     message = models.CharField(max_length=1000, blank=True)
     count = models.PositiveIntegerField(default=1)
     key = models.CharField(max_length=100, blank=True)  # the event's uid, so a repeated one is counted, not added
+
+    INHERITANCE = NOT_INHERITED
 
     class Meta:
         indexes = [models.Index(fields=["service", "-at"]), BrinIndex(fields=["at"], name="sighting_at")]

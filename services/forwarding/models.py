@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from django.db import models
 
+from anywhere.lib.inheritance import NOT_INHERITED
 from anywhere.lib.models import Row
 from services.core.models import Service
 
@@ -18,6 +19,8 @@ class PortForward(Row):
     sent = models.BigIntegerField(default=0)  # bytes to the service
     received = models.BigIntegerField(default=0)
     seen_at = models.DateTimeField()  # when a connection was last open
+
+    INHERITANCE = NOT_INHERITED
 
     class Meta:
         app_label = "services"  # the migrations of services.core create the table

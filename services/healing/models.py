@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from django.db import models
 
+from anywhere.lib.inheritance import TAKEOVERS, Inheritance
 from anywhere.lib.models import Row
 from services.core.models import Service
 
@@ -14,6 +15,8 @@ class Exemption(Row):
     service = models.ForeignKey(Service, on_delete=models.CASCADE, related_name="+")
     difference = models.CharField(max_length=16)
     fingerprint = models.CharField(max_length=64, blank=True)
+
+    INHERITANCE = Inheritance(TAKEOVERS, key=("difference",))
 
     class Meta:
         constraints = [models.UniqueConstraint(fields=["service", "difference"], name="exemption_once")]

@@ -6,6 +6,7 @@ from django.db import models
 from django.db.models import Q
 
 from anywhere.accounts.models import Organization
+from anywhere.lib.inheritance import NOT_INHERITED
 from anywhere.lib.models import Row
 from catalog.models import Package
 from services.core.models import Service
@@ -27,6 +28,8 @@ class UsageSpan(models.Model):
     storage = models.BigIntegerField()  # bytes of its volumes
     start = models.DateTimeField()
     end = models.DateTimeField(null=True, blank=True)
+
+    INHERITANCE = NOT_INHERITED
 
     class Meta:
         constraints = [

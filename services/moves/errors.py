@@ -66,3 +66,9 @@ def not_copied(volumes: Collection[str]) -> str:
 def not_stopped(objects: Collection[str]) -> str:
     """Return the reason for objects whose pods or data the portal does not know."""
     return f"The portal can neither stop nor copy {', '.join(objects)}."
+
+
+def would_lose(losses: Collection[str], *, by_standby: bool) -> str:
+    """Return the reason for what the package cannot carry over."""
+    other_way = ["Remove that, or turn backups off: a move then copies the volumes."] if by_standby else []
+    return " ".join([*losses, *other_way])

@@ -2,11 +2,12 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Sequence
-from typing import Any, Literal
+from collections.abc import Sequence
+from typing import Literal
 from urllib.parse import urlsplit
 
 from anywhere.kubernetes.objects import Raw, kind_of, name_of
+from services.core.rules.carry import Transfer
 
 Method = Literal["standby", "volumes", "install"]
 Part = Literal["prepare", "stop", "copy", "start", "remove", "resume", "discard"]
@@ -19,7 +20,6 @@ TITLES: dict[Method, dict[str, str]] = {
     "volumes": {"prepare": "Copy {name} while it runs", "copy": "Copy the last changes of {name}", **_STOP_AND_START},
     "install": _STOP_AND_START,
 }
-_STORAGE_CLASS_KEYS = ("storageClass", "storageClassName")
 _GROUPS_WITHOUT_DATA = ("k8s.io", "cert-manager.io", "traefik.io", "istio.io", "route.openshift.io")
 _KINDS_WITHOUT_DATA = ("ServiceMonitor", "PodMonitor", "PrometheusRule")
 
@@ -47,15 +47,9 @@ def is_local(endpoint: str) -> bool:
     return labels[2:] == ["svc"] or (labels[2:3] == ["svc"] and labels[-1] == "local")
 
 
-def with_storage_classes(values: Any, known: Collection[str]) -> Any:
-    """Return the values without the storage classes that a cluster lacks, so that the chart's default applies."""
-    if not isinstance(values, dict):
-        return values
-    return {
-        key: with_storage_classes(value, known)
-        for key, value in values.items()
-        if not (key in _STORAGE_CLASS_KEYS and known and value not in ("", None, *known))
-    }
+def transfer(method: Method) -> Transfer:
+    """Return the kind of transfer by which a package's `carry` knows a method."""
+    return "promotion" if method == "standby" else "move"
 
 
 def unmovable(manifest: Sequence[Raw]) -> list[str]:

@@ -11,9 +11,12 @@ from typing import Any
 from anywhere.clusters.models import Cluster, ClusterState
 from anywhere.clusters.selectors import registrations
 from anywhere.operations.models import ACTIVE, Operation, State
+from services.backups import restore_plans
 from services.backups import selectors as backups
 from services.backups.models import Storage
+from services.backups.rules import copies
 from services.core.models import Service, ServiceState, Volume
+from services.core.rules import carry
 from services.core.selectors import bindings, free_names, major_upgrades
 from services.core.selectors.effective_values import is_standby
 from services.moves import errors, rules
@@ -33,6 +36,11 @@ class MovedService:
     bytes: int
     is_measured: bool
     changes_storage_class: bool
+
+    @property
+    def notes(self) -> list[str]:
+        """Return what its package cannot carry over in this way."""
+        return carry.notes(self.service.version.definition, rules.transfer(self.method))
 
 
 @dataclass(frozen=True)
@@ -73,8 +81,8 @@ def holds_policy(service: Service, kind: str) -> bool:
 
 def values_on(service: Service, cluster: Cluster) -> Any:
     """Return the service's values for another cluster."""
-    known = [one["name"] for one in (cluster.inventory or {}).get("storage_classes") or ()]
-    return rules.with_storage_classes(service.values, known)
+    lacking = copies.storage_classes(service.values, restore_plans.storage_classes(cluster))
+    return copies.applied(service.values, lacking)
 
 
 def _group(service: Service, cluster: Cluster) -> tuple[list[Service], list[str]]:

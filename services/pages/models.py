@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from django.db import models
 
+from anywhere.lib.inheritance import NOT_INHERITED
 from anywhere.lib.models import Row
 from services.core.models import Service
 
@@ -14,6 +15,8 @@ class ServicePage(Row):
     service = models.ForeignKey(Service, on_delete=models.CASCADE, related_name="pages")
     name = models.CharField(max_length=80)
     label = models.CharField(max_length=63, unique=True)
+
+    INHERITANCE = NOT_INHERITED
 
     class Meta:
         app_label = "services"  # the migrations of services.core create the table

@@ -7,6 +7,7 @@ from django.db.models import Q
 
 from anywhere.accounts.models import Organization
 from anywhere.clusters.models import Cluster
+from anywhere.lib.inheritance import NOT_INHERITED, TAKEOVERS, Inheritance
 from anywhere.lib.models import Row
 from anywhere.operations.models import Operation
 from services.core.models import Service
@@ -34,6 +35,8 @@ class Policy(Row):
 
     PLACE = ("service__cluster", "service__namespace")  # for tokens with a limit
 
+    INHERITANCE = Inheritance(TAKEOVERS, by="services.policies.actions.inheriting.inherit_policies")
+
     class Meta:
         constraints = [models.UniqueConstraint(fields=["service", "kind", "key"], name="policy_once")]
         indexes = [models.Index(fields=["stopped_at"], condition=Q(stopped_at__isnull=False), name="policy_stopped")]
@@ -53,6 +56,8 @@ class Action(Row):
     operation = models.ForeignKey(Operation, null=True, on_delete=models.CASCADE, related_name="+")
     outcome = models.CharField(max_length=12, blank=True)  # refused | skipped | suggested
 
+    INHERITANCE = NOT_INHERITED
+
     def __str__(self) -> str:
         return self.reason
 
@@ -70,6 +75,8 @@ class Override(Row):
     value = models.JSONField()
     own = models.JSONField(null=True, blank=True)
     generation = models.PositiveIntegerField()  # of the service, after the policy's edit
+
+    INHERITANCE = Inheritance(TAKEOVERS, by="services.policies.actions.inheriting.inherit_overrides")
 
     class Meta:
         constraints = [models.UniqueConstraint(fields=["service", "path"], name="override_once")]

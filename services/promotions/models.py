@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from django.db import models
 
+from anywhere.lib.inheritance import NOT_INHERITED
 from anywhere.lib.models import Row
 from anywhere.operations.models import Operation
 from services.approvals.models import Approval
@@ -43,6 +44,8 @@ class ModelGate(Row):
     problem_since = models.DateTimeField(null=True, blank=True)
     retraining_note = models.CharField(max_length=600, blank=True)
 
+    INHERITANCE = NOT_INHERITED
+
     def __str__(self) -> str:
         return str(self.service_id)
 
@@ -66,6 +69,8 @@ class ModelVersion(Row):
     operation = models.ForeignKey(Operation, null=True, on_delete=models.SET_NULL, related_name="+")
     generation = models.PositiveIntegerField(default=0)  # of the service, in which this stage's weights were set
     was_live = models.BooleanField(default=False)
+
+    INHERITANCE = NOT_INHERITED  # so a service that has some is neither moved nor copied
 
     class Meta:
         constraints = [
@@ -92,6 +97,8 @@ class Retraining(Row):
     run = models.PositiveIntegerField()
     at = models.DateTimeField()
     reason = models.CharField(max_length=600)
+
+    INHERITANCE = NOT_INHERITED
 
     def __str__(self) -> str:
         return self.reason

@@ -14,9 +14,10 @@ from anywhere.alerts.selectors import filter_of_channel
 from anywhere.operations.models import Operation, State
 from catalog.rules.values import find
 from services.backups import selectors as volume_backups
+from services.backups.rules import copies
 from services.core.models import Service
 from services.core.rules import procedures
-from services.core.selectors import effective_values
+from services.core.selectors import effective_values, service_details
 from services.protection import rules
 
 RECENT_BACKUPS = 20
@@ -109,6 +110,8 @@ def _backups(service: Service, running: rules.Values) -> Backups | None:
         return replace(backups, state="off")
     if restore := declared.get("restore"):
         values = rules.restore_values(declared, service.values, running, service.namespace, service.name)
+        carrying = service_details.definition_with(service, "carry")
+        values = copies.applied(values, copies.declared(carrying, service.version.version, values, is_standby=False))
         backups = replace(backups, restore=Restore(values, restore.get("time", "")))
     return replace(backups, state="scheduled") if backups.schedule else backups
 

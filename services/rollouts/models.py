@@ -5,6 +5,7 @@ from __future__ import annotations
 from django.db import models
 from django.db.models import Q
 
+from anywhere.lib.inheritance import NOT_INHERITED, TAKEOVERS, Inheritance
 from anywhere.lib.models import Row
 from anywhere.operations.models import Operation
 from catalog.models import Package, Version
@@ -100,6 +101,8 @@ class Offer(Row):
     rollback = models.ForeignKey(Operation, null=True, on_delete=models.SET_NULL, related_name="+")
     changed_at = models.DateTimeField(auto_now=True)
 
+    INHERITANCE = NOT_INHERITED
+
     class Meta:
         constraints = [models.UniqueConstraint(fields=["rollout", "service"], name="offer_once_a_service")]
         indexes = [models.Index(fields=["rollout", "state"])]
@@ -118,6 +121,8 @@ class UpdateChoice(Row):
     allowed_by = models.ForeignKey("accounts.User", null=True, on_delete=models.SET_NULL, related_name="+")
     window = models.JSONField(null=True, blank=True)  # {days, from, to, time_zone}; any time without it
 
+    INHERITANCE = Inheritance(TAKEOVERS)
+
     def __str__(self) -> str:
         return str(self.service_id)
 
@@ -135,6 +140,10 @@ class Update(Row):
     cause = models.CharField(max_length=60, blank=True)  # the error code, if it failed
     rollback = models.ForeignKey(Operation, null=True, on_delete=models.SET_NULL, related_name="+")
     ended_at = models.DateTimeField(null=True, blank=True)
+
+    INHERITANCE = Inheritance(
+        TAKEOVERS, where={"state": OfferState.FAILED}, key=("path", "version", "ended_at"), without=("rollback",)
+    )
 
     def __str__(self) -> str:
         return self.version

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from django.db import models
 
+from anywhere.lib.inheritance import NOT_INHERITED
 from anywhere.lib.models import Row
 from anywhere.operations.models import Operation
 from services.core.models import Service
@@ -28,6 +29,8 @@ class JobRun(Row):
     log = models.JSONField(default=list)  # of rules.RunLine, with secrets masked
     is_log_cut = models.BooleanField(default=False)
     is_log_final = models.BooleanField(default=False)
+
+    INHERITANCE = NOT_INHERITED
 
     class Meta:
         constraints = [models.UniqueConstraint(fields=["service", "number"], name="run_number_once")]

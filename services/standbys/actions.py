@@ -19,7 +19,7 @@ from services.backups.actions import request_restore
 from services.core.actions import service_requests, undo_requests
 from services.core.errors import service_suspended
 from services.core.models import Service, ServiceState, Suspension, Verdict
-from services.core.selectors import effective_values
+from services.core.selectors import effective_values, lineages
 from services.core.selectors.service_details import is_stale
 from services.standbys import errors, selectors
 from services.standbys.models import TAKEN_OVER, Stage, Standby
@@ -32,7 +32,9 @@ def request_standby(source: Service, user: User, *, cluster: Cluster, name: str,
     if reason := selectors.why_no_standby(source):
         raise errors.NoStandby(reason)
     values = put({}, source.version.definition["standby"]["enabled"], True)
-    install = request_restore(source, user, name=name, namespace=namespace, cluster=cluster, at=None, values=values)
+    install = request_restore(
+        source, user, name=name, namespace=namespace, cluster=cluster, at=None, values=values, as_standby=True
+    )
     Standby.objects.create(service_id=str(install.subject_id), source=source)
     write_audit(source.organization, user, "service.add_standby", source, {"name": name, "cluster": cluster.name})
     return install
@@ -83,6 +85,7 @@ def request_release(source: Service, user: User, *, confirm: str) -> Operation:
         raise errors.release_not_confirmed(source.name)
     _check_idle(row.operation)
     Standby.objects.filter(source=source, stage__in=TAKEN_OVER).update(stage=Stage.RELEASED)
+    Service.objects.filter(pk=source.pk).update(lineage=None)
     is_present = row.source.state == ServiceState.PRESENT
     start = (service_requests.request_resume if is_present else undo_requests.request_restore)(row.source, user)
     write_audit(source.organization, user, "service.release_former_primary", source)
@@ -118,11 +121,16 @@ def set_suspension(source: Service, wanted: Suspension, parent: Operation | None
 
 
 def check_operation(service: Service, kind: str, parent: Operation | None) -> None:
-    """Raise for an operation that would start a former primary, or disturb either side of a promotion."""
+    """Raise for an operation that would start a second primary, or disturb either side of a promotion."""
     if "standby" not in service.version.definition:
         return
+    for owner in lineages.former_owners(service) if lineages.starts(service, kind) else ():
+        if taken := selectors.takeover(owner):
+            raise errors.data_of_former_primary(owner, taken.service)
+        if follower := selectors.rows().filter(selectors.COULD_FOLLOW, service=owner).first():
+            raise errors.data_of_standby(owner, follower.source)
     for row in selectors.rows().filter(Q(service=service) | Q(source=service)):
-        if row.source == service and row.stage in TAKEN_OVER and kind in ("resume", "install"):
+        if row.source == service and row.stage in TAKEN_OVER and kind not in ("suspend", "uninstall"):
             raise errors.former_primary(service, row.service)
         if row.operation and row.operation != parent and row.operation.kind == "promote_standby":
             _check_idle(row.operation)

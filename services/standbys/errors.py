@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from anywhere.lib.errors import ConflictFault
-from services.core.errors import ConfirmationMissing
+from services.core.errors import ConfirmationMissing, SecondPrimary
 from services.core.models import Service
 
 NOT_DECLARED = "Its package has no standbys."
@@ -12,6 +12,7 @@ IS_STANDBY = "It is a standby itself."
 NOT_RUNNING = "It is not running."
 NOT_ARCHIVED = "A standby is fed from the backup storage. Turn on its backups there first."
 NO_BACKUP = "A standby starts from a backup of the running major version. Wait for it, or back it up now."
+IS_PRIMARY = "It takes writes: it was promoted outside the portal."
 
 
 def named(service: Service) -> str:
@@ -87,6 +88,22 @@ def former_primary(source: Service, successor: Service) -> FormerPrimary:
     return FormerPrimary(
         f"{named(source)} stays stopped, so that only {named(successor)} takes writes. To run it as a separate "
         f"service, release it on its Backups tab or with `anywhere standbys release {source.name}`."
+    )
+
+
+def data_of_former_primary(source: Service, successor: Service) -> FormerPrimary:
+    """Return the error of an install that would find the volumes of a former primary."""
+    return FormerPrimary(
+        f"{named(successor)} has taken over, and {source.cluster.name} still has the volumes of the former primary "
+        f"{source.name}. Choose another name, delete that data, or run `anywhere standbys release {source.name}`."
+    )
+
+
+def data_of_standby(standby: Service, source: Service) -> SecondPrimary:
+    """Return the error of an install that would find the volumes of an uninstalled standby, and take writes."""
+    return SecondPrimary(
+        f"{standby.cluster.name} still has the volumes of {standby.name}, a standby of {named(source)}. "
+        "Undo its uninstall, delete that data, or choose another name."
     )
 
 

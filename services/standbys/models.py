@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from django.db import models
 
+from anywhere.lib.inheritance import NOT_INHERITED
 from anywhere.lib.models import Row
 from anywhere.operations.models import ACTIVE, Operation
 from services.core.models import Service
@@ -33,6 +34,8 @@ class Standby(Row):
     complete_until = models.DateTimeField(null=True, blank=True)  # it has all that was committed up to this time
     problem = models.CharField(max_length=600, blank=True)  # why the last measurement gave no lag
     behind_since = models.DateTimeField(null=True, blank=True)
+
+    INHERITANCE = NOT_INHERITED
 
     def __str__(self) -> str:
         return str(self.service_id)

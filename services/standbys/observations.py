@@ -1,4 +1,4 @@
-"""The alert source for standbys that fall behind, and for what a promotion has left undone."""
+"""The alert source for standbys that fall behind, for a second primary, and for what a promotion has left undone."""
 
 from __future__ import annotations
 
@@ -6,10 +6,13 @@ from collections.abc import Iterator
 from datetime import datetime, timedelta
 
 from anywhere.alerts.observations import Known, Observation, Subject, source
+from anywhere.kubernetes.kinds import SCALABLE
 from anywhere.operations.models import ACTIVE
-from services.core.models import Service
+from services.core.models import Service, ServiceState
+from services.core.selectors.service_details import is_stale
 from services.standbys import selectors
-from services.standbys.errors import named
+from services.standbys.errors import IS_PRIMARY, named
+from services.standbys.models import Stage
 
 PREFIX = "standby:"
 GRACE = timedelta(minutes=2)  # for a restart of either side
@@ -27,6 +30,10 @@ def failing_standbys(known: Known, now: datetime) -> Iterator[Observation]:
 
 def _problems(now: datetime) -> Iterator[Observation]:
     rows = selectors.rows()
+    for second, first in _second_primaries():
+        title, detail = f"{named(second)} runs as a second primary", f"{named(first)} is the primary of this data."
+        way = f"Keep clients away from {named(second)} and suspend it. What was written to it is on no other server."
+        yield _observation(second, "standby.second_primary", "critical", title, detail, way)
     for row in rows.filter(selectors.FOLLOWS, behind_since__lte=now - GRACE):
         until = row.complete_until
         has = f"It has the commits up to {until:%Y-%m-%d %H:%M} UTC." if until else "It has replayed no commit yet."
@@ -43,6 +50,18 @@ def _problems(now: datetime) -> Iterator[Observation]:
         title, detail = f"{named(row.source)} may refuse clients", "It was fenced for the promotion of a standby."
         way = "Bring all its servers back. The portal then admits clients again."
         yield _observation(row.source, "standby.source_fenced", "critical", title, detail, way)
+
+
+def _second_primaries() -> Iterator[tuple[Service, Service]]:
+    """Yield each former primary that is seen running and each standby that takes writes, with the true primary."""
+    rows = selectors.rows().filter(service__state=ServiceState.PRESENT, source__state=ServiceState.PRESENT)
+    for row in rows.filter(stage=Stage.PROMOTED).exclude(operation__state__in=ACTIVE):
+        workloads = (row.source.objects_seen or {}).get("workloads") or ()
+        is_running = any(one["kind"] in SCALABLE and one["desired"] and one["ready"] for one in workloads)
+        if is_running and not is_stale(row.source):
+            yield row.source, row.service
+    for row in rows.filter(stage=Stage.FOLLOWING, problem__endswith=IS_PRIMARY, source__suspension=""):
+        yield row.service, row.source
 
 
 def _observation(service: Service, code: str, severity: str, title: str, detail: str, way: str) -> Observation:

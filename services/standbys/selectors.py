@@ -11,6 +11,7 @@ from services.standbys import errors
 from services.standbys.models import TAKEN_OVER, Stage, Standby
 
 FOLLOWS = Q(stage=Stage.FOLLOWING, service__state=ServiceState.PRESENT)
+COULD_FOLLOW = Q(stage=Stage.FOLLOWING, source__state=ServiceState.PRESENT)
 SOURCE_MAY_RUN = Q(stage__in=TAKEN_OVER, source__state=ServiceState.PRESENT) & ~Q(
     source__operation__kind="suspend", source__operation__state="succeeded"
 )
@@ -62,6 +63,11 @@ def involving(service: Service) -> QuerySet[Standby]:
 def takeover(source: Service) -> Standby | None:
     """Return the standby that has replaced the service, unless a person has released the service since."""
     return rows().filter(source=source, stage__in=TAKEN_OVER).last()
+
+
+def holds_policy(service: Service, kind: str) -> bool:
+    """Return whether the service is a former primary: its policies act for its successor now."""
+    return bool(service.suspension) and takeover(service) is not None
 
 
 def can_hand_over(source: Service) -> bool:

@@ -8,6 +8,7 @@ from django.db import models
 from django.db.models import Q
 
 from anywhere.accounts.models import Organization
+from anywhere.lib.inheritance import NOT_INHERITED
 from anywhere.lib.models import Row
 from catalog.models import Provider
 from services.core.models import Service
@@ -23,6 +24,8 @@ class SupportRequest(Row):
     shows_logs = models.BooleanField()
     expires_at = models.DateTimeField()
     ended_at = models.DateTimeField(null=True, blank=True)
+
+    INHERITANCE = NOT_INHERITED
 
     class Meta:
         constraints = [

@@ -318,6 +318,7 @@ CASES: dict[tuple[str, str], str] = {
     ("services/<uuid:service>/volume-backups/hooks/", "delete"): REVEAL,
     ("services/<uuid:service>/volume-backups/drill/", "post"): OPERATE,
     ("services/<uuid:service>/volume-backups/restore/", "post"): CHANGE,
+    ("services/<uuid:service>/volume-backups/restore/plan/", "post"): CHANGE,
     ("organizations/<slug:org>/build-settings/", "get"): VIEW,
     ("organizations/<slug:org>/build-settings/", "put"): OWN,
     ("organizations/<slug:org>/uploads/", "post"): CHANGE,

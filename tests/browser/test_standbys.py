@@ -40,6 +40,14 @@ def test_a_standby_is_created_and_promoted(api: Api, portal: Portal, sit: Callab
     expect(card).to_contain_text("Up to date", timeout=WAIT)
     assert seat.overflow() <= 0 and seat.violations("dark") == []
     assert "following" in aw.run("standbys", "list", "orders")
+    assert "PostgreSQL (standby)" in aw.run("services", "list")
+    assert "Subscriptions are disabled" in aw.run("backups", "restore", source, "--as", "then", "--dry-run")
+    page.get_by_role("button", name="Restore").first.click()
+    expect(dialog.get_by_role("list")).to_contain_text("Subscriptions are disabled")
+    assert seat.overflow() <= 0 and seat.violations("light") == []
+    seat.open(f"/o/{org}/services")
+    page.get_by_role("row").filter(has_text="standby").get_by_role("link", name="orders").click()
+    expect(page.get_by_role("link", name="read-only standby")).to_be_visible()
 
     api.behave(clusters["south"], fail="command")
     failed = aw.json("standbys", "promote", "orders", "--yes", "--wait", code=None)
@@ -47,6 +55,7 @@ def test_a_standby_is_created_and_promoted(api: Api, portal: Portal, sit: Callab
     api.behave(clusters["south"], fail=None)
     seat.open(tab).get_by_role("button", name="Promote").click()
     expect(dialog.get_by_role("checkbox")).not_to_be_checked()
+    expect(dialog.get_by_role("list")).to_contain_text("Unlogged tables")
     dialog.get_by_role("button", name="Promote").click()
     expect(page.get_by_role("heading", name="orders is promoted")).to_be_visible(timeout=WAIT)
 

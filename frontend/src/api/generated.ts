@@ -4411,6 +4411,23 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/services/{id}/volume-backups/restore/plan/": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** @description Return the values that the new service would not inherit, and what its data would lack. Nothing changes. */
+        post: operations["backups_plan_restore"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/services/{id}/volume-backups/schedule/": {
         parameters: {
             query?: never;
@@ -5590,6 +5607,8 @@ export interface components {
             readonly update: components["schemas"]["Update"] | null;
             state: components["schemas"]["ServiceStateEnum"];
             installed: boolean;
+            /** @description Return whether it is a read-only standby of another service. */
+            readonly is_standby: boolean;
             /** @description Return whether it is a job, with a run history. */
             readonly has_runs: boolean;
             /** @description Return whether it serves versions of a model. */
@@ -6981,6 +7000,8 @@ export interface components {
             is_measured: boolean;
             /** @description The cluster lacks its class; it gets the default. */
             changes_storage_class: boolean;
+            /** @description What would not survive. */
+            notes?: string[];
         };
         /** @description A mute. */
         Mute: {
@@ -7708,6 +7729,16 @@ export interface components {
             replicas?: number;
             component?: string;
         };
+        /** @description By default the newest backup is restored, on the cluster of the old service. */
+        PlanRestoreRequest: {
+            /** Format: uuid */
+            cluster?: string;
+            /**
+             * Format: date-time
+             * @description The newest backup up to it; of an archive, this moment.
+             */
+            at?: string;
+        };
         /** @description A change at a path of a document; secrets are masked. */
         PlannedChange: {
             path: string;
@@ -8385,6 +8416,11 @@ export interface components {
              */
             pod?: string;
         };
+        /** @description A value of the old service that the new one does not get, or gets changed. */
+        ReplacedValue: {
+            path: string;
+            reason: string;
+        };
         /** @description The desired replicas by component, and the generation of the desired state. */
         Replicas: {
             /** @description Send it as If-Match with the next change. */
@@ -8586,8 +8622,6 @@ export interface components {
         };
         /** @description The new service. By default it is beside the old one, and has the newest backup. */
         RestoreBackupRequest: {
-            name: string;
-            namespace?: string;
             /** Format: uuid */
             cluster?: string;
             /**
@@ -8595,6 +8629,18 @@ export interface components {
              * @description The newest backup up to it; of an archive, this moment.
              */
             at?: string;
+            name: string;
+            namespace?: string;
+            /** @description A merge patch over the values that it inherits. */
+            values?: {
+                [key: string]: unknown;
+            } | string;
+        };
+        /** @description How the new service would differ from the old one. */
+        RestorePlan: {
+            replaced: components["schemas"]["ReplacedValue"][];
+            /** @description What its data lacks, and what both share. */
+            notes: string[];
         };
         /** @description A run that drift has started. */
         Retraining: {
@@ -8888,6 +8934,8 @@ export interface components {
             readonly update: components["schemas"]["Update"] | null;
             state: components["schemas"]["ServiceStateEnum"];
             installed: boolean;
+            /** @description Return whether it is a read-only standby of another service. */
+            readonly is_standby: boolean;
             /** @description Return whether it is a job, with a run history. */
             readonly has_runs: boolean;
             /** @description Return whether it serves versions of a model. */
@@ -9048,6 +9096,7 @@ export interface components {
             namespace: string;
             state: components["schemas"]["ServiceStateEnum"];
             installed: boolean;
+            is_standby: boolean;
             cluster: components["schemas"]["ClusterName"];
             package: components["schemas"]["PackageRef"];
             version: string;
@@ -9496,6 +9545,8 @@ export interface components {
             /** @description Return whether it can be promoted without the confirmation that its source is off. */
             readonly can_hand_over: boolean;
             operation: components["schemas"]["OperationLine"] | null;
+            /** @description Return what does not survive a promotion. */
+            readonly notes: string[];
         };
         /** @description A standby or its source. */
         StandbySide: {
@@ -22194,6 +22245,45 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["Operation"];
+                };
+            };
+            /** @description A refusal, with a stable code. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    backups_plan_restore: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description The same key with the same body replays the first response, for 24 hours. */
+                "Idempotency-Key"?: string;
+                /** @description The ETag of this resource or, for an action, of its parent resource. If the ETag has changed, the response is 412. */
+                "If-Match"?: string;
+            };
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: {
+            content: {
+                "application/json": components["schemas"]["PlanRestoreRequest"];
+            };
+        };
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["RestorePlan"];
                 };
             };
             /** @description A refusal, with a stable code. */

@@ -65,6 +65,7 @@ const always = [
     HttpResponse.json({ endpoint: 'https://s3.example.com', bucket: 'copies', region: '' }),
   ),
   http.get('*/api/v1/services/:id/copies/', () => HttpResponse.json({ refusal: '', results: [], change: null })),
+  http.post('*/api/v1/services/:id/volume-backups/restore/plan/', () => HttpResponse.json({ replaced: [], notes: [] })),
   http.get('*/api/v1/services/:id/standbys/', () => HttpResponse.json({ is_offered: false, refusal: '', results: [] })),
   http.get('*/api/v1/services/:id/major-upgrade/', () =>
     HttpResponse.json({ upgrade: null, rollback: null, needs_package: '', warnings: [] }),

@@ -4,6 +4,7 @@
 #   backup.sh fetch|follow NAME PATH | restore FOLDER   from RESTORE_PREFIX
 set -euo pipefail
 umask 077
+# shellcheck source=folder.sh
 . /etc/postgresql/conf/folder.sh
 
 # Whether WAL that waits for the object store is about to fill the volume, which would stop the database.
@@ -20,14 +21,17 @@ case ${1:-} in
   # Exits with 0 when the object store has the file. The backup storage is on by default, so its outage must not stop the database:
   # as a last resort a segment is dropped, and `archive.sh check` asks for a new base backup.
   archive)
+    # shellcheck disable=SC2034  # read by exchange.sh
     patience=60
+    # Servers that stop together may still fail over. The standby that takes over must not meet that timeline, of which it has no WAL.
+    [[ $3 != *.history || ! -s $VOLUME/fence.conf ]] || stop "$3 is not archived while the writes are handed over to a standby"
     log=$(claim "$(identifier "$PGDATA")")
     begin_exchange
     trap end_exchange EXIT
     gzip -1 <"$2" | encrypt >"$carried"
     if exchange PUT "$prefix/$log/$3.gz"; then rm -f /tmp/archive-status; exit 0; fi
     echo "$status" >/tmp/archive-status
-    [[ -n $key && $3 != *.history ]] && is_filling_up "$3" || stop "the object store did not accept $3 (status $status). This will be retried."
+    { [[ -n $key && $3 != *.history ]] && is_filling_up "$3"; } || stop "the object store did not accept $3 (status $status). This will be retried."
     rm -f $gapless
     say "dropped $3, because the object store did not accept it (status $status) and the volume is almost full"
     ;;
@@ -39,9 +43,9 @@ case ${1:-} in
     code=200 status=000
     trap 'end_exchange; exit $code' EXIT
     if [ -e global/pg_control ]; then identity=$(identifier .); else identity=$(identifier "$PGDATA"); fi
-    for try in 1 2 3 4 5 6; do
+    for _ in 1 2 3 4 5 6; do
       if log=$(log_of "$identity") && exchange GET "$prefix/$log/$2.gz"; then
-        decrypt && gunzip <"$carried" >"$3.part" || stop "$2 is damaged, or has another key"
+        { decrypt && gunzip <"$carried" >"$3.part"; } || stop "$2 is damaged, or has another key"
         mv "$3.part" "$3"
         code=0
         exit
@@ -71,7 +75,12 @@ case ${1:-} in
       [ "$status" != 000 ] || echo $((EPOCHSECONDS + 10)) >/tmp/silent-until
       exit 1
     fi
-    decrypt && gunzip <"$carried" >"$3.part" || stop "$2 is damaged, or has another key"
+    { decrypt && gunzip <"$carried" >"$3.part"; } || stop "$2 is damaged, or has another key"
+    # A promotion skips a timeline that it finds in the archive without keeping its history, for which the replicas then ask.
+    if [[ $2 == *.history && ! -e $PGDATA/pg_wal/$2 ]]; then
+      cp "$3.part" "$PGDATA/pg_wal/$2.part"
+      mv "$PGDATA/pg_wal/$2.part" "$PGDATA/pg_wal/$2"
+    fi
     mv "$3.part" "$3"
     ;;
 
@@ -92,7 +101,7 @@ case ${1:-} in
     echo "*:*:*:replicator:$(sed 's/[\\:]/\\&/g' /etc/postgresql/auth/replication-password)" >"$PGPASSFILE"
     login="host=$SERVICE port=5432 user=replicator application_name=backup connect_timeout=10"
     # For a moment after a start or a switchover the Service has no ready primary.
-    for try in 1 2 3 4 5 6 7 8 9 10; do ! pg_isready -q -d "$login dbname=postgres" || break; sleep 3; done
+    for _ in 1 2 3 4 5 6 7 8 9 10; do ! pg_isready -q -d "$login dbname=postgres" || break; sleep 3; done
     primary_facts=$(psql -XAtq "$login dbname=postgres" -c "SELECT split_part(current_setting('server_version'), ' ', 1), pg_current_wal_lsn(), system_identifier FROM pg_control_system()") || stop "the primary does not respond"
     IFS='|' read -r version start identity <<<"$primary_facts"
     log=$(claim "$identity")
@@ -129,10 +138,11 @@ case ${1:-} in
     refuse_second_history "${labels:-}"
     open_folder "$RESTORE_PREFIX" "${RESTORE_KEY:-}"
     labels=$(finished)
-    chosen= limit=9999
+    chosen="" limit=9999
     [ -z "$RESTORE_TIME" ] || limit=$(date -u -d "$RESTORE_TIME" +%Y-%m-%dT%H:%M:%SZ)
     for label in $labels; do
       each_manifest=$(manifest_of "$label")
+      # shellcheck disable=SC2071  # times are compared as text
       if [[ ! $(entry "$each_manifest" finished) > $limit ]]; then chosen=$label; fi
     done
     [ -n "$chosen" ] || stop "the object store has no backup under $RESTORE_PREFIX that completed before ${RESTORE_TIME:-now}"

@@ -2,6 +2,7 @@
 # Works on this server's data: data.sh create | copy HOST | replica [HOST] | timeline | archive_again | prepare
 set -euo pipefail
 umask 077
+# shellcheck source=servers.sh
 . /etc/postgresql/conf/servers.sh
 trap stopping TERM INT
 parent=$(dirname "$PGDATA")
@@ -47,11 +48,13 @@ restore_database() {
   room "$parent/partial"
   signal=INT
   postgres -D "$parent/partial" -c config_file=$settings/postgresql.conf -c hba_file=$settings/pg_hba.conf "${options[@]}" -c listen_addresses= \
+    -c max_logical_replication_workers=0 -c cron.launch_active_jobs=off \
     -c archive_mode=off -c "restore_command=bash $settings/backup.sh fetch %f %p" "${target[@]}" & child=$!
   until [ "$(own "SELECT pg_is_in_recovery()")" = f ]; do
     kill -0 $child 2>/dev/null || { [ -z "$ending" ] || exit 0; stop "the backup could not be recovered to ${RESTORE_TIME:-the end of the WAL}; see the PostgreSQL log above. Install again with another restore.time"; }
     sleep 1
   done
+  detach_from_original
   pg_ctl stop -D "$parent/partial" -m fast -t 3600 >/dev/null
   wait $child || true
   child=
@@ -61,6 +64,21 @@ restore_database() {
   for file in "$parent"/partial/pg_wal/*.history; do [ ! -e "$file" ] || touch "$parent/partial/pg_wal/archive_status/${file##*/}.ready"; done
   put_in_place
   echo "start: the data is restored"
+}
+
+# A copy must not act as its original. A subscription also loses the name of its slot, which DROP SUBSCRIPTION would drop at the publisher.
+# The catalog is shared, so one statement also reaches the databases that accept no connections.
+detach_from_original() {
+  local database
+  statements postgres <<'SQL' || stop "the subscriptions could not be disabled"
+SELECT format('start: disabling the subscription %I, and detaching it from the slot %I', subname, subslotname)
+  FROM pg_subscription WHERE subslotname IS NOT NULL;
+UPDATE pg_subscription SET subenabled = false, subslotname = NULL;
+SQL
+  statements postgres <<<"SELECT datname FROM pg_database WHERE datallowconn AND datconnlimit <> -2" | while IFS= read -r database; do
+    statements "$database" <<<"SELECT 'UPDATE cron.job SET active = false' FROM pg_extension WHERE extname = 'pg_cron' \\gexec" ||
+      stop "the jobs of pg_cron in $database could not be turned off"
+  done
 }
 
 create() { if [ -n "$RESTORE_PREFIX" ]; then restore_database; else make_database; fi; }

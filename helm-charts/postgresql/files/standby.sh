@@ -1,8 +1,9 @@
 #!/bin/bash
 # Hands the writes over from a source to its standby. Each verb runs on every server.
-#   on the source:  standby.sh check | position | flush | fence | unfence
+#   on the source:  standby.sh position | flush | fence | unfence
 #   on the standby: standby.sh replayed POSITION | promote
 set -euo pipefail
+# shellcheck source=servers.sh
 . /etc/postgresql/conf/servers.sh
 
 sql() { PGOPTIONS="-c synchronous_commit=local -c statement_timeout=0" psql -XAtq -F, -v ON_ERROR_STOP=1 -h $socket -U postgres -d postgres -c "$1"; }
@@ -15,18 +16,6 @@ disconnect_clients() {
 }
 
 case ${1:-} in
-  # Fails when the primary has something that never reaches a standby.
-  check)
-    left=$(
-      sql "SELECT 'the replication slot ' || slot_name FROM pg_replication_slots WHERE slot_type = 'logical'" || exit
-      sql "SELECT datname FROM pg_database WHERE datallowconn AND NOT pg_is_in_recovery()" | while IFS= read -r database; do
-        PGDATABASE=$database psql -XAtq -h $socket -U postgres -c "SELECT 'the unlogged table ' || relname FROM pg_catalog.pg_class
-          WHERE relpersistence = 'u' AND relkind = 'r' AND pg_catalog.pg_relation_size(oid) > 0" || exit
-      done
-    )
-    [ -z "$left" ] || { echo "A standby would lack ${left%%$'\n'*}. Remove it, or turn backups off: a move then copies the volumes." >&2; exit 1; }
-    ;;
-
   # A position is NEXT_TRANSACTION,LSN,TIME. This one has no LSN: an idle primary never archives its last few records.
   position) sql "SELECT pg_snapshot_xmax(pg_current_snapshot()), '0/0', 0 WHERE NOT pg_is_in_recovery()" ;;
 
@@ -57,7 +46,7 @@ case ${1:-} in
     pg_ctl reload --silent -D "$PGDATA" || [ ! -e "$PGDATA/postmaster.pid" ]
     ;;
 
-  # Exits with 3, and prints the time of the last commit that it has, unless it has replayed up to the position.
+  # Exits with 3, and prints the time of the last commit that it has, unless it has replayed up to the position. A primary exits with 4.
   replayed)
     reached=false
     if [[ ${2:-} =~ ^([0-9]+),([0-9A-F]+/[0-9A-F]+),([0-9.]+)$ ]]; then
@@ -65,7 +54,7 @@ case ${1:-} in
         AND coalesce(last, 0) >= ${BASH_REMATCH[3]}"
     fi
     answer=$(sql "SELECT $reached, last FROM extract(epoch FROM pg_last_xact_replay_timestamp()) AS last WHERE pg_is_in_recovery()")
-    [ -n "$answer" ] || { echo "this server is a primary" >&2; exit 1; }
+    [ -n "$answer" ] || { echo "this server is a primary" >&2; exit 4; }
     [ "${answer%,*}" = t ] || { echo "${answer#*,}"; exit 3; }
     ;;
 
@@ -80,5 +69,5 @@ case ${1:-} in
     done
     ;;
 
-  *) echo "standby.sh check | position | flush | fence | unfence | replayed POSITION | promote" >&2; exit 1 ;;
+  *) echo "standby.sh position | flush | fence | unfence | replayed POSITION | promote" >&2; exit 1 ;;
 esac

@@ -10,6 +10,7 @@ from django.db.models import Case, Q, Value, When
 
 from anywhere.accounts.models import Membership, Organization
 from anywhere.lib.encryption import CannotDecrypt, Sealed, SealedField
+from anywhere.lib.inheritance import NOT_INHERITED, TAKEOVERS, Inheritance
 from anywhere.lib.models import Row
 
 
@@ -100,6 +101,8 @@ class Alert(Row):
         db_persist=True,
     )
 
+    INHERITANCE = NOT_INHERITED
+
     class Meta:
         constraints = [
             models.UniqueConstraint(
@@ -145,6 +148,8 @@ class Mute(Row):
     service = models.UUIDField(null=True, blank=True)
     package = models.CharField(max_length=100, blank=True)
     created_by = models.ForeignKey(settings.AUTH_USER_MODEL, null=True, on_delete=models.SET_NULL, related_name="+")
+
+    INHERITANCE = Inheritance(TAKEOVERS, key=("until", "severity", "package", "reason"), without=("cluster",))
 
     def __str__(self) -> str:
         return self.reason or f"until {self.until:%Y-%m-%d %H:%M}"

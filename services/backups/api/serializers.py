@@ -6,6 +6,7 @@ from rest_framework import serializers
 
 from anywhere.lib.api.serializers import In, Out
 from anywhere.operations.api.serializers import OperationOut
+from services.core.api.values import ValuesField
 
 NAME = r"^[a-z0-9]([-a-z0-9]*[a-z0-9])?$"
 COMMAND = r"^[!-~][ -~\n]*$"
@@ -65,13 +66,33 @@ class BackupHooksOut(Out):
     container = serializers.CharField(default="", allow_blank=True)
 
 
-class RestoreBackupIn(In):
+class PlanRestoreIn(In):
+    """By default the newest backup is restored, on the cluster of the old service."""
+
+    cluster = serializers.UUIDField(required=False)
+    at = serializers.DateTimeField(required=False, help_text="The newest backup up to it; of an archive, this moment.")
+
+
+class RestoreBackupIn(PlanRestoreIn):
     """The new service. By default it is beside the old one, and has the newest backup."""
 
     name = serializers.RegexField(NAME, max_length=53)
     namespace = serializers.RegexField(NAME, max_length=63, required=False)
-    cluster = serializers.UUIDField(required=False)
-    at = serializers.DateTimeField(required=False, help_text="The newest backup up to it; of an archive, this moment.")
+    values = ValuesField(required=False, help_text="A merge patch over the values that it inherits.")
+
+
+class ReplacedValueOut(Out):
+    """A value of the old service that the new one does not get, or gets changed."""
+
+    path = serializers.CharField()
+    reason = serializers.CharField()
+
+
+class RestorePlanOut(Out):
+    """How the new service would differ from the old one."""
+
+    replaced = ReplacedValueOut(many=True)
+    notes = serializers.ListField(child=serializers.CharField(), help_text="What its data lacks, and what both share.")
 
 
 class VolumeBackupStatusOut(Out):

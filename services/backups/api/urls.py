@@ -12,4 +12,5 @@ urlpatterns = [
     path("services/<uuid:id>/volume-backups/hooks/", views.ServiceBackupHooks.as_view()),
     path("services/<uuid:id>/volume-backups/drill/", views.Drill.as_view()),
     path("services/<uuid:id>/volume-backups/restore/", views.RestoreBackup.as_view()),
+    path("services/<uuid:id>/volume-backups/restore/plan/", views.PlanRestore.as_view()),
 ]

@@ -14,15 +14,17 @@ from anywhere.clusters.access import get_cluster_by_name
 from anywhere.lib.api.serializers import EmptyIn
 from anywhere.lib.api.views import ApiRequest, ApiView
 from anywhere.operations.api.serializers import OperationOut
-from services.backups import actions, errors, selectors
+from services.backups import actions, errors, restore_plans, selectors
 from services.backups.api.serializers import (
     BackupHooksIn,
     BackupHooksOut,
     BackupScheduleIn,
     BackupStorageIn,
     BackupStorageOut,
+    PlanRestoreIn,
     RecoveryKeyOut,
     RestoreBackupIn,
+    RestorePlanOut,
     VolumeBackupsOut,
 )
 from services.backups.models import BackupHooks, Storage
@@ -136,6 +138,17 @@ class Drill(ApiView):
         return self.accepted(OperationOut(actions.request_drill(service, request.user)).data)
 
 
+class PlanRestore(ApiView):
+    """What a restore would leave out."""
+
+    @extend_schema(operation_id="backups_plan_restore", request=PlanRestoreIn, responses=RestorePlanOut)
+    def post(self, request: ApiRequest, id: UUID) -> Response:
+        """Return the values that the new service would not inherit, and what its data would lack. Nothing changes."""
+        source, body = get_service(request.user, id, to="change"), self.read(PlanRestoreIn)
+        cluster = get_cluster_by_name(source.organization, str(body.get("cluster", source.cluster_id)))
+        return self.show(RestorePlanOut, restore_plans.plan(source, cluster, body.get("at")))
+
+
 class RestoreBackup(ApiView):
     """Restoring a backup."""
 
@@ -146,6 +159,6 @@ class RestoreBackup(ApiView):
         cluster = get_cluster_by_name(source.organization, str(body.get("cluster", source.cluster_id)))
         operation = actions.request_restore(
             source, request.user, name=body["name"], namespace=body.get("namespace", source.namespace),
-            cluster=cluster, at=body.get("at"),
+            cluster=cluster, at=body.get("at"), values=body.get("values"),
         )  # fmt: skip
         return self.accepted(OperationOut(operation).data)

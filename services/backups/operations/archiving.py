@@ -23,10 +23,12 @@ from services.backups.models import BackupSchedule, ServiceArchive, Storage, Vol
 from services.backups.operations import failures
 from services.backups.rules import archives, claims, jobs, reports
 from services.core.models import Service, ServiceState
+from services.core.operations.checks import carry_check
 from services.core.operations.procedures.pods import CommandTarget
 from services.core.operations.release import desired_release, ownership
 from services.core.operations.release.rendering import template
-from services.core.selectors.effective_values import merged_values
+from services.core.rules import carry
+from services.core.selectors.effective_values import is_standby, merged_values
 
 CHECK_SECONDS = 75
 SOURCE_SILENT = "{} could not archive its latest writes. What the backup storage has is restored."
@@ -106,6 +108,8 @@ def _before_restore(run: Run, gateways: Gateways, service: Service, source: Serv
         checked = None
         with suppress(AppError), open_cluster(access_of(source.cluster)) as theirs:
             checked = check(theirs, source)
+            transfer: carry.Transfer = "promotion" if is_standby(service) else "restore"
+            carry_check.name_losses(run, theirs.kubernetes, source, transfer, "namespace", operation="restore")
         if checked is None or checked.problem:
             run.log(SOURCE_SILENT.format(source.name), level="warning", step="namespace")
 

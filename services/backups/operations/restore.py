@@ -13,6 +13,7 @@ from services.backups.models import PendingRestore
 from services.backups.operations import failures, job_runs
 from services.backups.rules import claims, hooks, jobs
 from services.core.models import Service
+from services.core.operations.checks import namespaces
 from services.core.operations.release import desired_release, live_objects, ownership
 from services.core.operations.release.rendering import template
 
@@ -48,12 +49,13 @@ def fill_volumes(run: Run, gateways: Gateways, service: Service) -> None:
             run.log(f"{name} is not restored: the service did not have it at that time.", level="warning", step=STEP)
         created = _create_claims(run, kubernetes, service, [wanted[name] for name in pairs])
         run.left_behind = f"The volumes {', '.join(pairs)} are partly restored. A retry continues." if pairs else ""
-        started = {}
+        started, namespace = {}, namespaces.find(service.cluster, kubernetes, service.namespace)
         for name, volume in pairs.items():
             repository = source.backup_repositories.get(volume=stored[volume])
             meta = job_runs.metadata(repository, service.namespace, "restore", service.pk)
             snapshot = restore.snapshots[repository.volume]
-            pod = partial(jobs.restore_pod, mount=repository.mount, volume=name, snapshot=snapshot)
+            mount = jobs.as_mounted_by(repository.mount, name, objects, namespace)
+            pod = partial(jobs.restore_pod, mount=mount, volume=name, snapshot=snapshot)
             started[repository] = job_runs.start(run, kubernetes, repository, meta, pod)
         outcomes = job_runs.finish(run, kubernetes, started, STEP)
         if problems := {one.volume: outcome.problem for one, outcome in outcomes.items() if outcome.problem}:

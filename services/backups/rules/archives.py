@@ -12,7 +12,6 @@ from anywhere.kubernetes.objects import kind_of, mapping_at, mappings_at, name_o
 from catalog.rules.values import put
 from services.backups.rules import jobs
 from services.backups.rules.jobs import Mount, Object
-from services.core.rules.edits import patched
 
 Declared = Mapping[str, Any]  # `backups` of a package
 ARCHIVE = "Archive"  # stands where the name of a volume would; no claim has a capital letter
@@ -88,15 +87,6 @@ def values(declared: Declared, secret: str, folder: str, source: str, moment: da
     for path, value in entries.items():
         layer = put(layer, path, value) if value else layer
     return layer
-
-
-def inherited(declared: Declared, own: Mapping[str, Any]) -> dict[str, Any]:
-    """Return the values that a restored service takes from its source: none that name other backups."""
-    restore = declared["restore"]
-    paths = [declared.get(key) for key in ("enabled", "destination", "folder")]
-    for path in filter(None, (*paths, restore["folder"], restore["time"], *restore.get("without", ()))):
-        own = patched(own, put({}, path, None))
-    return dict(own)
 
 
 def default_region(endpoint: str) -> str:

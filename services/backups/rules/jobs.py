@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import hashlib
 from base64 import b64encode
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from importlib.resources import files
 from typing import Any, NotRequired, TypedDict
 
@@ -20,6 +20,7 @@ COUNT_FILES = {"command": ["sh", "-c", "find /data -type f | wc -l"], "unit": "f
 _RESOURCES = {"requests": {"cpu": "50m", "memory": "128Mi"}, "limits": {"memory": "1Gi"}}
 _LABELS_OF_A_REVISION = ("controller-revision-hash", "pod-template-hash", "pod-template-generation")
 _NOBODY = 65534
+_ID_RANGE = "openshift.io/sa.scc.uid-range"
 
 
 class Mount(TypedDict):
@@ -55,12 +56,37 @@ def settings_of(pod: Object, container: Mapping[str, Any]) -> dict[str, Any]:
     return {**copied, "securityContext": _identity(pod, container)}
 
 
-def _identity(pod: Object, container: Mapping[str, Any]) -> dict[str, Any]:
+def as_mounted_by(mount: Mount, claim: str, manifest: Sequence[Object], namespace: Object | None) -> Mount:
+    """Return the mount of a backup with the user and groups that the new service's pods get for this claim.
+
+    OpenShift assigns them from a range of each namespace, and refuses a pod that asks for those of another.
+    """
+    is_assigned = _ID_RANGE in mapping_at(namespace, "metadata", "annotations")
+    pod, container = next(_mounting(claim, manifest), ({}, {}))
+    identity = _identity(pod, container, is_assigned=is_assigned)
+    if is_assigned or "runAsUser" in identity:
+        return {**mount, "pod": {**mount["pod"], "securityContext": identity}}
+    return mount
+
+
+def _mounting(claim: str, manifest: Sequence[Object]) -> Iterator[tuple[Object, Mapping[str, Any]]]:
+    """Yield the pod templates and containers that mount a claim."""
+    for workload in manifest:
+        pod, own = dict(mapping_at(workload, "spec", "template")), claim.rpartition("-")[0]
+        volumes, templates = mappings_at(pod, "spec", "volumes"), mappings_at(workload, "spec", "volumeClaimTemplates")
+        names = {one["name"] for one in volumes if text_at(one, "persistentVolumeClaim", "claimName") == claim}
+        names |= {name_of(one) for one in templates if own == f"{name_of(one)}-{name_of(workload)}"}
+        for container in mappings_at(pod, "spec", "containers"):
+            if any(one["name"] in names for one in mappings_at(container, "volumeMounts")):
+                yield pod, container
+
+
+def _identity(pod: Object, container: Mapping[str, Any], *, is_assigned: bool = False) -> dict[str, Any]:
     """Return the user and groups of a container. The image's own user is unknown: root can read its files."""
     given = {**mapping_at(pod, "spec", "securityContext"), **mapping_at(container, "securityContext")}
     keys = ("runAsUser", "runAsGroup", "runAsNonRoot", "fsGroup", "supplementalGroups", "seLinuxOptions")
     identity = {key: given[key] for key in keys if key in given}
-    if given.get("runAsNonRoot"):
+    if given.get("runAsNonRoot") and not is_assigned:
         identity.setdefault("runAsUser", given.get("fsGroup") or _NOBODY)
     return {**identity, "fsGroupChangePolicy": "OnRootMismatch", "seccompProfile": {"type": "RuntimeDefault"}}
 

@@ -15,7 +15,7 @@ from anywhere.clusters.models import ClusterState
 from anywhere.lib.errors import ConflictFault
 from anywhere.operations.errors import operation_in_progress
 from anywhere.operations.models import ACTIVE, Operation
-from services.core import errors
+from services.core import errors, extensions
 from services.core.actions import service_requests, stack_requests
 from services.core.models import ReleaseState, Service, ServiceState, Stack, StackState
 from services.core.selectors import free_names, service_details
@@ -68,6 +68,8 @@ def _bring_back(service: Service) -> Service:
         _check_idle(operation)
     if taken := free_names.name_conflict(row.cluster, row.namespace, [row.name]):
         raise errors.name_taken_since(row.name, taken)
+    for check in extensions.OPERATION_CHECKS:  # now, since a stack requests the install of a member only later
+        check(row, "install", None)
     Service.objects.filter(pk=row.pk).update(
         state=ServiceState.PRESENT, generation=F("generation") + 1, applied_generation=0, release_revision=0,
         delete_data_at=None, reason="Being restored", health_code="", health_since=None,

@@ -16,6 +16,7 @@ from services.core.actions import major_upgrade_requests
 from services.core.actions.preconditions import require_unchanged
 from services.core.api.undo_views import DeleteDataIn
 from services.core.api.views import ACCEPTED, IF_MATCH
+from services.core.rules import carry
 from services.core.selectors import major_upgrades
 
 
@@ -47,6 +48,7 @@ class ServiceMajorUpgrade(GenerationView):
         self.generation = service.generation
         offer = major_upgrades.of_service(service)
         warnings = major_upgrades.warnings(service) if offer.upgrade or offer.rollback else []
+        warnings += carry.notes(service.version.definition, "upgrade") if offer.upgrade else []
         return self.show(MajorUpgradeOut, {**vars(offer), "warnings": warnings})
 
     @extend_schema(

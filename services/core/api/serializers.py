@@ -179,6 +179,7 @@ class ServiceOut(Out):
     update = serializers.SerializerMethodField()  # type: ignore[assignment]
     state = serializers.ChoiceField(choices=ServiceState.choices)
     installed = serializers.BooleanField(source="is_installed")
+    is_standby = serializers.SerializerMethodField()
     has_runs = serializers.SerializerMethodField()
     has_model_versions = serializers.SerializerMethodField()
     data_kept = KeptClaimOut(many=True)
@@ -213,6 +214,10 @@ class ServiceOut(Out):
     def get_has_model_versions(self, service: Service) -> bool:
         """Return whether it serves versions of a model."""
         return "promotion" in service.version.definition
+
+    def get_is_standby(self, service: Service) -> bool:
+        """Return whether it is a read-only standby of another service."""
+        return effective_values.is_standby(service)
 
     def get_has_runs(self, service: Service) -> bool:
         """Return whether it is a job, with a run history."""
@@ -334,6 +339,7 @@ class ServiceSummaryOut(Out):
     namespace = serializers.CharField()
     state = serializers.ChoiceField(choices=ServiceState.choices)
     installed = serializers.BooleanField()
+    is_standby = serializers.BooleanField()
     cluster = ClusterNameOut()
     package = PackageRefOut()
     version = serializers.CharField()

@@ -97,7 +97,9 @@ def summaries(rows: Sequence[Mapping[str, Any]]) -> list[dict[str, Any]]:
     return [_summary(row, now, *shown[_key(row)]) for row in rows]
 
 
-def _summary(row: Mapping[str, Any], now: datetime, server_version: str, replicas: dict[str, int]) -> dict[str, Any]:
+def _summary(
+    row: Mapping[str, Any], now: datetime, server_version: str, replicas: dict[str, int], is_standby: bool
+) -> dict[str, Any]:
     newer = _offered(row)
     seen = row["observed_at"]
     stale = row["cluster__reachable"] is False or seen is None or now - seen > service_details.STALE_AFTER
@@ -107,6 +109,7 @@ def _summary(row: Mapping[str, Any], now: datetime, server_version: str, replica
         "namespace": row["namespace"],
         "state": row["state"],
         "installed": is_installed(row["state"], row["release"], row["applied_generation"]),
+        "is_standby": is_standby,
         "cluster": {
             "id": row["cluster__id"], "name": row["cluster__name"], "is_practice": row["cluster__is_practice"]
         },
@@ -144,9 +147,11 @@ def _operation(row: Mapping[str, Any]) -> dict[str, Any] | None:
     return {name: row[f"operation__{name}"] for name in ("id", "kind", "state", "summary")}
 
 
-# Server version and replicas by version, plan and values. A version is immutable, so the result is cached.
+# Server version, replicas and whether it is a standby, by version, plan and values.
+# A version is immutable, so the result is cached.
 Key = tuple[UUID, str, str, str]
-_cache: dict[Key, tuple[str, dict[str, int]]] = {}
+Facts = tuple[str, dict[str, int], bool]
+_cache: dict[Key, Facts] = {}
 MAX_CACHED = 20_000
 
 
@@ -155,8 +160,8 @@ def _key(row: Mapping[str, Any]) -> Key:
     return row["version_id"], row["version__digest"], row["plan"], values
 
 
-def _version_facts(rows: Sequence[Mapping[str, Any]]) -> dict[Key, tuple[str, dict[str, int]]]:
-    """Return (server version, replicas by component) by key; at most one query, whatever the number of rows."""
+def _version_facts(rows: Sequence[Mapping[str, Any]]) -> dict[Key, Facts]:
+    """Return the facts by key; at most one query, whatever the number of rows."""
     wanted = {_key(row): row for row in rows}
     found = {key: known for key in wanted if (known := _cache.get(key))}  # another thread may clear the cache
     missing = set(wanted) - set(found)
@@ -171,10 +176,15 @@ def _version_facts(rows: Sequence[Mapping[str, Any]]) -> dict[Key, tuple[str, di
     return found
 
 
-def _facts_of(version: Version, plan: str, values: Mapping[str, Any]) -> tuple[str, dict[str, int]]:
+def _facts_of(version: Version, plan: str, values: Mapping[str, Any]) -> Facts:
     chosen = effective_values.plan_values(version, plan)
     layers = [("chart", version.values), ("plan", chosen), ("person", values)]
-    merged = merge(layers).values if version.definition.get("scaling") else {}
+    standby = version.definition.get("standby")
+    merged = merge(layers).values if standby or version.definition.get("scaling") else {}
     rules = conditions.scaling(version.definition, merged)
     replicas = {rule["component"]: int(find(merged, rule["path"], 1) or 0) for rule in rules}
-    return effective_values.server_version(version, plan, values), replicas
+    return (
+        effective_values.server_version(version, plan, values),
+        replicas,
+        bool(standby and find(merged, standby["enabled"])),
+    )

@@ -13,7 +13,7 @@ from anywhere.operations.run import Run
 from services.backups.rules import claims
 from services.core.models import Service
 from services.core.operations import failures
-from services.core.operations.checks import preflight
+from services.core.operations.checks import carry_check, preflight
 from services.core.operations.release import desired_release, live_objects, ownership
 from services.core.rules.binding_names import qualified
 from services.core.selectors import bindings
@@ -28,12 +28,15 @@ def check_volumes(run: Run, service: Service, method: rules.Method, target: Clus
             raise errors.refused(service.name, errors.NOT_RUNNING)
         manifest = gateways.helm.manifest(service.name, service.namespace)
         live = live_objects.read_live_objects(gateways.kubernetes, manifest, service.namespace, events=False)
-    if objects := rules.unmovable(manifest):
-        raise errors.refused(service.name, errors.not_stopped(objects))
+        if objects := rules.unmovable(manifest):
+            raise errors.refused(service.name, errors.not_stopped(objects))
+        if lost := carry_check.name_losses(run, gateways.kubernetes, service, rules.transfer(method), "check", "move"):
+            raise errors.refused(service.name, errors.would_lose(lost, by_standby=method == "standby"))
     if method == "standby":
         try:
             with servers_of(service, run.connect, needs_all=True) as servers:
-                servers.run("check")
+                # All servers must answer. A package without `carry` says by `check` what a standby would lack.
+                servers.run("position" if "carry" in service.version.definition else "check")
         except OperationFailed as failure:
             raise errors.refused(service.name, failure.detail) from failure
     created = set(map(name_of, claims.of_release(manifest)))

@@ -19,11 +19,12 @@ from anywhere.clusters.models import Cluster
 from anywhere.kubernetes.errors import GatewayError, Stopped
 from anywhere.lib import redact
 from anywhere.lib.errors import AppError
+from anywhere.lib.inheritance import Occasion
 from anywhere.operations.errors import Cancelled, CheckAgain, OperationInProgress, WaitFor
 from anywhere.operations.models import Operation, State
 from anywhere.operations.registry import handler
 from anywhere.operations.run import Run
-from services.core.actions import service_requests
+from services.core.actions import service_requests, succession
 from services.core.models import Service, ServiceState, Suspension
 from services.core.operations import children
 from services.core.operations.volumes import restoring
@@ -230,7 +231,7 @@ def _remove(member: MovingService) -> None:
 
     successor = member.successor()
     if successor and not member.child("remove"):
-        successors.hand_over(member.source(), successor)
+        succession.inherit(member.source(), successor, Occasion.MOVE)
     if not (successor and member.run.is_done(member.step("start"))):
         raise errors.refused(member.source().name, f"It stays, since it has not started on {member.target.name}.")
     member.delegate("remove", uninstall)
@@ -294,7 +295,9 @@ def _discard(member: MovingService) -> None:
     successor = Service.objects.get(pk=str(install.subject_id))
     if successor.state == ServiceState.PRESENT or member.child("discard"):
         member.delegate("discard", partial(uninstall, successor))
-    if member.child("discard") and not _has_run(member):
+    if _has_run(member):  # its volumes stay
+        succession.link(member.source(), successor)
+    elif member.child("discard"):
         with member.run.connect(access_of(member.target)) as gateways:
             volumes.delete_jobs(gateways.kubernetes, member.source())
             volumes.delete_restored(gateways.kubernetes, successor)

@@ -7,6 +7,7 @@ from rest_framework import serializers
 
 from anywhere.lib.api.serializers import In, Out
 from anywhere.operations.api.serializers import OperationLineOut
+from services.core.rules import carry
 from services.standbys import selectors
 from services.standbys.models import Stage, Standby
 
@@ -56,11 +57,16 @@ class StandbyOut(Out):
     problem = serializers.CharField(allow_blank=True, help_text="Why the lag is not known.")
     can_hand_over = serializers.SerializerMethodField()
     operation = OperationLineOut(allow_null=True)
+    notes = serializers.SerializerMethodField()
 
     @extend_schema_field(serializers.ChoiceField(STATES))
     def get_state(self, standby: Standby) -> str:
         """Return its state."""
         return selectors.state(standby)
+
+    def get_notes(self, standby: Standby) -> list[str]:
+        """Return what does not survive a promotion."""
+        return carry.notes(standby.source.version.definition, "promotion")
 
     def get_can_hand_over(self, standby: Standby) -> bool:
         """Return whether it can be promoted without the confirmation that its source is off."""

@@ -16,20 +16,23 @@ from django.db.models import Q
 from django.utils import timezone
 
 from anywhere.kubernetes.errors import Stopped
+from anywhere.lib.inheritance import Occasion
 from anywhere.lib.times import format_time
 from anywhere.operations.errors import Cancelled, OperationFailed, WaitFor
 from anywhere.operations.models import ACTIVE, Operation, State
 from anywhere.operations.registry import handler
 from anywhere.operations.run import Run
 from catalog.rules.values import put
+from services.core.actions import succession
 from services.core.actions.service_choices import choice_after_change
 from services.core.actions.service_requests import save_choice, start_operation
 from services.core.models import Service, ServiceState, Suspension
 from services.core.operations import children
+from services.core.operations.checks import carry_check
 from services.standbys import actions, selectors
 from services.standbys.models import Stage, Standby
 from services.standbys.operations import failures
-from services.standbys.operations.servers import Servers, servers_of
+from services.standbys.operations.servers import Servers, reported, servers_of
 
 STEPS = (
     ("catch-up", "Let the standby catch up"),
@@ -115,6 +118,7 @@ def _hand_over(run: Run, standby: Standby) -> None:
     ):
         if not run.is_done("catch-up"):
             with run.step("catch-up"):
+                _check_losses(run, source)
                 _catch_up(run, source, target)
         with run.step("fence"):
             _save(run, is_source_fenced=True)
@@ -125,6 +129,12 @@ def _hand_over(run: Run, standby: Standby) -> None:
                 if run.clock.now() > end:
                     raise failures.behind(VERIFY_SECONDS)
                 run.sleep(0.5)
+
+
+def _check_losses(run: Run, source: Servers) -> None:
+    with reported(source.service):
+        if lost := carry_check.name_losses(run, source.kubernetes, source.service, "promotion", "catch-up"):
+            raise failures.unavailable(source.service, " ".join(lost))
 
 
 def _catch_up(run: Run, source: Servers, target: Servers) -> None:
@@ -172,7 +182,7 @@ def _promote(run: Run, standby: Standby) -> None:
                 target.run("promote", seconds=PROMOTE_SECONDS)
             if standby.source.secrets != standby.service.secrets:
                 run.log(failures.OTHER_SECRETS, level="warning", step="promote")
-            _save(run, stage=Stage.PROMOTED)
+            _finish(run)
     except OperationFailed as failure:
         change = children.find(run, kind="change")
         is_untouched = change and change.state != State.SUCCEEDED and not change.memory.get("checked")
@@ -182,9 +192,17 @@ def _promote(run: Run, standby: Standby) -> None:
         raise failures.stopped(failure.as_error(), failures.HALF_PROMOTED) from failure
 
 
+@transaction.atomic
+def _finish(run: Run) -> None:
+    standby = _locked(run)
+    if run.operation.parent_id is None:  # a move does that itself, once all its services have started
+        succession.inherit(standby.source, standby.service, Occasion.PROMOTION)
+    _save(run, stage=Stage.PROMOTED)
+
+
 def _set_following(service: Service, *, follows: bool) -> list[dict[str, Any]]:
     """Save the value that the package's guard keeps people from changing, and return the changes."""
-    values = put({}, service.version.definition["standby"]["enabled"], follows)
+    values = put({}, service.version.definition["standby"]["enabled"], follows or None)
     return save_choice(service, choice_after_change(service, {"values": values, "merge": True}))
 
 

@@ -21,7 +21,7 @@ from services.core.operations.release import ownership
 from services.standbys import errors
 from services.standbys.operations import failures
 
-BEHIND = 3  # the exit code of `replayed`
+BEHIND, PRIMARY = 3, 4  # exit codes of `replayed`
 SECONDS = 20
 EPOCH_SECONDS = re.compile(r"\d{1,10}(\.\d+)?")
 
@@ -48,13 +48,15 @@ class Servers:
         if not (declared := service.version.definition.get("standby")):
             raise failures.unavailable(service, errors.VERSION_TOO_OLD)
         target = CommandTarget.of(self.kubernetes, service, declared["component"])
-        with _reported(service):
+        with reported(service):
             wanted, pods = target.replicas() or 1, target.ready()
             if len(pods) < (wanted if self.needs_all else 1):
                 raise failures.not_ready(service, len(pods), wanted)
             with ContextPool(len(pods)) as pool:
                 results = list(pool.map(lambda pod: target.run(pod, [*declared["command"], *arguments], seconds), pods))
         for pod, result in zip(pods, results, strict=True):
+            if (arguments[0], result.exit_code) == ("replayed", PRIMARY):
+                raise failures.unavailable(service, errors.IS_PRIMARY)
             if result.exit_code and (arguments[0], result.exit_code) != ("replayed", BEHIND):
                 raise failures.unavailable(service, f"{name_of(pod)}: {' '.join(result.error_lines)[:300]}")
         return results
@@ -74,7 +76,8 @@ class Servers:
 
 
 @contextmanager
-def _reported(service: Service) -> Iterator[None]:
+def reported(service: Service) -> Iterator[None]:
+    """Turn an error of the service's cluster into a failure that is not tried again."""
     try:
         yield
     except Stopped:
@@ -88,6 +91,6 @@ def servers_of(
     service: Service, connect: Callable[[Any], AbstractContextManager[Gateways]], *, needs_all: bool = False
 ) -> Iterator[Servers]:
     """Yield the servers of a service; raise OperationFailed when its cluster does not answer."""
-    with _reported(service), connect(access_of(service.cluster)) as gateways:
+    with reported(service), connect(access_of(service.cluster)) as gateways:
         ownership.check_owner(gateways.helm, service)
         yield Servers(service, gateways.kubernetes, needs_all)

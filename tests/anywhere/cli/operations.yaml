@@ -32,7 +32,7 @@ commands:
   backups drill: [backups_drill]
   backups hooks: [backups_hooks, backups_set_hooks, backups_remove_hooks]
   backups list: [backups_list, backups_overview, services_backups, services_protection]
-  backups restore: [backups_restore]
+  backups restore: [backups_plan_restore, backups_restore]
   backups schedule: [backups_schedule]
   backups storage recovery-key: [backups_recovery_key]
   backups storage set: [backups_set_storage]

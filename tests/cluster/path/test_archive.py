@@ -70,3 +70,39 @@ def test_it_is_drilled_and_restored_on_a_second_cluster_to_the_second_before_a_w
     print(f"restored on the second cluster in {time.monotonic() - began:.0f} s")
     own = aw.wait_for(lambda: aw.json("backups", "list", name, "--cluster", "second")["results"], 120, "its backup")
     assert (sql(second, "SELECT count(*) FROM orders"), own[0]["folder"] != newest["folder"]) == ("510000", True)
+
+
+def test_neither_a_restored_copy_nor_a_drill_takes_the_rows_of_a_subscription(
+    aw: CommandLine, kubectl: Kubectl, shared_store: str, name: str
+) -> None:
+    def sql(service: str, database: str, *statements: str) -> str:
+        psql = ["psql", "-XAtq", "-v", "ON_ERROR_STOP=1", "-U", "postgres", "-d", database]
+        return kubectl("-n", name, "exec", "-i", f"{service}-0", "-c", "postgresql", "--", *psql,
+                       stdin=";\n".join(statements)).strip()  # fmt: skip
+
+    done(aw, "install", "postgresql", name, *SMALL, "--set", "settings.extra.wal_level=logical")
+    first_backup(aw, name)
+    table, login = "CREATE TABLE feed (id int PRIMARY KEY)", "user=reader password=for-the-feed dbname=postgres"
+    sql(name, "postgres", table, "CREATE PUBLICATION feed FOR TABLE feed",
+        "CREATE ROLE reader LOGIN REPLICATION PASSWORD 'for-the-feed'",
+        "SELECT pg_create_logical_replication_slot('feed', 'pgoutput')")  # fmt: skip
+    sql(name, "app", table, "CREATE UNLOGGED TABLE sessions AS SELECT 1", "ALTER SYSTEM SET work_mem = '5MB'",
+        f"CREATE SUBSCRIPTION feed CONNECTION 'host={name} {login}' PUBLICATION feed"
+        " WITH (create_slot = off, copy_data = off)", "ALTER ROLE app PASSWORD 'set-by-sql'")  # fmt: skip
+
+    assert "Subscriptions are disabled" in aw.run("backups", "restore", name, "--as", "look", "--dry-run")
+    restored = aw.run("operations", "show", aw.json("backups", "restore", name, "--as", "look", "--wait")["id"])
+    for found in ("feed", "app.sessions", "work_mem", "app"):
+        assert f"Found: {found}." in restored
+    assert sql("look", "app", "SELECT subenabled, subslotname IS NULL FROM pg_subscription") == "f|t"
+
+    # The original leaves the slot, as at a restart. Its archive still has the subscription enabled.
+    done(aw, "backups", "create", name)
+    sql(name, "postgres", "ALTER SYSTEM SET max_logical_replication_workers = 0")
+    done(aw, "services", "restart", name)
+    sql(name, "postgres", "INSERT INTO feed SELECT generate_series(1, 100)")
+    done(aw, "backups", "drill", name)
+    assert sql("look", "app", "DROP SUBSCRIPTION feed", "SELECT count(*) FROM feed") == "0"
+    sql(name, "postgres", "ALTER SYSTEM RESET max_logical_replication_workers")
+    done(aw, "services", "restart", name)
+    aw.wait_for(lambda: sql(name, "app", "SELECT count(*) FROM feed") == "100", 60, "all rows in the original")

@@ -21,6 +21,7 @@ pytestmark = [pytest.mark.cluster, pytest.mark.slow, pytest.mark.timeout(900), p
 SMALL = "resources.cpu=50m,networkPolicy.clients=anywhere"
 SEVERAL = f"{SMALL},replicas=2,synchronous.replicas=1,patroni.image.tag={PATRONI['image']['tag']}"
 SUBSCRIPTION = "CREATE SUBSCRIPTION feed CONNECTION 'host=/var/run/postgresql' PUBLICATION none WITH (connect = off)"
+SCRIPTS, HISTORY = "/etc/postgresql/conf", "00000009.history"
 STARTED = "SELECT pg_postmaster_start_time()"
 
 
@@ -79,6 +80,19 @@ class Database:
     def pair(self) -> Any:
         return self.aw.json("standbys", "list", self.name)[0]
 
+    def offer_a_later_timeline(self) -> None:
+        """Check what becomes of the history file that a failover leaves while the source stops."""
+        archive = f"bash {SCRIPTS}/backup.sh archive /tmp/history {HISTORY}"
+        self.shell("real", "printf '1\\t0/1000000\\tno recovery target\\n' >/tmp/history")
+        # A fence in another folder, so that the server goes on.
+        assert self.shell("real", f"echo on >/tmp/fence.conf; VOLUME=/tmp {archive} 2>/dev/null; echo $?") == "1"
+        self.shell("real", archive)
+        fetch = f"cd $PGDATA; bash {SCRIPTS}/backup.sh follow {HISTORY} /tmp/fetched && cat pg_wal/{HISTORY}"
+        assert "no recovery target" in self.shell("second", fetch)
+
+    def shell(self, cluster: str, script: str) -> str:
+        return self.kubectl(cluster, "exec", f"{self.name}-0", "-c", "postgresql", "--", "bash", "-c", script).strip()
+
     def restart_second(self, *, is_standby: bool) -> None:
         self.kubectl("second", "delete", "pods", "-l", "app.kubernetes.io/component=server")
         self.wait(lambda: self.column("second", "SELECT pg_is_in_recovery()") == [is_standby], "its role again")
@@ -95,6 +109,7 @@ def test_several_servers_hand_over_without_a_lost_row(aw: CommandLine, database:
     with Ledger(database.write, keyed=True).running() as ledger:
         done(aw, "standbys", "create", name, "--cluster", "second")
         database.wait(lambda: database.pair()["state"] == "following", "its lag is measured")
+        database.offer_a_later_timeline()
         lag, started = database.pair()["lag_seconds"], database.column("second", STARTED)
         done(aw, "standbys", "promote", name, "--yes")
         database.wait_for_backup("second")
@@ -104,6 +119,9 @@ def test_several_servers_hand_over_without_a_lost_row(aw: CommandLine, database:
     assert (
         aw.json("services", "resume", name, "--cluster", "real", code=None)["error"]["code"] == "standby.former_primary"
     )
+    done(aw, "services", "uninstall", name, "--cluster", "real")
+    refused = aw.json("install", "postgresql", name, "--cluster", "real", "--set", SEVERAL, code=None)
+    assert refused["error"]["code"] == "standby.former_primary"
     database.restart_second(is_standby=False)
     assert database.column("second", "INSERT INTO ledger VALUES (-1) RETURNING id") == [-1]
 

@@ -7,9 +7,12 @@ from dataclasses import dataclass, field
 from datetime import timedelta
 
 import pytest
+from django.db import transaction
 from django.utils import timezone
 
+from anywhere.alerts.models import Mute
 from anywhere.clusters.models import Cluster, Credential
+from anywhere.lib.inheritance import Occasion
 from anywhere.operations import actions as operations
 from anywhere.operations.errors import OperationFailed
 from anywhere.operations.models import ACTIVE, Operation
@@ -17,12 +20,16 @@ from anywhere.operations.run import Run
 from services.backups.models import Storage, VolumeBackup
 from services.backups.rules import jobs
 from services.core import extensions
-from services.core.actions import service_requests
+from services.core.actions import service_requests, succession, undo_requests
+from services.core.errors import SecondPrimary
 from services.core.models import Service
+from services.healing.models import Exemption
 from services.moves import errors, rules
 from services.moves.operations import failures, volumes
 from services.policies.actions import policies
+from services.policies.actions.overrides import request_override
 from services.policies.operations import sweep
+from services.policies.selectors import overrides
 from tests.services.backups.test_backups import STORAGE, JobCell, post
 from tests.services.core.operations.conftest import Cell, Killed, due, inventory, work, world
 from tests.services.standbys.test_promotion import Pair
@@ -126,6 +133,33 @@ def test_the_target_gets_the_copy_of_the_stopped_service_and_its_settings(world,
     assert plan(world, new, world.cluster.name)["refusals"] == [f"db: {errors.data_there('db', world.cluster.name)}"]
 
 
+def test_a_persons_value_beneath_a_policys_follows_with_mutes_and_exemptions(world, db):
+    policy = policies.add(db, world.owner, "healing", {"deleted": "off"})
+    with transaction.atomic():
+        scaling = request_override(db, policy, "replicas", {"values": {"replicas": 3}, "merge": True}, "change", "More")
+    assert end(scaling).state == "succeeded"
+    until = timezone.now() + timedelta(days=1)
+    Mute.objects.create(organization=world.organization, until=until, service=db.pk, cluster=db.cluster_id)
+    Exemption.objects.create(service=db, difference="abcd")
+    new = Service.objects.get(pk=end(move(world, db)).result["services"][str(db.pk)])
+    succession.inherit(db, new, Occasion.MOVE)  # as after a worker was killed
+    assert [(one.path, one.value, one.own) for one in overrides(new)] == [("replicas", 3, 1)]
+    assert Mute.objects.values_list("until", "cluster").get(service=new.pk) == (until, None)
+    assert Exemption.objects.get(service=new).difference == "abcd"
+
+
+@pytest.mark.parametrize("is_undone", [True, False])
+def test_only_one_of_a_moved_service_and_its_successor_runs(world, db, is_undone):
+    new = Service.objects.get(pk=end(move(world, db)).result["services"][str(db.pk)])
+    assert post(world, f"services/{db.pk}/restore/").json()["code"] == "service.second_primary"
+    with pytest.raises(SecondPrimary):
+        world.install("db")
+    end(service_requests.request_suspend(new, world.owner))
+    back = undo_requests.request_restore(db, world.owner) if is_undone else world.install("db")[1]
+    assert end(back).state == "succeeded"
+    assert post(world, f"services/{new.pk}/resume/").json()["code"] == "service.second_primary"
+
+
 def test_bound_services_follow_in_order_though_each_step_is_killed(world, west, db, app, monkeypatch):
     assert post(world, f"services/{db.pk}/move/", {"cluster": "west"}).json()["code"] == "move.not_possible"
     seen, append = set(), Run._append
@@ -223,9 +257,11 @@ def test_a_successor_that_has_run_is_stopped_first_and_keeps_its_volumes(world, 
     monkeypatch.setattr(extensions, "AFTER_SETTLE", [fail])
     assert children(end(move(world, db))) == ["suspend db", "install db", "uninstall db", "resume db"]
     assert (present(), west.claims("db")) == ([("db", "home", "")], ["data-db-0"])
+    with pytest.raises(SecondPrimary):
+        undo_requests.request_restore(Service.objects.get(state="uninstalled"), world.owner)
 
 
-@pytest.mark.parametrize(("verb", "left"), [("check", "db"), ("fence", "db"), ("promote", "copy db"), ("", "copy")])
+@pytest.mark.parametrize(("verb", "left"), [("carry", "db"), ("fence", "db"), ("promote", "copy db"), ("", "copy")])
 def test_a_standby_is_deleted_only_if_it_was_not_promoted(world, west, verb, left):
     world.cell = fakes.FAKES.clusters[world.cluster.server] = Cell()
     pair = Pair(world)
@@ -260,9 +296,6 @@ def test_the_plan_says_what_is_in_the_way(world, db):
 
 
 def test_rules():
-    values = {"a": {"storageClass": "gp3", "size": "1Gi"}, "storageClassName": "standard"}
-    assert rules.with_storage_classes(values, ["standard"]) == {"a": {"size": "1Gi"}, "storageClassName": "standard"}
-    assert rules.with_storage_classes(values, []) == values
     kinds = {"Cluster": "postgresql.cnpg.io/v1", "HTTPRoute": "gateway.networking.k8s.io/v1", "Job": "batch/v1"}
     manifest = [{"apiVersion": version, "kind": kind, "metadata": {"name": "x"}} for kind, version in kinds.items()]
     assert rules.unmovable(manifest) == ["Cluster x"]

@@ -22,6 +22,7 @@ def installed(chart: str, values: dict[str, Any] | None = None) -> Service:
     package, folder = factories.package(), ROOT / "helm-charts" / chart
     package.latest.definition = yaml.safe_load((folder / "package.yaml").read_text())
     package.latest.values = yaml.safe_load((folder / "values.yaml").read_text())
+    package.latest.version = yaml.safe_load((folder / "Chart.yaml").read_text())["version"]
     package.latest.save()
     owner = factories.organization(owner=factories.user())
     service = factories.service(owner, "orders", package=package, namespace="shop", values=values or {})

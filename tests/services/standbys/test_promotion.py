@@ -8,6 +8,7 @@ from datetime import timedelta
 from typing import Any
 
 import pytest
+from django.db import transaction
 from django.utils import timezone
 
 from anywhere.clusters.models import Cluster
@@ -16,10 +17,13 @@ from anywhere.operations import actions as operations
 from anywhere.operations.models import ACTIVE, Operation
 from catalog.publishing.actions import publish_archive
 from practice.simulated import STDERR, STDOUT, SimulatedResult
+from services.backups.models import BackupSchedule
 from services.core.actions import service_requests, undo_requests
+from services.core.errors import SecondPrimary
 from services.core.models import Service
 from services.core.selectors import major_upgrades
-from services.core.selectors.effective_values import is_standby
+from services.core.selectors.effective_values import APPLYING_KINDS, is_standby
+from services.policies.actions import policies
 from services.standbys import actions, errors, observations, selectors
 from services.standbys.models import Standby
 from services.standbys.operations import failures, lag
@@ -29,10 +33,18 @@ from tests.services.core.operations.conftest import Killed, World, cell, due, wo
 from tests.support import factories, fakes
 
 pytestmark = pytest.mark.django_db(transaction=True)
+CARRY = """\
+carry:
+  find: {component: node, command: [find, carry]}
+  losses:
+    - {name: feed, lostBy: [promotion], blocks: [promotion, move], text: Feeds go on writing.}
+    - {name: cache, lostBy: [promotion], text: Caches are empty.}
+    - {name: index, lostBy: [upgrade], blocks: [upgrade], text: Indexes are dropped.}
+"""
 FILES = {
     "values.yaml": f"{core.VALUES}follow: false\n",
     "values.schema.json": core.SCHEMA,
-    "package.yaml": f"{core.PACKAGE}standby: {{enabled: follow, component: node, command: [standby]}}\n",
+    "package.yaml": f"{core.PACKAGE}standby: {{enabled: follow, component: node, command: [standby]}}\n{CARRY}",
     "templates/set.yaml": core.TEMPLATE,
     "plans/small.yaml": "replicas: 1\n",
 }
@@ -51,6 +63,7 @@ class Pair:
         self.committed = self.archived = 0
         self.last_commit_at = timezone.now()
         self.is_fenced, self.is_promoted, self.archives = False, False, True
+        self.carried = ""
         self.failing: set[str] = set()
         self.before: dict[str, Callable[[], Any]] = {}
         world.cell.commands = self.command
@@ -73,6 +86,10 @@ class Pair:
         self.committed += not self.is_fenced
         if verb in self.failing:
             return SimulatedResult(1, 0, [(STDERR, "no server\n")])
+        if verb == "carry":
+            return SimulatedResult(0, 0, [(STDOUT, self.carried)])
+        if verb == "replayed" and self.is_promoted:
+            return SimulatedResult(4, 0, [(STDERR, "this server is a primary\n")])
         self.is_fenced = {"fence": True, "unfence": False}.get(verb, self.is_fenced)
         self.is_promoted |= verb == "promote"
         if verb == "flush" and self.archives:
@@ -212,6 +229,76 @@ def test_only_a_release_starts_a_second_writer(pair: Pair) -> None:
     assert pair.post(pair.source, "standbys/release", confirm="no") == errors.release_not_confirmed("db").code
     assert pair.end(pair.post(pair.source, "standbys/release", confirm="db")).state == "succeeded"
     assert pair.writers() == ["db", "copy"]
+
+
+def test_no_install_starts_on_the_volumes_of_a_former_primary_or_of_a_standby(pair: Pair) -> None:
+    def uninstall(service: Service) -> None:
+        pair.end(service_requests.request_uninstall(service, pair.world.owner, delete_data=False, confirm=""))
+        place = {"organization": service.organization, "cluster": service.cluster, "namespace": service.namespace}
+        service.volumes.create(name=f"data-{service.name}-0", **place)
+
+    uninstall(pair.follower("other"))
+    with pytest.raises(SecondPrimary):
+        pair.world.install("other")
+    pair.end(pair.promote())
+    uninstall(pair.source)
+    with pytest.raises(errors.FormerPrimary):
+        pair.world.install("db")
+    with pytest.raises(errors.FormerPrimary):
+        service_requests.request_install(
+            pair.world.organization, pair.world.owner, cluster=pair.world.cluster, version=pair.world.version,
+            name="renamed", namespace="db", values={"fullnameOverride": "db"},
+        )  # fmt: skip
+    pair.end(undo_requests.request_delete_data(pair.source, pair.world.owner, confirm="db"))
+    assert pair.world.installed("db").is_installed
+
+
+@pytest.mark.parametrize("kind", ["resume", "restart", "procedure", "heal", *APPLYING_KINDS])
+def test_a_former_primary_takes_no_operation_that_could_start_it(pair: Pair, kind: str) -> None:
+    Standby.objects.update(stage="promoted")
+    with pytest.raises(errors.FormerPrimary), transaction.atomic():
+        service_requests.start_operation(pair.source, None, kind, "Start")
+
+
+def test_the_new_primary_takes_the_place_of_the_former(pair: Pair) -> None:
+    policy = policies.add(pair.source, pair.world.owner, "healing", {"deleted": "off"})
+    BackupSchedule.objects.create(service=pair.source, enabled=True, cron="7 7 * * *", saved_at=timezone.now())
+    Service.objects.filter(name="db").update(
+        deletion_protection=True, labels={"team": "a"}, managed_by={"name": "shop", "file": "", "is_created": True}
+    )
+    address = f"/api/v1/organizations/{pair.world.organization.slug}/services/"
+    for listing in (address, f"{address}summaries/"):
+        rows = pair.client.get(listing).json()["results"]
+        assert {row["name"]: row["is_standby"] for row in rows} == {"db": False, "copy": True}
+    assert pair.end(pair.promote()).state == "succeeded"
+    new = pair.standby
+    assert (new.deletion_protection, new.labels, new.values) == (True, {"team": "a"}, {})
+    assert (new.policies.get().spec, new.backup_schedule.cron) == (policy.spec, "7 7 * * *")
+    assert new.managed_by is None  # no document has its name, so a set would prune it
+    assert [selectors.holds_policy(one, "healing") for one in (pair.source, new)] == [True, False]
+
+
+def test_a_second_primary_is_an_alert(pair: Pair) -> None:
+    pair.is_promoted = True
+    lag.measure(selectors.rows().get(), timezone.now())
+    assert alerts() == ["standby.second_primary"]
+    pair.is_promoted = False
+    pair.end(pair.promote())
+    assert alerts() == []
+    scaled_up = {"workloads": [{"kind": "StatefulSet", "name": "db", "desired": 1, "ready": 1}]}
+    Service.objects.update(objects_seen=scaled_up, observed_at=timezone.now())
+    assert alerts() == ["standby.second_primary"]
+
+
+def test_a_promotion_names_what_it_loses_and_is_refused_for_what_blocks_it(pair: Pair) -> None:
+    assert pair.listed()["notes"] == ["Feeds go on writing.", "Caches are empty."]
+    pair.carried = "feed orders\ncache b\ncache a\nindex big\n"
+    assert (pair.end(pair.promote()).error["detail"], pair.writers()) == ("Feeds go on writing. Found: orders.", ["db"])
+    pair.carried = "cache b\ncache a\nindex big\n"
+    ended = pair.end(pair.promote())
+    warnings = [event.message for event in ended.events.filter(level="warning")]
+    assert ended.state == "succeeded"
+    assert warnings == ["db: Caches are empty. Found: a, b.", failures.OTHER_SECRETS]
 
 
 def test_the_lag_counts_from_the_last_moment_at_which_it_had_everything(pair: Pair) -> None:

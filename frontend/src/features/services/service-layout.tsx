@@ -135,6 +135,15 @@ function Head({ service, org, canConnect }: { service: Service; org: string; can
             </>
           )}{' '}
           · {sizeSummary(service)} · <small>{packageVersionText(service.version)}</small>
+          {service.is_standby && (
+            <>
+              {' '}
+              ·{' '}
+              <Link to="/o/$org/services/$id/backups" params={{ org, id: service.id }}>
+                read-only standby
+              </Link>
+            </>
+          )}
           {service.stack && (
             <>
               {' '}

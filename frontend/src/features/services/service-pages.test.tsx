@@ -21,6 +21,7 @@ const service: Service = {
   successor: '',
   server_version: '4.3.1',
   installed: true,
+  is_standby: false,
   has_runs: false,
   has_deployments: false,
   has_model_versions: false,

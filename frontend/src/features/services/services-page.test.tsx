@@ -19,6 +19,7 @@ const service = (
   namespace: name,
   state: 'present',
   installed: true,
+  is_standby: false,
   cluster: { id: 'c1', name: 'prod-eu', is_practice: false },
   package: { name: 'kafka', provider: 'anywhere', title: 'Kafka', icon_url: '' },
   version: '1.0.0',

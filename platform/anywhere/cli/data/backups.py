@@ -11,7 +11,9 @@ from anywhere.cli.lib import completion, errors, files, output, times
 from anywhere.cli.lib.client import Client
 from anywhere.cli.lib.completion import ClusterOfService, Namespace, ServiceName
 from anywhere.cli.lib.session import connected
+from anywhere.cli.lib.values import Files, Sets, ValueOptions
 from anywhere.cli.lib.waiting import Timeout, Wait
+from anywhere.lib import helm_yaml
 
 app = typer.Typer(no_args_is_help=True)
 storage_app = typer.Typer(no_args_is_help=True)
@@ -175,6 +177,9 @@ def restore(
     at: Annotated[str, typer.Option(help="The newest backup up to this time; for PostgreSQL, this moment.")] = "",
     cluster: Annotated[str, typer.Option(help="The new service's cluster; by default the same.")] = "",
     namespace: Annotated[str, typer.Option(help="The new service's namespace; by default the same.")] = "",
+    value_files: Files = None,
+    sets: Sets = None,
+    dry_run: Annotated[bool, typer.Option("--dry-run", help="Only show what the new service would not get.")] = False,
     wait: Wait = False,
     timeout: Timeout = HOURS,
 ) -> int:
@@ -189,15 +194,29 @@ def restore(
         raise errors.ambiguous("service", choices, "Name it by its id.")
     target = client.cluster(cluster) if cluster else source["cluster"]
     body = {"name": new, "namespace": namespace or source["namespace"], "cluster": target["id"]}
-    if own := _own_restore(client, source):
+    given, own = ValueOptions(value_files, sets).read() or {}, _own_restore(client, source)
+    address, when = f"services/{source['id']}/volume-backups/restore/", {"at": moment} if at else {}
+    if dry_run and own:
+        raise errors.CliError("No plan", "A restore from a bound object store has none.", errors.USAGE)
+    if not own and (dry_run or not output.options.json):
+        _show_plan(client.post(f"{address}plan/", {"cluster": target["id"], **when}))
+    if dry_run:
+        return errors.DONE
+    if own:
+        helm_yaml.merge_values(own["values"], given)
         package = f"{source['package']['provider']}/{source['package']['name']}"
         body |= {"package": package, "version": source["version"], "values": _at_moment(own, moment)}
         operation = client.post(f"{client.org}services/", body | ({"plan": source["plan"]} if source["plan"] else {}))
     else:
-        operation = client.post(
-            f"services/{source['id']}/volume-backups/restore/", body | ({"at": moment} if at else {})
-        )
+        operation = client.post(address, body | when | ({"values": given} if given else {}))
     return output.follow(client, operation, wait, timeout, f"{new} is restored from the backup of {source['name']}.")
+
+
+def _show_plan(plan: Any) -> None:
+    if output.options.json:
+        return output.document(plan)
+    lines = [*(f"{one['path']}: {one['reason']}" for one in plan["replaced"]), *plan["notes"]]
+    return output.out.print(Text("\n".join(lines) or "It gets all values of the original."), soft_wrap=True)
 
 
 def _at_moment(own: Any, moment: str) -> Any:

@@ -56,6 +56,7 @@ def _lines(plan: dict[str, Any], cluster: str) -> list[str]:
         size = f" ({'' if one['is_measured'] else 'at most '}{quantities.size(one['bytes'])})" if one["bytes"] else ""
         other_class = " It gets the default storage class." if one["changes_storage_class"] else ""
         lines.append(f"{one['name']} moves: {METHODS[one['moved_by']]}{size}.{other_class}")
+        lines += [f"  {note}" for note in one.get("notes", ())]
     lines += [f"{name} stays, with its data: the {name} on {cluster} is bound instead." for name in plan["rebound"]]
     seconds = plan["interruption_seconds"]
     length = f"{seconds} seconds" if seconds < 120 else f"{ceil(seconds / 60)} minutes"

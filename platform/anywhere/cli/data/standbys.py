@@ -100,7 +100,9 @@ def promote(
     if not yes:
         lost = "What the source has not archived is lost. If it still runs, both take writes."
         planned = "The source is suspended, and clients must connect to the standby. No acknowledged write is lost."
-        output.confirm(f"Promote {_named(standby)}", lost if source_is_off else planned)
+        pairs = client.get(f"services/{standby['id']}/standbys/")["results"]
+        notes = [note for pair in pairs if pair["standby"]["id"] == standby["id"] for note in pair.get("notes", ())]
+        output.confirm(f"Promote {_named(standby)}", "\n".join([lost if source_is_off else planned, *notes]))
     operation = client.post(f"services/{standby['id']}/standbys/promote/", {"source_is_off": source_is_off})
     return output.follow(client, operation, wait, timeout)
 

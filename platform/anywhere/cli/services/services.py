@@ -60,12 +60,16 @@ def list_services(
         output.document(found)
         return
     rows = [
-        (s["name"], s["package"]["title"], s["server_version"] or s["version"], s["cluster"]["name"], s["namespace"],
+        (s["name"], _package(s), s["server_version"] or s["version"], s["cluster"]["name"], s["namespace"],
          output.verdict(s), output.age(s["health"]["since"]), s["health"]["reason"])
         for s in found
     ]  # fmt: skip
     output.table(("NAME", "PACKAGE", "VERSION", "CLUSTER", "NAMESPACE", "HEALTH", "FOR", ""), rows,
                  "No services yet. Find one: anywhere catalog search")  # fmt: skip
+
+
+def _package(service: dict[str, Any]) -> str:
+    return f"{service['package']['title']}{' (standby)' if service.get('is_standby') else ''}"
 
 
 @app.command("show")
@@ -84,6 +88,8 @@ def show(name: ServiceName, cluster: Cluster = "", namespace: Namespace = "") ->
     doing = f"{output.operation_title(operation)} {operation['state']}" if operation else "nothing"
     output.out.print(Text(f"Operation      {doing}"))
     output.out.print(Text.assemble("Health         ", output.verdict(service), f"  {service['health']['reason']}"))
+    if service.get("is_standby"):
+        output.out.print(f"Role           read-only standby: anywhere standbys list {service['name']}", soft_wrap=True)
     if service.get("availability"):
         output.out.print(f"Availability   {_availability(service['availability'])}", soft_wrap=True)
     if service.get("version_state") in ("withdrawn", "deprecated"):

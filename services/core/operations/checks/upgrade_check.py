@@ -13,7 +13,7 @@ from anywhere.operations.registry import handler
 from anywhere.operations.run import Run
 from services.core.models import Service
 from services.core.operations import failures
-from services.core.operations.checks import plan
+from services.core.operations.checks import carry_check, plan
 from services.core.operations.procedures import commands
 from services.core.operations.procedures.pods import CommandTarget
 from services.core.operations.release import desired_release, external_scaling
@@ -52,6 +52,8 @@ def blockers(
         for task in commands.plan_tasks(gateways.kubernetes, service, "check", [command]):
             target = CommandTarget(gateways.kubernetes, service.namespace, task.workload, task.container, run.secrets)
             reasons += _of_pods(target, task, needs_all=not conversion.is_back)
+    if not conversion.is_back and not reasons:
+        reasons += carry_check.name_losses(run, gateways.kubernetes, service, "upgrade", "check")
     return list(dict.fromkeys(reasons))[:MAX_BLOCKERS]
 
 

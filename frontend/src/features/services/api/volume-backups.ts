@@ -65,6 +65,13 @@ export function useBackupAction(id: string) {
   })
 }
 
+export const restorePlanQuery = (id: string, body: { cluster: string; at?: string }) =>
+  queryOptions({
+    queryKey: ['service', id, 'restore-plan', body],
+    queryFn: ({ signal }) => api.post('/services/{id}/volume-backups/restore/plan/', { path: { id }, body, signal }),
+    gcTime: 0,
+  })
+
 export function useRestoreBackup(id: string) {
   return useMutation({
     mutationFn: (body: RestoreBackupRequest) =>

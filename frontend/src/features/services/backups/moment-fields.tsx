@@ -11,7 +11,8 @@ const withSeconds = (ms: number) => `${toLocalField(ms)}:${twoDigits(new Date(ms
 export function useMoment(at: string) {
   const [isLatest, setLatest] = useState(at === '')
   const [time, setTime] = useState(() => withSeconds(at ? Date.parse(at) : Date.now()))
-  return { isLatest, setLatest, time, setTime, chosen: () => (isLatest ? undefined : timeText(Date.parse(time))) }
+  const chosen = () => (isLatest || Number.isNaN(Date.parse(time)) ? undefined : timeText(Date.parse(time)))
+  return { isLatest, setLatest, time, setTime, chosen }
 }
 
 export function MomentFields({

@@ -7,10 +7,12 @@ import { Dialog, FormFooter } from '../../../components/dialog'
 import { Field } from '../../../components/field'
 import { ProblemPanel } from '../../../components/problem-panel'
 import { useFollow } from '../../../lib/follow'
+import { parseYaml } from '../../../lib/form/yaml'
 import { fullTime } from '../../../lib/format'
 import { clustersQuery } from '../../../lib/subjects'
 import { useRestoreBackup } from '../api/volume-backups'
 import { MomentFields, useMoment } from './moment-fields'
+import { RestorePlan, RestoreValues } from './restore-plan'
 import { backupTexts } from './rules/texts'
 
 export function RestoreVolumesDialog({
@@ -38,7 +40,10 @@ export function RestoreVolumesDialog({
   // The service's own cluster may have been removed.
   const cluster = (clusters.find((one) => one.id === chosen.cluster) ?? clusters[0])?.id ?? chosen.cluster
   const moment = useMoment(at ?? '')
+  const [text, setText] = useState('')
+  const parsed = parseYaml(text)
   const restore = useRestoreBackup(service.id)
+  const time = isContinuous ? moment.chosen() : at
   const follow = useFollow(org)
   const problem = restore.error ? asProblem(restore.error) : null
   const input = (key: keyof typeof chosen) => ({
@@ -47,7 +52,9 @@ export function RestoreVolumesDialog({
   })
   const submit = (event: FormEvent) => {
     event.preventDefault()
-    follow(restore.mutateAsync({ ...chosen, cluster, at: isContinuous ? moment.chosen() : at }))
+    if (!parsed.ok) return
+    const values = text.trim() ? parsed.values : undefined
+    follow(restore.mutateAsync({ ...chosen, cluster, at: time, values }))
   }
   return (
     <Dialog title={`Restore ${service.name}`} opened onClose={onClose} size="36rem">
@@ -70,6 +77,8 @@ export function RestoreVolumesDialog({
             ))}
           </select>
         </div>
+        <RestorePlan id={service.id} cluster={cluster} at={time} />
+        <RestoreValues text={text} error={parsed.ok ? undefined : parsed.errors[0]?.message} onChange={setText} />
         {problem && !problem.fields.name && !problem.fields.namespace ? <ProblemPanel problem={problem} alert /> : null}
         <FormFooter busy={restore.isPending} onCancel={onClose}>
           Restore

@@ -52,6 +52,24 @@ test('a verified backup shows its count and is restored as a new service', async
   await waitFor(() => expect(restored[0]?.body).toEqual({ name, namespace: service.namespace, cluster: 'c1', at }))
 })
 
+test('a restore shows what it leaves out, and takes other values', async () => {
+  given('on', [row('data-0', '2026-11-21T03:00:40Z')])
+  const replaced = [{ path: 'ingress.host', reason: 'It stays.' }]
+  answer('post', 'services/s1/volume-backups/restore/plan/', { replaced, notes: ['No records.'] })
+  const restored = answer('post', 'services/s1/volume-backups/restore/', { id: 'o9' })
+  const { user } = renderAt(address)
+  await user.click(await screen.findByRole('button', { name: 'Restore' }))
+  const dialog = within(screen.getByRole('dialog'))
+  expect(await dialog.findByRole('list')).toHaveTextContent('ingress.host: It stays.No records.')
+  fireEvent.change(dialog.getByLabelText('Other values'), { target: { value: 'ingress: [' } })
+  await user.click(dialog.getByRole('button', { name: 'Restore' }))
+  expect(dialog.getByLabelText('Other values')).toBeInvalid()
+  fireEvent.change(dialog.getByLabelText('Other values'), { target: { value: 'ingress: {host: b.example.org}' } })
+  await user.click(dialog.getByRole('button', { name: 'Restore' }))
+  const values = { ingress: { host: 'b.example.org' } }
+  await waitFor(() => expect(restored.map(({ body }) => body)).toMatchObject([{ values }]))
+})
+
 test('the tab says what is left out, and an automatic drill does not hold a backup up', async () => {
   given('on')
   const status = { state: 'on', detail: '', schedule: '0 3 * * *', last_at: null, note: 'No records.' }

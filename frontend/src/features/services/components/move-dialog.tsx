@@ -7,6 +7,7 @@ import { QueryView, Skeleton } from '../../../components/states'
 import { useFollow } from '../../../lib/follow'
 import { bytes, duration } from '../../../lib/format'
 import { movePlanQuery, useMove } from '../api/move-service'
+import { CarryNotes } from './carry-notes'
 import { useOtherCluster } from './other-cluster'
 
 const methods = {
@@ -36,6 +37,7 @@ function Plan({ plan, source }: { plan: MovePlan; source: string }): ReactElemen
               {methods[one.moved_by]}
               {one.bytes > 0 && ` (${one.is_measured ? '' : 'at most '}${bytes(one.bytes)})`}.
               {one.changes_storage_class && ' It gets the default storage class.'}
+              <CarryNotes notes={one.notes} />
             </dd>
           </Fragment>
         ))}

@@ -136,6 +136,12 @@ export function ServiceTable({ org, services, sort, onSort, selection }: Service
                   </Link>
                   <small>
                     {softwareName(service.package.title, service.server_version)}
+                    {service.is_standby && (
+                      <>
+                        {' '}
+                        <span className="tag">standby</span>
+                      </>
+                    )}
                     {service.namespace !== service.name && <> in {service.namespace}</>}
                     {service.stack && (
                       <>

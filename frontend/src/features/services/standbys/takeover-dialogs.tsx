@@ -6,6 +6,7 @@ import { Instant } from '../../../components/time'
 import { useFollow } from '../../../lib/follow'
 import { useOrg } from '../../../lib/session'
 import { usePromoteStandby, useReleaseFormerPrimary } from '../api/standbys'
+import { CarryNotes } from '../components/carry-notes'
 import { named, standbyTexts } from './rules/texts'
 
 interface Props {
@@ -41,6 +42,7 @@ export function PromoteDialog({ pair, onClose }: Props): ReactElement {
             The standby has every commit up to <Instant at={pair.complete_until} />.
           </p>
         )}
+        <CarryNotes notes={pair.notes} />
         {isInDoubt && (
           <label className="row">
             <input type="checkbox" checked={isOff} onChange={({ target }) => setOff(target.checked)} />

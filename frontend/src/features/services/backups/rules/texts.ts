@@ -1,5 +1,6 @@
 /** UI strings for the backups page. */
 export const backupTexts = {
+  otherValues: 'Optional, as YAML. They are merged over the values that it inherits.',
   off: (service: string) => `${service} has no backups`,
   noStore: (cluster: string) => `Backups go to an object store, and ${cluster} has none yet.`,
   offer: 'Backups are taken each night, encrypted, and verified weekly. No pod restarts.',

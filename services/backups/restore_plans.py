@@ -1,0 +1,95 @@
+"""The plan of a restore: which backups, which values, and what the new service does not get. It asks no cluster."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+from datetime import datetime
+from typing import Any
+
+from django.utils import timezone
+
+from anywhere.clusters.models import Cluster
+from services.backups import errors, selectors
+from services.backups.rules import archives, copies, hooks
+from services.core.models import Revision, Service
+from services.core.rules import carry
+from services.core.selectors import bindings, effective_values, service_details
+from services.core.selectors.effective_values import server_version
+
+
+@dataclass(frozen=True)
+class RestorePlan:
+    """`state` has the version, plan and secrets of the backups' time; `notes` say what the data loses or shares."""
+
+    state: Revision | Service
+    values: dict[str, Any]
+    replaced: list[copies.Replacement]
+    notes: list[str]
+    snapshots: dict[str, str]
+    archive_folder: str
+
+
+def plan(source: Service, cluster: Cluster, at: datetime | None, *, as_standby: bool = False) -> RestorePlan:
+    """Return what a restore to the cluster would install; raise when there is no backup that it can use."""
+    backups = selectors.newest_of_each_volume(source, at or timezone.now())
+    if not backups:
+        raise errors.no_backup(source.name, has_time=at is not None)
+    if cluster.is_practice != source.cluster.is_practice:
+        raise errors.InvalidBackupSettings.of_field("cluster", "Practice clusters and real ones do not share backups.")
+    snapshots = {backup.repository.volume: backup.snapshot for backup in backups}
+    if hooks.EXPORT in snapshots and not selectors.hooks_of(source):
+        raise errors.no_import(source.name)
+    then = _state_at(source, max(one.taken_at for one in backups))
+    if is_archive := archives.ARCHIVE in snapshots:
+        then = _state_in_archive(source, then, at)
+    replaced = _replacements(source, then, cluster, as_standby=as_standby)
+    folder = backups[0].repository.folder if is_archive else ""
+    return RestorePlan(then, copies.applied(then.values, replaced), replaced, _notes(source, then), snapshots, folder)
+
+
+def storage_classes(cluster: Cluster) -> list[str]:
+    """Return the names of the cluster's storage classes, as last seen."""
+    return [one["name"] for one in (cluster.inventory or {}).get("storage_classes") or ()]
+
+
+def _replacements(
+    source: Service, then: Revision | Service, cluster: Cluster, *, as_standby: bool
+) -> list[copies.Replacement]:
+    definition, own = then.version.definition, then.values
+    merged = effective_values.merged(then.version, then.plan, own)
+    carrying = definition if "carry" in definition else (source.package.latest or then.version).definition
+    found = [
+        *copies.addresses(definition.get("domain") or service_details.domain_paths(source), own, merged),
+        *copies.of_backups(definition.get("backups", {}), own),
+        *copies.storage_classes(own, storage_classes(cluster)),
+        *copies.declared(carrying, then.version.version, own, is_standby=as_standby),
+    ]
+    return list({one.path: one for one in found}.values())
+
+
+def _notes(source: Service, then: Revision | Service) -> list[str]:
+    workloads = (source.objects_seen or {}).get("workloads") or ()
+    schedules = [one["name"] for one in workloads if one["kind"] == "CronJob"]
+    return [
+        *filter(None, [selectors.declared(source).get("note")]),
+        *carry.notes(then.version.definition, "restore"),
+        *(errors.shares_binding(other.name) for other in bindings.bound_to(source)),
+        *map(errors.repeats_schedule, schedules),
+    ]
+
+
+def _state_at(service: Service, moment: datetime) -> Revision | Service:
+    revisions = service.revisions.exclude(status="failed").order_by("-number")
+    return revisions.filter(created_at__lte=moment).first() or revisions.last() or service
+
+
+def _state_in_archive(service: Service, backed_up: Revision | Service, at: datetime | None) -> Revision | Service:
+    """Return the state at a moment that the log leads to from a base backup, which it does within a major version."""
+    if at and at > timezone.now():
+        raise errors.time_in_future()
+    then = _state_at(service, at or timezone.now())
+    before, after = (server_version(one.version, one.plan, one.values) for one in (backed_up, then))
+    state = next((one for one in (then, backed_up) if selectors.declared_archive(one.version)), None)
+    if state is None or before.partition(".")[0] != after.partition(".")[0]:
+        raise errors.no_backup_of_version(service.name, after)
+    return state

@@ -1,0 +1,50 @@
+"""Asks a running service what it has that its package cannot carry over."""
+
+from __future__ import annotations
+
+from anywhere.kubernetes.errors import CommandTimedOut
+from anywhere.kubernetes.gateway import KubernetesGateway
+from anywhere.kubernetes.objects import name_of
+from anywhere.operations.run import Run
+from services.core.models import Service
+from services.core.operations import failures
+from services.core.operations.procedures.pods import CommandTarget
+from services.core.rules import carry
+
+SECONDS = 60
+
+
+def name_losses(
+    run: Run, kubernetes: KubernetesGateway, service: Service, transfer: carry.Transfer, step: str, operation: str = ""
+) -> list[str]:
+    """Log a warning for each thing that the transfer loses, and return those that block it; raise GatewayError.
+
+    `operation` is what the person asked for, if that is not the transfer itself: a move may work by a promotion.
+    """
+    definition, operation = service.version.definition, operation or transfer
+    possible, declared = carry.losses(definition, transfer), definition.get("carry", {}).get("find")
+    lines, problem = _ask(kubernetes, service, **declared) if declared and possible else ([], "")
+    if problem and any(operation in one.get("blocks", ()) for one in possible):
+        return [problem]
+    found = carry.found(definition, transfer, lines)
+    unknown = carry.notes(definition, transfer) if problem or not declared else []
+    for text in unknown or [one.text for one in found if operation not in one.blocks]:
+        run.log(f"{service.name}: {text}", level="warning", step=step)
+    return [one.text for one in found if operation in one.blocks]
+
+
+def _ask(kubernetes: KubernetesGateway, service: Service, component: str, command: list[str]) -> tuple[list[str], str]:
+    """Return the lines of all ready pods, and why they are not complete."""
+    target = CommandTarget.of(kubernetes, service, component)
+    lines: list[str] = []
+    if not (pods := target.ready()):
+        return [], failures.check_without_answer(target.workload, "None of its pods is ready.")
+    for pod in pods:
+        try:
+            ran = target.run(pod, command, SECONDS)
+        except CommandTimedOut as timeout:
+            return [], failures.check_without_answer(name_of(pod), timeout.detail)
+        if ran.exit_code:
+            return [], failures.check_without_answer(name_of(pod), ran.error_lines[-1])
+        lines += ran.lines
+    return lines, ""
