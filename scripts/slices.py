@@ -105,6 +105,7 @@ STANDBYS = MOVES + app("standbys") + chart("postgresql")
 KILLS = STANDBYS + app("healing rollouts") + platform("operations")
 BUILDS = app("builds") + core("cluster_jobs.py") + chart("registry")
 ALERTS = app("alerting") + platform("alerts")
+DOWNTIME = app("watcher core/rules/roles.py core/rules/availability.py alerting/selectors/role_observations.py")
 POSTGRESQL, VALKEY, KAFKA, CASSANDRA, STORE = map(chart, ("postgresql", "valkey", "kafka", "cassandra", "object-store"))
 PORTAL, PAGES = ("platform/", "catalog/", "services/", "requirements/run.txt"), ("frontend/",)
 
@@ -145,6 +146,11 @@ OTHERS = (
     Slice("path-others", ("tests/cluster/",), app("core watcher") + platform("helm kubernetes")),
     Slice("path-kills", path("faults", "replicas"), platform("operations gate") + core("apply release")),
     Slice("path-outages", path("outages"), app("watcher") + platform("kubernetes operations")),
+    Slice("downtime", path("downtime"), DOWNTIME + POSTGRESQL + VALKEY, "patroni haproxy"),
+    Slice("downtime-kafka", path("downtime.py*[kafka"), DOWNTIME + KAFKA),
+    Slice("downtime-cassandra", path("downtime.py*[cassandra"), DOWNTIME + CASSANDRA, "cassandra"),
+    Slice("downtime-object-store", path("downtime.py*[object-store"), DOWNTIME + STORE, "etcd"),
+    Slice("full-volume", path("full_volume"), app("alerting watcher") + core("readiness volumes")),
     Slice("path-deploy", path("deploy"), BUILDS + chart("webapp"), "node golang kaniko"),
     Slice("path-agent", path("agent", "hidden_cluster", "revocation"), platform("gate accounts"), "jupyter"),
     Slice("path-connect", path("browser_clusters", "join.py", "clusters"), platform("clusters")),

@@ -37,7 +37,7 @@ COMMAND_LISTS = ("beforeIn", "afterIn", "afterOut", "check", "after", "steps")
 _MISSING = object()
 NAMING_VALUES = (
     "scaling", "guards", "volumes", "upgrades", "costs", "procedures", "consoles", "clients", "endpoints", "pages",
-    "snippets", "failover", "volumeBackups", "rebuild",
+    "snippets", "failover", "volumeBackups", "rebuild", "role",
 )  # fmt: skip
 
 
@@ -155,6 +155,7 @@ def inconsistencies(
         found += _build_problems(definition["build"], values, schema)
     found += _command_problems(definition)
     found += _console_problems(definition)
+    found += _role_problems(definition)
     found += _upgrade_problems(definition)
     found += pages.problems(definition)
     found += clients.problems(definition)
@@ -209,6 +210,9 @@ def _paths_of(part: str, entry: Mapping[str, Any]) -> list[str | None]:
         return NAMED_VALUE.findall(entry.get("path", ""))
     if part == "endpoints":
         return [(entry.get("forward") or {}).get("nodes")]
+    if part == "role":
+        numbers = (entry.get("needs"), entry.get("leader", {}).get("per"))
+        return [number["path"] for number in numbers if isinstance(number, Mapping)]
     if guide := entry.get("guided"):
         return [entry["path"], guide["previous"], *guide.get("set", ()), *guide.get("during", ())]
     return [entry.get("path")]
@@ -251,6 +255,19 @@ def _console_problems(definition: Mapping[str, Any]) -> Iterator[str]:
                 f"The console {console['name']} names the component {console['component']}, "
                 "which is not defined in nodes or scaling."
             )
+
+
+def _role_problems(definition: Mapping[str, Any]) -> Iterator[str]:
+    """Yield the problems with `role`: unknown components, and a leader that nothing shows."""
+    nodes = definition.get("nodes") or []
+    components = {entry["component"] for entry in (*nodes, *(definition.get("scaling") or []))}
+    asked = {entry["component"] for entry in nodes if "role" in entry and "container" in entry}
+    for entry in definition.get("role") or []:
+        component = entry["component"]
+        if component not in components and "workload" not in entry:
+            yield f"role names the component {component}, which is not defined in nodes or scaling."
+        if "leader" in entry and "label" not in entry["leader"] and component not in asked:
+            yield f"The leader of {component} needs a label, or a container and a role command in nodes."
 
 
 def _upgrade_problems(definition: Mapping[str, Any]) -> Iterator[str]:

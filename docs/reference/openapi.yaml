@@ -13624,9 +13624,9 @@ paths:
       operationId: services_timeline
       description: |
         Return what happened to a service in a time range, newest first: health, operations, alerts (also those of its whole
-        cluster), Kubernetes events, and restarts of containers. Events with the same reason that are close in time are merged
-        into one entry with a count. Health, operations, alerts, and events together with restarts are limited to 300 entries
-        each; `cut` lists the kinds that were truncated: request a shorter range.
+        cluster), failovers, Kubernetes events, and restarts of containers. Events with the same reason that are close in time
+        are merged into one entry with a count. Each kind, and events together with restarts, is limited to 300 entries;
+        `cut` lists the kinds that were truncated: request a shorter range.
 
         `kind=log` adds how many lines and errors the service logged, and processes that were killed for memory inside a
         running container. Only this kind queries the cluster, which may take some seconds.
@@ -13651,6 +13651,7 @@ paths:
             enum:
             - alert
             - event
+            - failover
             - health
             - log
             - operation
@@ -17668,6 +17669,7 @@ components:
       - health
       - operation
       - alert
+      - failover
       - event
       - restart
       type: string
@@ -27904,6 +27906,7 @@ components:
       - health
       - operation
       - alert
+      - failover
       - event
       - restart
       - log
@@ -28642,7 +28645,21 @@ components:
           type: string
         size:
           type: string
+        larger:
+          type: string
+          description: The size that the portal suggests when one of the volumes fills
+            up.
+        claims:
+          type: array
+          items:
+            type: string
+        is_full:
+          type: boolean
+          description: A pod has stopped because one of the volumes is full.
       required:
+      - claims
+      - is_full
+      - larger
       - name
       - path
       - size

@@ -140,6 +140,13 @@ rebuild:
       - {title: Check that every keyspace has other replicas, pods: one, command: [bash, /settings/ring.sh, covered]}
     after:
       - {title: "Repair the primary ranges of {pod}", pods: each, command: [bash, /settings/ring.sh, repair], timeoutSeconds: 86400}
+role:
+  - component: server
+    when: {path: racks, above: 1}
+    needs: majority  # a whole rack may be lost
+    remedy: &quorum Bring the lost servers back. A write at QUORUM needs two of its three replicas.
+  - {component: server, when: {path: replicas, above: 2}, spare: 1, remedy: *quorum}
+  - {component: server, spare: 0}
 failover:
   - {when: {path: replicas, above: 2}, mode: automatic, summary: "The other servers continue, for keyspaces with three replicas."}
   - {mode: none, summary: "With fewer than three servers, the loss of one interrupts the service.", fix: scale}

@@ -144,6 +144,22 @@ rebuild:
     when: [{path: replicas, above: 2}, {path: controllers, equals: 0}]
     check:
       - {title: Check that the others lead every partition, pods: one, command: [bash, /etc/kafka/settings/move.sh, check, "{replicas}"]}
+role:
+  - component: server
+    when: {path: controllers, equals: 0}
+    spare: 1  # three replicas, and min.insync.replicas 2
+    pauseSeconds: 7
+    remedy: &brokers Bring the lost brokers back. A record needs two of its three replicas.
+    leader: &controller
+      is: leader
+      pauseSeconds: 9
+      remedy: Bring the lost nodes back. The controllers elect a leader only while most of them are up.
+  - {component: server, spare: 1, pauseSeconds: 7, remedy: *brokers}
+  - component: controller
+    when: {path: controllers, above: 0}
+    needs: majority
+    remedy: Bring the lost controllers back. Without most of them no broker can take over a partition.
+    leader: *controller
 failover:
   - {when: {path: replicas, above: 2}, mode: automatic, summary: "Other brokers take over, for topics with more than one replica."}
   - {mode: none, summary: "One broker. With three, new topics survive the loss of one.", fix: scale}

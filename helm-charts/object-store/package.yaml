@@ -160,6 +160,22 @@ rebuild:
       - {title: Check that the others have every object, pods: one, command: [sh, /etc/anywhere/verify.sh], timeoutSeconds: 86400}
     after:
       - {title: Recreate the missing copies, pods: one, command: [sh, /etc/anywhere/repair.sh], timeoutSeconds: 86400}
+role:
+  - {component: server}
+  - component: volume
+    when: {path: volume.replicas, above: 0}
+    needs: {path: copies}
+    pauseSeconds: 60
+    remedy: Bring the lost volume servers back. An object is written to as many as the value copies says.
+  - component: filer
+    when: {path: filer.replicas, above: 0}
+    needs: majority
+    pauseSeconds: 60
+    remedy: Bring the lost filers back. The metadata of an object needs most of them.
+  - component: master
+    when: {path: master.replicas, above: 0}
+    needs: majority
+    leader: {is: leader, remedy: Bring the lost masters back. They elect a leader only while most of them are up.}
 failover:
   - when: [{path: filer.replicas, equals: 3}, {path: master.replicas, equals: 3}, {path: replicas, above: 1}, {path: copies, equals: 2}, {path: volume.replicas, above: 2}]
     mode: automatic

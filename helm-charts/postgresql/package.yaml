@@ -176,6 +176,20 @@ rebuild:
           - >-
             . /etc/postgresql/conf/servers.sh; is_standby || [ "$(psql -XAtq "$(at "$SERVICE")" -c 'SELECT pg_is_in_recovery()')" = f ] ||
             { echo "No other server is the primary, so they may lack commits. Promote one first." >&2; exit 1; }
+role:
+  - {component: server, when: {path: restore.follow, equals: true}}
+  - component: server
+    when: [{path: replicas, above: 1}, {path: synchronous.replicas, above: 0}]
+    needs: 2  # Patroni lowers the number of synchronous replicas to those that are left, but not to none
+    remedy: Each commit waits for a replica. Bring one back, or set synchronous.replicas to 0, which keeps commits on the primary alone.
+    leader: &primary
+      label: anywhere/role
+      is: primary
+      pauseSeconds: 24
+      remedy: >-
+        Bring the lost servers back. If they will not come back, run the procedure Promote, which loses the commits that only they have,
+        and rebuild them.
+  - {component: server, leader: *primary}
 failover:
   - when: [{path: replicas, above: 2}, {path: synchronous.replicas, above: 0}]
     mode: automatic

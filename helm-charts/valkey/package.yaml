@@ -175,6 +175,24 @@ rebuild:
     when: [{path: cluster.enabled, equals: false}, {path: replicas, above: 2}]
     check:
       - {title: Check that the others have all keys, pods: staying, command: [sh, /settings/node.sh, covered]}
+role:
+  - component: server
+    when: {path: cluster.enabled, equals: true}
+    leader:
+      is: primary
+      per: {path: cluster.copies, plus: 1}
+      pauseSeconds: 9
+      remedy: Bring the lost servers back. A replica takes over only while most of the primaries are up.
+  - component: server
+    when: {path: replicas, above: 1}
+    needs: {path: settings.replicasToWrite, plus: 1}
+    remedy: The primary rejects writes without its replicas. Bring one back, or lower settings.replicasToWrite.
+    leader:
+      is: primary
+      pauseSeconds: 7
+      remedy: Bring the lost servers back. The sentinels promote a replica only while most of them are up.
+  - {component: server}
+  - {component: proxy, workload: "{fullname}-proxy", when: {path: replicas, above: 1}}
 failover:
   - when: [{path: cluster.enabled, equals: true}, {path: cluster.copies, above: 0}]
     mode: automatic

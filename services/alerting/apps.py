@@ -10,4 +10,4 @@ class AlertingConfig(AppConfig):
 
     def ready(self) -> None:
         """Register the sources of alerts."""
-        from services.alerting.selectors import health_observations, received_alerts, rule_observations  # noqa: F401
+        from services.alerting.selectors import sources  # noqa: F401

@@ -1,4 +1,4 @@
-"""Models of the evaluation of alert rules."""
+"""Models of the evaluation of alert rules, and of the measurement of volumes."""
 
 from __future__ import annotations
 
@@ -51,3 +51,24 @@ class ActiveRule(models.Model):
 
     def __str__(self) -> str:
         return self.rule
+
+
+class VolumeCheck(models.Model):
+    """The fullest volume of a service as last measured, and when to measure again."""
+
+    service = models.OneToOneField(Service, primary_key=True, on_delete=models.CASCADE, related_name="volume_check")
+    due_at = models.DateTimeField()
+    measured_at = models.DateTimeField(null=True, blank=True)
+    claim = models.CharField(max_length=253, blank=True)
+    percent = models.PositiveSmallIntegerField(null=True, blank=True)
+    shares_disk = models.BooleanField(default=False)
+    since = models.DateTimeField(null=True, blank=True)  # it is almost full
+
+    INHERITANCE = NOT_INHERITED
+
+    class Meta:
+        app_label = "services"  # the migrations of services.core create the table
+        indexes = [models.Index(fields=["since"], condition=models.Q(since__isnull=False), name="volume_almost_full")]
+
+    def __str__(self) -> str:
+        return self.claim

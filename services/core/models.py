@@ -263,7 +263,7 @@ class Sighting(Row):
     """An observation of a service: a Kubernetes event, a container restart, or a change of health."""
 
     service = models.ForeignKey(Service, on_delete=models.CASCADE, related_name="sightings")
-    kind = models.CharField(max_length=10)  # cluster | restart | health | uptime
+    kind = models.CharField(max_length=10)  # cluster | restart | health | uptime | pause | takeover
     at = models.DateTimeField()
     level = models.CharField(max_length=10, default="info")
     reason = models.CharField(max_length=100, blank=True)

@@ -1,4 +1,4 @@
-"""The timeline of a service in a time range, read with four queries regardless of the number of entries."""
+"""The timeline of a service in a time range, read with five queries regardless of the number of entries."""
 
 from __future__ import annotations
 
@@ -14,10 +14,11 @@ from django.db.models.functions import Cast, Coalesce, Extract, Floor, Least
 from anywhere.alerts.models import Alert, AlertState
 from anywhere.operations.models import READ_ONLY_KINDS, Operation, State
 from services.core.models import Service, ServiceState, Sighting
+from services.core.rules.roles import FAILOVER, SWITCHOVER, TAKEOVER
 from services.core.selectors.attention import failure_reason
 
 SIGHTINGS = {"event": "cluster", "restart": "restart"}  # entry kind -> kind of the Sighting rows behind it
-KINDS = ("health", "operation", "alert", *SIGHTINGS)
+KINDS = ("health", "operation", "alert", "failover", *SIGHTINGS)
 MOST = 300  # maximum entries per query; the newest are kept
 PARTS = 60  # buckets per time range: events with the same reason in one bucket form one entry
 MOST_OBJECTS = 5  # objects named per group of events
@@ -27,13 +28,14 @@ STARTING = (  # the order of a pod's startup events; their timestamps have whole
 )  # fmt: skip
 _OF_VERDICTS = {"degraded": "warning", "failed": "critical"}
 _OF_STATES = {State.FAILED: "critical", State.CANCELLED: "warning"}
+_OF_TAKEOVERS = {FAILOVER: "The former leader failed.", SWITCHOVER: "The former leader handed over."}
 Entry = dict[str, Any]
 
 
 def timeline(service: Service, start: datetime, end: datetime, kinds: Collection[str] = ()) -> dict[str, Any]:
     """Return {entries, cut}: newest first, of some kinds or all; `cut` names the kinds that had more than MOST."""
     wanted = frozenset(kinds or KINDS)
-    read = {"health": _health, "operation": _operations, "alert": _alerts}
+    read = {"health": _health, "operation": _operations, "alert": _alerts, "failover": _takeovers}
     groups = [find(service, start, end) for kind, find in read.items() if kind in wanted]
     if rows := [SIGHTINGS[kind] for kind in SIGHTINGS if kind in wanted]:
         groups.append(_sightings(service, start, end, rows))
@@ -75,6 +77,22 @@ def _health(service: Service, start: datetime, end: datetime) -> list[Entry]:
         entries.append(entry("health", row.pk, row.at, until, title, severity=severity, verdict=row.reason))
         until = row.at
     return entries
+
+
+def _takeovers(service: Service, start: datetime, end: datetime) -> list[Entry]:
+    rows = Sighting.objects.filter(service=service, kind=TAKEOVER, at__range=(start, end))
+    return [
+        entry(
+            "failover",
+            row.pk,
+            row.at,
+            row.at,
+            row.message,
+            severity=row.level,
+            detail=_OF_TAKEOVERS.get(row.reason, ""),
+        )
+        for row in rows.order_by("-at")[: MOST + 1]
+    ]
 
 
 def _uninstalled_at(service: Service) -> datetime | None:

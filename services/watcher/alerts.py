@@ -50,7 +50,7 @@ def _evaluate() -> None:
     from anywhere.clusters import observations as clusters  # noqa: F401
 
     if "services.alerting" in settings.APPS:
-        from services.alerting.selectors import health_observations, received_alerts, rule_observations  # noqa: F401
+        from services.alerting.selectors import sources  # noqa: F401
 
     if evaluate.evaluate():
         with ThreadPoolExecutor(SENDERS, "notices") as senders:

@@ -32,9 +32,11 @@ from anywhere.kubernetes.watch import ClusterStream
 from anywhere.lib import log_context
 from services.watcher.follow import LONGEST_FORBIDDEN_WAIT, Follower, list_all
 from services.watcher.health_updates import HealthUpdate, ShownHealth, compare, evaluate, failed_install
+from services.watcher.heartbeats import LEASES, NAMESPACE, Heartbeats
 from services.watcher.intervals import DEFAULT, Intervals
 from services.watcher.object_cache import Manifest, ObjectCache, Reference, WatchedService
 from services.watcher.pacer import Pacer, is_overloaded
+from services.watcher.questions import Questions
 from services.watcher.restarts import restarts
 from services.watcher.sources import SOURCES, ObjectSource, source_for
 from services.watcher.writer import Reachability, ServiceEvent
@@ -97,6 +99,8 @@ class ClusterWatch:
         self.has_caught_up = False  # every service was evaluated at least once
         self.sources: list[ObjectSource] = []  # the sources followed on this connection
         self._followed_kinds: set[tuple[str, str]] = set()  # kinds of releases that were read on this connection
+        self._nodes: Heartbeats | None = None  # followed on this connection once a service has roles
+        self._questions: Questions | None = None
 
     # services to watch
 
@@ -107,6 +111,8 @@ class ClusterWatch:
             self.shown.setdefault(service, shown)
         for gone in set(self.shown) - set(services):
             del self.shown[gone]
+        if self._questions:
+            self._questions.keep_only(self.shown)
         self._new_namespaces |= new
         self.changed.set()
 
@@ -140,6 +146,7 @@ class ClusterWatch:
         self.forbidden.clear()
         self._followed_kinds.clear()
         self.sources = list(SOURCES)
+        self._nodes, self._questions = None, Questions(stream, self._evaluate_again)
         try:
             async with asyncio.TaskGroup() as tasks:
                 tasks.create_task(self._keep_probing(stream))
@@ -160,6 +167,7 @@ class ClusterWatch:
             for task in self._fetching.values():
                 task.cancel()
             self._fetching.clear()
+            self._questions.keep_only({})
 
     async def _probe(self, stream: ClusterStream) -> None:
         """Raise when the server does not answer, or does not accept the credential, at least twice in a row."""
@@ -293,12 +301,22 @@ class ClusterWatch:
             for api_version, kind in self.cache.manifest_kinds - self._followed_kinds:
                 self._followed_kinds.add((api_version, kind))
                 tasks.create_task(self._follow_kind(stream, api_version, kind))
+            if self._nodes is None and not self.namespace and self._with_roles():
+                self._nodes = Heartbeats(lambda: self._evaluate_again(*self._with_roles()))
+                tasks.create_task(Follower(stream, LEASES, self._nodes, self.pacer, NAMESPACE).run())
             if self.is_synced:
                 listed.set()
                 if self._new_namespaces:
                     await self._list_new_namespaces()
                 await self._evaluate_dirty()
                 self.has_caught_up |= not self._fetching and not self.cache.dirty
+
+    def _with_roles(self) -> list[UUID]:
+        return [service.id for service in self.cache.services.values() if service.roles]
+
+    def _evaluate_again(self, *services: UUID) -> None:
+        self.cache.dirty.update(services)
+        self.changed.set()
 
     def _unhealthy(self) -> set[UUID]:
         return {service for service, shown in self.shown.items() if shown.verdict not in ("healthy", "suspended")}
@@ -326,9 +344,14 @@ class ClusterWatch:
                 self._fetch(service)
                 continue
             self.evaluated += 1
-            update = evaluate(self.cache, service, shown, now, self.zones, forbidden)
+            update = evaluate(self.cache, service, shown, now, self.zones, forbidden, self._nodes)
             if update is not None:
                 self.updates.on_health(update, self.cache.manifests.get(service), shown.digest)
+            for event, kind in shown.writability.take_events(now) if shown.writability else ():
+                self.updates.on_event(ServiceEvent(service, event, kind))
+            if self._questions:
+                groups = shown.writability.groups if shown.writability else {}
+                self._questions.put(service, self.cache.services[service].namespace, groups, shown.volumes)
             if count % 50 == 49:
                 await asyncio.sleep(0)
 

@@ -16,21 +16,29 @@ from anywhere.kubernetes.kinds import POD_KINDS
 from anywhere.kubernetes.release_health import objects_seen, service_health
 from anywhere.lib import redact
 from services.core.rules import connection, suspension
+from services.watcher.full_volumes import FullVolumes
+from services.watcher.heartbeats import Heartbeats
 from services.watcher.object_cache import CachedObjects, ObjectCache, WatchedService
 from services.watcher.sources import RELEASE
+from services.watcher.writability import Writability
 
 REASON_LENGTH = 500
 
 
 @dataclass
 class ShownHealth:
-    """The health of a service as stored in the database; `digest` is the digest of its objects."""
+    """The health of a service as stored in the database; `digest` is the digest of its objects.
+
+    The last two fields are what the watcher remembers between evaluations.
+    """
 
     verdict: str
     code: str
     reason: str
     since: datetime | None
     digest: str = ""
+    writability: Writability | None = None  # of a service with roles
+    volumes: FullVolumes | None = None  # while it is not healthy
 
 
 @dataclass
@@ -60,9 +68,10 @@ def evaluate(
     now: datetime,
     zones: Mapping[str, str],
     forbidden: frozenset[str],
+    nodes: Heartbeats | None = None,
 ) -> HealthUpdate | None:
     """Return the change in a service's health, or None; `forbidden` are the kinds the credential may not list."""
-    health, objects = _observe(cache, service, shown, now, zones, forbidden)
+    health, objects = _observe(cache, service, shown, now, zones, forbidden, nodes or Heartbeats())
     return compare(service, shown, health, objects, now)
 
 
@@ -112,9 +121,11 @@ def _observe(
     now: datetime,
     zones: Mapping[str, str],
     forbidden: frozenset[str],
+    nodes: Heartbeats,
 ) -> tuple[Health, Mapping[str, Any] | None]:
     newest = cache.newest(service)
     if newest is None:
+        shown.writability = shown.volumes = None
         if cache.services[service].applied and RELEASE not in forbidden:
             return Health(FAILED, "release.missing", "The cluster has no release of this service."), None
         pending = Health(UNKNOWN, "release.not_installed", "Nothing is installed yet.")
@@ -123,6 +134,7 @@ def _observe(
         return Health(shown.verdict, shown.code, shown.reason), None
     found = cache.objects_of(service)
     if any(suspension.is_stopped(obj) for obj in found.objects):
+        shown.writability = shown.volumes = None
         return _suspended(suspension.running(found.pods)), _objects(found, now, zones)
     status = newest[1]
     is_applied = not status.startswith("pending") and status != "uninstalling"
@@ -145,7 +157,21 @@ def _observe(
     has_pods = found.pods or any(obj["kind"] in POD_KINDS for obj in found.objects)
     if health == Health(HEALTHY) and not missing and not has_pods:
         health = _health_without_workloads(is_applied)
-    return health, _objects(found, now, zones)
+    objects = _objects(found, now, zones)
+    shown.volumes = None if health.verdict == HEALTHY else shown.volumes or FullVolumes()
+    if shown.volumes:
+        health = shown.volumes.judge(health, found.pods)
+        objects |= {"full": shown.volumes.claims} if shown.volumes.claims else {}
+    wanted = cache.services[service]
+    if wanted.roles and status != "uninstalling":
+        shown.writability = shown.writability or Writability(has_served=shown.verdict in (HEALTHY, DEGRADED))
+        health = shown.writability.judge(
+            health, shown.code if shown.verdict == FAILED else "", wanted, found, nodes, now
+        )
+        objects |= shown.writability.facts()
+    else:
+        shown.writability = None
+    return health, objects
 
 
 def _suspended(pods: list[str]) -> Health:

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, field
 from typing import Any
 from uuid import UUID
@@ -14,6 +14,7 @@ from anywhere.kubernetes.kinds import pod_count
 from anywhere.kubernetes.objects import text_at
 from anywhere.kubernetes.release_health.event_causes import seen_at
 from anywhere.kubernetes.release_health.workload_pods import controller_of, is_made_by_deployment, mounted_claims
+from services.core.rules.roles import WriteRule
 from services.watcher.sources import RELEASE
 
 Key = tuple[str, str, str]  # kind, namespace, name
@@ -48,6 +49,9 @@ class WatchedService:
     created_at: Any = None
     failure: str = ""  # why its install failed, when that was the last operation
     is_unmarked: bool = True  # its release was created by an earlier portal and has no owner label
+    roles: tuple[WriteRule, ...] = ()
+    leaders: Mapping[str, Sequence[str]] = field(default_factory=dict, compare=False)  # as stored, by workload
+    procedure: str = ""  # the id of its last operation, if that is a procedure that has succeeded
 
 
 @dataclass
@@ -81,7 +85,7 @@ class ObjectCache:
 
     def set_services(self, services: Iterable[WatchedService]) -> set[str]:
         """Set the services to watch, and return the namespaces that had none before."""
-        before = set(self.namespaces)
+        before, known = set(self.namespaces), self.services
         self.services = {service.id: service for service in services}
         self.by_release = {(service.namespace, service.name): service.id for service in self.services.values()}
         self.namespaces = {service.namespace for service in self.services.values()}
@@ -90,6 +94,7 @@ class ObjectCache:
         for key in [key for key in self.objects if key[1] and key[1] not in self.namespaces]:
             self.remove(key)
         self.dirty = (self.dirty & set(self.services)) | (set(self.services) - set(self.manifests))
+        self.dirty |= {id_ for id_, one in self.services.items() if one.roles and one != known.get(id_)}
         return self.namespaces - before
 
     def set_manifest(self, service: UUID, manifest: Manifest) -> None:

@@ -2,8 +2,8 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Iterable
-from dataclasses import dataclass, field
+from collections.abc import Collection, Iterable, Mapping
+from dataclasses import dataclass, field, replace
 from datetime import datetime
 from typing import Any
 from uuid import UUID
@@ -15,7 +15,10 @@ from anywhere.clusters.models import Cluster, ClusterState, Credential
 from anywhere.kubernetes.access import ClusterAccess
 from anywhere.kubernetes.health.sentences import sentence
 from anywhere.lib.errors import AppError
+from catalog.models import Version
+from catalog.rules.values import overlay
 from services.core.models import ReleaseState, Revision, Service, ServiceState
+from services.core.rules import roles
 from services.watcher.health_updates import ShownHealth
 from services.watcher.object_cache import WatchedService
 
@@ -77,15 +80,49 @@ def services_by_cluster(clusters: Iterable[UUID]) -> dict[UUID, list[tuple[Watch
     rows = present.annotate(was_applied=Exists(revisions)).values_list(
         "id", "cluster_id", "namespace", "name", "applied_generation", "created_at",
         "verdict", "health_code", "reason", "health_since", "operation__state", "operation__kind",
-        "operation__error__title", "release", "was_applied",
+        "operation__error__title", "release", "was_applied", "version_id", "package__latest_id",
     )  # fmt: skip
+    versions = {}
     for row in rows.iterator(2000):
         id_, cluster, namespace, name, applied, created, verdict, code, reason, since, *operation = row
-        *operation, release, was_applied = operation
+        *operation, release, was_applied, version, latest = operation
+        versions[id_] = (version, latest)
         is_unmarked = release == ReleaseState.UNMARKED or (release == ReleaseState.NONE and applied > 0)
         failure = "" if was_applied else _failure(*operation)
         wanted = WatchedService(id_, namespace, name, applied > 0, created, failure, is_unmarked)
         found[cluster].append((wanted, ShownHealth(verdict, code, reason, since)))
+    more = _roles(versions)
+    return {
+        cluster: [(replace(one, **more[one.id]) if one.id in more else one, shown) for one, shown in services]
+        for cluster, services in found.items()
+    }
+
+
+def _roles(versions: Mapping[UUID, tuple[UUID, UUID | None]]) -> dict[UUID, dict[str, Any]]:
+    """Return the fields about roles of the services that have any, given their own and their package's latest version.
+
+    A version without `role` borrows that of the latest.
+    """
+    used = Version.objects.filter(pk__in={id_ for pair in versions.values() for id_ in pair if id_})
+    entries = dict(used.filter(definition__has_key="role").values_list("pk", "definition__role"))
+    declared = {
+        id_: found
+        for id_, (own, latest) in versions.items()
+        if (found := entries.get(own) or entries.get(latest or own))
+    }
+    charts = used.filter(pk__in={versions[id_][0] for id_ in declared}).only("definition", "values", "plans").in_bulk()
+    rows = Service.objects.filter(pk__in=list(declared)).values_list(
+        "id", "name", "plan", "values", "objects_seen__leaders", "operation_id", "operation__kind", "operation__state"
+    )
+    found = {}
+    for id_, name, plan, values, leaders, operation, kind, state in rows:
+        chart = charts[versions[id_][0]]
+        merged = overlay([chart.values, *(one["values"] for one in chart.plans if one["name"] == plan), values])
+        found[id_] = {
+            "roles": roles.declared({**chart.definition, "role": declared[id_]}, merged, name),
+            "leaders": leaders or {},
+            "procedure": str(operation) if (kind, state) == ("procedure", "succeeded") else "",
+        }
     return found
 
 

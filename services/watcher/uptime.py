@@ -24,9 +24,9 @@ def gaps(services: QuerySet[Service], at: datetime) -> Iterator[Sighting]:
 
 
 def readiness(updates: Sequence[HealthUpdate]) -> Iterator[Sighting]:
-    """Yield whether each progressing service has a ready pod: a rolling update has, a restarting server has not."""
+    """Yield whether each progressing service serves: a rolling update does, a restart or a switchover does not."""
     for update in updates:
         seen = (update.objects or {}).get("workloads") or [] if update.verdict == Verdict.PROGRESSING else []
         if ready := [one["ready"] for one in seen if one["kind"] in WORKLOADS and one["desired"]]:
-            reason = SERVING if any(ready) else NOT_SERVING
+            reason = SERVING if any(ready) and "outage" not in (update.objects or {}) else NOT_SERVING
             yield Sighting(service_id=update.service, kind=UPTIME, at=update.at, reason=reason)

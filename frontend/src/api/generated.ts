@@ -4271,9 +4271,9 @@ export interface paths {
         };
         /**
          * @description Return what happened to a service in a time range, newest first: health, operations, alerts (also those of its whole
-         *     cluster), Kubernetes events, and restarts of containers. Events with the same reason that are close in time are merged
-         *     into one entry with a count. Health, operations, alerts, and events together with restarts are limited to 300 entries
-         *     each; `cut` lists the kinds that were truncated: request a shorter range.
+         *     cluster), failovers, Kubernetes events, and restarts of containers. Events with the same reason that are close in time
+         *     are merged into one entry with a count. Each kind, and events together with restarts, is limited to 300 entries;
+         *     `cut` lists the kinds that were truncated: request a shorter range.
          *
          *     `kind=log` adds how many lines and errors the service logged, and processes that were killed for memory inside a
          *     running container. Only this kind queries the cluster, which may take some seconds.
@@ -5721,7 +5721,7 @@ export interface components {
             plan: string;
         };
         /** @enum {string} */
-        CutEnum: "health" | "operation" | "alert" | "event" | "restart";
+        CutEnum: "health" | "operation" | "alert" | "failover" | "event" | "restart";
         /** @enum {string} */
         DaysEnum: "mon" | "tue" | "wed" | "thu" | "fri" | "sat" | "sun";
         /** @description The reason for declining a public listing, shown to the publisher. */
@@ -9788,7 +9788,7 @@ export interface components {
             alert: string | null;
         };
         /** @enum {string} */
-        TimelineEntryKindEnum: "health" | "operation" | "alert" | "event" | "restart" | "log";
+        TimelineEntryKindEnum: "health" | "operation" | "alert" | "failover" | "event" | "restart" | "log";
         /** @enum {string} */
         ToEnum: "helm" | "argocd" | "flux" | "terraform" | "anywhere";
         /** @description A token's metadata, without its secret value. */
@@ -10100,6 +10100,11 @@ export interface components {
             name: string;
             path: string;
             size: string;
+            /** @description The size that the portal suggests when one of the volumes fills up. */
+            larger: string;
+            claims: string[];
+            /** @description A pod has stopped because one of the volumes is full. */
+            is_full: boolean;
         };
         /** @description How full a volume is, in bytes. */
         VolumeUse: {
@@ -21801,7 +21806,7 @@ export interface operations {
                 /** @description Start time, such as `2026-01-31T12:00:00Z`, instead of `range`. */
                 from?: string;
                 /** @description Only this kind; may be repeated. All but `log` when left out. */
-                kind?: ("alert" | "event" | "health" | "log" | "operation" | "restart")[];
+                kind?: ("alert" | "event" | "failover" | "health" | "log" | "operation" | "restart")[];
                 /** @description A time range that ends now. Defaults to `1h`. */
                 range?: "1h" | "24h" | "30d" | "6h" | "7d";
                 /** @description End time; requires `from`. Defaults to now. */

@@ -20,6 +20,7 @@ Kept = dict[str, Any]
 Trim = Callable[[Mapping[str, Any]], Kept]
 MAX_MESSAGE = 1000
 RESUME_ANNOTATION = "anywhere/resume"  # on each workload of a suspended service: what its spec had before
+ROLE_SUFFIXES = ("role", "Role")  # of the labels that a package may name in `role`
 _LABELS = ("pod-template-hash", "controller-revision-hash", "app.kubernetes.io/component", RUN_LABEL)
 
 
@@ -220,7 +221,14 @@ def pod(obj: Mapping[str, Any]) -> Kept:
     for name in ("initContainerStatuses", "containerStatuses"):
         if status.get(name) and not (is_ready and name.startswith("init")):
             kept[name] = [_container_status(one, not is_ready or one in doubtful) for one in status[name]]
-    return _trimmed(obj, kept_spec, kept)
+    return _with_role_labels(obj, _trimmed(obj, kept_spec, kept))
+
+
+def _with_role_labels(obj: Mapping[str, Any], trimmed: Kept) -> Kept:
+    for key, value in mapping_at(obj, "metadata", "labels").items():
+        if key.endswith(ROLE_SUFFIXES):
+            trimmed["metadata"].setdefault("labels", {})[_intern(key)] = _intern(value)
+    return trimmed
 
 
 def event(obj: Mapping[str, Any]) -> Kept:

@@ -19,6 +19,7 @@ BEAT_SCHEDULE = {
     "fetch-icons": {"task": "catalog.fetch_due_icons", "schedule": Every(15.0)},
     "evaluate-alerts": {"task": "alerts.evaluate", "schedule": Every(10.0)},
     "evaluate-alert-rules": {"task": "services.evaluate_alert_rules", "schedule": Every(30.0)},
+    "check-volumes": {"task": "services.check_volumes", "schedule": Every(60.0)},
     "repeat-open-alerts": {"task": "alerts.repeat_open_alerts", "schedule": Every(60.0)},
     "send-heartbeat": {"task": "alerts.send_heartbeat", "schedule": Every(60.0)},
     "finish-late": {"task": "services.finish_late", "schedule": Every(10.0)},

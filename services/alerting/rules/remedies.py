@@ -12,12 +12,21 @@ REMEDIES = {
     "quota": "Raise the quota of the namespace, or choose a smaller plan.",
     "release.missing": "Somebody removed the release from the cluster. Retry to install it again.",
     "objects.missing": "Somebody deleted parts of the service. Unless healing restores them, retry.",
+    "role": "Bring the missing members back: the service's events name their pods and nodes.",
     "storage": "Check the service's volumes and the cluster's storage classes.",
     "workload.scaled_down": "Scale it back up, or set that size in the portal if it is intended.",
 }
 OTHER = "Open the service: its logs and events tell more."
+EXPAND = "Expand the volume by raising its size in the values, or delete data."
 
 
 def remedy(code: str) -> str:
     """Return what to do about a cause."""
     return REMEDIES.get(code) or REMEDIES.get(code.partition(".")[0], OTHER)
+
+
+def expansion(service: str, path: str, size: str) -> str:
+    """Return how to expand a volume whose size is the value at a path."""
+    return (
+        f"Expand the volume on the service's Overview, or run: anywhere services change {service} --set {path}={size}"
+    )

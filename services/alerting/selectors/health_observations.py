@@ -9,10 +9,13 @@ from uuid import UUID
 
 from anywhere.alerts.observations import Known, Observation, Subject, source
 from anywhere.clusters.observations import cluster_key
+from anywhere.kubernetes.health.storage import FULL
 from anywhere.operations.models import ACTIVE
 from services.alerting.rules import remedies
 from services.alerting.selectors.lost_nodes import wider_causes
+from services.alerting.selectors.volume_observations import how_to_expand
 from services.core.models import Service, ServiceState, Verdict
+from services.core.rules.roles import OUTAGES
 from services.core.selectors.attention import NOT_INSTALLED
 from services.core.selectors.service_details import STALE_AFTER
 
@@ -62,23 +65,32 @@ def _is_seen(row: Row, now: datetime) -> bool:
 def _failing(row: Row, covered_by: tuple[str, ...]) -> Observation:
     """Return the observation of a service that fails."""
     severity, text = BAD[Verdict(row["verdict"])]
+    has_own_alert = row["health_code"] in OUTAGES  # from role_observations; a wider cause still lists the service
     times = [time for time in (row["health_since"], row["operation__finished_at"]) if time is not None]
     return Observation(
         row["organization_id"],
         _key(row["id"]),
+        is_failing=None if has_own_alert else True,
         since=max(times, default=None),
         severity=severity,
         source="health",
         code=row["health_code"],
         title=f"{row['name']} {text}",
         detail=row["reason"],
-        next=remedies.remedy(row["health_code"]),
+        next=_remedy(row),
         cluster=Subject(row["cluster_id"], row["cluster__name"]),
         service=Subject(row["id"], row["name"]),
         package=row["package__name"],
         labels={**row["labels"], "namespace": row["namespace"]},
         covered_by=covered_by,
     )
+
+
+def _remedy(row: Row) -> str:
+    if row["health_code"] != FULL:
+        return remedies.remedy(row["health_code"])
+    service = Service.objects.get(pk=row["id"])
+    return how_to_expand(service, service.objects_seen.get("full") or [])
 
 
 def _recovered(known: Known, now: datetime) -> Iterator[Observation]:

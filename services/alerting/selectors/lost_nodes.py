@@ -11,9 +11,9 @@ from anywhere.alerts.rules.lifecycle import LASTING
 from anywhere.alerts.selectors import covering_alerts
 from anywhere.clusters.models import Cluster
 from anywhere.clusters.observations import FRESH, NODE_PREFIX, cluster_key, node_key, refresh_inventories_soon
+from anywhere.kubernetes.health.pods import NODE_LOST
 from services.core.models import Service
 
-NODE_LOST = "pod.node_lost"
 COLUMNS = ("id", "cluster_id", "health_code", "health_since")
 Row = Mapping[str, Any]
 

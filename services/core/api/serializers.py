@@ -587,6 +587,9 @@ class VolumeSizeOut(Out):
     name = serializers.CharField()
     path = serializers.CharField()
     size = serializers.CharField()
+    larger = serializers.CharField(help_text="The size that the portal suggests when one of the volumes fills up.")
+    claims = serializers.ListField(child=serializers.CharField())
+    is_full = serializers.BooleanField(help_text="A pod has stopped because one of the volumes is full.")
 
 
 class ValuesOut(Out):

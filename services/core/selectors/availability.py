@@ -8,18 +8,20 @@ from django.db.models import Exists, OuterRef, Q, Subquery
 from django.db.models.functions import Coalesce
 
 from services.core.models import Service, ServiceState, Sighting
-from services.core.rules.availability import DAYS, DOWN, KINDS, UP, Availability, measure
+from services.core.rules.availability import DAYS, DOWN, KINDS, PAUSE, UP, Availability, measure
 
 
 def availability(service: Service, now: datetime) -> Availability:
     """Return the availability in the last 30 days, until the service was last observed."""
-    start, rows = now - timedelta(days=DAYS), Sighting.objects.filter(service=service, kind__in=KINDS)
-    before = rows.filter(at__lt=start).order_by("-at").values("at")[:1]
+    start, rows = now - timedelta(days=DAYS), Sighting.objects.filter(service=service, kind__in=(*KINDS, PAUSE))
+    before = rows.filter(at__lt=start, kind__in=KINDS).order_by("-at").values("at")[:1]
     recent = rows.filter(at__gte=Coalesce(Subquery(before), start)).order_by("at", "created_at")
-    changes = list(recent.values_list("at", "reason"))
+    found = list(recent.values_list("kind", "at", "reason", "count"))
+    changes = [(at, state) for kind, at, state, _ in found if kind != PAUSE]
+    pauses = [(at, at + timedelta(seconds=seconds)) for kind, at, _, seconds in found if kind == PAUSE]
     if not changes and service.health_since:  # an earlier version of the portal deleted the sighting of a lasting state
         changes = [(service.health_since, service.verdict)]
-    return measure(changes, start, service.observed_at or start)
+    return measure(changes, start, service.observed_at or start, pauses)
 
 
 def counts_at(moment: datetime) -> Q:

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import math
 from collections.abc import Mapping
 from datetime import datetime, timedelta
 from typing import Any
@@ -9,6 +10,7 @@ from typing import Any
 from django.db.models import QuerySet
 from django.utils import timezone
 
+from anywhere.lib import quantities
 from anywhere.operations import selectors
 from anywhere.operations.models import Operation
 from catalog.models import Version
@@ -23,6 +25,7 @@ from services.core.rules.procedures import offered
 from services.core.selectors.attention import failure_reason
 from services.core.selectors.effective_values import merged_values
 
+GROWTH = 1.5  # of a volume that is full
 STALE_AFTER = timedelta(seconds=90)  # the watcher writes on change, and refreshes the timestamp every minute
 
 
@@ -86,14 +89,19 @@ def objects(service: Service) -> dict[str, Any]:
     return {**found, "workloads": [{**row, "title": titles.get(row["name"], "")} for row in found["workloads"]]}
 
 
-def volume_sizes(service: Service) -> list[dict[str, str]]:
-    """Return [{name, path, size}] for each entry of the package's `volumes` of which a claim was seen."""
-    merged = merged_values(service)
-    return [
-        {"name": one.get("component") or one["template"], "path": one["path"], "size": str(find(merged, one["path"]))}
-        for one in service.version.definition.get("volumes") or []
-        if claims_of(service, one)
-    ]
+def volume_sizes(service: Service) -> list[dict[str, Any]]:
+    """Return {name, path, size, larger, claims, is_full} for each of the package's `volumes` with a seen claim."""
+    merged, full = merged_values(service), set((service.objects_seen or {}).get("full") or ())
+    found = []
+    for one in service.version.definition.get("volumes") or []:
+        if claims := claims_of(service, one):
+            size, names = str(find(merged, one["path"])), [claim["name"] for claim in claims]
+            larger = math.ceil(GROWTH * max(quantities.number(claim["size"] or 0) for claim in claims) / 2**30)
+            found.append({
+                "name": one.get("component") or one["template"], "path": one["path"], "size": size,
+                "larger": f"{max(larger, 1)}Gi", "claims": names, "is_full": not full.isdisjoint(names),
+            })  # fmt: skip
+    return found
 
 
 def claims_of(service: Service, entry: Mapping[str, Any]) -> list[dict[str, Any]]:

@@ -22,9 +22,9 @@ from services.timeline.selectors import KINDS, MOST, in_order, kept_days, timeli
 LOG = "log"
 TEXT = f"""\
 Return what happened to a service in a time range, newest first: health, operations, alerts (also those of its whole
-cluster), Kubernetes events, and restarts of containers. Events with the same reason that are close in time are merged
-into one entry with a count. Health, operations, alerts, and events together with restarts are limited to {MOST} entries
-each; `cut` lists the kinds that were truncated: request a shorter range.
+cluster), failovers, Kubernetes events, and restarts of containers. Events with the same reason that are close in time
+are merged into one entry with a count. Each kind, and events together with restarts, is limited to {MOST} entries;
+`cut` lists the kinds that were truncated: request a shorter range.
 
 `kind=log` adds how many lines and errors the service logged, and processes that were killed for memory inside a
 running container. Only this kind queries the cluster, which may take some seconds.

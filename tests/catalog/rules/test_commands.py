@@ -56,6 +56,10 @@ def test_a_consistent_definition_has_no_problems():
     ({"procedures": [{"showIf": {"path": "nowhere", "equals": 1}, "steps": []}]}, "procedures nowhere"),
     ({"backups": {"enabled": "on", "destination": "size", "restore": {"folder": "nowhere"}}}, "backups nowhere"),
     ({"failover": [{"when": {"path": "nowhere", "above": 1}}]}, "failover nowhere"),
+    ({"role": [{"component": "node", "needs": {"path": "nowhere"}}]}, "role nowhere"),
+    ({"role": [{"component": "node", "leader": {"is": "a", "label": "role", "per": {"path": "no"}}}]}, "role no,"),
+    ({"role": [{"component": "boss"}]}, "role boss"),
+    ({"role": [{"component": "node", "leader": {"is": "primary"}}]}, "node label command"),
 ])  # fmt: skip
 def test_inconsistencies_in_a_definition_are_named(definition, named):
     (sentence,) = wrong(**definition)

@@ -88,6 +88,15 @@ class Ledger:
             thread.join(60)
         assert not thread.is_alive(), "the client still waits for an answer"
 
+    @property
+    def times(self) -> list[float]:
+        """Return the monotonic times of the start and of each acknowledgement."""
+        return list(self._told)
+
+    def is_writing(self) -> bool:
+        """Return whether the last ten writes were acknowledged within the last ten seconds."""
+        return time.monotonic() - self._told[-10:][0] < 10
+
     def wait_for(self, more: int, seconds: float = 180) -> None:
         """Wait until this many more writes are acknowledged."""
         goal = len(self.acknowledged) + more

@@ -11,7 +11,7 @@ from tests.cluster.charts.release import Release, internal
 KEYS = ("access-key-id", "secret-access-key")
 
 
-def store(address: str, binding: dict[str, str], attempts: int = 1, **login: str):
+def store(address: str, binding: dict[str, str], attempts: int = 1, seconds: int = 20, **login: str):
     """Return a client of the object store at an address (host:port); `login` overrides entries of the binding."""
     known = {**binding, **{key.replace("_", "-"): value for key, value in login.items()}}
     return boto3.client(
@@ -24,7 +24,7 @@ def store(address: str, binding: dict[str, str], attempts: int = 1, **login: str
             s3={"addressing_style": "path"},
             retries={"total_max_attempts": attempts},
             connect_timeout=3,
-            read_timeout=20,
+            read_timeout=seconds,
         ),
     )
 

@@ -23,7 +23,14 @@ from tests.support.portal import Portal, running_portal
 from tests.support.waiting import PATIENCE
 
 VIEWER = {"email": "viewer@example.com", "password": "wrong-horse-battery"}
-POWER_CUTS = ["test_outages.py", "test_node_alert.py", "test_healing.py", "test_rebuild.py"]
+POWER_CUTS = [
+    "test_outages.py",
+    "test_node_alert.py",
+    "test_healing.py",
+    "test_rebuild.py",
+    "test_downtime.py",
+    "test_full_volume.py",
+]
 collect_ignore = [] if os.environ.get("ANYWHERE_CLUSTER_TOOL") else POWER_CUTS
 
 

@@ -143,7 +143,7 @@ def test_a_service_that_was_installed_again_has_only_its_own_past_under_any_name
     ]  # fmt: skip
 
 
-def test_ten_thousand_events_take_four_queries_and_a_bounded_answer(service):
+def test_ten_thousand_events_take_five_queries_and_a_bounded_answer(service):
     reasons = [f"Reason{number}" for number in range(50)]
     Sighting.objects.bulk_create(
         Sighting(
@@ -156,7 +156,7 @@ def test_ten_thousand_events_take_four_queries_and_a_bounded_answer(service):
         connection,
     ) as queries:
         found = timeline(service, NOW - 24 * HOUR, NOW)
-    assert len(queries) == 4
+    assert len(queries) == 5
     assert (len(found["entries"]), found["cut"]) == (MOST, ["event"])
     assert sum(float(one["time"]) for one in queries) < 1
 

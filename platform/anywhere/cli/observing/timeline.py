@@ -25,6 +25,7 @@ class EntryKind(StrEnum):
     HEALTH = "health"
     OPERATION = "operation"
     ALERT = "alert"
+    FAILOVER = "failover"
     EVENT = "event"
     RESTART = "restart"
     LOG = "log"
@@ -41,7 +42,7 @@ def timeline(
     cluster: Cluster = "",
     namespace: Namespace = "",
 ) -> None:
-    """Show what happened to a service, oldest first: health, operations, alerts, events of the cluster, restarts."""
+    """Show what happened to a service, oldest first: health, operations, alerts, failovers, events, restarts."""
     now = datetime.now(UTC)
     span = {
         "from": format_time(_moment(since, now), numeric_offset=True),

@@ -34,6 +34,7 @@ CONNECT = {
     "title": "Change the values",
     "detail": "Nothing answers where it connects to: check the address, and whether that service runs.",
 }
+NODE_LOST = "pod.node_lost"
 RECENT = 600.0
 TOLERATED_RESTARTS = 2
 STAYS_UP = 10.0  # seconds after a crash until a container without a readiness probe counts as ready
@@ -111,9 +112,7 @@ def _statuses(obj: Raw, *names: str) -> Iterator[Raw]:
 def cause(obj: Raw, now: datetime | None = None) -> Cause | None:
     """Return why a pod is not serving according to its status, or None when nothing is wrong with it."""
     if is_on_lost_node(obj):
-        node = text_at(obj, "spec", "nodeName")
-        more = {"whose": "cluster", "next": (WAIT,), "rank": 8}
-        return _about(obj, {}, "pod.node_lost", f"Node {node} of {name_of(obj)} does not answer", "", **more)
+        return node_lost(obj)
     if value_at(obj, "metadata", "deletionTimestamp"):
         return None
     if text_at(obj, "status", "phase") == "Failed":
@@ -126,6 +125,12 @@ def cause(obj: Raw, now: datetime | None = None) -> Cause | None:
         if found is not None:
             return found
     return None
+
+
+def node_lost(obj: Raw) -> Cause:
+    """Return the cause for a pod whose node does not answer."""
+    title = f"Node {text_at(obj, 'spec', 'nodeName')} of {name_of(obj)} does not answer"
+    return _about(obj, {}, NODE_LOST, title, "", whose="cluster", next=(WAIT,), rank=8)
 
 
 def is_on_lost_node(obj: Raw) -> bool:

@@ -10,6 +10,7 @@ from anywhere.kubernetes.objects import Raw, condition, is_condition_true, text_
 from anywhere.lib import quantities
 from anywhere.lib.pod_resources import requested_storage
 
+FULL = "storage.full"  # no claim shows it: the watcher reads it in the log of a pod that stops
 _ERRORS = ("ControllerResizeError", "NodeResizeError")
 
 

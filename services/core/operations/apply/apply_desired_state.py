@@ -35,6 +35,7 @@ from services.core.operations.checks import permissions, preflight
 from services.core.operations.checks.namespaces import new_namespace
 from services.core.operations.procedures import guided_scaling
 from services.core.operations.readiness.broken_pods import restart_broken_pods
+from services.core.operations.readiness.full_volumes import restart_when_grown
 from services.core.operations.readiness.settle import TIMEOUT_SECONDS, settle
 from services.core.operations.release import binding, binding_copies, desired_release, recovery
 from services.core.operations.release.desired_release import DesiredRelease
@@ -154,6 +155,7 @@ def _complete(run: Run, gateways: Gateways, service: Service, manifest: list[Obj
             run.save_checkpoint(started_again=True)
             seen = read_live_objects(gateways.kubernetes, manifest, service.namespace, events=False)
             restart_broken_pods(run, gateways, service, seen)
+        restart_when_grown(run, gateways, service, manifest)
         settle(run, gateways, service, manifest, seconds=run.checkpoint.get("settle_seconds", TIMEOUT_SECONDS))
     for one in guided_scaling.rounds_after_settle(run):
         guided_scaling.run_commands_after(run, gateways, service, one)

@@ -40,6 +40,12 @@ def test_only_time_that_was_seen_up_or_down_counts(changes, observed, down):
     assert measured == Availability(observed * 60, down * 60)
 
 
+def test_pauses_count_once_and_only_where_the_service_was_seen_up():
+    changes = [(ago(100), "healthy"), (ago(50), "failed"), (ago(40), "unknown"), (ago(20), "healthy")]
+    pauses = [(ago(60), ago(45)), (ago(65), ago(55)), (ago(30), ago(18))]
+    assert measure(changes, ago(200), NOW, pauses) == Availability(80 * 60, (15 + 10 + 2) * 60)
+
+
 @pytest.mark.parametrize(("observed", "down", "percent"), [(0, 0, None), (9, 0, 100), (10**6, 1, 99.99), (9, 9, 0)])
 def test_downtime_is_never_rounded_away(observed, down, percent):
     assert Availability(observed, down).percent == percent

@@ -4,14 +4,18 @@ import { useQuery } from '@tanstack/react-query'
 import { useNavigate } from '@tanstack/react-router'
 import { type ReactElement, useMemo } from 'react'
 import { errorMessage } from '../../../api/client'
-import type { Metrics, Service } from '../../../api/types'
-import { ButtonLink } from '../../../components/button'
+import type { Metrics, Service, ServiceValues } from '../../../api/types'
+import { Button, ButtonLink } from '../../../components/button'
 import { VerdictIcon } from '../../../components/icon'
 import { Skeleton } from '../../../components/states'
 import { TextWithTimes } from '../../../components/time'
 import { useSharedCursor } from '../../../lib/cursor'
+import { useFollow } from '../../../lib/follow'
+import { setPath } from '../../../lib/form/values'
+import { serviceValuesQuery } from '../../../lib/service-values'
 import { useMayChange } from '../../../lib/session'
 import { selectedSpan } from '../../../lib/time-span'
+import { useChangeService } from '../api/change-service'
 import { metricsQuery } from '../api/get-metrics'
 import { UsageMeters } from '../metrics/components/current-usage-card'
 import { Panel } from '../metrics/components/panel'
@@ -21,6 +25,8 @@ import { fullNodeDisk, fullVolumes } from '../metrics/rules/usage'
 import { hasPlots } from '../metrics/rules/view'
 import { serviceTexts } from '../rules/texts'
 
+type VolumeSize = ServiceValues['volumes'][number]
+
 const panels = ['cpu', 'memory', 'disk', 'restarts']
 
 const usageQuery = (service: Service) => ({
@@ -29,23 +35,51 @@ const usageQuery = (service: Service) => ({
   retry: false,
 })
 
+/** Expands the volumes to the size that the portal suggests. */
+function ExpandButton({ service, org, volume }: { service: Service; org: string; volume: VolumeSize }): ReactElement {
+  const follow = useFollow(org)
+  const change = useChangeService(service.id)
+  const request = { values: setPath({}, volume.path, volume.larger), merge: true }
+  const expand = () => follow(change.mutateAsync({ request, seen: service.desired.generation }))
+  return (
+    <div className="stack" style={{ '--gap': 'var(--aw-1)' }}>
+      <Button small busy={change.isPending} onClick={expand}>
+        {metricTexts.expandTo(volume.larger)}
+      </Button>
+      {change.error && (
+        <p className="small break" role="alert">
+          {errorMessage(change.error)}
+        </p>
+      )}
+    </div>
+  )
+}
+
 export function VolumeNote({ service, org }: { service: Service; org: string }): ReactElement | null {
   const { data } = useQuery(usageQuery(service))
   const mayChange = useMayChange()
   const volumes = data?.now.volumes ?? []
-  const own = fullVolumes(volumes)
-  const title = own ?? fullNodeDisk(volumes)
+  const mayBeFull = /^(storage\.full|role\.)/.test(service.health.code ?? '')
+  const values = useQuery({ ...serviceValuesQuery(service.id), enabled: mayBeFull, refetchInterval: 15_000 })
+  const full = mayBeFull ? values.data?.volumes.find((volume) => volume.is_full) : undefined
+  const sharesDisk = volumes.some((volume) => volume.shares_disk && full?.claims.includes(volume.name))
+  const own = full ? !sharesDisk : fullVolumes(volumes) !== null
+  const title = full ? metricTexts.stoppedByFullVolume : (fullVolumes(volumes) ?? fullNodeDisk(volumes))
   if (!title) return null
+  const verdict = full ? 'failed' : 'degraded'
   return (
-    <section className="note v-degraded" role="status">
-      <VerdictIcon verdict="degraded" label="Warning" />
+    <section className={`note v-${verdict}`} role="status">
+      <VerdictIcon verdict={verdict} label="Warning" />
       <div className="grow">
         <p className="break">
           <b>{title}</b>
         </p>
-        <p className="dim">{own ? metricTexts.cannotWrite : metricTexts.freeTheNode}</p>
+        <p className="dim">
+          {own ? (full ? metricTexts.expandToRecover : metricTexts.cannotWrite) : metricTexts.freeTheNode}
+        </p>
       </div>
-      {mayChange && own && (
+      {mayChange && own && full && <ExpandButton service={service} org={org} volume={full} />}
+      {mayChange && own && !full && (
         <ButtonLink small to="/o/$org/services/$id/settings/plan" params={{ org, id: service.id }}>
           Expand storage
         </ButtonLink>

@@ -55,5 +55,7 @@ export function availabilityText(measured: NonNullable<Service['availability']>)
 
 /** Whether a container of the service has crashed, in which case its log is the most useful. */
 export function hasCrashed({ health, state }: Pick<Service, 'health' | 'state'>): boolean {
-  return state === 'present' && ['container.exited', 'container.out_of_memory'].includes(health.code ?? '')
+  return (
+    state === 'present' && ['container.exited', 'container.out_of_memory', 'storage.full'].includes(health.code ?? '')
+  )
 }

@@ -10,6 +10,7 @@ from anywhere.kubernetes.errors import Invalid
 from anywhere.operations import actions as operations
 from services.core.actions import service_requests
 from services.core.errors import ChangeRefused
+from services.core.models import Service
 from services.core.operations.volumes import volume_expansion
 from tests.services.core.operations.conftest import Killed, World, finish, work, work_until_killed
 from tests.support.heartbeats import wait_until_stops_are_noticed
@@ -44,6 +45,22 @@ def test_a_larger_size_expands_the_claims_and_recreates_the_stateful_set(world):
     assert (size_of_claim(world), size_of_template(world)) == ("2Gi", "2Gi")
     verbs = world.cell.verbs()
     assert verbs.index("patch") < verbs.index("delete") < len(verbs) - verbs[::-1].index("install_or_upgrade")
+
+
+@pytest.mark.parametrize("full", [["data-db-0"], []])
+def test_a_pod_that_a_full_volume_has_stopped_is_restarted_by_a_change(world, full):
+    service = world.installed()
+    Service.objects.update(objects_seen={"full": full})
+    stateful_set = world.cell.objects["apps/v1", "StatefulSet", "db", "db"]
+    owner = {"kind": "StatefulSet", "name": "db", "uid": stateful_set["metadata"]["uid"]}
+    pod = world.cell.put({
+        "apiVersion": "v1", "kind": "Pod",
+        "metadata": {"name": "db-0", "namespace": "db", "ownerReferences": [owner]},
+        "spec": {"volumes": [{"persistentVolumeClaim": {"claimName": "data-db-0"}}]},
+    })  # fmt: skip
+    pod["status"] = {"phase": "Running", "conditions": [{"type": "Ready", "status": "False"}]}
+    assert finish(world.change(service, values={"replicas": 2})).state == "succeeded"
+    assert (("v1", "Pod", "db", "db-0") in world.cell.objects) == (not full)
 
 
 def test_a_worker_killed_while_volumes_grow_ends_with_a_set_and_its_size(world):

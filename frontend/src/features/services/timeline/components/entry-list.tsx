@@ -16,6 +16,7 @@ const shapes: Record<EntryKind, IconName> = {
   health: 'clock',
   operation: 'play',
   alert: 'bell',
+  failover: 'restart',
   event: 'cluster',
   restart: 'restart',
   log: 'terminal',

@@ -117,7 +117,7 @@ function useAxis(entries: TimelineEntry[], ends: AxisBounds, selected: number | 
   return { host, cursor, drag: drag && isDrag(drag) ? drag : null, on }
 }
 
-const drawn: EntryKind[] = ['health', 'operation', 'alert', 'event', 'restart']
+const drawn: EntryKind[] = ['health', 'operation', 'alert', 'failover', 'event', 'restart']
 
 /** Re-renders only when the entries change, not as the cursor moves. */
 const Tracks = memo(function Tracks({ entries, ends }: { entries: TimelineEntry[]; ends: AxisBounds }): ReactElement {

@@ -10,7 +10,7 @@ export const timelineTexts = {
   cut: (kinds: string[]) =>
     `Not all entries are shown: ${formatList(kinds)}. Only the newest are listed; choose a shorter range.`,
   kept: (operations: string, events: string) =>
-    `Retention: ${operations} for operations; ${events} for health, alerts, cluster events and restarts. ` +
+    `Retention: ${operations} for operations; ${events} for health, alerts, failovers, cluster events and restarts. ` +
     'Clusters keep their events for only an hour.',
   notCounted: 'Hatching in the Logs lane: line counts are unavailable.',
   wrongOrder: 'The start must be before the end and in the past.',

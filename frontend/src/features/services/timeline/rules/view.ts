@@ -7,6 +7,7 @@ export const kinds: Record<EntryKind, string> = {
   health: 'Health',
   operation: 'Operations',
   alert: 'Alerts',
+  failover: 'Failovers',
   event: 'Cluster events',
   restart: 'Restarts',
   log: 'Logs',
