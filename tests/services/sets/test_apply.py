@@ -13,13 +13,14 @@ import yaml
 from anywhere.accounts.models import AuditEntry
 from anywhere.clusters.models import Cluster
 from anywhere.kubernetes.errors import Invalid
+from anywhere.lib.inheritance import Occasion
 from anywhere.operations.models import ACTIVE, Operation
 from anywhere.operations.run import Run
 from anywhere.operations.task_queues import OPERATIONS
 from catalog.models import Version
 from services.core.actions import service_requests
+from services.core.actions.succession import inherit
 from services.core.models import Revision, Service, Stack
-from services.moves.operations.successors import hand_over
 from services.policies.actions.overrides import request_override
 from services.policies.models import Policy
 from tests.services.core.operations.conftest import Killed, World, cell, due, render, work, world  # noqa: F401
@@ -236,7 +237,7 @@ def test_a_file_neither_ends_protection_by_adoption_nor_undoes_a_move(git):
     assert "Write true to keep" in git.send(text)["detail"]
     git.apply(text + "deletionProtection: false")
     source, west = service("db"), factories.cluster(git.world.organization, "west")
-    hand_over(source, factories.service(source.organization, "db", namespace="db", cluster=west))
+    inherit(source, factories.service(source.organization, "db", namespace="db", cluster=west), Occasion.MOVE)
     assert "a.yaml:7: cluster: db has moved to west" in git.send(text)["detail"]
 
 
