@@ -19015,6 +19015,10 @@ components:
           type: string
         groups_claim:
           type: string
+        allowed_domains:
+          type: array
+          items:
+            type: string
         max_age_days:
           type: integer
         secrets_version:
@@ -19025,6 +19029,7 @@ components:
           type: string
           description: Why the last check for removed people failed, if it did.
       required:
+      - allowed_domains
       - check_problem
       - client_id
       - groups_claim
@@ -19061,6 +19066,16 @@ components:
           type: string
           minLength: 1
           maxLength: 200
+        allowed_domains:
+          type: array
+          items:
+            type: string
+            minLength: 1
+            maxLength: 253
+            pattern: ^[A-Za-z0-9-]+(\.[A-Za-z0-9-]+)+$
+          description: 'Only people of these domains can sign in; for Google, of these
+            Workspace domains. Empty: all.'
+          maxItems: 50
         max_age_days:
           type: integer
           maximum: 365
@@ -19271,7 +19286,7 @@ components:
           type: string
           format: date-time
           nullable: true
-          description: When its one-time link stops working.
+          readOnly: true
         mail_state:
           $ref: '#/components/schemas/MailStateEnum'
         mail_error:
@@ -20368,6 +20383,11 @@ components:
           type: boolean
           description: Return whether an administrator has disabled the member's account.
           readOnly: true
+        is_suspended:
+          type: boolean
+          default: false
+          description: Whether the member has no access until they sign in with single
+            sign-on again.
         sources:
           type: array
           items:

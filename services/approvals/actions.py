@@ -55,7 +55,7 @@ def set_rule(cluster: Cluster, user: User, *, is_required: bool) -> None:
 
 def hold(
     cluster: Cluster, user: User, steps: Sequence[plans.PlannedStep], *, call: calls.StoredCall | None = None,
-    service: Service | None = None,
+    service: Service | None = None, topic: str = "",
 ) -> AppError:  # fmt: skip
     """Return the error that answers a call, or a wish for a service's credentials; its `record` files the request."""
     digest = calls.digest_of(str(service.pk) if service else call, steps)
@@ -67,7 +67,7 @@ def hold(
     main = next((step for step in steps if step.summary.startswith(("Uninstall", "Prune"))), steps[0])
     more = f", and {len(steps) - 1} more" if len(steps) > 1 else ""
     held = earlier or HeldRequest(
-        organization=cluster.organization, requested_by=user, service=service,
+        organization=cluster.organization, requested_by=user, service=service, topic=topic,
         token_id=user.token.pk if user.token else None,
         name=f"{main.name}: {main.summary}"[:100] + more, expires_at=timezone.now() + WAIT, token=token,
     )  # fmt: skip
@@ -85,9 +85,17 @@ def hold(
 
 @transaction.atomic
 def _file(held: HeldRequest, digest: str) -> None:
+    outdate(held.requested_by, held.topic)
     held.approval = Approval.objects.create(organization=held.organization, digest=digest)
     held.save(force_insert=True)
     write_audit(held.organization, held.requested_by, "approval.request", ("approval", held.pk, held.name))
+
+
+def outdate(user: User, topic: str) -> None:
+    """End a requester's waiting requests of a topic, which a newer call has replaced."""
+    if topic:
+        earlier = selectors.waiting().filter(requested_by=user, topic=topic)
+        earlier.update(state=ApprovalState.OUTDATED, comment="A newer request has replaced it.", call_blob=None)
 
 
 @transaction.atomic

@@ -9,20 +9,26 @@ from services.approvals import actions, errors
 from services.approvals.models import ApprovalState, HeldRequest
 from services.approvals.plans import PlannedStep
 from services.core.models import Service
+from services.core.selectors.guarding import guard_of_credentials
 
-COVERS = "For one hour: credentials, consoles, web pages and forwarded ports. A password that was seen stays valid."
+COVERS = (
+    "For one hour: credentials, consoles, web pages, forwarded ports, backup hooks, and the secret of the webhook, "
+    "which starts deployments. A password or secret that was seen stays valid."
+)
 
 
 def is_allowed(service: Service, user: User | None) -> bool:
-    """Return whether the cluster needs no approval, or the user has one for the service."""
+    """Return whether the service's credentials need no approval, or the user has one."""
     granted = HeldRequest.objects.filter(state=ApprovalState.APPROVED, expires_at__gt=timezone.now())
-    return not service.cluster.needs_approval or granted.filter(service=service, requested_by=user).exists()
+    return not guard_of_credentials(service) or granted.filter(service=service, requested_by=user).exists()
 
 
 def require(service: Service, user: User) -> None:
     """Raise ApprovalRequired unless the user has access; an API view then files the request."""
     if not is_allowed(service, user):
-        step = PlannedStep(service.cluster.name, service.name, "Reveal credentials", [COVERS])
+        guard = guard_of_credentials(service) or service.cluster
+        shared = [] if guard == service.cluster else [f"It shares data or passwords with a service on {guard.name}."]
+        step = PlannedStep(service.cluster.name, service.name, "Reveal credentials", [*shared, COVERS])
         raise actions.hold(service.cluster, user, [step], service=service)
 
 

@@ -56,6 +56,7 @@ class HeldRequest(Row):
     token_id = models.UUIDField(null=True)  # revoking it withdraws the request
     service = models.ForeignKey("services.Service", null=True, on_delete=models.CASCADE, related_name="+")
     name = models.CharField(max_length=120)
+    topic = models.CharField(max_length=64, blank=True, default="", db_default="")  # see plans.replace_earlier
     plan_blob = SealedField()  # of plans.PlannedStep; a command in it may have a password
     call_blob = SealedField()  # {method, path, query, body}, until it is decided
     state = models.CharField(max_length=10, choices=ApprovalState.choices, default=ApprovalState.WAITING)

@@ -5,6 +5,7 @@ Every action is audited, so a new one needs approval unless it is listed in ROUT
 
 from __future__ import annotations
 
+import hashlib
 import json
 from collections.abc import Iterator, Mapping, Sequence
 from contextlib import contextmanager
@@ -18,6 +19,7 @@ from anywhere.accounts.models import AuditEntry
 from anywhere.clusters.models import Cluster
 from anywhere.lib import helm_yaml, redact
 from anywhere.operations.models import Operation
+from services.approvals.selectors import guard_of_changes
 from services.core.models import Service
 from services.core.selectors.effective_values import masked_values
 
@@ -29,6 +31,7 @@ ROUTINE = {
     },
     "cluster": {"refresh", "configure_practice", "join_ask", "join_cancel", "replace_credential", "require_approval"},
     "automation": {"pause", "continue"},
+    "operation": {"cancel"},
 }  # fmt: skip
 
 
@@ -52,6 +55,7 @@ class CallRecord:
     operations: dict[str, Operation] = field(default_factory=dict)
     edited: dict[Any, Service] = field(default_factory=dict)
     noted: list[tuple[Cluster, PlannedStep]] = field(default_factory=list)
+    topic: str = ""  # see `replace_earlier`
 
 
 _current: ContextVar[CallRecord | None] = ContextVar("call_record", default=None)
@@ -82,15 +86,36 @@ def on_save(instance: Model, created: bool, update_fields: frozenset[str] | None
 
 def note(
     cluster: Cluster, name: str, summary: str, changes: Sequence[Mapping[str, Any]] = (),
-    values: Mapping[str, Any] | None = None,
+    values: Mapping[str, Any] | None = None, *, guard: Cluster | None = None,
 ) -> None:  # fmt: skip
-    """Add a step that the call's audit entries do not show, such as one that a worker takes later. Pass no secret."""
+    """Add a step that the call's audit entries do not show, such as one that a worker takes later. Pass no secret.
+
+    `guard` is the cluster whose rule applies, if that is another.
+    """
     if record := _current.get():
-        record.noted.append((cluster, PlannedStep(cluster.name, name, summary, [], changes, _yaml(values))))
+        record.noted.append((guard or cluster, PlannedStep(cluster.name, name, summary, [], changes, _yaml(values))))
+
+
+def note_service(guard: Cluster, service: Service, summary: str, details: Sequence[str]) -> None:
+    """Add a step that shows a service as it is now, under the rule of the cluster `guard`."""
+    if record := _current.get():
+        step = PlannedStep(service.cluster.name, service.name, summary, redact.data(details, service.secret_texts))
+        record.noted.append((guard, _with_desired_state(step, service)))
+
+
+def replace_earlier(topic: str) -> None:
+    """Make this call outdate the caller's waiting requests of the same topic, also if it has nothing to do."""
+    if record := _current.get():
+        record.topic = hashlib.sha256(topic.encode()).hexdigest()
+
+
+def is_recording() -> bool:
+    """Return whether the current call may need approval."""
+    return _current.get() is not None
 
 
 def steps_of(record: CallRecord, options: Mapping[str, Any]) -> list[tuple[Cluster, PlannedStep]]:
-    """Return each step with its cluster; `options` are the call's fields that say more about a single service."""
+    """Return each step with the cluster whose rule applies; `options` are fields of a call about a single service."""
     edited = dict(record.edited)
     steps: list[tuple[Cluster, PlannedStep]] = []
     for entry in record.entries:
@@ -98,7 +123,7 @@ def steps_of(record: CallRecord, options: Mapping[str, Any]) -> list[tuple[Clust
             steps += _of_entry(record, entry, options, edited.pop(entry.subject_id, None))
     for service in edited.values():  # the members of a stack
         step = PlannedStep(service.cluster.name, service.name, f"Apply {service.package.title}")
-        steps.append((service.cluster, _with_desired_state(step, service)))
+        steps.append((guard_of_changes(service) or service.cluster, _with_desired_state(step, service)))
     return [*steps, *record.noted]
 
 
@@ -127,13 +152,16 @@ def _of_entry(
     ]
     for cluster in (clusters.filter(pk__in=[own]) | clusters.filter(name=detail.get("cluster", ""))).order_by("name"):
         step = PlannedStep(cluster.name, entry.subject_name, summary, details, operation and operation.changes or ())
-        yield cluster, _with_desired_state(step, edited) if edited else step
+        guard = guard_of_changes(service) if service and cluster.pk == own else None
+        yield guard or cluster, _with_desired_state(step, edited) if edited else step
 
 
 def _with_desired_state(step: PlannedStep, service: Service) -> PlannedStep:
     package = f"package: {service.package.reference} {service.version.version}"
     plan = [f"plan: {service.plan}"] if service.plan else []
     step.details = list(dict.fromkeys([package, *plan, f"namespace: {service.namespace}", *step.details]))
+    hidden = sorted(path for path, text in (service.secrets or {}).items() if "{{" in str(text))
+    step.details += [f"{path}: this masked value has a template, which the chart may run" for path in hidden]
     step.values = _yaml(redact.data(masked_values(service), service.secret_texts))
     return step
 

@@ -8,8 +8,12 @@ from django.db.models import QuerySet
 from django.utils import timezone
 
 from anywhere.accounts.models import Membership, Role
+from anywhere.accounts.selectors import active_memberships
+from anywhere.clusters.models import Cluster
 from services.approvals.models import Approval, ApprovalState, HeldRequest
+from services.core import extensions
 from services.core.models import Service
+from services.core.selectors.guarding import guard_of
 
 
 def needed(service: Service, *, is_wanted: bool = True) -> int:
@@ -17,11 +21,14 @@ def needed(service: Service, *, is_wanted: bool = True) -> int:
     return 2 if service.organization.needs_second_person or service.cluster.needs_approval else int(is_wanted)
 
 
+def guard_of_changes(service: Service) -> Cluster | None:
+    """Return the cluster that needs a second person for changes of the service."""
+    return guard_of(service) or next(filter(None, (find(service) for find in extensions.FURTHER_GUARDS)), None)
+
+
 def approvers(organization: UUID) -> QuerySet[Membership]:
     """Return the memberships of the people who may change the organization's services."""
-    return Membership.objects.filter(
-        organization=organization, role__gte=Role.MEMBER, user__is_active=True, user__is_service_account=False
-    )
+    return active_memberships().filter(organization=organization, role__gte=Role.MEMBER, user__is_service_account=False)
 
 
 def given(approval: Approval) -> int:

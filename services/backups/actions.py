@@ -21,6 +21,7 @@ from anywhere.lib.errors import ConflictFault
 from anywhere.lib.inheritance import Occasion
 from anywhere.operations import actions as operations
 from anywhere.operations.models import ACTIVE, Operation
+from services.approvals import twins
 from services.backups import errors, restore_plans, selectors
 from services.backups.models import BackupHooks, BackupSchedule, PendingRestore, ServiceArchive, Storage, VolumeBackup
 from services.backups.rules import hooks
@@ -220,6 +221,7 @@ def request_restore(
         ServiceArchive.objects.create(service=service, source=source, source_folder=plan.archive_folder, moment=at)
     else:
         PendingRestore.objects.create(service=service, source=source, snapshots=plan.snapshots)
+    twins.note_transfer(source, cluster, f"Send its data to {cluster.name}", [selectors.describe_hooks])
     write_audit(source.organization, user, "service.restore_backup", source, {"name": name})
     return operation
 

@@ -115,6 +115,12 @@ def hooks_of(service: Service) -> hooks.Hooks:
     return own.commands if own else declared(service).get("hooks", {})
 
 
+def describe_hooks(service: Service) -> list[str]:
+    """Return the hooks that a person has set, as lines for an approver."""
+    own = BackupHooks.objects.filter(service=service).first()
+    return [f"backup hook {name}: {text}" for name, text in sorted(own.commands.items())] if own else []
+
+
 def takes_hooks(service: Service) -> bool:
     """Return whether a person may set hooks: the package has no way of its own."""
     return "hooks" not in declared(service) and not declared_archive(service.version)

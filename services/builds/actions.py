@@ -20,6 +20,7 @@ from anywhere.accounts.models import Organization, User
 from anywhere.lib.errors import UserFault
 from anywhere.operations.models import Operation, State
 from catalog.rules.values import find
+from services.approvals import credentials
 from services.approvals import selectors as approvals
 from services.builds import errors, selectors
 from services.builds.models import Build, BuildSettings, PushTrigger, SourceUpload
@@ -126,19 +127,22 @@ def set_deploy_on_push(service: Service, user: User, changes: Mapping[str, bool]
     row, recipe = _locked_trigger(service), selectors.recipe_of(service)
     if any(changes.values()) and not (recipe and recipe.url):
         raise errors.no_repository(service.name)
+    before = row.webhook, row.poll
     row.webhook, row.poll = changes.get("webhook", row.webhook), changes.get("poll", row.poll)
     row.polled_at, row.problem = None, ""
     if not (row.webhook or row.poll):
         row.commit = row.pending = ""
     row.save()
-    detail = {"enabled": row.webhook or row.poll}
-    write_audit(service.organization, user, "service.set_deploy_on_push", service, detail)
+    if (row.webhook, row.poll) != before:  # so that repeating an approved request needs no approval
+        detail = {"enabled": row.webhook or row.poll}
+        write_audit(service.organization, user, "service.set_deploy_on_push", service, detail)
     return row
 
 
 @transaction.atomic
 def reveal_webhook_secret(service: Service, user: User, *, renew: bool) -> str:
-    """Return the secret with which the git host signs; with `renew` a new one."""
+    """Return the secret with which the git host signs; with `renew` a new one. Whoever has it can deploy."""
+    credentials.require(service, user)
     row = _locked_trigger(service)
     if renew:
         row.secret = secrets.token_hex(24)

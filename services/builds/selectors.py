@@ -79,3 +79,8 @@ def users_of_registry(registry: Service) -> list[Service]:
     last = Build.objects.filter(service=OuterRef("pk")).exclude(built={}).order_by("-number").values("registry")[:1]
     rows = Service.objects.filter(cluster=registry.cluster_id, state=ServiceState.PRESENT).alias(pulls=Subquery(last))
     return list(rows.filter(pulls__startswith=str(registry.pk)).order_by("name"))
+
+
+def describe_trigger(service: Service) -> list[str]:
+    """Return a line for an approver if the portal polls the repository. A webhook is bound to its service's id."""
+    return ["deploy on push: by polling"] if PushTrigger.objects.filter(service=service, poll=True).exists() else []

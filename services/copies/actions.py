@@ -18,7 +18,8 @@ from anywhere.operations.errors import operation_in_progress
 from anywhere.operations.models import Operation
 from catalog.access import get_offered
 from catalog.rules.values import insert_secrets
-from services.approvals import plans
+from services.approvals import plans, twins
+from services.approvals.selectors import guard_of_changes
 from services.copies import errors, rules, selectors
 from services.copies.models import StagedChange
 from services.core.actions import service_requests, succession
@@ -53,7 +54,7 @@ def request_copy(service: Service, user: User, cluster: Cluster) -> Operation:
     if source.applied_generation < source.generation or not source.objects_seen:
         raise errors.not_running(source.name)
     _check_bindings(source, cluster)
-    plans.note(source.cluster, source.name, f"Copy its values and secrets to {cluster.name}")
+    twins.note_transfer(source, cluster, f"Copy its values and secrets to {cluster.name}")
     copy, operation = service_requests.request_install(
         source.organization, user, cluster=cluster, version=get_offered(user, source.package, source.version.version),
         name=source.name, namespace=source.namespace, plan=source.plan, hook_seconds=source.hook_seconds,
@@ -123,7 +124,8 @@ def _check_request(copies: Sequence[Service], user: User, request: dict[str, Any
         except UserFault as refused:
             refused.detail = f"On {copy.cluster.name}: {refused.detail}"
             raise
-        plans.note(copy.cluster, copy.name, "Change with its copies", changed_fields(copy, choice), choice.values)
+        changes, guard = changed_fields(copy, choice), guard_of_changes(copy)
+        plans.note(copy.cluster, copy.name, "Change with its copies", changes, choice.values, guard=guard)
 
 
 def _stages(copies: Sequence[Service]) -> list[tuple[str, str]]:
@@ -149,7 +151,8 @@ def request_undo(service: Service, user: User) -> Operation:
         raise errors.nothing_to_undo(service.name)
     copies = [copy for copy in reversed(selectors.staged_copies(change)) if str(copy.pk) in change.applied]
     for copy in copies:
-        plans.note(copy.cluster, copy.name, "Roll back the last staged change")
+        back = f"Roll back the last staged change, to revision {change.applied[str(copy.pk)]['revision']}"
+        plans.note(copy.cluster, copy.name, back, guard=guard_of_changes(copy))
     change.request_blob = None
     summary = f"Undo the change on {', '.join(copy.cluster.name for copy in copies)}"
     return _start(

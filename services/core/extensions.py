@@ -56,6 +56,18 @@ class Point(Generic[Function]):
 AROUND_WRITES: Point[Callable[[ApiView, Callable[[], Response]], Response]] = Point(
     "services.approvals.api.holding.hold_back",
 )
+# Returns a further cluster whose rule of a second person holds back the changes of a service.
+FURTHER_GUARDS: Point[Callable[[Service], Cluster | None]] = Point(
+    "services.moves.selectors.guard_of_target",
+    "services.standbys.selectors.guard_of_successor",
+)
+# Describes, for a second person, the settings that follow a service to its successor and act there by themselves.
+CARRIED_SETTINGS: Point[Callable[[Service], list[str]]] = Point(
+    "services.backups.selectors.describe_hooks",
+    "services.policies.selectors.describe_policies",
+    "services.builds.selectors.describe_trigger",
+    "services.rollouts.selectors.describe_updates",
+)
 # Raises to keep a service's credentials from a user.
 BEFORE_REVEAL: Point[Callable[[Service, User], None]] = Point("services.approvals.credentials.require")
 # Keeps a feature's own values through an edit or a rollback, given the new values and those that a person gave.

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from typing import Any
 
+from django.contrib.postgres.functions import RandomUUID
 from django.contrib.postgres.indexes import BrinIndex
 from django.db import models
 from django.db.models import Case, Q, Value, When
@@ -121,6 +122,9 @@ class Service(Row):
     member = models.CharField(max_length=20, blank=True)  # its name in the stack
     managed_by = models.JSONField(null=True, blank=True)  # {name, file, is_created} of the set that describes it
     lineage = models.UUIDField(null=True, blank=True)  # shared with the services that it replaced or was replaced by
+    # Twins have the same data or passwords. They share a family; `origins` has the ids of the clusters these came from.
+    family = models.UUIDField(db_default=RandomUUID(), db_index=True)
+    origins = models.JSONField(default=list, db_default=Value([], models.JSONField()), blank=True)
     # desired: what the person asked for
     version = models.ForeignKey(Version, on_delete=models.PROTECT, related_name="services")
     channel = models.ForeignKey(ReleaseChannel, null=True, on_delete=models.SET_NULL, related_name="services")

@@ -14,6 +14,8 @@ from anywhere.lib.locks import lock_until_commit
 from anywhere.operations import actions as operations
 from anywhere.operations.errors import operation_in_progress
 from anywhere.operations.models import Operation
+from services.approvals import twins
+from services.core import extensions
 from services.core.actions.service_requests import lock_present
 from services.core.models import Service
 from services.moves import errors, rules, selectors
@@ -48,6 +50,7 @@ def request_move(service: Service, user: User, cluster: Cluster, confirmed: Coll
     detail = {"cluster": cluster.name, "operation": str(operation.pk)}
     for one in plan.services:
         write_audit(service.organization, user, "service.move", one.service, detail)
+        twins.note_transfer(one.service, cluster, f"Run on {cluster.name} as it is now", extensions.CARRIED_SETTINGS)
     return operation
 
 

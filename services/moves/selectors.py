@@ -74,6 +74,12 @@ def active_move(service: Service) -> Operation | None:
     return next((move for move in moves if any(one["id"] == str(service.pk) for one in move.input["services"])), None)
 
 
+def guard_of_target(service: Service) -> Cluster | None:
+    """Return the cluster that the service is moving to, if it needs a second person."""
+    move = active_move(service)
+    return Cluster.objects.filter(pk=move.input["cluster"], needs_approval=True).first() if move else None
+
+
 def holds_policy(service: Service, kind: str) -> bool:
     """Return whether a policy waits for a move, which its change would fail. A full disk or an outage is worse."""
     return kind not in ("disk", "healing") and active_move(service) is not None

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import json
 from datetime import datetime
 from typing import Any
 from uuid import UUID
@@ -104,3 +105,9 @@ def automation(service: Service) -> dict[str, Any]:
         "actions": actions().filter(service=service)[:RECENT_ACTIONS],
         "options": {name: offered for name, offered in options.items() if offered is not None},
     }
+
+
+def describe_policies(service: Service) -> list[str]:
+    """Return the policies that a service keeps, as lines for an approver."""
+    rows = service.policies.filter(is_leaving=False).order_by("kind", "key")
+    return [f"policy {row.kind}: {json.dumps(row.spec, sort_keys=True, ensure_ascii=False)}" for row in rows]

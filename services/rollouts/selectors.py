@@ -252,3 +252,9 @@ def _last_offer(service: Service) -> dict[str, Any] | None:
         "rollback": offer.rollback_id,
         "revision": before.number if before else None,
     }
+
+
+def describe_updates(service: Service) -> list[str]:
+    """Return the channel of a service and whether rollouts update it, as lines for an approver."""
+    lines = [f"channel: {service.channel.name}"] if service.channel else []
+    return [*lines, "automatic updates: on"] if UpdateChoice.objects.filter(service=service).exists() else lines

@@ -7,7 +7,7 @@ from typing import Any
 
 from django.db import transaction
 
-from anywhere.accounts.access import found
+from anywhere.accounts.access import found, may
 from anywhere.accounts.actions import write_audit
 from anywhere.accounts.models import Organization, User
 from anywhere.clusters import actions as clusters
@@ -44,7 +44,7 @@ def request_offer(host: Cluster, user: User, guest: str, namespace: str, terms: 
     if organization is None:
         raise InvalidRequest.of_field("guest", f"No organization has the short name {guest}. Ask one of its members.")
     _check_free(host, namespace)
-    share = ClusterShare(host=host, guest=organization, namespace=namespace, quota=DEFAULT_QUOTA)
+    share = ClusterShare(host=host, guest=organization, namespace=namespace, quota=DEFAULT_QUOTA, offered_by=user)
     write_audit(host.organization, user, "cluster.offer", host, _set_terms(share, terms))
     return _request(share, host.organization, user, "prepare_share", f"Offer to {guest}")
 
@@ -85,6 +85,7 @@ def request_change(share: ClusterShare, organization: Organization, user: User, 
     if organization != share.host.organization:
         raise errors.OtherSideOnly(f"{share.host.organization.name} sets the terms.")
     share = _lock_open(share)
+    share.offered_by = user
     write_audit(organization, user, "cluster.change_share", share.host, _set_terms(share, terms))
     return _request(share, organization, user, "prepare_share", "Change the terms")
 
@@ -97,6 +98,8 @@ def request_accept(share: ClusterShare, organization: Organization, user: User, 
     share = _lock_open(share)
     if not share.is_ready:
         raise errors.ShareConflict("Its namespace is not prepared yet.")
+    if share.registration is None and share.offered_by and not may(share.offered_by, share.host.organization, "own"):
+        raise errors.offer_ended(share.host.organization.name)
     if share.registration is None or share.registration.state == ClusterState.REMOVED:
         share.registration = clusters.new_cluster(
             organization, name or share.host.name, host=share.host, server=share.host.server,

@@ -19,6 +19,11 @@ class ShareConflict(ConflictFault):
     title = "The share does not allow this now"
 
 
+def offer_ended(host: str) -> ShareConflict:
+    """Return the error for an offer whose author is no longer an owner."""
+    return ShareConflict(f"Its author is no longer an owner of {host}. An owner renews it by saving its terms.")
+
+
 class OtherSideOnly(ForbiddenFault):
     """The host sets the terms, and the guest accepts them."""
 

@@ -14,7 +14,7 @@ from anywhere.operations import actions as operations
 from anywhere.operations.errors import operation_in_progress
 from anywhere.operations.models import ACTIVE, Operation
 from catalog.rules.values import put
-from services.approvals import plans
+from services.approvals import plans, twins
 from services.backups.actions import request_restore
 from services.core.actions import service_requests, undo_requests
 from services.core.errors import service_suspended
@@ -57,6 +57,7 @@ def request_promotion(standby: Service, user: User, *, is_source_off: bool = Fal
         _check_handover(row, is_source_off=is_source_off)
     write_audit(standby.organization, user, "service.promote_standby", standby, {"source_is_off": is_source_off})
     plans.note(row.source.cluster, row.source.name, "Suspend: its standby takes over")
+    twins.note_promotion(row.source, standby)
     summary = f"Promote in place of {errors.named(row.source)}"
     return _request(row, standby, user, "promote_standby", summary, is_source_off=is_source_off)
 

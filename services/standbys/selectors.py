@@ -4,6 +4,8 @@ from __future__ import annotations
 
 from django.db.models import Q, QuerySet
 
+from anywhere.clusters.models import Cluster
+from anywhere.operations.models import ACTIVE
 from services.backups import selectors as backups
 from services.core.models import Service, ServiceState
 from services.core.selectors.effective_values import is_standby
@@ -68,6 +70,13 @@ def takeover(source: Service) -> Standby | None:
 def holds_policy(service: Service, kind: str) -> bool:
     """Return whether the service is a former primary: its policies act for its successor now."""
     return bool(service.suspension) and takeover(service) is not None
+
+
+def guard_of_successor(source: Service) -> Cluster | None:
+    """Return the cluster of the standby that is taking the service's place, if it needs a second person."""
+    guarded = Standby.objects.filter(source=source, service__cluster__needs_approval=True)
+    row = guarded.filter(operation__kind="promote_standby", operation__state__in=ACTIVE).first()
+    return row.service.cluster if row else None
 
 
 def can_hand_over(source: Service) -> bool:

@@ -21,11 +21,15 @@ class Issuer:
 
     def __init__(self, address: str) -> None:
         self.address, self.asked = address, 0
+        self.delay_seconds, self.is_down = 0.0, False
         self.key = rsa.generate_private_key(public_exponent=65537, key_size=2048)
         self.keys = [{**json.loads(RSAAlgorithm.to_jwk(self.key.public_key())), "kid": "one"}]
 
     def answer(self, path: str) -> Any:
         """Return the document at a path, or None."""
+        time.sleep(self.delay_seconds)
+        if self.is_down:
+            return None
         if path == "/.well-known/openid-configuration":
             return {"issuer": self.address, "jwks_uri": f"{self.address}/keys"}
         if path != "/keys":

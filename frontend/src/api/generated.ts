@@ -6269,6 +6269,7 @@ export interface components {
             client_id: string;
             scopes: string;
             groups_claim: string;
+            allowed_domains: string[];
             max_age_days: number;
             /** @description Return a digest that changes with the client secret. */
             readonly secrets_version: string;
@@ -6285,6 +6286,8 @@ export interface components {
             /** @description Empty: profile, email and offline_access. */
             scopes?: string;
             groups_claim?: string;
+            /** @description Only people of these domains can sign in; for Google, of these Workspace domains. Empty: all. */
+            allowed_domains?: string[];
             /** @description How long access lasts without the provider's confirmation. */
             max_age_days?: number;
         };
@@ -6355,11 +6358,8 @@ export interface components {
             readonly invited_by: string | null;
             /** Format: date-time */
             invited_at: string;
-            /**
-             * Format: date-time
-             * @description When its one-time link stops working.
-             */
-            link_expires_at: string | null;
+            /** Format: date-time */
+            readonly link_expires_at: string | null;
             mail_state: components["schemas"]["MailStateEnum"];
             /** @description Why the mail failed. */
             mail_error: string;
@@ -6794,6 +6794,11 @@ export interface components {
             mail_state?: components["schemas"]["MailStateEnum"];
             /** @description Return whether an administrator has disabled the member's account. */
             readonly is_disabled: boolean;
+            /**
+             * @description Whether the member has no access until they sign in with single sign-on again.
+             * @default false
+             */
+            is_suspended?: boolean;
             readonly sources: components["schemas"]["RoleSource"][];
         };
         /** @description A page of MemberOut. */

@@ -26,6 +26,6 @@ export const membersQuery = (org: string) =>
 export function useOwnerNames(org: string): string[] {
   const { data } = useQuery(membersQuery(org))
   return (data ?? [])
-    .filter(({ role, is_disabled }) => role === 'owner' && !is_disabled)
+    .filter(({ role, is_disabled, is_suspended }) => role === 'owner' && !is_disabled && !is_suspended)
     .map(({ name, email }) => name || email)
 }

@@ -35,7 +35,7 @@ SWITCH_INTERVAL = timedelta(seconds=30)  # keeps open pages of two organizations
 
 def open_memberships(user: User) -> QuerySet[Membership]:
     """Return the user's memberships in organizations whose sign-in requirements their session or token meets."""
-    rows = Membership.objects.filter(user=user)
+    rows = Membership.objects.filter(user=user, is_suspended=False)
     return rows if user.proofs is None else rows.filter(organization__required_proofs__contained_by=user.proofs)
 
 
@@ -129,7 +129,7 @@ def get_organization(
     Record it as the person's current organization, except for background requests of an open page (`is_used=False`).
     A token with a limit is refused, unless the caller applies that limit with `check_place` or `within_limit`.
     """
-    own = Membership.objects.filter(user=_signed_in(user))
+    own = Membership.objects.filter(user=_signed_in(user), is_suspended=False)
     newest = own.filter(used_at__isnull=False).order_by("-used_at").values("used_at")[:1]
     rows = own.select_related("organization").annotate(newest_use=Subquery(newest))
     membership = found(rows.filter(organization__slug=slug))

@@ -7,12 +7,12 @@ from datetime import timedelta
 
 from django.conf import settings
 from django.db import transaction
-from django.db.models import Exists, OuterRef, Q
+from django.db.models import Q
 from django.utils import timezone
 
 from anywhere.accounts import errors, mail
 from anywhere.accounts.models import AuditEntry, Invitation, MailState, Role, User
-from anywhere.accounts.selectors import active_owners
+from anywhere.accounts.selectors import valid_invitations
 from anywhere.accounts.tokens import digest
 
 LIFETIME = timedelta(days=7)
@@ -41,10 +41,8 @@ def issue(invitation: Invitation, inviter: User) -> str:
 
 
 def invitation_of(secret: str) -> Invitation:
-    """Return the invitation of a link, or raise LinkNotValid. An owner who was removed keeps no way back in."""
-    inviter_is_owner = active_owners().filter(organization=OuterRef("organization"), user=OuterRef("invited_by"))
-    rows = Invitation.objects.filter(Exists(inviter_is_owner), link_expires_at__gt=timezone.now())
-    invitation = rows.filter(Q(shown_digest=digest(secret)) | Q(mailed_digest=digest(secret))).first()
+    """Return the invitation of a link, or raise LinkNotValid."""
+    invitation = valid_invitations().filter(Q(shown_digest=digest(secret)) | Q(mailed_digest=digest(secret))).first()
     if invitation is None:
         raise errors.invitation_link_not_valid()
     return invitation

@@ -7,8 +7,9 @@ from django.db import transaction
 from anywhere.accounts import errors, invitation_links
 from anywhere.accounts.access import found
 from anywhere.accounts.actions import new_person, write_audit
-from anywhere.accounts.memberships import changing_members, update_role
+from anywhere.accounts.memberships import changing_members, set_source
 from anywhere.accounts.models import DIRECT, Invitation, Membership, Organization, Role, User
+from anywhere.accounts.selectors import valid_invitations
 from anywhere.lib.locks import lock_until_commit
 
 MAX_INVITATIONS = 500  # pending in one organization
@@ -78,15 +79,15 @@ def accept_link(signed_in: User | None, secret: str, name: str = "", password: s
 
 
 def accept(invitation: Invitation, person: User) -> Membership:
-    """Accept the invitation and return the membership; raise NotFoundFault if it was withdrawn meanwhile."""
+    """Accept the invitation and return the membership; raise NotFoundFault if it is no longer valid."""
     with changing_members(invitation.organization):
-        invitation = found(Invitation.objects.select_for_update().filter(pk=invitation.pk))
+        invitation = found(valid_invitations().select_for_update().filter(pk=invitation.pk))
         membership, _ = Membership.objects.get_or_create(
             organization=invitation.organization,
             user=person,
             defaults={"id": invitation.pk, "role": invitation.role},
         )
-        update_role(membership, {DIRECT: invitation.role} | membership.granted, person)  # if sign-on was first
+        set_source(membership, DIRECT, membership.granted.get(DIRECT, invitation.role), person)  # if sign-on was first
         subject = ("member", membership.pk, person.email)
         write_audit(invitation.organization, person, "member.join", subject, {"role": Role(membership.role).label})
         Invitation.objects.filter(pk=invitation.pk).delete()

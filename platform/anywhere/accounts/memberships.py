@@ -38,19 +38,44 @@ def grant(
         membership = organization.memberships.filter(user=user).first()
         if membership is None:
             return _add(organization, user, source, role, actor) if role else None
-        sources = {name: given for name, given in (membership.granted | {source: role}).items() if given}
-        if not sources:
+        if role:
+            set_source(membership, source, role, actor)
+        elif others := {name: given for name, given in membership.granted.items() if name != source}:
+            update_role(membership, others, actor)
+        else:
             _remove(membership, actor)
             return None
-        update_role(membership, sources, actor)
     return membership
+
+
+def suspend(organization: Organization, user: User, source: str) -> None:
+    """Take away the role that one source gives, until it gives one again. The person stays in their teams."""
+    with changing_members(organization, keeps_owner=False):
+        membership = organization.memberships.filter(user=user).first()
+        if membership and set(membership.granted) == {source}:
+            membership.is_suspended = True
+            membership.save(update_fields=["is_suspended"])
+        else:
+            grant(organization, user, source, None)
+
+
+def set_source(membership: Membership, source: str, role: int, actor: User | None) -> None:
+    """Set the role that one source gives. Call it within `changing_members`.
+
+    That ends a suspension; the suspended source counts again only if it is this one.
+    """
+    others = {} if membership.is_suspended else membership.granted
+    if membership.is_suspended:
+        membership.is_suspended = False
+        membership.save(update_fields=["is_suspended"])
+    update_role(membership, others | {source: role}, actor)
 
 
 def change_role(membership: Membership, actor: User, role: Role) -> Membership:
     """Change the member's direct role and return the membership; a team or a provider may still give a higher one."""
     with changing_members(membership.organization):
         current = found(Membership.objects.filter(pk=membership.pk))
-        update_role(current, current.granted | {DIRECT: role}, actor)
+        set_source(current, DIRECT, role, actor)
     return current
 
 

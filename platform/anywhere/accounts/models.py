@@ -101,6 +101,8 @@ class Membership(Row):
     user = models.ForeignKey(User, on_delete=models.CASCADE, related_name="memberships")
     role = models.PositiveSmallIntegerField(choices=Role.choices, default=Role.MEMBER)
     sources = models.JSONField(default=dict, db_default={})  # read it through `granted`
+    # Its only source, an identity provider, waits for the person to sign in again. Until then it gives no access.
+    is_suspended = models.BooleanField(default=False, db_default=False)
     used_at = models.DateTimeField(null=True, blank=True)  # last use, accurate to a few minutes
 
     class Meta:
@@ -192,6 +194,8 @@ class ApiToken(TokenRights):
     name = models.CharField(max_length=80)
     prefix = models.CharField(max_length=12)
     proofs = models.JSONField(default=list, db_default=models.Value([], models.JSONField()))  # of its creator
+    # The proofs of the identity providers that wait for its person to sign in again. Until then it is refused.
+    suspended_by = models.JSONField(default=list, db_default=models.Value([], models.JSONField()))
     digest = models.CharField(max_length=64, unique=True)
     expires_at = models.DateTimeField(null=True, blank=True)
     last_used_at = models.DateTimeField(null=True, blank=True)

@@ -43,6 +43,14 @@ class MailedResetTokens(PasswordResetTokenGenerator):
     key_salt = "anywhere.accounts.mailed_reset"
 
 
+class AdministratorResetTokens(PasswordResetTokenGenerator):
+    """The tokens of one administrator's links, which end with that role."""
+
+    def __init__(self, administrator: UUID) -> None:
+        super().__init__()
+        self.key_salt = f"anywhere.accounts.administrator_reset.{administrator}"
+
+
 def request_reset_mail(email: str) -> bool:
     """Return whether the portal can send mail. A worker looks the address up, so timing reveals no account."""
     return mail.server() is not None and mail.enqueue(MAIL_TASK, email.strip().lower())
@@ -71,20 +79,22 @@ def create_reset_link(person: User, administrator: User) -> str:
     if not person.is_active:
         raise errors.person_disabled()
     write_account_audit(person, "account.create_reset_link", actor=administrator)
-    return _link(person, default_token_generator)
+    return f"{_link(person, AdministratorResetTokens(administrator.pk))}.{administrator.pk.hex}"
 
 
 def reset_password(secret: str, new_password: str) -> User:
     """Set the password, revoke the person's tokens and end their sessions; raise LinkNotValid or WeakPassword."""
-    key, _, token = secret.partition(".")
+    key, _, rest = secret.partition(".")
+    token, _, issuer = rest.partition(".")
     try:
         rows = people().filter(pk=UUID(key), is_active=True)
+        administrator = UUID(issuer) if issuer else None
     except ValueError:
         raise errors.reset_link_not_valid() from None
     with transaction.atomic():
         person = rows.select_for_update(no_key=True).first()
         was_mailed = MailedResetTokens().check_token(person, token)
-        if person is None or not (was_mailed or default_token_generator.check_token(person, token)):
+        if person is None or not (was_mailed or _is_from_administrator(person, token, administrator)):
             raise errors.reset_link_not_valid()
         replace_password(person, new_password, "account.reset_password")
         if was_mailed and _can_be_claimed(person):
@@ -94,6 +104,14 @@ def reset_password(secret: str, new_password: str) -> User:
         elif not person.is_address_confirmed:
             unconfirmed_account_reset.send(User, user=person)
     return person
+
+
+def _is_from_administrator(person: User, token: str, administrator: UUID | None) -> bool:
+    if administrator is None:  # the links of version 0.3.0 do not name one
+        return default_token_generator.check_token(person, token)
+    administrators = people().filter(is_staff=True, is_active=True)
+    may_reset = administrator == person.pk or administrators.filter(pk=administrator).exists()
+    return may_reset and AdministratorResetTokens(administrator).check_token(person, token)
 
 
 def _can_be_claimed(person: User) -> bool:

@@ -2,36 +2,59 @@
 
 from __future__ import annotations
 
-from django.db.models import Count, F, Prefetch, Q, QuerySet
+from django.db.models import Count, Exists, F, OuterRef, Prefetch, Q, QuerySet
+from django.utils import timezone
 
 from anywhere.accounts.models import Invitation, Membership, Organization, Role, Team, User
 
 
 def organizations_of(user: User) -> QuerySet[Organization]:
     """Return the person's organizations, each with the person's `role`."""
-    return Organization.objects.filter(memberships__user=user).annotate(role=F("memberships__role"))
+    rows = Organization.objects.filter(memberships__user=user, memberships__is_suspended=False)
+    return rows.annotate(role=F("memberships__role"))
 
 
 def last_used(user: User) -> str | None:
     """Return the slug of the organization the person used last, else of the first they joined, or None."""
-    rows = Membership.objects.filter(user=user).order_by(F("used_at").desc(nulls_last=True), "created_at", "pk")
+    rows = Membership.objects.filter(user=user, is_suspended=False)
+    rows = rows.order_by(F("used_at").desc(nulls_last=True), "created_at", "pk")
     return rows.values_list("organization__slug", flat=True).first()
+
+
+def valid_invitations() -> QuerySet[Invitation]:
+    """Return the invitations that can be accepted, by any route. An owner who was removed keeps no way back in.
+
+    Those from before there were links have no expiry.
+    """
+    is_old = Q(link_expires_at=None)
+    is_in_time = is_old | Q(link_expires_at__gt=timezone.now())
+    return Invitation.objects.filter(is_in_time, _inviter_is_owner() | (is_old & Q(invited_by=None)))
+
+
+def _inviter_is_owner() -> Exists:
+    return Exists(active_owners().filter(organization=OuterRef("organization"), user=OuterRef("invited_by")))
 
 
 def invitations_for(user: User) -> QuerySet[Invitation]:
     """Return the invitations that the person can answer without a link: none if the address may be another's."""
-    rows = Invitation.objects.filter(email=user.email).select_related("organization", "invited_by")
+    rows = valid_invitations().filter(email=user.email).select_related("organization", "invited_by")
     return rows if user.is_address_confirmed else rows.none()
 
 
 def invitations_of(organization: Organization) -> QuerySet[Invitation]:
-    """Return the open invitations of an organization."""
-    return Invitation.objects.filter(organization=organization).select_related("organization", "invited_by")
+    """Return the unanswered invitations of an organization, also those that an owner has to renew."""
+    rows = Invitation.objects.filter(organization=organization).annotate(has_inviter=_inviter_is_owner())
+    return rows.select_related("organization", "invited_by")
+
+
+def active_memberships() -> QuerySet[Membership]:
+    """Return the memberships that give access: neither is the account disabled, nor the membership suspended."""
+    return Membership.objects.filter(user__is_active=True, is_suspended=False)
 
 
 def active_owners() -> QuerySet[Membership]:
-    """Return the memberships of all owners who are not disabled."""
-    return Membership.objects.filter(role=Role.OWNER, user__is_active=True)
+    """Return the active memberships of all owners."""
+    return active_memberships().filter(role=Role.OWNER)
 
 
 def people() -> QuerySet[User]:

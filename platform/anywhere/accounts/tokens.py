@@ -75,6 +75,8 @@ def _signed_in(token: str) -> tuple[User, ApiToken]:
     found = ApiToken.objects.select_related("user").filter(alive, digest=digest(token), user__is_active=True).first()
     if found is None:
         raise AuthenticationFailed("The token is unknown or has expired.")
+    if found.suspended_by:
+        raise AuthenticationFailed("The token is suspended until its owner signs in with single sign-on again.")
     if found.last_used_at is None or found.last_used_at < now - USE_INTERVAL:
         ApiToken.objects.filter(pk=found.pk).update(last_used_at=now)
     found.user.token = found

@@ -112,6 +112,7 @@ class ClusterShare(Row):
     pod_security = models.CharField(max_length=10, default="restricted")
     domain = models.CharField(max_length=200, blank=True)  # of its ingresses
     networks = models.JSONField(default=list)  # the private ones that its pods may reach
+    offered_by = models.ForeignKey(User, null=True, on_delete=models.SET_NULL, related_name="+")  # who set the terms
     is_ready = models.BooleanField(default=False)  # the namespace was created and confined
     is_ending = models.BooleanField(default=False)
     operation = models.ForeignKey(Operation, null=True, on_delete=models.SET_NULL, related_name="+")

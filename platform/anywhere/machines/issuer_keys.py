@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import json
+import time
 from typing import Any
 
 from django.core.cache import cache
@@ -15,6 +16,9 @@ from anywhere.machines import errors
 KEPT_SECONDS = 3600
 PAUSE_SECONDS = 60  # minimum time between refetches for an unknown key ID
 DEADLINE_SECONDS = 10.0
+FETCH_SECONDS = 2 * DEADLINE_SECONDS + 1  # two requests
+POLL_SECONDS = 0.05
+FETCHING, FETCHED = "fetching", "fetched"
 MAX_BYTES = 256 * 1024
 DISCOVERY = "/.well-known/openid-configuration"
 
@@ -22,13 +26,37 @@ DISCOVERY = "/.well-known/openid-configuration"
 def find(issuer: str, key_id: str) -> dict[str, Any]:
     """Return the key (a JWK) of this id; raise IssuerNotReachable, or RunNotTrusted when the issuer has no such key."""
     name = f"issuer-keys:{issuer}"
-    known = cache.get(name)
-    if (known is None or key_id not in known) and cache.add(f"{name}:asked", 1, PAUSE_SECONDS if known else 1):
-        known = _ask(issuer)
-        cache.set(name, known, KEPT_SECONDS)
-    if key := (known or {}).get(key_id):
+    known = cache.get(name) or {}
+    if key_id not in known:
+        known = _refresh(issuer, name, PAUSE_SECONDS if known else 1)
+    if key := known.get(key_id):
         return dict(key)
     raise errors.unknown_key(issuer)
+
+
+def _refresh(issuer: str, name: str, pause_seconds: int) -> dict[str, Any]:
+    """Return the issuer's current keys. One caller fetches them; the others wait for it and share its result.
+
+    That result, also a failure, answers all callers for `pause_seconds`.
+    """
+    state, deadline = f"{name}:fetch", time.monotonic() + FETCH_SECONDS
+    while not cache.add(state, FETCHING, FETCH_SECONDS):
+        outcome = cache.get(state)
+        if outcome == FETCHED:
+            return dict(cache.get(name) or {})
+        if outcome not in (FETCHING, None):
+            raise errors.IssuerNotReachable(outcome)
+        if time.monotonic() > deadline:
+            raise errors.issuer_not_reachable(issuer, "It did not answer in time.")
+        time.sleep(POLL_SECONDS)
+    try:
+        keys = _ask(issuer)
+    except errors.IssuerNotReachable as error:
+        cache.set(state, error.detail, pause_seconds)
+        raise
+    cache.set(name, keys, KEPT_SECONDS)
+    cache.set(state, FETCHED, pause_seconds)
+    return keys
 
 
 def _ask(issuer: str) -> dict[str, Any]:

@@ -7,7 +7,8 @@ from typing import Any
 from django.db.models import Q, QuerySet
 
 from anywhere.accounts import access
-from anywhere.accounts.models import Membership, Role, User
+from anywhere.accounts.models import Role, User
+from anywhere.accounts.selectors import active_memberships
 from anywhere.operations.models import READ_ONLY_KINDS, Operation
 
 # The kinds that an operator may request, and those that they start as their parts.
@@ -44,5 +45,5 @@ def is_still_allowed(operation: Operation) -> bool:
     least = Role.OPERATOR if operation.kind in OPERATOR_KINDS else Role.MEMBER
     if operation.kind in READ_ONLY_KINDS:
         least = Role.VIEWER
-    members = Membership.objects.filter(organization=operation.organization_id, role__gte=least, user__is_active=True)
+    members = active_memberships().filter(organization=operation.organization_id, role__gte=least)
     return members.filter(user=operation.requested_by_id).exists()

@@ -25,6 +25,7 @@ def change(request: HttpRequest, organization: Organization | None, actor: User,
     """Apply all changes or none; new mappings take effect at once, by the groups that were last seen."""
     identities.lock(organization and organization.pk)
     provider = selectors.provider_of(organization.slug if organization else None)
+    was_public = provider is not None and selectors.admits_the_public(provider)
     if changes.get("provider"):
         provider = _save_provider(organization, provider, actor, dict(changes["provider"]))
     if organization and "requires_second_factor" in changes:
@@ -41,8 +42,11 @@ def change(request: HttpRequest, organization: Organization | None, actor: User,
     if changes.get("provider", True) is None:
         _remove_provider(request, provider, actor)
     provider.save()
+    if selectors.admits_the_public(provider) and not was_public:
+        raise errors.open_to_the_public("mappings" if "mappings" in changes else "provider.allowed_domains")
     if "provider" in changes or "mappings" in changes:
         with memberships.changing_members(organization) if organization else nullcontext():
+            _suspend_other_domains(provider, actor)
             for identity in provider.identities.filter(ended_at=None).select_related("user"):
                 identities.apply_roles(identity)
 
@@ -67,8 +71,18 @@ def _save_provider(
     for name, value in (fields | {"is_active": True}).items():
         setattr(provider, name, value)
     provider.save()
-    write_audit(organization, actor, "sso.save_provider", provider, {"issuer": provider.issuer})
+    detail = {"issuer": provider.issuer, "allowed_domains": provider.allowed_domains}
+    write_audit(organization, actor, "sso.save_provider", provider, detail)
     return provider
+
+
+def _suspend_other_domains(provider: IdentityProvider, actor: User) -> None:
+    """Suspend the people who are not known to be in an allowed domain."""
+    for identity in selectors.live_identities().filter(provider=provider):
+        if not rules.is_admitted(identity.domain, provider.allowed_domains):
+            if identity.user == actor:
+                raise errors.own_domain_missing(provider.name, identity.domain)
+            identities.suspend(identity, "domain")
 
 
 def _remove_provider(request: HttpRequest, provider: IdentityProvider, actor: User) -> None:
@@ -77,6 +91,8 @@ def _remove_provider(request: HttpRequest, provider: IdentityProvider, actor: Us
     if not actor.has_usable_password() and not any(map(selectors.opens_account, others)):
         raise errors.WouldLockOut("You sign in only through this provider. Ask an administrator for a reset link.")
     require_sso(provider, actor, False)
+    for identity in provider.identities.filter(is_suspended=True):
+        identities.end(identity, "provider removed")
     own = [actor.token.pk] if actor.token else []
     ApiToken.objects.filter(proofs__contains=[provider.proof]).exclude(pk__in=own).delete()
     sessions.end(provider.identities.values_list("user", flat=True), [provider.proof], but=request)
@@ -149,12 +165,17 @@ def _require(organization: Organization, actor: User | None, proof: str, is_requ
 
 def record_test(provider: IdentityProvider, answer: rules.ProviderAnswer) -> None:
     """Keep the result of a test sign-in, which changes no account."""
+    warnings = rules.warnings_of(answer, provider.groups_claim)
+    if not rules.is_admitted(rules.domain_of(provider.issuer, answer), provider.allowed_domains):
+        warnings.append("This account is not in an allowed domain, so it cannot sign in and gets no role.")
+    if selectors.admits_the_public(provider):
+        warnings.append(errors.PUBLIC)
     provider.last_test = {
         "at": timezone.now().isoformat(),
         "email": answer.email,
         "claims": answer.claims,
         "groups": answer.groups or [],
-        "warnings": rules.warnings_of(answer, provider.groups_claim),
+        "warnings": warnings,
     }
     provider.save(update_fields=["last_test"])
 

@@ -19,6 +19,8 @@ from anywhere.signon.models import FactorSecret
 
 DEADLINE_SECONDS = 5.0
 MAX_BYTES = 512 * 1024
+# The errors that only a new sign-in resolves. Entra ID answers a refresh with the second, too.
+NEEDS_SIGN_IN = ("invalid_grant", "interaction_required", "login_required", "consent_required")
 
 
 def url_problem(url: str) -> str:
@@ -63,7 +65,7 @@ def _refusal(url: str, status: int, content: bytes) -> SignOnFailed:
     code = None
     with suppress(ValueError, AttributeError):
         code = json.loads(content).get("error")
-    if code == "invalid_grant" and status < 500:
+    if code in NEEDS_SIGN_IN and status < 500:
         return GrantRefused("The provider does not accept this sign-in any more. Start again.")
     if code in ("invalid_client", "unauthorized_client"):
         return SignOnFailed("The provider does not accept the client ID or the client secret.")

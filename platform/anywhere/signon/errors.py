@@ -83,3 +83,18 @@ class WouldLockOut(ConflictFault):
 
     code = "sso.would_lock_out"
     title = "This would lock you out"
+
+
+def own_domain_missing(provider: str, domain: str) -> WouldLockOut:
+    """Return the error for allowed domains without that of their author, which may not be known yet."""
+    if domain:
+        return WouldLockOut(f"Your own account is in {domain}. Allow that domain too.")
+    return WouldLockOut(f"The domain of your own account is not known. Sign in through {provider} again, then retry.")
+
+
+PUBLIC = "Without allowed domains, the group * is everybody with a Google account. Set the provider's allowed domains."
+
+
+def open_to_the_public(field: str) -> UserFault:
+    """Return the error for settings that would give a role to every account of a public issuer."""
+    return UserFault.of_field(field, PUBLIC)

@@ -28,6 +28,7 @@ class IdentityProvider(Row):
     client_secret_blob = SealedField()
     scopes = models.CharField(max_length=300, blank=True)
     groups_claim = models.CharField(max_length=200, default="groups")
+    allowed_domains = models.JSONField(default=list, db_default=models.Value([], models.JSONField()))  # empty: all
     max_age_days = models.PositiveSmallIntegerField(default=7)
     # These two are the portal's; an organization has `required_proofs`.
     is_required = models.BooleanField(default=False)
@@ -69,11 +70,13 @@ class LinkedIdentity(Row):
     user = models.ForeignKey(User, on_delete=models.CASCADE, related_name="identities")
     has_created_account = models.BooleanField(default=False)
     groups = models.JSONField(default=list)
+    domain = models.CharField(max_length=254, blank=True, default="", db_default="")  # see rules.domain_of
     refresh_token_blob = SealedField()
     refresh_expires_at = models.DateTimeField(null=True)
     confirmed_at = models.DateTimeField(default=timezone.now)
     checked_at = models.DateTimeField(default=timezone.now)
-    ended_at = models.DateTimeField(null=True)
+    ended_at = models.DateTimeField(null=True)  # since when it gives no access
+    is_suspended = models.BooleanField(default=False, db_default=False)  # a sign-in brings tokens and teams back
 
     refresh_token = Sealed("refresh_token_blob")
 

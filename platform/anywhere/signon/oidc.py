@@ -22,7 +22,7 @@ from anywhere.accounts.models import Organization
 from anywhere.signon.adapters import SignOnAdapter, url_problem
 from anywhere.signon.errors import SignOnFailed
 from anywhere.signon.models import IdentityProvider
-from anywhere.signon.rules import ProviderAnswer, groups_of
+from anywhere.signon.rules import ProviderAnswer, authorization_parameters, groups_of
 
 MAX_REFRESH_SECONDS = 10 * 365 * 86400
 NOT_STORABLE = re.compile("\\\\u0000|[\ud800-\udfff]")  # in JSON text, by PostgreSQL
@@ -76,7 +76,7 @@ class RelyingParty(OpenIDConnectProvider):
     def start(self, purpose: str, next_path: str) -> str:
         """Keep the state of a new attempt in the session, and return the URL of the provider's sign-in page."""
         nonce = secrets.token_urlsafe()
-        parameters = {"nonce": nonce} | ({"prompt": "login"} if purpose == "test" else {})
+        parameters = {"nonce": nonce} | authorization_parameters(self.row.issuer, is_test=purpose == "test")
         with _translated():
             offline = {"offline_access"} & set(self.endpoints.openid_config.get("scopes_supported") or ())
             scopes = ["openid", *(self.row.scopes.split() or ["profile", "email", *offline])]

@@ -10,13 +10,14 @@ from django.db import transaction
 from django.db.models import QuerySet
 from django.utils import timezone
 
-from anywhere.signon import identities, selectors
+from anywhere.signon import identities, rules, selectors
 from anywhere.signon.errors import GrantRefused, SignOnFailed
 from anywhere.signon.models import IdentityProvider, LinkedIdentity
 from anywhere.signon.oidc import RelyingParty
 from anywhere.signon.rules import ProviderAnswer
 
 BATCH_SECONDS = 10
+SUSPENSION = timedelta(days=30)
 
 
 def due() -> QuerySet[LinkedIdentity]:
@@ -36,6 +37,16 @@ def check_due(provider: IdentityProvider) -> None:
             _check(party, identity)
 
 
+def end_suspensions() -> None:
+    """End the identities whose people have not signed in again in time."""
+    overdue = LinkedIdentity.objects.filter(is_suspended=True, ended_at__lte=timezone.now() - SUSPENSION)
+    for pk, organization in overdue.values_list("pk", "provider__organization")[:100]:
+        with transaction.atomic():
+            identities.lock(organization)
+            if identity := overdue.filter(pk=pk).first():
+                identities.end(identity, "no sign-in")
+
+
 def _check(party: RelyingParty, identity: LinkedIdentity) -> None:
     answer, is_refused = None, False
     try:
@@ -47,11 +58,17 @@ def _check(party: RelyingParty, identity: LinkedIdentity) -> None:
     with transaction.atomic():
         identities.lock(identity.provider.organization_id)
         current = _unchanged(identity).first()
-        if current and answer:
+        if current and answer and not _is_admitted(current, answer):
+            identities.suspend(current, "domain")
+        elif current and answer:
             identities.confirm(current, answer)
             IdentityProvider.objects.filter(pk=identity.provider_id).exclude(check_problem="").update(check_problem="")
         elif current and (is_refused or current.is_stale):
-            identities.end(current, "refused" if is_refused else "expired")
+            identities.suspend(current, "refused" if is_refused else "expired")
+
+
+def _is_admitted(identity: LinkedIdentity, answer: ProviderAnswer) -> bool:
+    return rules.is_admitted(identities.current_domain(identity, answer), identity.provider.allowed_domains)
 
 
 def _ask(party: RelyingParty, identity: LinkedIdentity) -> ProviderAnswer | None:

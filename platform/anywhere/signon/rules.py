@@ -7,6 +7,7 @@ from dataclasses import dataclass, field
 from typing import Any, TypeVar
 
 EVERYBODY = "*"
+GOOGLE = "https://accounts.google.com"  # one issuer for all companies and all private accounts
 Where = TypeVar("Where")
 
 
@@ -33,6 +34,40 @@ class ProviderAnswer:
     def is_email_verified(self) -> bool:
         """Return whether the provider vouches for the address."""
         return bool(self.claims.get("email")) and self.claims.get("email_verified") in (True, "true")
+
+
+def authorization_parameters(issuer: str, *, is_test: bool) -> dict[str, str]:
+    """Return what a sign-in request needs beyond its scopes. A test lets the person choose another account.
+
+    Google has neither the scope offline_access nor the prompt "login". It sends a refresh token only for offline
+    access, and only when it has just asked for consent.
+    """
+    if issuer == GOOGLE:
+        return {"access_type": "offline", "prompt": "select_account consent" if is_test else "consent"}
+    return {"prompt": "login"} if is_test else {}
+
+
+def domain_of(issuer: str, answer: ProviderAnswer) -> str:
+    """Return the domain that the provider puts the person in, or "".
+
+    Anybody can open a private Google account with a company's address, so there only the claim `hd` counts. Entra ID
+    sends no `email_verified`, so elsewhere an address counts unless it is marked as unverified.
+    """
+    if issuer == GOOGLE:
+        return str(answer.claims.get("hd") or "").lower()[:254]
+    if "@" not in answer.email or answer.claims.get("email_verified") in (False, "false"):
+        return ""
+    return answer.email.rpartition("@")[2][:254]
+
+
+def is_admitted(domain: str, allowed_domains: Collection[str]) -> bool:
+    """Return whether a provider's list admits a domain; an empty list admits everybody."""
+    return not allowed_domains or domain in allowed_domains
+
+
+def admits_the_public(issuer: str, allowed_domains: Collection[str], mapped_groups: Collection[str]) -> bool:
+    """Return whether anybody who opens an account at the issuer may get a role."""
+    return issuer == GOOGLE and not allowed_domains and EVERYBODY in mapped_groups
 
 
 def groups_of(id_token: Mapping[str, Any], userinfo: Mapping[str, Any], claim: str) -> list[str] | None:

@@ -35,6 +35,12 @@ def roles_for(provider: IdentityProvider, groups: Collection[str]) -> dict[Organ
     return rules.roles_of(groups, ((row.group, row.organization, row.role) for row in mappings))
 
 
+def admits_the_public(provider: IdentityProvider) -> bool:
+    """Return whether the provider's settings give a role to anybody who opens an account at its issuer."""
+    groups = provider.mappings.values_list("group", flat=True)
+    return provider.is_active and rules.admits_the_public(provider.issuer, provider.allowed_domains, groups)
+
+
 def opens_account(identity: LinkedIdentity) -> bool:
     """Return whether the identity alone signs its person in.
 

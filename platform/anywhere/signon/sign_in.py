@@ -102,6 +102,7 @@ def with_provider(request: HttpRequest, provider: IdentityProvider, answer: Prov
     """Start a session; return False if the account's password or second factor has to follow."""
     if provider.organization and (required := selectors.required_provider()):
         raise errors.PasswordsOff(f"Sign in through {required.name} first, then open the organization.")
+    identities.check_domain(provider, answer)
     with transaction.atomic():
         identities.lock(provider.organization_id)
         identity = provider.identities.filter(subject=answer.subject).first()

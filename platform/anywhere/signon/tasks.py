@@ -12,9 +12,10 @@ from anywhere.signon.models import IdentityProvider
 
 @shared_task(name="signon.sweep", ignore_result=True, expires=30)
 def sweep_identities() -> None:
-    """Queue a check for each provider with due identities, and delete expired sessions."""
+    """Queue a check for each provider with due identities, end old suspensions, and delete expired sessions."""
     providers = rechecks.due().values_list("provider__organization", "provider").distinct()
     backlog.add(check_identities, [(organization or pk, pk) for organization, pk in providers])
+    rechecks.end_suspensions()
     SessionStore.clear_expired()
 
 

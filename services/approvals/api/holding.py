@@ -28,5 +28,6 @@ def hold_back(view: ApiView, handle: Callable[[], Response]) -> Response:
         response = handle()
         steps = plans.steps_of(record, calls.options_of(call))
         if cluster := next((cluster for cluster, _ in steps if cluster.pk in guarded), None):
-            raise actions.hold(cluster, user, [step for _, step in steps], call=call)
+            raise actions.hold(cluster, user, [step for _, step in steps], call=call, topic=record.topic)
+        actions.outdate(user, record.topic)
         return response

@@ -14,6 +14,7 @@ from anywhere.clusters.access import get_cluster_by_name
 from anywhere.lib.api.serializers import EmptyIn
 from anywhere.lib.api.views import ApiRequest, ApiView
 from anywhere.operations.api.serializers import OperationOut
+from services.approvals import credentials
 from services.backups import actions, errors, restore_plans, selectors
 from services.backups.api.serializers import (
     BackupHooksIn,
@@ -106,7 +107,9 @@ class ServiceBackupHooks(ApiView):
     @extend_schema(operation_id="backups_hooks", responses=BackupHooksOut)
     def get(self, request: ApiRequest, id: UUID) -> Response:
         """Return the hooks. Viewers may not read them."""
-        row = BackupHooks.objects.filter(service=get_service(request.user, id, to="reveal")).first()
+        service = get_service(request.user, id, to="reveal")
+        if row := BackupHooks.objects.filter(service=service).first():
+            credentials.require(service, request.user)  # a command may have a password
         return self.show(BackupHooksOut, row.commands if row else {})
 
     @extend_schema(operation_id="backups_set_hooks", request=BackupHooksIn, responses=BackupHooksOut)

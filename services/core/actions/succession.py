@@ -39,6 +39,7 @@ def inherit(original: Service, heir: Service, occasion: Occasion) -> None:
         Service.objects.select_for_update().filter(pk=heir.pk).exists()
         heir.refresh_from_db()
         _take_identity(original, heir, occasion)
+    _join_family(original, heir, occasion)
     for model in tables():
         declared: Inheritance = model.INHERITANCE  # type: ignore[attr-defined]
         if occasion not in declared.occasions:
@@ -47,6 +48,15 @@ def inherit(original: Service, heir: Service, occasion: Occasion) -> None:
             import_string(declared.by)(original, heir, occasion)
         else:
             _copy_rows(model, declared, original, heir)
+
+
+def _join_family(original: Service, heir: Service, occasion: Occasion) -> None:
+    """Record that the heir has the original's data or passwords: see `selectors.guarding`."""
+    if occasion == Occasion.PROMOTION or (occasion == Occasion.COPY and not original.secrets):
+        return
+    stays = [] if occasion in (Occasion.MOVE_INSTALL, Occasion.MOVE) else [str(original.cluster_id)]
+    heir.family, heir.origins = original.family, sorted({*original.origins, *stays})
+    heir.save(update_fields=["family", "origins"])
 
 
 def _copy_rows(model: Any, declared: Inheritance, original: Service, heir: Service) -> None:

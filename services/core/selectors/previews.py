@@ -15,13 +15,14 @@ from catalog.references import PORTAL
 from catalog.visibility import PUBLIC
 from services.core.models import Service
 from services.core.rules.template_texts import templates_in
+from services.core.selectors.guarding import guard_of
 
 
 def is_withheld(
     cluster: Cluster, user: User | None, version: Version, values: Mapping[str, Any], service: Service | None = None
 ) -> bool:
-    """Return whether the cluster needs approval, and the user may have written templates of the values or the chart."""
-    if not cluster.needs_approval:
+    """Return whether changes need approval, and the user may have written templates of the values or the chart."""
+    if not (guard_of(service) if service else cluster.needs_approval):
         return False
     if templates_in(values) - templates_in([version.plans, *([service.values, service.secrets] if service else [])]):
         return True

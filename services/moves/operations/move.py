@@ -172,7 +172,8 @@ def _check(run: Run, members: list[MovingService]) -> None:
 def _unchanged(member: MovingService) -> Service:
     """Lock and return the source; raise CannotMove when the target would not get what it has now."""
     source, stop = service_requests.lock_present(member.source()), member.child("stop")
-    is_edited = member.method != "install" and source.generation != member.generation
+    is_pinned = member.method != "install" or member.target.needs_approval  # to its data, or to what was approved
+    is_edited = is_pinned and source.generation != member.generation
     if is_edited or (stop and source.operation_id != stop.pk):
         raise errors.refused(source.name, errors.CHANGED)
     return source

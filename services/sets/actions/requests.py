@@ -17,11 +17,13 @@ from django.db import transaction
 from anywhere.accounts import access
 from anywhere.accounts.actions import write_audit
 from anywhere.accounts.models import Organization, User
+from anywhere.clusters.models import Cluster
 from anywhere.lib.errors import UserFault
 from anywhere.lib.locks import lock_until_commit
 from anywhere.operations import actions as operations
 from anywhere.operations.models import ACTIVE, Operation
 from services.approvals import plans
+from services.approvals.selectors import guard_of_changes
 from services.core.actions.service_requests import users_of
 from services.core.models import Service, ServiceState
 from services.core.rules.found_secrets import is_marked
@@ -31,7 +33,7 @@ from services.sets.actions.settings import save_settings
 from services.sets.actions.starting import SetApplier
 from services.sets.errors import InvalidDocument
 from services.sets.rules import documents
-from services.sets.rules.targets import ALONE, IDLE_ACTIONS, PlannedTarget, change, path_in
+from services.sets.rules.targets import ALONE, IDLE_ACTIONS, PlannedTarget, SetTarget, change, path_in
 from services.sets.selectors import installed
 
 
@@ -83,16 +85,20 @@ def request_apply(organization: Organization, user: User, request: SetRequest) -
     left = installed.of_set(organization, applier.name, known) if applier.name else []
     with transaction.atomic(), plans.recording():  # what is rolled back asks for no approval
         lines = [_rehearse(applier, entry) for entry in entries]
+        guards = {entry.target.key: _guard(applier, entry.target) for entry in entries}
         lines += _rehearse_pruning(applier, left) if request.prune else _kept(user, left)
         transaction.set_rollback(True)
     if request.dry_run:
         return SetPlan(applier.name, lines, None)
+    if applier.name:  # a commit that reverts another must not leave that one to be approved
+        places = sorted({str(line.target.cluster_id) for line in lines})
+        plans.replace_earlier(f"set {organization.pk} {applier.name} {places}")
     for entry, line in zip(entries, lines, strict=False):
         if line.action == "none" and entry.row and entry.row.managed_by:  # its file may have another name
             applier.mark(entry.row, entry.target, is_created=entry.row.managed_by["is_created"])
     work = [line for line in lines if line.action not in IDLE_ACTIONS]
     for line in sorted(work, key=lambda line: line.action != "prune"):  # lists of approvals show the first step
-        _note_for_approval(applier, line)
+        _note_for_approval(applier, line, guards.get(line.target.key) or _guard(applier, line.target))
     return SetPlan(applier.name, lines, _request_operation(applier, work, applier.name or read[0].file[-120:]))
 
 
@@ -113,7 +119,7 @@ def _rehearse(applier: SetApplier, entry: ResolvedDocument) -> PlannedTarget:
     target, row = entry.target, entry.row
     with entry.document.locating_errors():
         line, operation = applier.start(target, row)
-        if applier.cluster(target.cluster_id).needs_approval:
+        if _guard(applier, target):
             target.approved = list(line.changes)
             if line.changes:
                 line.changes += _hidden_values(entry)
@@ -171,13 +177,22 @@ def _rehearse_pruning(applier: SetApplier, rows: Sequence[installed.Installed]) 
     return lines
 
 
-def _note_for_approval(applier: SetApplier, line: PlannedTarget) -> None:
+def _guard(applier: SetApplier, target: SetTarget) -> Cluster | None:
+    """Return the cluster that needs a second person for the target."""
+    if (cluster := applier.cluster(target.cluster_id)).needs_approval:
+        return cluster
+    guarded = Cluster.objects.filter(organization=applier.organization, needs_approval=True)
+    row = installed.find(applier.organization, target) if guarded.exists() else None
+    return next(filter(None, map(guard_of_changes, installed.services_of(row).values())), None) if row else None
+
+
+def _note_for_approval(applier: SetApplier, line: PlannedTarget, guard: Cluster | None) -> None:
     target, cluster = line.target, applier.cluster(line.target.cluster_id)
-    if cluster.needs_approval and (line.action != "wait" or line.changes):
+    if guard and (line.action != "wait" or line.changes):
         changes = [{"what": "value", "to_default": False, **one} for one in line.changes]
         values = {member: spec.values for member, spec in target.specs.items()}
         title = f"{line.title} (set {applier.name})" if applier.name else line.title
-        plans.note(cluster, target.name, title, changes, values.get(ALONE, values))
+        plans.note(cluster, target.name, title, changes, values.get(ALONE, values), guard=guard)
 
 
 def _request_operation(applier: SetApplier, work: Sequence[PlannedTarget], title: str) -> Operation | None:

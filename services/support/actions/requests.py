@@ -3,12 +3,14 @@
 from __future__ import annotations
 
 from datetime import timedelta
+from typing import Any
 
 from django.db import IntegrityError, transaction
+from django.db.models.signals import ModelSignal, post_delete
 from django.utils import timezone
 
 from anywhere.accounts.actions import write_audit
-from anywhere.accounts.models import User
+from anywhere.accounts.models import Membership, Role, User
 from anywhere.operations import changes
 from services.core.models import Service
 from services.support import errors
@@ -60,6 +62,21 @@ def end(request: SupportRequest, user: User) -> SupportRequest:
             _announce(request)
     request.refresh_from_db(fields=["ended_at"])
     return request
+
+
+def end_with_role(instance: Membership | User, signal: ModelSignal, **_: Any) -> None:
+    """End the requests of a person who is removed, demoted or disabled: they may work for the provider."""
+    if isinstance(instance, User):
+        if instance.is_active:
+            return
+        own = SupportRequest.objects.filter(created_by=instance)
+    elif signal is post_delete or instance.role < Role.MEMBER:
+        own = SupportRequest.objects.filter(created_by=instance.user_id, organization=instance.organization_id)
+    else:
+        return
+    for request in own.filter(ended_at=None).select_related("provider"):
+        own.filter(pk=request.pk).update(ended_at=timezone.now())
+        _announce(request)
 
 
 def record_view(request: SupportRequest, user: User, what: str) -> None:

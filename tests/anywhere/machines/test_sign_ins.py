@@ -1,11 +1,16 @@
 """How programs get tokens, and how these end."""
 
+from concurrent.futures import ThreadPoolExecutor
+
 import pytest
 from cryptography.hazmat.primitives.asymmetric import rsa
+from django.core.cache import cache
 from django.utils import timezone
 from django.utils.dateparse import parse_datetime
 
 from anywhere.accounts.models import ApiToken, AuditEntry
+from anywhere.lib.errors import AppError
+from anywhere.machines import errors, issuer_keys
 from anywhere.machines.models import DeviceLogin
 from tests.support import factories
 from tests.support.issuer import running_issuer
@@ -84,6 +89,31 @@ def test_no_other_run_gets_a_token(job, issuer):
     others.append({"key": rsa.generate_private_key(public_exponent=65537, key_size=2048)})
     assert [claims for claims in others if exchange(issuer.token(PORTAL, **claims)).status_code != 403] == []
     assert exchange(issuer.token(PORTAL), "acme/other").status_code == exchange("text").status_code == 403
+
+
+@pytest.mark.parametrize(
+    ("cached", "key_id", "is_down", "outcome"),
+    [
+        (None, "one", False, "one"),
+        ({"former": {}}, "one", False, "one"),
+        (None, "other", False, errors.RunNotTrusted.code),
+        (None, "one", True, errors.IssuerNotReachable.code),
+    ],
+    ids=["cold cache", "rotated key", "unknown key", "issuer down"],
+)
+def test_parallel_sign_ins_share_one_fetch_of_the_keys(settings, cached, key_id, is_down, outcome):
+    def find(_):
+        try:
+            return issuer_keys.find(slow.address, key_id)["kid"]
+        except AppError as error:
+            return error.code
+
+    settings.ALLOW_LOOPBACK_CLUSTERS = True
+    with running_issuer() as slow, ThreadPoolExecutor(4) as pool:
+        slow.delay_seconds, slow.is_down = 0.15, is_down
+        cache.set(f"issuer-keys:{slow.address}", cached)
+        assert list(pool.map(find, range(4))) == [outcome] * 4
+        assert slow.asked == (0 if is_down else 1)
 
 
 @pytest.fixture

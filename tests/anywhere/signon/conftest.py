@@ -56,10 +56,44 @@ class Directory:
         self.people[name] = {"email": f"{name}@example.com", "email_verified": True, "groups": groups}
 
 
+class Google(Directory):
+    """Google, by developers.google.com/identity/openid-connect: it has no groups and no offline_access.
+
+    A refresh token comes only with offline access, at the first consent or a prompt for one, and is not rotated.
+    """
+
+    def __init__(self):
+        super().__init__()
+        self.discovery, self.consented = {"scopes_supported": ["openid", "email", "profile"]}, set()
+
+    def grant(self, subject, asked):
+        assert set(asked.get("prompt", "").split()) <= {"none", "consent", "select_account"}
+        assert "offline_access" not in asked.get("scope", "")
+        return super().grant(subject, asked)
+
+    def respond(self, path, form, bearer):
+        subject, asked = self.grants.get(form.get("code") or form.get("refresh_token"), (None, {}))
+        status, body = super().respond(path, form, bearer)
+        if path != "/token" or status != 200:
+            return status, body
+        if "refresh_token" in form:
+            self.grants[form["refresh_token"]] = subject, {}
+        is_consent = "consent" in asked.get("prompt", "") or subject not in self.consented
+        self.consented.add(subject)
+        if not (asked.get("access_type") == "offline" and is_consent):
+            del body["refresh_token"]
+        return status, body
+
+    def add(self, name, domain=""):
+        self.people[name] = {"email": f"{name}@example.com", "email_verified": True} | (
+            {"hd": domain} if domain else {}
+        )
+
+
 @pytest.fixture
-def directory(settings):
+def directory(request, settings):
     settings.ALLOW_LOOPBACK_CLUSTERS, settings.SSO_CHECK_SECONDS = True, 0
-    provider = Directory()
+    provider = getattr(request.module, "DIRECTORY", Directory)()
 
     class Handler(BaseHTTPRequestHandler):
         def do_GET(self):

@@ -8,9 +8,10 @@ import pytest
 from django.utils import timezone
 
 from anywhere.accounts import password_reset
+from anywhere.accounts.access import open_memberships
 from anywhere.accounts.models import AuditEntry, User
 from anywhere.operations import backlog
-from anywhere.signon import tasks
+from anywhere.signon import rechecks, tasks
 from anywhere.signon.models import LinkedIdentity
 from tests.support import factories
 
@@ -57,7 +58,11 @@ def test_a_removed_person_loses_sessions_tokens_and_roles(ana, directory):
     del directory.people["ana"]
     recheck()
     assert (ana.email, token.email) == (None, None)
-    assert not User.objects.get(email="ana@example.com", is_address_confirmed=False).memberships.exists()
+    person = User.objects.get(email="ana@example.com", is_address_confirmed=False)
+    assert not open_memberships(person).exists()
+    LinkedIdentity.objects.update(ended_at=timezone.now() - rechecks.SUSPENSION)
+    recheck()
+    assert not (person.memberships.exists() or person.api_tokens.exists())
     assert AuditEntry.objects.get(action="account.end_identity", organization__slug="acme").detail["tokens_ended"] == 1
 
 
@@ -72,6 +77,81 @@ def test_a_failing_provider_removes_nobody_before_the_maximum_age(owner, ana, di
     LinkedIdentity.objects.update(confirmed_at=timezone.now() - timedelta(days=8))
     recheck()
     assert ana.email is None
+
+
+# As Entra ID refuses a refresh: after the sign-in frequency of a policy, and when it wants a second factor again.
+EXPIRED = {"/token": (400, {"error": "invalid_grant", "error_codes": [70043], "suberror": "token_expired"})}
+INTERACTION = {"/token": (400, {"error": "interaction_required", "error_codes": [50076]})}
+
+
+def suspend(directory, failing=EXPIRED):
+    directory.failing = failing
+    recheck()
+    directory.failing = {}
+
+
+@pytest.mark.parametrize("failing", [EXPIRED, INTERACTION])
+def test_an_expired_sign_in_suspends_access_and_keeps_tokens_and_teams(owner, ana, directory, failing):
+    token = ana.new_token()
+    owner.send("organizations/acme/teams/", name="Leads", role="owner", members=[ana.email])
+    suspend(directory, failing)
+    assert ana.email is None and "suspended" in token.read("organizations/acme/")["detail"]
+    members = owner.read("organizations/acme/members/")["results"]
+    assert [member["email"] for member in members if member["is_suspended"]] == ["ana@example.com"]
+    assert ana.through(directory, "ana") == ""
+    assert role(ana) == role(token) == "owner"
+
+
+def test_a_password_does_not_bring_back_a_suspended_role(owner, visitor, directory):
+    person, browser = factories.user("ana@example.com"), visitor()
+    browser.through(directory, "ana")
+    browser.with_password(person)
+    team = owner.send("organizations/acme/teams/", name="Leads", role="viewer", members=[person.email]).json()
+    suspend(directory)
+    owner.patch(f"/api/v1/organizations/acme/teams/{team['id']}/", {"role": "operator"})
+    by_password = visitor(person)
+    assert (role(by_password), by_password.read("organizations/")["results"]) == (None, [])
+    owner.patch(f"/api/v1/organizations/acme/members/{person.memberships.get().pk}/", {"role": "viewer"})
+    assert role(by_password) == "operator"  # of the team, and not "member" of the group
+
+
+def test_a_person_who_returns_without_the_group_has_no_role(ana, directory):
+    token = ana.new_token()
+    suspend(directory)
+    directory.add("ana")
+    ana.through(directory, "ana")
+    assert (token.email, role(token), User.objects.get(email=token.email).memberships.count()) == (ana.email, None, 0)
+
+
+def test_removing_the_provider_ends_what_it_has_suspended(owner, ana, directory):
+    person = User.objects.get(email=ana.new_token().email)
+    suspend(directory)
+    owner.patch(ACME, {"provider": None})
+    assert not (person.memberships.exists() or person.api_tokens.exists())
+
+
+def test_only_people_of_an_allowed_domain_get_in_or_stay(owner, ana, visitor, directory, provider):
+    assert owner.patch(ACME, {"provider": provider | {"allowed_domains": ["@example.com"]}}).status_code == 400
+    owner.patch(ACME, {"provider": provider | {"allowed_domains": ["Example.com"]}})
+    directory.people["guest"] = {"preferred_username": "guest@notexample.com", "groups": ["ops"]}
+    directory.people["unverified"] = {"email": "u@example.com", "email_verified": False, "groups": ["ops"]}
+    directory.people["entra"] = {"preferred_username": "entra@example.com", "groups": ["ops"]}
+    refusals = [visitor().through(directory, name) for name in ("guest", "unverified", "entra")]
+    assert ["domain" in refusal for refusal in refusals] == [True, True, False]
+    directory.people["ana"] = {"groups": ["ops"]}  # a refresh without an address
+    recheck()
+    assert role(ana) == "member"
+    directory.people["ana"]["email"] = "ana@example.org"
+    recheck()
+    assert ana.email is None
+
+
+def test_the_invitation_of_a_former_owner_creates_no_account(owner, ana, visitor, directory):
+    owner.patch(ACME, {"mappings": [OPS | {"role": "owner"}]})
+    assert ana.send("organizations/acme/members/", email="ben@example.com", role="owner").status_code in (201, 202)
+    owner.patch(ACME, {"mappings": [OPS]})
+    directory.add("ben")
+    assert "invite you" in visitor().through(directory, "ben")
 
 
 def test_withheld_groups_change_no_role(ana, directory):

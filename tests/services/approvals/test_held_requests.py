@@ -18,6 +18,7 @@ from services.core.models import Service
 from services.core.operations.checks.plan import WITHHELD
 from services.pages import actions as pages
 from tests.catalog.archives import chart
+from tests.services.approvals.conftest import snapshot
 from tests.services.core.operations.conftest import World, cell, finish, world  # noqa: F401
 from tests.support import factories
 
@@ -57,11 +58,6 @@ class Production:
 @pytest.fixture
 def team(world: World) -> Production:  # noqa: F811
     return Production(world)
-
-
-def snapshot() -> list[Any]:
-    rows = (Service.objects, Cluster.objects, Operation.objects, AuditEntry.objects.exclude(subject_type="approval"))
-    return [list(table.order_by("pk").values()) for table in rows]
 
 
 @pytest.mark.parametrize(

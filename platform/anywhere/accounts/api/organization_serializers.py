@@ -68,6 +68,9 @@ class MemberOut(Out):
     link = serializers.SerializerMethodField()
     mail_state = serializers.ChoiceField(choices=MailState.choices, default=MailState.NONE.value)
     is_disabled = serializers.SerializerMethodField()
+    is_suspended = serializers.BooleanField(
+        default=False, help_text="Whether the member has no access until they sign in with single sign-on again."
+    )
     sources = serializers.SerializerMethodField()
 
     def get_is_disabled(self, row: Membership | Invitation) -> bool:
@@ -129,10 +132,16 @@ class InvitationOut(Out):
     role = RoleField()
     invited_by = serializers.SerializerMethodField()
     invited_at = serializers.DateTimeField(source="created_at")
-    link_expires_at = serializers.DateTimeField(allow_null=True, help_text="When its one-time link stops working.")
+    link_expires_at = serializers.SerializerMethodField()
     mail_state = serializers.ChoiceField(choices=MailState.choices)
     mail_error = serializers.CharField(help_text="Why the mail failed.")
     link = serializers.SerializerMethodField()
+
+    @extend_schema_field(serializers.DateTimeField(allow_null=True))
+    def get_link_expires_at(self, row: Invitation) -> Any:
+        """Return when the invitation stops working; null if it has no link, or its inviter is no longer an owner."""
+        expiry = row.link_expires_at if getattr(row, "has_inviter", True) else None
+        return expiry and serializers.DateTimeField().to_representation(expiry)
 
     @extend_schema_field(serializers.EmailField(allow_null=True))
     def get_invited_by(self, row: Invitation) -> str | None:

@@ -62,6 +62,8 @@ def people() -> None:
 
 def _person_row(person: dict[str, Any]) -> tuple[str, ...]:
     state = "disabled" if person.get("is_disabled") else person["state"]
+    if person.get("is_suspended"):
+        state += ", suspended until sign-in"
     if error := person.get("mail_error"):
         state += f", not mailed: {error}"
     return person["email"], person["name"], person["role"], state

@@ -32,12 +32,17 @@ def set_provider(
     secret_stdin: Annotated[bool, typer.Option("--secret-stdin", help="Read its secret from standard input.")] = False,
     groups_claim: Annotated[str | None, typer.Option(help="The claim with the groups; at first `groups`.")] = None,
     scopes: Annotated[str | None, typer.Option(help="The scopes to request, separated by spaces.")] = None,
+    allowed_domains: Annotated[
+        str | None, typer.Option(help="The only domains whose people can sign in, separated by commas; empty: all.")
+    ] = None,
     max_age_days: Annotated[int | None, typer.Option(help="How long access lasts unconfirmed; at first 7.")] = None,
     portal: Portal = False,
 ) -> None:
     """Add or change the OpenID Connect provider."""
     secret = files.read_password() if secret_stdin else None
     optional = _given(client_secret=secret, groups_claim=groups_claim, scopes=scopes, max_age_days=max_age_days)
+    if allowed_domains is not None:
+        optional["allowed_domains"] = allowed_domains.replace(",", " ").split()
     _change(portal, {"provider": {"name": name, "issuer": issuer, "client_id": client_id} | optional})
 
 
@@ -139,6 +144,8 @@ def _print(settings: dict[str, Any]) -> None:
         f"Required: {', '.join(name for name, is_on in required.items() if is_on) or 'nothing'}",
         *(f"Group {row['group']}: {row['role']} of {row['organization']}" for row in settings["mappings"]),
     ]
+    if provider and provider.get("allowed_domains"):
+        lines.append(f"Allowed domains: {', '.join(provider['allowed_domains'])}")
     if settings["break_glass"]:
         lines.append(f"Break-glass administrator: {settings['break_glass']}")
     if provider and provider["check_problem"]:

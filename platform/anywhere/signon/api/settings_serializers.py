@@ -10,7 +10,8 @@ from anywhere.lib.encryption import version_of
 from anywhere.signon.adapters import url_problem
 from anywhere.signon.models import IdentityProvider
 
-MAX_MAPPINGS = 500
+MAX_MAPPINGS, MAX_DOMAINS = 500, 50
+DOMAIN = r"^[A-Za-z0-9-]+(\.[A-Za-z0-9-]+)+$"
 
 
 class IdentityProviderIn(In):
@@ -24,12 +25,22 @@ class IdentityProviderIn(In):
         max_length=300, required=False, allow_blank=True, help_text="Empty: profile, email and offline_access."
     )
     groups_claim = serializers.CharField(max_length=200, required=False)
+    allowed_domains = serializers.ListField(
+        child=serializers.RegexField(DOMAIN, max_length=253, error_messages={"invalid": "Write it as example.com."}),
+        required=False,
+        max_length=MAX_DOMAINS,
+        help_text="Only people of these domains can sign in; for Google, of these Workspace domains. Empty: all.",
+    )
     max_age_days = serializers.IntegerField(
         min_value=1,
         max_value=365,
         required=False,
         help_text="How long access lasts without the provider's confirmation.",
     )
+
+    def validate_allowed_domains(self, domains: list[str]) -> list[str]:
+        """Return the domains in lowercase, each once."""
+        return sorted({domain.lower() for domain in domains})
 
     def validate_issuer(self, url: str) -> str:
         """Return the issuer, also for the URL of its discovery document."""
@@ -85,6 +96,7 @@ class IdentityProviderOut(Out):
     client_id = serializers.CharField()
     scopes = serializers.CharField()
     groups_claim = serializers.CharField()
+    allowed_domains = serializers.ListField(child=serializers.CharField())
     max_age_days = serializers.IntegerField()
     secrets_version = serializers.SerializerMethodField()
     check_problem = serializers.CharField(help_text="Why the last check for removed people failed, if it did.")

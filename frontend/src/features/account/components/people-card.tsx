@@ -71,6 +71,12 @@ export function PeopleCard({ org, onLeft }: { org: string; onLeft: () => void })
                         <span className="tag warn">disabled</span>
                       </>
                     )}
+                    {member.is_suspended && (
+                      <>
+                        {' '}
+                        <span className="tag warn">suspended until sign-in</span>
+                      </>
+                    )}
                     {member.name && <div className="small dim break">{member.email}</div>}
                   </td>
                   <td data-l="Role">

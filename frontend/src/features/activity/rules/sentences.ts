@@ -212,6 +212,8 @@ const sentences: Record<string, (detail: Detail) => string> = {
   'account.use_recovery_code': () => `Used a recovery code of ${it}`,
   'account.reset_factors': () => `Removed the second factors of ${it}`,
   'account.link_identity': (d) => `Linked ${it}${part(' to ', d.provider)}`,
+  'account.suspend_identity': (d) =>
+    `Suspended the roles and tokens of ${it} until the next sign-in${part(' at ', d.provider)}`,
   'account.end_identity': (d) =>
     `Ended the single sign-on of ${it}${part(' at ', d.provider)}, with its roles, sessions and tokens`,
   'organization.require_second_factor': (d) =>

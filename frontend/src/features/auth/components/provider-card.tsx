@@ -24,8 +24,12 @@ function ProviderDialog({ onClose, ...props }: SettingsProps & { onClose: () => 
   })
   const submit = (event: FormEvent<HTMLFormElement>) => {
     event.preventDefault()
-    const { client_secret, max_age_days, ...texts } = Object.fromEntries(new FormData(event.currentTarget))
-    const others = { client_secret: String(client_secret) || undefined, max_age_days: Number(max_age_days) }
+    const { client_secret, max_age_days, domains, ...texts } = Object.fromEntries(new FormData(event.currentTarget))
+    const others = {
+      client_secret: String(client_secret) || undefined,
+      max_age_days: Number(max_age_days),
+      allowed_domains: String(domains).match(/[^\s,]+/g) ?? [],
+    }
     change.mutate({ provider: { ...blank, ...texts, ...others } }, { onSuccess: onClose })
   }
   return (
@@ -47,8 +51,15 @@ function ProviderDialog({ onClose, ...props }: SettingsProps & { onClose: () => 
         <Field label="Groups claim" help="A name, or a path such as realm_access.roles." {...field('groups_claim')} />
         <Field label="Scopes" help="Empty: profile, email and, where offered, offline_access." {...field('scopes')} />
         <Field
+          label="Allowed domains"
+          name="domains"
+          help="Only their people can sign in, such as example.com, example.org. Empty: everybody at the provider."
+          defaultValue={provider?.allowed_domains.join(', ')}
+          errors={Object.entries(errors).find(([name]) => name.startsWith('provider.allowed_domains'))?.[1]}
+        />
+        <Field
           label="Maximum age in days"
-          help="Access ends when the provider has not confirmed a person for this long."
+          help="Access is suspended when the provider has not confirmed a person for this long."
           type="number"
           min={1}
           max={365}
@@ -73,6 +84,7 @@ export function ProviderCard(props: SettingsProps): ReactElement {
       {provider ? (
         <p className="break">
           <b>{provider.name}</b> <span className="dim">{provider.issuer}</span>
+          {provider.allowed_domains.length > 0 && `, only for ${provider.allowed_domains.join(', ')}`}
         </p>
       ) : (
         <p className="dim">Let people sign in through an OpenID Connect provider, with roles from their groups.</p>
