@@ -92,7 +92,7 @@ def test_neither_a_restored_copy_nor_a_drill_takes_the_rows_of_a_subscription(
 
     assert "Subscriptions are disabled" in aw.run("backups", "restore", name, "--as", "look", "--dry-run")
     restored = aw.run("operations", "show", aw.json("backups", "restore", name, "--as", "look", "--wait")["id"])
-    for found in ("feed", "app.sessions", "work_mem", "app"):
+    for found in ("feed", "app.public.sessions", "work_mem", "app"):
         assert f"Found: {found}." in restored
     assert sql("look", "app", "SELECT subenabled, subslotname IS NULL FROM pg_subscription") == "f|t"
 
