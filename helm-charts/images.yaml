@@ -193,8 +193,8 @@ images:
     dockerfile: https://github.com/docker-library/golang/blob/master/Dockerfile-linux.template
     architectures: [amd64, arm64]
     license: BSD-3-Clause
-  - image: gcr.io/go-containerregistry/crane
-    tags: ["debug"]
+  - image: gcr.io/go-containerregistry/crane/debug
+    tags: ["v0.22.1"]
     used_by: [builds]
     published: https://github.com/google/go-containerregistry/blob/main/cmd/crane/README.md
     dockerfile: https://github.com/google/go-containerregistry/blob/main/cloudbuild.yaml

@@ -138,6 +138,7 @@ OTHERS = (
     Slice("browser", ("tests/browser/",), PAGES),
     Slice("browser-pages", ("tests/browser/test_pages.py",), PAGES),
     Slice("sign-on", ("tests/browser/test_sign_on.py",), platform("signon accounts"), programs="java"),
+    Slice("builds-network", ("tests/services/builds/test_company_network.py",), app("builds"), programs="crane"),
     Slice("package", ("tests/package/",), ("setup.py", "pyproject.toml", "MANIFEST.in", "platform/pyproject.toml",
                                            "scripts/bootstrap/", *platform("launcher"))),
     Slice("portal-chart", ("tests/cluster/portal/",), ("Dockerfile", "docker-compose.yml", "scripts/build-image",

@@ -4506,7 +4506,7 @@ paths:
   /api/v1/organizations/{org}/build-settings/:
     get:
       operationId: builds_settings
-      description: Return the settings, without the password and the values of variables.
+      description: Return the settings, without passwords and the values of variables.
       parameters:
       - in: path
         name: org
@@ -16131,15 +16131,39 @@ components:
             type: string
         memory_gib:
           type: integer
+        disk_gib:
+          type: integer
+        allow_public:
+          type: boolean
+        ca:
+          type: string
+        proxy:
+          type: string
+          description: Without its login.
+        has_proxy_login:
+          type: boolean
+        no_proxy:
+          type: string
+        pull_logins:
+          type: array
+          items:
+            $ref: '#/components/schemas/PullLogin'
         services:
           type: array
           items:
             $ref: '#/components/schemas/RegistryService'
       required:
+      - allow_public
+      - ca
+      - disk_gib
       - has_password
+      - has_proxy_login
       - insecure
       - memory_gib
       - mirror
+      - no_proxy
+      - proxy
+      - pull_logins
       - registry
       - services
       - username
@@ -16186,6 +16210,45 @@ components:
           type: integer
           maximum: 256
           minimum: 1
+        disk_gib:
+          type: integer
+          maximum: 100
+          minimum: 0
+          description: 'The disk that a build requests of its node. 0: none.'
+        allow_public:
+          type: boolean
+          description: Push also to a repository that can be read without a login.
+        ca:
+          type: string
+          description: CA certificates in PEM, which builds, polling and backup jobs
+            trust besides the public ones.
+          maxLength: 100000
+        proxy:
+          description: The proxy of builds and backup jobs. A login in the URL is
+            never shown again.
+          oneOf:
+          - type: string
+            maxLength: 1000
+            pattern: ^(https?://([A-Za-z0-9._~%!*+=-]+:[A-Za-z0-9._~%!*+=-]+@)?[A-Za-z0-9.-]+:[0-9]{1,5}/?)?$
+          - type: string
+            maxLength: 0
+        no_proxy:
+          description: What they reach without the proxy, besides the Services of
+            the cluster.
+          oneOf:
+          - type: string
+            maxLength: 4000
+            pattern: ^[A-Za-z0-9.:/*_, -]*$
+          - type: string
+            maxLength: 0
+        logins:
+          type: object
+          additionalProperties:
+            allOf:
+            - $ref: '#/components/schemas/PullLoginRequest'
+            nullable: true
+          description: 'By host: logins for the mirror, base images and the images
+            of apps. Null removes one.'
       additionalProperties: false
     ByEnum:
       enum:
@@ -23980,6 +24043,33 @@ components:
       - next
       - previous
       - results
+    PullLogin:
+      type: object
+      description: A login with which images are read, without its password.
+      properties:
+        host:
+          type: string
+        username:
+          type: string
+      required:
+      - host
+      - username
+    PullLoginRequest:
+      type: object
+      description: A login with which images are read.
+      properties:
+        username:
+          type: string
+          minLength: 1
+          maxLength: 200
+        password:
+          type: string
+          minLength: 1
+          maxLength: 8000
+      required:
+      - password
+      - username
+      additionalProperties: false
     PurposeEnum:
       enum:
       - sign_in

@@ -17,6 +17,7 @@ from catalog.rules.values import find
 from services.backups import errors
 from services.backups.models import BackupHooks, BackupSchedule, Storage, VolumeBackup, VolumeRepository
 from services.backups.rules import archives, hooks, jobs
+from services.builds.selectors import network_variables
 from services.core.models import Service, ServiceState
 from services.core.rules.conditions import in_force
 from services.core.selectors import effective_values
@@ -71,6 +72,7 @@ def environment(repository: VolumeRepository) -> dict[str, str]:
         "AWS_SECRET_ACCESS_KEY": storage.keys["secret_access_key"],
         "AWS_DEFAULT_REGION": storage.region,
         "MAY_CREATE": "" if repository.backups.exists() else "yes",
+        **network_variables(repository.service.organization_id),
     }
 
 

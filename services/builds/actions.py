@@ -24,12 +24,13 @@ from services.approvals import credentials
 from services.approvals import selectors as approvals
 from services.builds import errors, selectors
 from services.builds.models import Build, BuildSettings, PushTrigger, SourceUpload
+from services.builds.rules.registries import Logins, host_of, why_short_lived
 from services.builds.rules.variables import NAME
 from services.core.actions import service_choices, service_requests
 from services.core.models import Revision, Service, ServiceState
 
 UPLOAD_MIB, ALL_UPLOADS_MIB = 10, 500
-MAX_VARIABLES = 50
+MAX_VARIABLES, MAX_LOGINS = 50, 20
 UPLOAD_ID = re.compile(r"upload: ([-0-9a-f]{36})")
 KEPT_LOGS, KEPT_IMAGES = 50, 20
 
@@ -39,20 +40,37 @@ def save_settings(organization: Organization, user: User, changes: Mapping[str, 
     """Change the given settings. A stored login is never sent to another host."""
     row, _ = BuildSettings.objects.select_for_update().get_or_create(organization=organization)
     if changes.get("registry", row.registry).partition("/")[0] != row.registry.partition("/")[0]:
-        row.username, row.password, row.insecure = "", None, False
+        row.username, row.password, row.insecure, row.allow_public = "", None, False, False
     if changes.get("username") == "":
         row.password = None
     variables = {**(row.variables or {}), **changes.get("variables", {})}
+    former_user, logins = row.username, _changed_logins(row.logins or {}, changes.get("logins", {}))
     for name, value in changes.items():
         setattr(row, name, value)
     row.variables = variables = {name: value for name, value in variables.items() if value is not None}
+    row.logins = logins
+    # One that an earlier release has stored can still be renewed.
+    if row.username != former_user and (why := why_short_lived(host_of(row.registry), row.username)):
+        raise errors.short_lived_login("password", why)
     if len(variables) > MAX_VARIABLES or not all(NAME.fullmatch(name) for name in variables):
         raise errors.bad_variables(MAX_VARIABLES)
     if bool(row.username) != bool(row.password):
         raise errors.incomplete_login()
     row.save()
-    write_audit(organization, user, "organization.set_build_settings", organization, {"registry": row.registry})
+    detail = {"registry": row.registry, "fields": sorted(changes)}
+    write_audit(organization, user, "organization.set_build_settings", organization, detail)
     return row
+
+
+def _changed_logins(stored: Logins, changes: Mapping[str, Mapping[str, str] | None]) -> Logins:
+    merged = {**stored, **{host_of(host): login for host, login in changes.items()}}
+    logins = {host: dict(login) for host, login in merged.items() if login}
+    if len(logins) > MAX_LOGINS:
+        raise errors.too_many_logins(MAX_LOGINS)
+    for host, login in logins.items():
+        if why := why_short_lived(host, login["username"]):
+            raise errors.short_lived_login("logins", why)
+    return logins
 
 
 def save_upload(organization: Organization, archive: bytes) -> SourceUpload:

@@ -51,6 +51,16 @@ def incomplete_login() -> InvalidBuildInput:
     return InvalidBuildInput.of_field("password", "Give both user and password, and again for another registry.")
 
 
+def short_lived_login(field: str, why: str) -> InvalidBuildInput:
+    """Return the error for a password that ends within hours, after which builds and new pods would fail."""
+    return InvalidBuildInput.of_field(field, why)
+
+
+def too_many_logins(limit: int) -> InvalidBuildInput:
+    """Return the error for an organization at its limit."""
+    return InvalidBuildInput.of_field("logins", f"Keep logins for at most {limit} hosts.")
+
+
 def deployment_not_found(service: str, number: int) -> NotFoundFault:
     """Return the error for an unknown number."""
     return NotFoundFault(f"{service} has no deployment {number}.")

@@ -13,7 +13,10 @@ from services.core.models import Service
 
 
 class BuildSettings(Row):
-    """How an organization builds. Without `registry`, images go to a registry service on the same cluster."""
+    """How an organization builds. Without `registry`, images go to a registry service on the same cluster.
+
+    `ca` and the proxy are also those of its backup jobs. `logins` are for pulling: username and password by host.
+    """
 
     organization = models.OneToOneField(Organization, on_delete=models.CASCADE, related_name="+")
     registry = models.CharField(max_length=200, blank=True)
@@ -23,9 +26,17 @@ class BuildSettings(Row):
     mirror = models.CharField(max_length=200, blank=True)
     variables_blob = SealedField()
     memory_gib = models.PositiveSmallIntegerField(default=2)
+    disk_gib = models.PositiveSmallIntegerField(default=0, db_default=0)
+    allow_public = models.BooleanField(default=False, db_default=False)
+    ca = models.TextField(blank=True, default="", db_default="")
+    proxy_blob = SealedField()
+    no_proxy = models.TextField(blank=True, default="", db_default="")
+    logins_blob = SealedField()
 
     password = Sealed("password_blob")
     variables = Sealed("variables_blob")
+    proxy = Sealed("proxy_blob")
+    logins = Sealed("logins_blob")
 
     def __str__(self) -> str:
         return self.registry

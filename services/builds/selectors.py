@@ -11,7 +11,7 @@ from django.utils import timezone
 from anywhere.operations.models import ACTIVE, State
 from catalog.rules.values import insert_secrets
 from services.builds.models import Build, BuildSettings, PushTrigger
-from services.builds.rules import recipes
+from services.builds.rules import network, recipes
 from services.core.models import Service, ServiceState
 from services.core.selectors import effective_values
 
@@ -20,6 +20,12 @@ def settings_of(organization: UUID) -> BuildSettings:
     """Return an organization's settings, or the defaults."""
     stored = BuildSettings.objects.filter(organization=organization).first()
     return stored or BuildSettings(organization_id=organization)
+
+
+def network_variables(organization: UUID) -> dict[str, str]:
+    """Return the proxy's variables and CA_CERTIFICATES, for a Job other than a build."""
+    own = settings_of(organization)
+    return network.proxy_variables(own.proxy or "", own.no_proxy) | ({"CA_CERTIFICATES": own.ca} if own.ca else {})
 
 
 def trigger_of(service: Service) -> PushTrigger:

@@ -115,8 +115,16 @@ def test_the_registry_is_set_and_its_password_is_kept(sit: Callable[..., Seat], 
     org, seat = api.organization("own-registry"), sit()
     page = seat.open(f"/o/{org}/settings/repositories")
     first = {"User": "ci", "Password or token": SECRET, "Variables of every build": "A=1\nB=2"}
+    first |= {
+        "Proxy": "http://me:hush@proxy.test:3128",
+        "Host": "mirror.test",
+        "Its user": "ro",
+        "Its password": SECRET,
+    }
     for registry, fields in (("images.test/a", first), ("images.test/b", {"Variables of every build": "B"})):
         page.get_by_role("button", name="Build settings").click()
+        if "Host" in fields:
+            page.get_by_role("button", name="Add a login").click()
         for label, text in {"Registry": registry, **fields}.items():
             page.get_by_label(label, exact=True).fill(text)
         assert_accessible(seat)
@@ -124,3 +132,4 @@ def test_the_registry_is_set_and_its_password_is_kept(sit: Callable[..., Seat], 
         expect(page.get_by_text(f"Built images go to {registry}.")).to_be_visible()
     saved = api.call("GET", f"organizations/{org}/build-settings/")
     assert (saved["has_password"], saved["variable_names"]) == (True, ["B"])
+    assert saved["has_proxy_login"] and saved["pull_logins"] == [{"host": "mirror.test", "username": "ro"}]

@@ -39,7 +39,8 @@ class SourceHandler(SimpleHTTPRequestHandler):
         path, _, query = self.path.partition("?")
         login = "Basic " + b64encode(f"x-access-token:{TOKEN}".encode()).decode()
         if path.startswith("/git/private") and self.headers["Authorization"] != login:
-            self.wfile.write(b'HTTP/1.0 401 Unauthorized\r\nWWW-Authenticate: Basic realm="git"\r\n\r\n')
+            self.wfile.write(b'HTTP/1.0 401 Unauthorized\r\nWWW-Authenticate: Basic realm="git"\r\n')
+            self.wfile.write(b"Content-Length: 0\r\n\r\n")
             return
         env = {
             "PATH": os.environ["PATH"], "GIT_PROJECT_ROOT": self.directory, "GIT_HTTP_EXPORT_ALL": "1",
@@ -48,7 +49,12 @@ class SourceHandler(SimpleHTTPRequestHandler):
         }  # fmt: skip
         body = self.rfile.read(int(self.headers.get("Content-Length", 0)))
         reply = subprocess.run(["git", "http-backend"], input=body, env=env, capture_output=True, check=False).stdout
-        self.wfile.write(b"HTTP/1.0 " + (reply[8:] if reply.startswith(b"Status: ") else b"200 OK\r\n" + reply))
+        head, _, content = (reply[8:] if reply.startswith(b"Status: ") else b"200 OK\r\n" + reply).partition(
+            b"\r\n\r\n"
+        )
+        # Over TLS, a body that ends with the connection looks cut.
+        length = b"" if b"Content-Length" in head else b"\r\nContent-Length: %d" % len(content)
+        self.wfile.write(b"HTTP/1.0 " + head + length + b"\r\n\r\n" + content)
 
     def log_message(self, *arguments: Any) -> None:
         pass
@@ -115,8 +121,8 @@ def address_for_pods() -> str:
 
 
 @contextmanager
-def serving_sources(root: Path, host: str = "") -> Iterator[BuildSources]:
+def serving_sources(root: Path, host: str = "", certificate: Path | None = None) -> Iterator[BuildSources]:
     """Serve a folder, by default to the pods of the cluster."""
     host = host or address_for_pods()
-    with listening(partial(SourceHandler, directory=str(root)), host) as address:
+    with listening(partial(SourceHandler, directory=str(root)), host, certificate) as address:
         yield BuildSources(root, host, address)

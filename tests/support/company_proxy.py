@@ -37,7 +37,8 @@ def company_proxy(host: str, ports: Mapping[str, int], certificate: Path) -> Ite
             method, target, rest = head.decode().split(" ", 2)
             url = urlsplit(f"//{target}" if method == "CONNECT" else target)
             if LOGIN not in head:
-                self.wfile.write(b"HTTP/1.1 407 Proxy Authentication Required\r\n\r\n")
+                self.wfile.write(b"HTTP/1.1 407 Proxy Authentication Required\r\nContent-Length: 0\r\n")
+                self.wfile.write(b'Proxy-Authenticate: Basic realm="company"\r\nConnection: close\r\n\r\n')
             elif (port := ports.get(f"{url.hostname}:{url.port or 80}")) is None:
                 self.wfile.write(b"HTTP/1.1 403 Forbidden\r\n\r\n")
             elif method == "CONNECT":

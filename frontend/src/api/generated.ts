@@ -1539,7 +1539,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** @description Return the settings, without the password and the values of variables. */
+        /** @description Return the settings, without passwords and the values of variables. */
         get: operations["builds_settings"];
         /** @description Change the settings of future builds. */
         put: operations["builds_set_settings"];
@@ -5158,6 +5158,14 @@ export interface components {
             mirror: string;
             variable_names: string[];
             memory_gib: number;
+            disk_gib: number;
+            allow_public: boolean;
+            ca: string;
+            /** @description Without its login. */
+            proxy: string;
+            has_proxy_login: boolean;
+            no_proxy: string;
+            pull_logins: components["schemas"]["PullLogin"][];
             services: components["schemas"]["RegistryService"][];
         };
         /** @description The settings to change; the others stay. */
@@ -5175,6 +5183,20 @@ export interface components {
                 [key: string]: string | null;
             };
             memory_gib?: number;
+            /** @description The disk that a build requests of its node. 0: none. */
+            disk_gib?: number;
+            /** @description Push also to a repository that can be read without a login. */
+            allow_public?: boolean;
+            /** @description CA certificates in PEM, which builds, polling and backup jobs trust besides the public ones. */
+            ca?: string;
+            /** @description The proxy of builds and backup jobs. A login in the URL is never shown again. */
+            proxy?: string;
+            /** @description What they reach without the proxy, besides the Services of the cluster. */
+            no_proxy?: string;
+            /** @description By host: logins for the mirror, base images and the images of apps. Null removes one. */
+            logins?: {
+                [key: string]: components["schemas"]["PullLoginRequest"] | null;
+            };
         };
         /** @enum {string} */
         ByEnum: "publisher" | "package" | "rules";
@@ -8202,6 +8224,16 @@ export interface components {
             previous: string | null;
             /** @description The maximum number of rows per page. */
             limit: number;
+        };
+        /** @description A login with which images are read, without its password. */
+        PullLogin: {
+            host: string;
+            username: string;
+        };
+        /** @description A login with which images are read. */
+        PullLoginRequest: {
+            username: string;
+            password: string;
         };
         /** @enum {string} */
         PurposeEnum: "sign_in" | "link" | "test";

@@ -1,9 +1,17 @@
 #!/bin/sh
 # restic.sh backup PATH… | restore SNAPSHOT | drill SNAPSHOT. The volume is at /data. rules/reports.py reads the output.
 # restic.sh export | import SNAPSHOT | count SNAPSHOT do the same with a stream from or to hook.sh.
+# shellcheck disable=SC3040  # BusyBox has pipefail
 set -eu -o pipefail
 action=$1
 shift
+
+# Go reads this folder besides the image's file of public authorities.
+if [ -n "${CA_CERTIFICATES:-}" ]; then
+  export SSL_CERT_DIR=/tmp/authorities
+  mkdir -p $SSL_CERT_DIR
+  echo "$CA_CERTIFICATES" >$SSL_CERT_DIR/own.pem
+fi
 
 # In the background, so that a job that is deleted releases its lock at once.
 run() { restic -q --retry-lock 1h "$@" & child=$!; wait $child; }

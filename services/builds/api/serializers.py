@@ -2,6 +2,10 @@
 
 from __future__ import annotations
 
+import re
+import ssl
+from typing import Any
+
 from django.conf import settings
 from drf_spectacular.utils import extend_schema_field
 from rest_framework import serializers
@@ -9,13 +13,22 @@ from rest_framework import serializers
 from anywhere.lib.api.serializers import In, Out
 from services.builds import selectors
 from services.builds.models import Build, PushTrigger
-from services.builds.rules import reports
+from services.builds.rules import network, reports
 from services.core.api.values import ValuesField
 
 # A first part without a dot or a port would name a user of Docker Hub.
-REGISTRY = r"[a-z0-9-]+((\.[a-z0-9-]+)+(:[0-9]{1,5})?|:[0-9]{1,5})(/[a-z0-9][a-z0-9._-]*)*"
+HOST = r"[a-z0-9-]+((\.[a-z0-9-]+)+(:[0-9]{1,5})?|:[0-9]{1,5})"
+REGISTRY = rf"{HOST}(/[a-z0-9][a-z0-9._-]*)*"
+PROXY = r"https?://([A-Za-z0-9._~%!*+=-]+:[A-Za-z0-9._~%!*+=-]+@)?[A-Za-z0-9.-]+:[0-9]{1,5}/?"
 STATES = ["queued", "building", "deploying", "live", "superseded", "failed", "cancelled"]
 TRIGGERS = ["install", "change", "manual", "webhook", "poll"]
+
+
+class PullLoginIn(In):
+    """A login with which images are read."""
+
+    username = serializers.CharField(max_length=200)
+    password = serializers.CharField(max_length=8000)
 
 
 class BuildSettingsIn(In):
@@ -39,6 +52,55 @@ class BuildSettingsIn(In):
         help_text="Variables of every build, such as PIP_INDEX_URL. Null removes one.",
     )  # fmt: skip
     memory_gib = serializers.IntegerField(min_value=1, max_value=256, required=False)
+    disk_gib = serializers.IntegerField(
+        min_value=0, max_value=100, required=False, help_text="The disk that a build requests of its node. 0: none."
+    )
+    allow_public = serializers.BooleanField(
+        required=False, help_text="Push also to a repository that can be read without a login."
+    )
+    ca = serializers.CharField(
+        max_length=100_000, required=False, allow_blank=True,
+        help_text="CA certificates in PEM, which builds, polling and backup jobs trust besides the public ones.",
+    )  # fmt: skip
+    proxy = serializers.RegexField(
+        f"^({PROXY})?$", max_length=1000, required=False, allow_blank=True,
+        error_messages={"invalid": "Write it like http://proxy.example.org:3128, and percent-encode a login in it."},
+        help_text="The proxy of builds and backup jobs. A login in the URL is never shown again.",
+    )  # fmt: skip
+    no_proxy = serializers.RegexField(
+        r"^[A-Za-z0-9.:/*_, -]*$", max_length=4000, required=False, allow_blank=True,
+        error_messages={"invalid": "Write it like .example.org,10.0.0.0/8."},
+        help_text="What they reach without the proxy, besides the Services of the cluster.",
+    )  # fmt: skip
+    logins = serializers.DictField(
+        child=PullLoginIn(allow_null=True), required=False,
+        help_text="By host: logins for the mirror, base images and the images of apps. Null removes one.",
+    )  # fmt: skip
+
+    def validate_ca(self, text: str) -> str:
+        """Return the certificates alone."""
+        if "PRIVATE KEY-----" in text:
+            raise serializers.ValidationError("This holds a private key. Give only the certificates.")
+        found = network.certificates_in(text)
+        try:
+            if text:
+                ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT).load_verify_locations(cadata=found)
+        except (ssl.SSLError, ValueError):
+            raise serializers.ValidationError("This is not a certificate in PEM.") from None
+        return found
+
+    def validate_logins(self, logins: dict[str, Any]) -> dict[str, Any]:
+        """Refuse a key that is no host."""
+        if not all(len(host) <= 200 and re.fullmatch(HOST, host) for host in logins):
+            raise serializers.ValidationError("Name each host in lowercase, without https:// and a path: ghcr.io.")
+        return logins
+
+
+class PullLoginOut(Out):
+    """A login with which images are read, without its password."""
+
+    host = serializers.CharField()
+    username = serializers.CharField()
 
 
 class RegistryServiceOut(Out):
@@ -59,6 +121,13 @@ class BuildSettingsOut(Out):
     mirror = serializers.CharField(allow_blank=True)
     variable_names = serializers.ListField(child=serializers.CharField())
     memory_gib = serializers.IntegerField()
+    disk_gib = serializers.IntegerField()
+    allow_public = serializers.BooleanField()
+    ca = serializers.CharField(allow_blank=True)
+    proxy = serializers.CharField(allow_blank=True, help_text="Without its login.")
+    has_proxy_login = serializers.BooleanField()
+    no_proxy = serializers.CharField(allow_blank=True)
+    pull_logins = PullLoginOut(many=True)
     services = RegistryServiceOut(many=True)
 
 

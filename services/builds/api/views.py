@@ -21,7 +21,7 @@ from anywhere.operations.models import ACTIVE
 from services.builds import actions, errors, selectors
 from services.builds.api import serializers
 from services.builds.models import BuildSettings, PushTrigger
-from services.builds.rules import pushes
+from services.builds.rules import network, pushes
 from services.core.access import get_service
 from services.core.actions.preconditions import require_unchanged
 from services.core.api.views import ACCEPTED, IF_MATCH
@@ -34,7 +34,7 @@ class OrganizationBuildSettings(ApiView):
 
     @extend_schema(operation_id="builds_settings", responses=serializers.BuildSettingsOut)
     def get(self, request: ApiRequest, org: str) -> Response:
-        """Return the settings, without the password and the values of variables."""
+        """Return the settings, without passwords and the values of variables."""
         return self._show(selectors.settings_of(get_organization(request.user, org).pk))
 
     @extend_schema(
@@ -49,6 +49,11 @@ class OrganizationBuildSettings(ApiView):
         derived = {
             "has_password": bool(row.password),
             "variable_names": sorted(row.variables or {}),
+            "proxy": network.without_login(row.proxy or ""),
+            "has_proxy_login": "@" in (row.proxy or ""),
+            "pull_logins": [
+                {"host": host, "username": login["username"]} for host, login in sorted((row.logins or {}).items())
+            ],
             "services": selectors.registry_services(row.organization_id),
         }
         return self.show(serializers.BuildSettingsOut, vars(row) | derived)

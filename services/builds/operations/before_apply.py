@@ -13,11 +13,12 @@ from anywhere.operations.run import Run
 from services.builds import selectors
 from services.builds.models import Build
 from services.builds.operations import images, registries
-from services.builds.rules.recipes import Recipe
-from services.builds.rules.registries import ImageRegistry
+from services.builds.rules.recipes import Recipe, given_image
+from services.builds.rules.registries import ImageRegistry, auths_to_pull
 from services.core.models import Service
 from services.core.operations.apply.apply_desired_state import ensure_namespace
 from services.core.operations.release import desired_release, recovery
+from services.core.selectors.effective_values import masked_merged
 
 STEP = "build"
 SCALING_KINDS = ("scale", "autoscale")
@@ -29,7 +30,7 @@ def ensure_built(run: Run, gateways: Gateways, service: Service) -> bool:
         return False
     recipe = selectors.recipe_of(service)
     if recipe is None:
-        return _save_values(run, service, {})
+        return _save_values(run, service, _login_of_given_image(run, gateways, service))
     registry = registries.find(gateways.kubernetes, service)
     build = _requested(run, service) or _needed(run, service, recipe, registry)
     if build.operation_id == run.operation.pk and not run.is_done(STEP):
@@ -39,8 +40,22 @@ def ensure_built(run: Run, gateways: Gateways, service: Service) -> bool:
                 images.build_image(run, gateways, build, recipe, STEP)
     elif registry:
         ensure_namespace(run, gateways, service.cluster, service.namespace)
-        registries.save_pull_secret(gateways.kubernetes, service, registry)
+        registries.save_pull_secret(gateways.kubernetes, service, registry.auths)
     return _save_values(run, service, build.built)
+
+
+def _login_of_given_image(run: Run, gateways: Gateways, service: Service) -> dict[str, str]:
+    """Write the pull Secret of an image that is not built here, if the organization has a login; return its values."""
+    built = mapping_at(service.values, "built")
+    if run.operation.kind in SCALING_KINDS and built.keys() <= {"pullSecret"}:  # a change would replace every pod
+        return dict(built)
+    image, own = given_image(masked_merged(service)), selectors.settings_of(service.organization_id)
+    auths = auths_to_pull(image, registries.find(gateways.kubernetes, service), own.logins or {})
+    if not auths:
+        return {}
+    ensure_namespace(run, gateways, service.cluster, service.namespace)
+    registries.save_pull_secret(gateways.kubernetes, service, auths)
+    return {"pullSecret": registries.pull_secret(service).name}
 
 
 def _requested(run: Run, service: Service) -> Build | None:

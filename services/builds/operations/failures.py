@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Sequence
 from typing import Any
 
@@ -12,10 +13,29 @@ from services.core.operations.failures import ACTIONS
 NEEDS_BASELINE = "build.needs_baseline"
 _TITLES = {
     "source": "The source cannot be used",
-    "restore": "The base image cannot be read",
+    "restore": "A registry cannot be used",
     "push": "The image cannot be pushed",
 }
 _SETTINGS = "`anywhere deployments settings`"
+_IN_SETTINGS = "in the build settings (`anywhere deployments settings {}`)."
+# By a pattern of the failing line.
+_WAYS_OUT = {
+    r"^Anybody can pull": "Make that repository private, and retry. Or an owner allows public ones "
+    + _IN_SETTINGS.format("--allow-public"),
+    r"(?i)certificate.verif|signer not trusted|unknown ?(authority|issuer)|local issuer|self.signed.cert|first cert": (
+        "If your company has signed that certificate, an owner can add its authority "
+        + _IN_SETTINGS.format("--ca FILE")
+    ),
+    r"(UNAUTHORIZED|DENIED): ": "An owner can renew the registry's login, or add one for base images, "
+    + _IN_SETTINGS.format("--login USER@HOST"),
+    r"ephemeral local storage": "An owner can request more disk " + _IN_SETTINGS.format("--disk-gib 10"),
+}
+
+
+def _with_way_out(problem: str, evidence: Sequence[str] = ()) -> str:
+    texts = (problem, *evidence)
+    ways = (way for pattern, way in _WAYS_OUT.items() if any(re.search(pattern, text) for text in texts))
+    return f"{problem} {next(ways, '')}".rstrip()
 
 
 def _failure(code: str, title: str, detail: str, **more: Any) -> OperationFailed:
@@ -43,13 +63,14 @@ def step_failed(pod: str, container: str, reason: str, lines: Sequence[str]) -> 
     if reason == "OOMKilled":
         line = f"It ran out of memory. An owner can allow more with {_SETTINGS}."
     cause = {"kind": "Pod", "name": pod, "reason": reason, "message": line, "log_tail": list(lines[-20:])}
-    return _failure("build.failed", _TITLES.get(container, "The build failed"), line, cause=cause)
+    detail = _with_way_out(line, lines[-5:])  # pip ends with a line that hides the cause
+    return _failure("build.failed", _TITLES.get(container, "The build failed"), detail, cause=cause)
 
 
 def interrupted(why: str = "") -> OperationFailed:
     """Return the failure of a job that the cluster ended."""
     detail = why or f"Its pod was deleted, or ran for more than {jobs.JOB_SECONDS // 60} minutes."
-    return _failure("build.failed", "The build was interrupted", detail, whose="cluster")
+    return _failure("build.failed", "The build was interrupted", _with_way_out(detail), whose="cluster")
 
 
 def not_started(why: str) -> OperationFailed:
@@ -68,8 +89,15 @@ def needs_baseline(namespace: str) -> OperationFailed:
 
 def not_pullable(registry: str, why: str) -> OperationFailed:
     """Return the failure of the probe."""
-    detail = (
-        f"The image was pushed, but a node cannot pull it from {registry}. Nodes use neither the cluster's DNS nor its "
-        f"certificates: use a registry with a name and a certificate that they trust. The node says: {why}"
+    way = (
+        "Nodes use neither the cluster's DNS nor the authorities of the build settings: use a registry with a name and "
+        "a certificate that they trust."
     )
+    if registry.startswith("127.0.0.1:"):
+        way = (
+            "That node port does not work with nftables, IPVS, IPv6 or CRI-O. Give the registry service a domain with "
+            "a certificate that the nodes trust, and set its value pullFrom to domain. Or let an owner name another "
+            f"registry with {_SETTINGS}. Then retry."
+        )
+    detail = f"The image was pushed, but a node cannot pull it from {registry}. {way} The node says: {why}"
     return _failure("build.not_pullable", "Nodes cannot pull from the registry", detail, whose="cluster")

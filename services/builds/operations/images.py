@@ -17,17 +17,17 @@ from anywhere.clusters.connection import access_of
 from anywhere.clusters.gateways import Gateways
 from anywhere.kubernetes.errors import Forbidden, GatewayError, Stopped
 from anywhere.kubernetes.gateway import KubernetesGateway
-from anywhere.kubernetes.objects import text_at
+from anywhere.kubernetes.objects import text_at, value_at
 from anywhere.lib import redact
 from anywhere.operations.errors import Cancelled, OperationFailed
 from anywhere.operations.run import Run
 from services.builds import actions, selectors
-from services.builds.models import Build, SourceUpload
+from services.builds.models import Build, BuildSettings, SourceUpload
 from services.builds.operations import failures, registries
 from services.builds.operations.job_run import BuildRun, delete_jobs
-from services.builds.rules import jobs, runtimes, variables
+from services.builds.rules import jobs, network, runtimes, variables
 from services.builds.rules.recipes import Recipe, archive_of
-from services.builds.rules.registries import ImageRegistry
+from services.builds.rules.registries import ImageRegistry, auths_of
 from services.builds.rules.reports import BuildReport
 from services.core.models import Service
 from services.core.operations.apply.apply_desired_state import ensure_namespace
@@ -51,7 +51,7 @@ def build_files(
     same = selectors.builds(service).filter(key=recipe.key)
     registry = registries.find(gateways.kubernetes, service)
     if registry and (earlier := same.filter(registry=registry.identity).exclude(built={}).first()):
-        registries.save_pull_secret(gateways.kubernetes, service, registry)
+        registries.save_pull_secret(gateways.kubernetes, service, registry.auths)
         return dict(earlier.built)
     build = same.filter(operation=run.operation).first() or new_build(run, service, "change")
     build_image(run, gateways, build, recipe, step)
@@ -73,9 +73,12 @@ def build_image(run: Run, gateways: Gateways, build: Build, recipe: Recipe, step
         registry = registries.find(kubernetes, service)
         if registry is None:
             raise failures.no_registry(service.cluster.name)
-        job = _describe_job(build, replace(recipe, ref=build.commit or recipe.ref), registry)
-        shared = selectors.settings_of(service.organization_id).variables or {}
+        own = selectors.settings_of(service.organization_id)
+        job = _describe_job(kubernetes, build, replace(recipe, ref=build.commit or recipe.ref), registry, own)
+        shared = _shared_variables(own, registry)
         run.secrets |= variables.secrets_in({**shared, "password": registry.password})
+        run.secrets |= {login["password"] for login in (own.logins or {}).values()}
+        run.secrets |= {entry["auth"] for entry in job.logins.values()}
         if withheld := sorted(shared.keys() - job.variables.keys()):
             _write_log(run, build, step, [f"This build does not get the secret variables {', '.join(withheld)}."])
         ensure_namespace(run, gateways, service.cluster, service.namespace)
@@ -87,7 +90,7 @@ def build_image(run: Run, gateways: Gateways, build: Build, recipe: Recipe, step
         with suppress(GatewayError), import_string(settings.CONNECTOR)(access_of(service.cluster)) as other:
             delete_jobs(other.kubernetes, service.namespace, str(service.pk))
         raise
-    registries.save_pull_secret(kubernetes, service, registry)
+    registries.save_pull_secret(kubernetes, service, registry.auths)
     built |= {"id": str(build.pk), "key": build.key, "pullSecret": registries.pull_secret(service).name}
     _write_log(run, build, step, [f"Image: {built['image']}"])
     _save(run, build, built=built, registry=registry.identity, finished_at=timezone.now())
@@ -97,24 +100,34 @@ def build_image(run: Run, gateways: Gateways, build: Build, recipe: Recipe, step
 
 def delete_objects(gateways: Gateways, service: Service) -> None:
     """Delete what builds have left in the namespace of an uninstalled service. Its images stay in the registry."""
-    if selectors.builds(service).exists():
+    if "build" in service.version.definition or selectors.builds(service).exists():
         with suppress(Forbidden):  # then the build could create nothing either
             delete_jobs(gateways.kubernetes, service.namespace, str(service.pk))
             gateways.kubernetes.delete(registries.pull_secret(service))
 
 
-def _describe_job(build: Build, recipe: Recipe, registry: ImageRegistry) -> jobs.BuildJob:
+def _shared_variables(own: BuildSettings, registry: ImageRegistry) -> dict[str, str]:
+    inside = [] if own.registry else [registry.push.partition(":")[0]]
+    return variables.with_proxy(own.variables or {}, network.proxy_variables(own.proxy or "", own.no_proxy, inside))
+
+
+def _describe_job(
+    kubernetes: KubernetesGateway, build: Build, recipe: Recipe, registry: ImageRegistry, own: BuildSettings
+) -> jobs.BuildJob:
     service = build.service
-    own, last = selectors.settings_of(service.organization_id), selectors.builds(service).exclude(built={}).first()
+    last = selectors.builds(service).exclude(built={}).first()
     is_proven = service.cluster.is_practice or selectors.recent_images(service, registry.identity).exists()
     is_pruned = registry.is_pruned and "build" in service.version.definition  # revisions then name the images in use
     runtime = build.runtime or runtimes.guess(recipe, last.runtime if last else "")
     values = masked_merged(service)
+    pull_secrets = value_at(values, "global", "imagePullSecrets") or ()
     return jobs.BuildJob(
         name=_job_name(build, runtime), namespace=service.namespace, owner=str(service.pk),
         repository=f"{service.namespace}.{service.name}", recipe=recipe, runtime=runtime, registry=registry,
         archive=_archive(service, recipe), values=values,
-        variables=variables.of_build(recipe, own.variables or {}, values),
+        variables=variables.of_build(recipe, _shared_variables(own, registry), values),
+        ca=own.ca, logins=auths_of(own.logins or {}), disk_gib=own.disk_gib,
+        pull_secrets=registries.in_pull_secrets(kubernetes, service, pull_secrets),
         mirror=own.mirror, memory_gib=own.memory_gib, has_probe=not is_proven,
         expired=actions.expire_images(service, registry.identity) if is_pruned else (),
     )  # fmt: skip

@@ -38,17 +38,18 @@ def check(service_id: UUID) -> None:
     if row.pending:
         actions.notice_commit(row.service)
     elif row.poll and (recipe := selectors.recipe_of(row.service)) and recipe.url:
+        ca = selectors.settings_of(row.service.organization_id).ca
         try:
-            actions.notice_commit(row.service, _newest_commit(recipe), "poll")
+            actions.notice_commit(row.service, _newest_commit(recipe, ca), "poll")
         except RequestError as error:
             rows.update(problem=str(error))
 
 
-def _newest_commit(recipe: Recipe) -> str:
+def _newest_commit(recipe: Recipe, ca: str) -> str:
     url = f"{recipe.url.rstrip('/')}/info/refs?service=git-upload-pack"
     login = b64encode(f"{recipe.username or 'x-access-token'}:{recipe.token}".encode()).decode()
     headers = {"User-Agent": "git/2 (Anywhere)"} | ({"Authorization": f"Basic {login}"} if recipe.token else {})
-    with HttpClient(seconds=20, redirects=3).request("GET", url, headers, limit=LISTING_BYTES) as response:
+    with HttpClient(seconds=20, redirects=3, ca=ca).request("GET", url, headers, limit=LISTING_BYTES) as response:
         if response.status != 200:
             raise RequestError(url, f"answered {response.status}. Check the repository's address and access token.")
         commit = pushes.listed_commit(response.read_all().decode(errors="replace"), recipe.ref)

@@ -5,8 +5,25 @@
 set -eu
 registry() { crane --insecure="$INSECURE" "$@"; }
 forget() { [ "$PRUNE" = false ] || registry delete "$REPOSITORY@${1#*@}" >/dev/null 2>&1 || true; }
+fail() { echo "error: $*" >&2; exit 1; }
+
+# Docker Hub and others create a repository at its first push, and may make it public. So an empty image goes first.
+require_private() {
+  [ "$PRIVATE" = true ] || return 0
+  empty=$REPOSITORY:empty
+  if ! registry digest "$empty" >/dev/null 2>&1; then
+    head -c 1024 /dev/zero >/tmp/empty.tar
+    registry append --oci-empty-base -f /tmp/empty.tar -t "$empty" >/dev/null
+  fi
+  if DOCKER_CONFIG=/tmp/nobody crane --insecure="$INSECURE" manifest "$empty" >/dev/null 2>/tmp/refusal; then
+    fail "Anybody can pull from $REPOSITORY, so the source was not pushed."
+  fi
+  grep -qE 'UNAUTHORIZED|DENIED|NAME_UNKNOWN|MANIFEST_UNKNOWN|NOT_FOUND|status code 40[134]' /tmp/refusal ||
+    fail "It is not known whether $REPOSITORY is private: $(tail -n 1 /tmp/refusal)"
+}
 
 restore() {
+  require_private
   for digest in $EXPIRED; do forget "$digest"; done
   : >/meta/base
   if [ -n "$BASE" ]; then
@@ -56,6 +73,7 @@ push_layers() {
 }
 
 push() {
+  require_private  # again, since a build may take an hour
   echo "Pushing to $REPOSITORY"
   : >/tmp/config
   if [ -n "$BASE" ]; then

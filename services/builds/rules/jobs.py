@@ -4,15 +4,15 @@ from __future__ import annotations
 
 import json
 from base64 import b64encode
-from collections.abc import Mapping, Sequence
+from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass, field
 from importlib.resources import files
 from typing import Any
 
 from anywhere.kubernetes.objects import text_at, value_at
-from services.builds.rules import runtimes
+from services.builds.rules import network, runtimes
 from services.builds.rules.recipes import Recipe
-from services.builds.rules.registries import ImageRegistry
+from services.builds.rules.registries import Auths, ImageRegistry, auths_to_push
 from services.builds.rules.variables import PROXIES
 
 Object = dict[str, Any]
@@ -23,6 +23,7 @@ OTHER_RUNTIME = 42  # an exit code of source.sh
 PART_BYTES = 900_000  # a Secret holds 1 MiB
 _KANIKO_CAPABILITIES = ["CHOWN", "DAC_OVERRIDE", "FOWNER", "SETUID", "SETGID", "SETFCAP", "FSETID", "KILL"]
 _TMP = "/tmp"  # noqa: S108
+_TRUST = "/build-trust"  # source.sh writes the bundle there
 
 
 @dataclass(frozen=True)
@@ -43,6 +44,10 @@ class BuildJob:
     memory_gib: int = 2
     expired: Sequence[str] = ()  # digests to delete
     has_probe: bool = False
+    disk_gib: int = 0
+    ca: str = field(default="", repr=False)
+    logins: Auths = field(default_factory=dict, repr=False)  # the organization's, for pulling
+    pull_secrets: Auths = field(default_factory=dict, repr=False)  # those in the service's own pull Secrets
 
     @property
     def base_mirror(self) -> str:
@@ -71,7 +76,8 @@ def secrets(build: BuildJob) -> list[Object]:
     """Return the Secrets of a job: its credentials and variables, and the parts of an uploaded source."""
     texts = {f"variable.{name}": value for name, value in build.variables.items()}
     texts |= {"username": build.recipe.username, "password": build.recipe.token}
-    texts[LOGINS] = json.dumps({"auths": build.registry.auths})
+    auths = auths_to_push(build.registry, build.repository, build.pull_secrets | build.logins)
+    texts |= {LOGINS: json.dumps({"auths": auths}), "pull-logins": json.dumps({"auths": build.logins}), "ca": build.ca}
     contents = {build.name: {key: text.encode() for key, text in texts.items()}}
     contents |= {f"{build.name}-{key}": {key: part} for key, part in build.parts.items()}
     return [secret(name, build.namespace, {LABEL: build.owner}, entries) for name, entries in contents.items()]
@@ -107,10 +113,11 @@ def _pod(build: BuildJob) -> Object:
     user: Object = {"runAsUser": 0} if is_kaniko else {"runAsNonRoot": True}
     if not is_kaniko and not value_at(build.values, "global", "openshift"):
         user |= {"runAsUser": 1000, "runAsGroup": 1000}
-    folders = ["app", "cache", "meta", *(f"tmp-{step['name']}" for step in steps)]
+    folders = ["app", "cache", "meta", *(["trust"] if build.ca else []), *(f"tmp-{step['name']}" for step in steps)]
     volumes: list[Object] = [{"name": name, "emptyDir": {"sizeLimit": "20Gi"}} for name in folders]
-    login = {"secretName": build.name, "items": [{"key": LOGINS, "path": "config.json"}]}
-    volumes.append({"name": "login", "secret": login})
+    for volume, key in {"login": LOGINS, **({"pull": "pull-logins"} if is_kaniko and build.logins else {})}.items():
+        config = {"secretName": build.name, "items": [{"key": key, "path": "config.json"}]}
+        volumes.append({"name": volume, "secret": config})
     if parts := [{"secret": {"name": f"{build.name}-{key}"}} for key in build.parts]:
         volumes.append({"name": "upload", "projected": {"sources": parts}})
     pull_secrets = [build.name, *(value_at(build.values, "global", "imagePullSecrets") or ())]
@@ -137,6 +144,7 @@ def _source(build: BuildJob) -> Object:
     )  # fmt: skip
     login = recipe.secret or build.name
     container["env"] += [_from_secret(f"GIT_{key.upper()}", login, key) for key in ("username", "password")]
+    container["env"] += [_from_secret("CA_CERTIFICATES", build.name, "ca")] if build.ca else []
     return container
 
 
@@ -147,6 +155,7 @@ def _crane(build: BuildJob, verb: str, *options: str) -> Object:
         DOCKER_CONFIG="/login",
         REPOSITORY=f"{build.registry.push}/{build.repository}",
         PRUNE=json.dumps(build.registry.is_pruned),
+        PRIVATE=json.dumps(build.registry.must_be_private),
         EXPIRED=" ".join(build.expired),
         TAG=build.name,
         INSECURE=json.dumps(build.registry.is_insecure),
@@ -168,17 +177,21 @@ def _kaniko(build: BuildJob) -> Object:
         "/kaniko/executor", "--context=/build-app/src", f"--dockerfile=/build-app/src/{build.recipe.dockerfile}",
         "--no-push", "--destination=image", "--tar-path=/build-app/image.tar", "--log-format=text",
         "--cache", "--cache-repo=oci:/build-cache/layers", "--compressed-caching=false",
-        *(f"--build-arg={name}" for name in build.variables),  # without a value, it is read from the environment
+        # Without a value, it is read from the environment.
+        *(f"--build-arg={name}" for name in (*build.variables, *_trust(build, build.variables))),
     ]  # fmt: skip
     if build.base_mirror:
         command += [f"--registry-mirror={build.base_mirror}", "--skip-default-registry-fallback"]
     if build.mirror.startswith("http://"):
         command.append(f"--insecure-registry={build.base_mirror.partition('/')[0]}")
     capabilities = {"drop": ["ALL"], "add": _KANIKO_CAPABILITIES}
-    return _container(build, "build", runtimes.KANIKO, command, ()) | {
+    container = _container(build, "build", runtimes.KANIKO, command, ())
+    container["env"] += _env(DOCKER_CONFIG="/build-pull") if build.logins else []
+    folders = ["app", "cache", *(["trust"] if build.ca else []), *(["pull"] if build.logins else [])]
+    return container | {
         "securityContext": {"allowPrivilegeEscalation": False, "capabilities": capabilities},
         # kaniko leaves mounted folders out of the image, so they must be none that a Dockerfile uses.
-        "volumeMounts": [{"name": name, "mountPath": f"/build-{name}"} for name in ("app", "cache")],
+        "volumeMounts": [{"name": name, "mountPath": f"/build-{name}"} for name in folders],
     }
 
 
@@ -187,13 +200,16 @@ def _container(build: BuildJob, name: str, image: str, command: Sequence[str], f
     limits = {"memory": f"{build.memory_gib}Gi"}
     if text_at(build.values, "resources", "cpuLimit"):  # a quota may ask for one
         limits["cpu"] = "1"
+    disk = {"ephemeral-storage": f"{build.disk_gib}Gi"} if build.disk_gib else {}
     mounts = {f"tmp-{name}": _TMP} | {folder: f"/{folder}" for folder in folders}
+    mounts |= {"trust": _TRUST} if build.ca else {}
+    env = _env(HOME=_TMP, **_trust(build, variables))
     return {
         "name": name,
         "image": runtimes.mirrored(image, text_at(build.values, "global", "imageRegistry")),
         "command": [_literal(word) for word in command],
-        "env": _env(HOME=_TMP) + [_from_secret(key, build.name, f"variable.{key}") for key in variables],
-        "resources": {"requests": {"cpu": "250m", "memory": "256Mi"}, "limits": limits},
+        "env": env + [_from_secret(key, build.name, f"variable.{key}") for key in variables],
+        "resources": {"requests": {"cpu": "250m", "memory": "256Mi", **disk}, "limits": limits | disk},
         "securityContext": {
             "allowPrivilegeEscalation": False,
             "readOnlyRootFilesystem": True,
@@ -201,6 +217,11 @@ def _container(build: BuildJob, name: str, image: str, command: Sequence[str], f
         },
         "volumeMounts": [{"name": volume, "mountPath": path} for volume, path in mounts.items()],
     }
+
+
+def _trust(build: BuildJob, given: Collection[str]) -> dict[str, str]:
+    """Return the variables that name the bundle of authorities, except those that are given otherwise."""
+    return {name: f"{_TRUST}/ca.pem" for name in network.BUNDLE_VARIABLES if build.ca and name not in given}
 
 
 def _script(name: str) -> list[str]:

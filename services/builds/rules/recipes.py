@@ -63,6 +63,12 @@ def of_values(definition: Mapping[str, Any], values: Mapping[str, Any]) -> Recip
     return recipe if recipe.url or recipe.upload or recipe.files else None
 
 
+def given_image(values: Mapping[str, Any]) -> str:
+    """Return the repository of the image that merged values name, with the registry that it is pulled from."""
+    registry = text_at(values, "global", "imageRegistry") or text_at(values, "image", "registry")
+    return f"{registry.rstrip('/')}/{text_at(values, 'image', 'repository')}"
+
+
 def _image(image: Any, default_tag: str) -> str:
     registry, repository, tag, digest = (text_at(image, key) for key in ("registry", "repository", "tag", "digest"))
     return f"{registry.rstrip('/')}/{repository}" + (f"@{digest}" if digest else f":{tag or default_tag}")

@@ -5,7 +5,7 @@ from __future__ import annotations
 from services.builds.rules.recipes import Recipe
 
 GIT = "docker.io/library/buildpack-deps:trixie-scm"
-CRANE = "gcr.io/go-containerregistry/crane:debug"
+CRANE = "gcr.io/go-containerregistry/crane/debug:v0.22.1"
 KANIKO = "ghcr.io/osscontainertools/kaniko:v1.29.0"
 _PYTHON, _NODE = "docker.io/library/python:{}-slim", "docker.io/library/node:{}-slim"
 _NGINX = "docker.io/nginxinc/nginx-unprivileged:1.30.6"

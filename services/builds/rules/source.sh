@@ -1,12 +1,18 @@
 #!/bin/sh
 # Puts the source into /app/src and reports facts about it, which rules/reports.py reads. It runs nothing of the source.
 # It stops with code 42 when the source needs another runtime than this pod was made for.
+# shellcheck disable=SC2153  # FOLDER and BUILDER come from the environment
 set -eu
 fail() { echo "error: $*" >&2; exit 1; }
 has() { for name in "$@"; do [ ! -f "$name" ] || return 0; done; return 1; }
 # A link could point to this container's credentials.
 text() { if [ -f "$1" ] && [ ! -L "$1" ]; then tr -d '\r\000' <"$1" | sed '1s/^\xef\xbb\xbf//; 1s/^\xff\xfe//'; echo; fi; }
 export LC_ALL=C
+
+# Most programs take one file of authorities, so it has the public ones too. Every later container reads it.
+if [ -n "${CA_CERTIFICATES:-}" ]; then
+  { cat /etc/ssl/certs/ca-certificates.crt; echo; echo "$CA_CERTIFICATES"; } >/build-trust/ca.pem
+fi
 
 mkdir /app/all
 cd /app/all

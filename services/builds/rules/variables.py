@@ -22,6 +22,12 @@ def secrets_in(variables: Mapping[str, str]) -> set[str]:
     return named.union(*map(redact.secrets_in, variables.values())) - {""}
 
 
+def with_proxy(shared: Mapping[str, str], proxy: Mapping[str, str]) -> dict[str, str]:
+    """Return the organization's variables with those of its proxy; one that it has set itself wins in both cases."""
+    own = {name.lower() for name in shared}
+    return {name: value for name, value in proxy.items() if name.lower() not in own} | dict(shared)
+
+
 def of_build(recipe: Recipe, shared: Mapping[str, str], values: Mapping[str, Any]) -> dict[str, str]:
     """Return the organization's variables above the service's `env`; of its `secrets`, only the names.
 

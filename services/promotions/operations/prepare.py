@@ -93,7 +93,7 @@ def renew_pull_secret(run: Run, gateways: Gateways, service: Service) -> None:
     """Write the image registry's present login before an apply of versions that were built."""
     is_built = selectors.is_offered(service) and service.model_versions.filter(entry__has_key="pullSecret").exists()
     if is_built and (registry := registries.find(gateways.kubernetes, service)):
-        registries.save_pull_secret(gateways.kubernetes, service, registry)
+        registries.save_pull_secret(gateways.kubernetes, service, registry.auths)
 
 
 def _warn(run: Run, cause: str) -> None:

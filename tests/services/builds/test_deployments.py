@@ -11,11 +11,12 @@ import pytest
 from django.core.files.uploadedfile import SimpleUploadedFile
 from django.utils import timezone
 
+from anywhere.kubernetes.objects import secret_entries
 from anywhere.operations import runner
 from anywhere.operations.clock import Clock
 from catalog.publishing.actions import publish_archive
 from services.builds import actions
-from services.builds.models import SourceUpload
+from services.builds.models import BuildSettings, SourceUpload
 from services.builds.operations import polling
 from services.builds.rules.recipes import archive_of
 from services.core.actions.service_requests import request_install
@@ -24,6 +25,7 @@ from tests.catalog.archives import chart
 from tests.support import factories
 from tests.support.build_sources import TOKEN, serving_sources
 from tests.support.clock import SkippingClock
+from tests.support.odd_server import make_certificates
 
 pytestmark = pytest.mark.django_db(transaction=True)
 FILES = {
@@ -135,6 +137,34 @@ def test_polling_says_what_it_has_seen(app, sources, settings):
     commit = sources.commit("private", {})
     polling.check(app.row.pk)
     assert f"{commit[:7]} waits" in app.call("get", "deploy-on-push/")["problem"]
+
+
+def test_polling_trusts_the_authorities_of_the_organization(app, settings, tmp_path):
+    settings.ALLOW_LOOPBACK_CLUSTERS = True
+    ca, certificate = make_certificates(tmp_path, "git")
+    with serving_sources(tmp_path, "127.0.0.1", certificate) as served:
+        commit = served.commit("public", {})
+        app.call("patch", "", {"values": {"source": {"git": {"url": served.url("public")}}}})
+        app.call("put", "deploy-on-push/", {"poll": True})
+        polling.check(app.row.pk)
+        assert "not trusted" in app.call("get", "deploy-on-push/")["problem"]
+        BuildSettings.objects.create(organization=app.row.organization, ca=ca.decode())
+        polling.check(app.row.pk)
+    assert f"{commit[:7]} waits" in app.call("get", "deploy-on-push/")["problem"]
+
+
+def test_an_image_from_elsewhere_is_pulled_with_the_login_for_its_host(app, practice):
+    own = BuildSettings(organization=app.row.organization)
+    own.logins = {host: {"username": "reader", "password": TOKEN} for host in ("a.test", "b.test")}
+    own.save()
+    app.call("patch", "", {"values": {"source": None, "image": {"registry": "a.test", "repository": "shop"}}})
+    assert app.work() == []
+    name = app.call("get", "values/")["values"]["built"]["pullSecret"]
+    config = secret_entries(practice.get(f"/api/v1/namespaces/default/secrets/{name}"))[".dockerconfigjson"]
+    assert list(json.loads(config)["auths"]) == ["a.test"]
+    app.call("patch", "", {"values": {"image": {"registry": "c.test"}}})
+    app.work()
+    assert "built" not in app.call("get", "values/")["values"]
 
 
 def test_a_login_is_neither_shown_nor_kept_for_another_registry():

@@ -111,7 +111,7 @@ def build_settings(
     registry: Annotated[str | None, typer.Option(help="Such as ghcr.io/acme. Empty: a registry service.")] = None,
     username: Annotated[str | None, typer.Option(help="The user of the registry.")] = None,
     password_stdin: Annotated[
-        bool, typer.Option("--password-stdin", help="Read its password from standard input.")
+        bool, typer.Option("--password-stdin", help="Read its password, or that of --login, from standard input.")
     ] = False,
     insecure: Annotated[bool | None, typer.Option(help="Push by plain HTTP, or with any certificate.")] = None,
     mirror: Annotated[str | None, typer.Option(help="The registry from which builds read base images.")] = None,
@@ -120,13 +120,34 @@ def build_settings(
     ] = None,
     unset: Annotated[list[str] | None, typer.Option(help="A variable to remove.")] = None,
     memory_gib: Annotated[int | None, typer.Option(help="The memory limit of a build.")] = None,
+    disk_gib: Annotated[int | None, typer.Option(help="The disk that a build requests of its node. 0: none.")] = None,
+    allow_public: Annotated[
+        bool | None, typer.Option(help="Push also to a repository that can be read without a login.")
+    ] = None,
+    ca: Annotated[str | None, typer.Option(help="A file of your own CA certificates, in PEM. Empty: none.")] = None,
+    proxy: Annotated[
+        str | None, typer.Option(help="The proxy's URL; - reads one with a login from standard input. Empty: none.")
+    ] = None,
+    no_proxy: Annotated[str | None, typer.Option(help="What is reached without the proxy, comma-separated.")] = None,
+    login: Annotated[str, typer.Option(help="USER@HOST: a login for pulling images; needs --password-stdin.")] = "",
+    logout: Annotated[list[str] | None, typer.Option(help="A host whose login for pulling is removed.")] = None,
 ) -> None:
-    """Show or change how the organization builds."""
+    """Show or change how the organization builds, and its authorities, proxy and logins."""
     client = connected()
+    user, _, host = login.rpartition("@")
+    if login and not (user and password_stdin):
+        raise errors.CliError("The login is incomplete", "Give --login USER@HOST --password-stdin.", errors.REFUSED)
+    if (proxy == "-" and password_stdin) or (login and username):
+        raise errors.CliError("Standard input holds one secret", "Set each with its own command.", errors.REFUSED)
+    password = files.read("-", "The password cannot be read") if password_stdin else None
+    logins = {host: {"username": user, "password": password}} if login else {}
     texts = [f"{text}={os.environ[text]}" if text in os.environ else text for text in variable or ()]
     given = {
         "registry": registry, "username": username, "insecure": insecure, "mirror": mirror, "memory_gib": memory_gib,
-        "password": files.read("-", "The password cannot be read") if password_stdin else None,
+        "password": None if login else password, "logins": {**dict.fromkeys(logout or ()), **logins} or None,
+        "disk_gib": disk_gib, "allow_public": allow_public, "no_proxy": no_proxy,
+        "ca": ca and files.read(ca, "The certificates cannot be read"),
+        "proxy": files.read_password() if proxy == "-" else proxy,
         "variables": {**dict.fromkeys(unset or ()), **assignments(texts, "--variable")} or None,
     }  # fmt: skip
     address, changes = f"{client.org}build-settings/", {key: one for key, one in given.items() if one is not None}
@@ -135,7 +156,10 @@ def build_settings(
     _show(
         state, Registry=state["registry"] or services or "none. Set --registry, or install the package registry.",
         User=state["username"], Mirror=state["mirror"], Variables=", ".join(state["variable_names"]),
-        Memory=f"{state['memory_gib']} GiB",
+        Memory=f"{state['memory_gib']} GiB", Disk=f"{state['disk_gib']} GiB" if state["disk_gib"] else "",
+        Public="allowed" if state["allow_public"] else "", Authorities=str(state["ca"].count("-BEGIN ") or ""),
+        Proxy=state["proxy"], Direct=state["no_proxy"],
+        Logins=", ".join(f"{one['username']}@{one['host']}" for one in state["pull_logins"]),
     )  # fmt: skip
 
 

@@ -9,6 +9,7 @@ import { ProblemPanel } from '../../../components/problem-panel'
 import { buildSettingsQuery } from '../../../lib/build-settings'
 import { parseDotenv } from '../../../lib/form/dotenv'
 import { saveForm } from '../../../lib/save-form'
+import { NetworkFields, networkChanges } from './network-fields'
 
 export function BuildsDialog({
   org,
@@ -34,6 +35,9 @@ export function BuildsDialog({
         insecure: form.has('insecure'),
         mirror: text('mirror'),
         memory_gib: Number(text('memory_gib')),
+        disk_gib: Number(text('disk_gib')),
+        allow_public: form.has('allow_public'),
+        ...networkChanges(form, opened),
         variables: Object.fromEntries([
           ...removed.map((name) => [name, null]),
           ...variables.filter(([, value]) => value),
@@ -54,7 +58,7 @@ export function BuildsDialog({
     setBadLine(typeof variables === 'number' ? variables : 0)
     if (typeof variables !== 'number') save.mutate({ form, variables })
   }
-  const field = (name: 'registry' | 'username' | 'mirror' | 'memory_gib') => ({
+  const field = (name: 'registry' | 'username' | 'mirror' | 'memory_gib' | 'disk_gib') => ({
     name,
     defaultValue: opened[name],
     errors: problem?.fields[name],
@@ -83,9 +87,21 @@ export function BuildsDialog({
           <input type="checkbox" name="insecure" defaultChecked={opened.insecure} />
           <span>Push by plain HTTP, or without checking the certificate</span>
         </label>
+        <label className="row nowrap-row">
+          <input type="checkbox" name="allow_public" defaultChecked={opened.allow_public} />
+          <span>Push also to repositories that anybody can pull from. An image holds its source.</span>
+        </label>
+        <Field label="Mirror for base images" help="Optional." {...field('mirror')} />
         <div className="fields">
-          <Field label="Mirror for base images" help="Optional." {...field('mirror')} />
           <Field label="Memory of a build, in GiB" type="number" min={1} required {...field('memory_gib')} />
+          <Field
+            label="Disk of a build, in GiB"
+            help="0: no request. GKE Autopilot needs up to 10."
+            type="number"
+            min={0}
+            required
+            {...field('disk_gib')}
+          />
         </div>
         <div className={badLine ? 'field err' : 'field'}>
           <label htmlFor={id}>Variables of every build</label>
@@ -105,6 +121,7 @@ export function BuildsDialog({
               : 'NAME=value on each line, such as PIP_INDEX_URL. A name alone keeps its stored value.'}
           </span>
         </div>
+        <NetworkFields settings={opened} errors={problem?.fields} />
         {problem && <ProblemPanel problem={problem} alert />}
         <FormFooter busy={save.isPending} onCancel={onClose}>
           Save

@@ -1,0 +1,33 @@
+"""A company's certificate authorities and proxy, as the programs in the portal's pods take them."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterable
+
+# git, Go and uv, pip, Requests, curl, Node.js, conda and mamba
+BUNDLE_VARIABLES = (
+    "GIT_SSL_CAINFO", "SSL_CERT_FILE", "PIP_CERT", "REQUESTS_CA_BUNDLE", "CURL_CA_BUNDLE", "NODE_EXTRA_CA_CERTS",
+    "CONDA_SSL_VERIFY", "MAMBA_SSL_VERIFY",
+)  # fmt: skip
+_INSIDE = ("localhost", "127.0.0.1", ".svc", ".cluster.local")
+_CERTIFICATE = re.compile(r"-----BEGIN CERTIFICATE-----[\sA-Za-z0-9+/=]+-----END CERTIFICATE-----")
+
+
+def certificates_in(text: str) -> str:
+    """Return only the certificates of a PEM file, since every member may read the result."""
+    return "".join("\n".join(map(str.strip, one.splitlines())) + "\n" for one in _CERTIFICATE.findall(text))
+
+
+def proxy_variables(proxy: str, no_proxy: str, direct: Iterable[str] = ()) -> dict[str, str]:
+    """Return the variables of a proxy, in both cases: curl reads only `http_proxy`, and others only `HTTP_PROXY`."""
+    if not proxy:
+        return {}
+    exceptions = ",".join(dict.fromkeys([*_INSIDE, *direct, *no_proxy.replace(",", " ").split()]))
+    variables = {"http_proxy": proxy, "https_proxy": proxy, "no_proxy": exceptions}
+    return variables | {name.upper(): value for name, value in variables.items()}
+
+
+def without_login(proxy: str) -> str:
+    """Return a proxy's URL as it may be shown."""
+    return re.sub(r"//.*@", "//", proxy)
