@@ -141,6 +141,8 @@ OTHERS = (
     Slice("builds-network", ("tests/services/builds/test_company_network.py",), app("builds"), programs="crane"),
     Slice("package", ("tests/package/",), ("setup.py", "pyproject.toml", "MANIFEST.in", "platform/pyproject.toml",
                                            "scripts/bootstrap/", *platform("launcher"))),
+    Slice("wheels", ("tests/charts/test_wheels.py",), ("requirements/", "helm-charts/model-server/files/install.sh",
+                                                       "helm-charts/postgresql/files/requirements.txt")),
     Slice("portal-chart", ("tests/cluster/portal/",), ("Dockerfile", "docker-compose.yml", "scripts/build-image",
                                                        "helm-charts/anywhere/", *platform("web"))),
     Slice("path-life", path("life"), app("core") + platform("helm")),

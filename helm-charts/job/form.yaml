@@ -52,7 +52,16 @@ properties:
     minimum: 1
     maximum: 50
     form: {group: Size}
-  resources: {use: resources}
+  resources:
+    use: resources
+    properties:
+      disk:
+        type: string
+        title: Disk
+        description: "Request and limit of the temporary files of each pod. Empty: no request. GKE Autopilot then allows 1Gi."
+        pattern: ^$|^[1-9][0-9]{0,5}(Mi|Gi|Ti)$
+        words: an amount with the unit Mi, Gi or Ti, such as 10Gi
+        form: {group: Size, widget: quantity, level: advanced, unit: GiB}
   gpu:
     type: object
     title: GPUs

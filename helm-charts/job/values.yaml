@@ -36,6 +36,7 @@ resources:                     # of each worker
   cpu: 100m
   cpuLimit: ""
   memory: 512Mi
+  disk: ""                     # ephemeral storage; empty: no request
 gpu:
   count: 0                     # of each worker
   resource: nvidia.com/gpu

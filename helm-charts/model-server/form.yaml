@@ -232,6 +232,13 @@ properties:
     properties:
       cpu: {description: "CPU request of each replica, in cores."}
       memory: {description: "Request and limit of each replica. 256Mi, 128Mi for each worker process, and the model."}
+      disk:
+        type: string
+        title: Disk
+        description: "Request and limit of the temporary files of each pod. Empty: no request. GKE Autopilot then allows 1Gi."
+        pattern: ^$|^[1-9][0-9]{0,5}(Mi|Gi|Ti)$
+        words: an amount with the unit Mi, Gi or Ti, such as 10Gi
+        form: {group: Size, widget: quantity, level: advanced, unit: GiB}
   download:
     type: object
     title: Download

@@ -24,6 +24,7 @@ resources:                     # per pod, unless a version sets them
   cpu: 100m
   cpuLimit: ""
   memory: 512Mi
+  disk: ""                     # ephemeral storage; empty: no request
 download:
   size: 1Gi                    # disk space for a model downloaded from uri
 

@@ -31,6 +31,12 @@ properties:
         form: {group: Storage, level: advanced, showIf: {path: garbageCollection.enabled, equals: true}}
   resources: {use: resources}
   persistence: {use: persistence}
+  pullFrom:
+    type: string
+    title: Pull from
+    description: "auto: the domain if it has a certificate, else the node port. After a change, deploy each app again."
+    enum: [auto, domain, nodePort]
+    form: {group: Network, level: advanced}
   service:
     use: service
     properties:

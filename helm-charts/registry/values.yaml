@@ -14,6 +14,7 @@ garbageCollection:
 resources: {cpu: 50m, cpuLimit: "", memory: 256Mi}
 persistence: {size: 10Gi, storageClass: ""}
 
+pullFrom: auto                 # domain or nodePort; auto: the domain if it has a certificate
 service:
   type: NodePort               # nodes pull from this port of 127.0.0.1
   nodePort: 0                  # 0: derived from namespace and name

@@ -10,9 +10,9 @@ links:
   - {title: Image, url: "https://hub.docker.com/r/extenddb/extenddb-postgres"}
 maintainer: Anywhere
 plans:
-  - {name: small, title: Small, summary: "A tenth of a core, 256 MiB of memory, 60 database connections. For trying things out.", values: plans/small.yaml, recommended: true}
-  - {name: standard, title: Standard, summary: "Half a core, 1 GiB of memory, 60 database connections.", values: plans/standard.yaml}
-  - {name: large, title: Large, summary: "Four cores, 4 GiB of memory, 84 database connections.", values: plans/large.yaml}
+  - {name: small, title: Small, summary: "A tenth of a core, 512 MiB of memory, 60 database connections. For a daily average of 20 requests a second.", values: plans/small.yaml, recommended: true}
+  - {name: standard, title: Standard, summary: "Half a core, 1 GiB of memory, 60 database connections. For a daily average of 40 requests a second.", values: plans/standard.yaml}
+  - {name: large, title: Large, summary: "Four cores, 4 GiB of memory, 84 database connections. For a daily average of 180 requests a second.", values: plans/large.yaml}
 requires: {kubernetes: ">=1.29.0-0"}
 creates:
   - 1 Deployment with one server, and 1 Service

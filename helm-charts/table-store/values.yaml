@@ -20,7 +20,7 @@ tls:
 resources:
   cpu: 100m
   cpuLimit: ""
-  memory: 256Mi
+  memory: 512Mi
 
 sidecar:                       # registers the access key, and reports readiness and metrics
   resources: {cpu: 10m, cpuLimit: "", memory: 64Mi}

@@ -23,6 +23,10 @@ echo "This job has nothing to do yet. Set its command, and its image or reposito
 {{/* Runs the script in $1. A plain shell would die of SIGTERM at once; this one passes it on and waits for the program. */}}
 {{- define "job.shell" -}}
 script=$1; shift
+{{- /* GKE mounts the driver there, and only NVIDIA's own images look there by themselves. */}}
+{{- if .Values.gpu.count }}
+export LD_LIBRARY_PATH="${LD_LIBRARY_PATH:+$LD_LIBRARY_PATH:}/usr/local/nvidia/lib64" PATH="$PATH:/usr/local/nvidia/bin"
+{{- end }}
 trap 'trap "" TERM; kill 0; wait; exit 143' TERM
 /bin/sh -ec "trap 'exit 143' TERM; $script" job "$@" &
 wait $!
@@ -83,6 +87,7 @@ template:
 {{- $user := .Values.user | default .Values.built.user -}}
 {{- $pod := include "common.pod" (dict "context" . "uid" (int (default 1000 $user)) "stays" true) | fromYaml -}}
 {{- $size := include "common.resources" (dict "context" .) | fromYaml -}}
+{{- with .Values.resources.disk }}{{ range $size.resources }}{{ $_ := set . "ephemeral-storage" $.Values.resources.disk }}{{ end }}{{ end -}}
 {{- $security := include "common.containerSecurity" . | fromYaml -}}
 {{- $_ := set $security.securityContext "readOnlyRootFilesystem" false -}}
 {{- if $gpu.count -}}

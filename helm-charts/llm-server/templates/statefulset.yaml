@@ -64,6 +64,8 @@ spec:
             - {name: {{ ternary "VLLM_API_KEY" "LLAMA_API_KEY" $isVllm }}, valueFrom: {{ $key }}}
             {{- if $isVllm }}
             - {name: USER, value: vllm}
+            # FlashInfer would otherwise write links into its own package, on the read-only root.
+            - {name: FLASHINFER_CUBIN_DIR, value: /data/.cache/flashinfer/cubins}
             - {name: VLLM_NO_USAGE_STATS, value: "1"}
             {{- if $model.token }}
             - {name: HF_TOKEN, valueFrom: {{ $token }}}

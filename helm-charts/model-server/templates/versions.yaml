@@ -1,6 +1,8 @@
 {{- range $model := .Values.models }}
 {{- $here := dict "context" $ "model" $model }}
 {{- $part := merge (dict "context" $) (include "models.part" $here | fromJson) }}
+{{- $size := include "common.resources" $part | fromYaml }}
+{{- with $.Values.resources.disk }}{{ range $size.resources }}{{ $_ := set . "ephemeral-storage" $.Values.resources.disk }}{{ end }}{{ end }}
 {{- $isMlflow := eq (default "" $model.format) "mlflow" }}
 {{- $server := ternary "kserve" "mlserver" $isMlflow }}
 {{- $store := dict "context" $ "only" (list "objectStore") }}
@@ -67,7 +69,7 @@ spec:
           {{- include "common.containerImage" $plain | nindent 10 }}
           {{- include "common.containerSecurity" $ | nindent 10 }}
           {{- include "kserve.prepare" $here | nindent 10 }}
-          {{- include "common.resources" $part | nindent 10 }}
+          {{- toYaml $size | nindent 10 }}
       {{- end }}
       containers:
         - name: {{ $server }}
@@ -97,7 +99,7 @@ spec:
           lifecycle:
             preStop:
               exec: {command: [sleep, "10"]}
-          {{- include "common.resources" $part | nindent 10 }}
+          {{- toYaml $size | nindent 10 }}
       volumes:
         {{- include (print $server ".volumes") $here | nindent 8 }}
         - name: tmp

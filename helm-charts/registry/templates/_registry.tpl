@@ -3,11 +3,18 @@
 {{- .Values.service.nodePort | default (add 30000 (mod (printf "%s/%s" .Release.Namespace (include "common.fullname" .) | adler32sum) 86)) -}}
 {{- end }}
 
-{{/* The kubelet uses neither the cluster's DNS nor a chart's CA, and plain HTTP only with the loopback address. */}}
+{{/*
+The kubelet uses neither the cluster's DNS nor a chart's CA, and plain HTTP only with the loopback address.
+A domain has its certificate in a Secret, on a Gateway, or at a cloud's load balancer, which an annotation names or AWS finds itself.
+*/}}
 {{- define "registry.pullHost" -}}
 {{- $isInternal := eq .Values.service.type "ClusterIP" -}}
-{{- if and .Values.ingress.enabled (or .Values.ingress.tls $isInternal) -}}
-{{- .Values.ingress.host -}}
+{{- $ingress := .Values.ingress -}}
+{{- $hasCertificate := or $ingress.tls $ingress.gateway (eq $ingress.className "alb") (contains "cert" (keys $ingress.annotations | join " ")) -}}
+{{- if and $ingress.enabled (get (dict "auto" (or $hasCertificate $isInternal) "domain" true) .Values.pullFrom) -}}
+{{- $ingress.host -}}
+{{- else if eq .Values.pullFrom "domain" -}}
+{{- fail "\n\npullFrom is domain, but the registry has none. Set ingress.enabled and ingress.host, with a certificate that the nodes trust.\n" -}}
 {{- else if $isInternal -}}
 {{- fail "\n\nNodes could not pull from this registry. Set service.type to NodePort, or give it a domain with a certificate.\n" -}}
 {{- else -}}

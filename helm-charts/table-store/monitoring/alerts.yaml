@@ -17,3 +17,9 @@ alerts:
     severity: warning
     summary: Requests take longer than a second on average.
     help: Look for scans of large tables, raise poolSize, or give PostgreSQL a larger plan.
+  - name: TableStoreMemoryIsShort
+    expression: max by (pod) (container_memory_working_set_bytes{namespace="$namespace", pod=~"$release-[a-z0-9]+-[a-z0-9]+", container="extenddb"}) / max by (pod) (kube_pod_container_resource_limits{namespace="$namespace", pod=~"$release-[a-z0-9]+-[a-z0-9]+", container="extenddb", resource="memory"}) > 0.8
+    for: 5m
+    severity: warning
+    summary: The table store has used 80 % of its memory.
+    help: It keeps statistics of each request for a day, and is killed at the limit. Give resources.memory 21 MiB for each request a second.

@@ -1,1 +1,1 @@
-resources: {cpu: 100m, memory: 256Mi}
+resources: {cpu: 100m, memory: 512Mi}

@@ -201,8 +201,9 @@ def test_a_rollback_that_fails_is_repeated(gate: GatedService) -> None:
     assert gate.history[-1] == {"1": 100}
 
 
-def test_an_unsupported_python_fails_before_sign_off(gate: GatedService) -> None:
-    gate.register(2, 0.8, python="3.7")
+@pytest.mark.parametrize("python", ["3.7", "3.14"])
+def test_an_unsupported_python_fails_before_sign_off(gate: GatedService, python: str) -> None:
+    gate.register(2, 0.8, python=python)
     assert gate.version(2).stage == "failed" and "3.13" in gate.version(2).reason
 
 
