@@ -135,9 +135,9 @@ def _as_stored(obj: Object) -> Object:
     if kind_of(obj) != "Secret":
         return obj
     texts = {key: b64encode(str(text or "").encode()).decode() for key, text in mapping_at(obj, "stringData").items()}
-    return {key: value for key, value in obj.items() if key != "stringData"} | {
-        "data": {**mapping_at(obj, "data"), **texts}
-    }
+    stored = {key: value for key, value in obj.items() if key not in ("stringData", "data")}
+    data = {**mapping_at(obj, "data"), **texts}
+    return stored | {"data": data} if data else stored  # the API server stores no empty map
 
 
 def _risk_of_restoring(kubernetes: KubernetesGateway, obj: Object) -> str:
