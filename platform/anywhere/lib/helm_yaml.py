@@ -82,6 +82,11 @@ def scalar(text: str) -> Any:
     return int(number) if number.is_integer() and abs(number) < _LONGEST else number
 
 
+def typed_text(text: str) -> str | None:
+    """Return a plain scalar as it was typed, or None for null."""
+    return None if _WORDS.get(text, text) is None else text
+
+
 def _integer(text: str) -> float | None:
     """Return the number if Go parses the text as a 64-bit integer; as a float, which Helm converts it to."""
     for pattern, base in _INTEGERS:
@@ -125,10 +130,12 @@ def load_all(
         raise BadYaml("It has characters or nesting that YAML does not allow.") from None
 
 
-def load_values(text: str, *, limits: YamlLimits = LIMITS, warnings: list[str] | None = None) -> dict[str, Any]:
+def load_values(
+    text: str, *, limits: YamlLimits = LIMITS, warnings: list[str] | None = None, plain: Callable[[str], Any] = scalar
+) -> dict[str, Any]:
     """Return the values of a values file, its documents merged in order; raise BadYaml or NoValues."""
     values: dict[str, Any] = {}
-    for document in load_all(text, limits=limits, warnings=warnings):
+    for document in load_all(text, limits=limits, warnings=warnings, plain=plain):
         if document is not None and not isinstance(document, dict):
             raise NoValues('It should be names with values, such as "replicas: 3".', 1)
         merge_values(values, document or {})

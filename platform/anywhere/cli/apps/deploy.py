@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Iterable
 from contextlib import suppress
 from pathlib import Path
 from typing import Annotated, Any
@@ -12,6 +11,7 @@ import typer
 from rich.text import Text
 
 from anywhere.cli.apps import source_folder
+from anywhere.cli.apps.variables import assignments, read_dotenv
 from anywhere.cli.lib import errors, files, output
 from anywhere.cli.lib.client import Client, reference_of
 from anywhere.cli.lib.completion import ClusterOfService, Namespace
@@ -26,7 +26,6 @@ from anywhere.lib import helm_yaml
 _IMAGE = re.compile(
     r"(?:(?P<registry>[^/]*[.:][^/]*|localhost)/)?(?P<repository>[^:@]+)(?::(?P<tag>[^:@/]+))?(?:@(?P<digest>.+))?"
 )
-_ASSIGNMENT = re.compile(r"(?as)(?:export +)?([A-Za-z_]\w*) *=(.*)")
 
 
 def deploy(
@@ -46,7 +45,7 @@ def deploy(
     domain: Annotated[str, typer.Option(help="The host name under which the cluster's ingress serves it.")] = "",
     bind: Binds = None,
     env: Annotated[list[str] | None, typer.Option(help="A variable, as NAME=VALUE. Repeatable.")] = None,
-    secrets_file: Annotated[str, typer.Option(help="A file of secret variables, as NAME=VALUE on each line.")] = "",
+    secrets_file: Annotated[str, typer.Option(help="A .env file of secret variables.")] = "",
     value_files: Files = None,
     sets: Sets = None,
     package: Annotated[str, typer.Option(help="The package of a new service, such as job.")] = "webapp",
@@ -74,7 +73,8 @@ def deploy(
     login = _given(ref=ref, token=files.read_password() if token_stdin else None)
     options = _given(
         source=_given(git=login, folder=subfolder, builder=builder), port=port, env=assignments(env or (), "--env"),
-        secrets=_secrets(secrets_file), ingress={"enabled": True, "host": domain} if domain else None,
+        secrets=read_dotenv(secrets_file) if secrets_file else None,
+        ingress={"enabled": True, "host": domain} if domain else None,
     )  # fmt: skip
     if bind:
         values = binds.with_bindings(client, form, place, bind, values)
@@ -89,34 +89,6 @@ def deploy(
         with suppress(CliError):  # it is deployed, also when the portal does not answer now
             _print_address(client, operation["subject"])
     return code
-
-
-def assignments(lines: Iterable[str], origin: str) -> dict[str, str]:
-    """Return the variables in texts of the form NAME=VALUE. An error names no value, which may be secret."""
-    variables = {}
-    for number, line in enumerate(lines, 1):
-        if match := _ASSIGNMENT.fullmatch(line):
-            variables[match[1]] = match[2]
-        elif line and not line.startswith("#"):
-            raise CliError("A variable cannot be read", f"{origin} {number} is not NAME=VALUE.", REFUSED)
-    return variables
-
-
-def _secrets(file: str) -> dict[str, str]:
-    lines = files.read(file, "The secrets cannot be read").split("\n") if file else []
-    variables = assignments(map(str.strip, lines), f"{file}: line")
-    return {name: _unquoted(name, value) for name, value in variables.items()}
-
-
-def _unquoted(name: str, value: str) -> str:
-    """Return a value of a .env file without its quotes and its comment."""
-    if quoted := re.fullmatch(r"""\s*(["'])(.*?)\1\s*(#.*)?""", value):
-        return quoted[2].replace("\\n", "\n").replace('\\"', '"') if quoted[1] == '"' else quoted[2]
-    if value.lstrip().startswith(("'", '"')):
-        raise CliError(
-            "A variable cannot be read", f"Close the quote of {name} on its line; write \\n for a break.", REFUSED
-        )
-    return re.sub(r"\s#.*", "", value).strip()
 
 
 def _given(**options: Any) -> dict[str, Any]:

@@ -9,7 +9,7 @@ from typing import Annotated, Any
 import typer
 from rich.text import Text
 
-from anywhere.cli.apps.deploy import assignments
+from anywhere.cli.apps.variables import assignments
 from anywhere.cli.lib import errors, files, output
 from anywhere.cli.lib.completion import ClusterOfService, Namespace, ServiceName
 from anywhere.cli.lib.session import connected

@@ -10,7 +10,7 @@ from typing import Annotated, Any
 import typer
 
 from anywhere.cli.lib import errors, files
-from anywhere.lib import helm_set, helm_yaml
+from anywhere.lib import helm_set, helm_yaml, variables
 
 Files = Annotated[
     list[str] | None, typer.Option("-f", "--values", help="A YAML file with values; - reads standard input.")
@@ -45,7 +45,7 @@ class ValueOptions:
         values: dict[str, Any] = {}
         for text in self.files or []:
             for name in _file_names(text):
-                helm_yaml.merge_values(values, load(name))
+                helm_yaml.merge_values(values, load(name, form=form))
         _put("--set-json", self.jsons, lambda text: helm_set.put_json(values, text))
         _put("--set", self.sets, lambda text: helm_set.put(values, text, _typed_for(form)))
         _put("--set-string", self.strings, lambda text: helm_set.put(values, text, helm_set.as_text))
@@ -53,15 +53,21 @@ class ValueOptions:
         return values
 
 
-def load(name: str, what: str = "values file") -> dict[str, Any]:
-    """Return the mapping in a YAML file; otherwise raise CliError, calling the file `what`."""
+def load(name: str, what: str = "values file", form: FormOf | None = None) -> dict[str, Any]:
+    """Return the mapping in a YAML file; otherwise raise CliError, calling the file `what`.
+
+    With the package's `form`, its variables are as they were typed.
+    """
     text = files.read(name, f"The {what} cannot be read")
     try:
-        return helm_yaml.load_values(text)
+        values, typed = helm_yaml.load_values(text), helm_yaml.load_values(text, plain=helm_yaml.typed_text)
     except helm_yaml.NoValues as error:
         raise errors.unreadable(f"The {what} has no values", name, error) from None
     except helm_yaml.BadYaml as error:
         raise errors.unreadable(f"The {what} is not valid YAML", name, error) from None
+    if form and variables.is_respelled(values, typed):
+        return variables.as_typed(values, form()["schema"] or {}, lambda: typed)
+    return values
 
 
 def _file_names(text: str) -> list[str]:
