@@ -135,6 +135,7 @@ DATA_SAFETY = (
 OTHERS = (
     Slice("portal", ("tests/",), (*PORTAL, "helm-charts/", "scripts/bootstrap/")),
     Slice("commands", ("tests/anywhere/cli/", "tests/browser/test_rollout.py"), platform("cli") + app("rollouts")),
+    Slice("sets", ("tests/services/sets/",), app("sets policies moves standbys core/actions")),
     Slice("browser", ("tests/browser/",), PAGES),
     Slice("browser-pages", ("tests/browser/test_pages.py",), PAGES),
     Slice("sign-on", ("tests/browser/test_sign_on.py",), platform("signon accounts"), programs="java"),

@@ -138,6 +138,7 @@ class Service(Row):
     generation = models.PositiveIntegerField(default=1)
     hook_seconds = models.PositiveIntegerField(null=True, blank=True)  # how long a hook may run
     suspension = models.CharField(max_length=10, choices=Suspension.choices, blank=True, default="", db_default="")
+    has_deferred_change = models.BooleanField(default=False, db_default=False)  # saved while it was suspended
     deletion_protection = models.BooleanField(default=False, db_default=False)
     # applied: what an operation applied last
     release = models.CharField(
@@ -191,6 +192,7 @@ class Service(Row):
             # The few rows that periodic tasks look for every few seconds.
             models.Index(fields=["verdict"], condition=~Q(verdict="healthy"), name="service_not_healthy"),
             models.Index(fields=["state"], condition=Q(values__promotion__has_key="model"), name="service_gated"),
+            models.Index(fields=["suspension"], condition=Q(has_deferred_change=True), name="service_deferred"),
         ]
 
     def __str__(self) -> str:

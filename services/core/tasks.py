@@ -9,7 +9,7 @@ from celery import shared_task
 from django.utils import timezone
 
 from anywhere.operations import backlog
-from services.core.actions import stack_requests, undo_requests
+from services.core.actions import service_requests, stack_requests, undo_requests
 from services.core.operations import retention
 from services.core.operations.apply import late_success, stored_secrets
 from services.core.operations.release import binding_copies
@@ -20,7 +20,8 @@ logger = logging.getLogger(__name__)
 
 @shared_task(name="services.finish_late", ignore_result=True, expires=30)
 def finish_late() -> None:
-    """Publish the addresses of services that became ready late, and continue the stacks that waited for them."""
+    """Publish the addresses of services that became ready late, and continue the stacks and changes that waited."""
+    service_requests.request_deferred_changes()
     for service in late_success.unfinished_services():
         late_success.request_finish(service)
     for stack in late_success.unfinished_stacks():

@@ -1,4 +1,5 @@
 """Sets: services and stacks that are described by files.
 
-A set has no table. `managed_by` of a service or stack names its set, and says whether the set created it.
+A set has no table. `managed_by` of a service or stack names its set, has the set's places, and says whether the set
+created it.
 """

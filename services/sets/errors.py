@@ -35,6 +35,11 @@ def in_another_set(name: str, other: str) -> InAnotherSet:
     return InAnotherSet.of_field("name", f"{name} belongs to the set {other}. {ways}")
 
 
+def domain_of_suspended(host: str, name: str) -> InvalidDocument:
+    """Return the error for a domain whose service cannot give it up now."""
+    return InvalidDocument(f"{host} still leads to {name}, which is suspended. Resume or uninstall {name} first.")
+
+
 def unknown(path: str, noun: str, known: Iterable[str]) -> InvalidDocument:
     """Return the error for a name that is not among the known ones."""
     return InvalidDocument.of_field(path, f"There is no such {noun}. Choose from: {', '.join(known) or 'none'}.")

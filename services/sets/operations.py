@@ -40,7 +40,9 @@ def apply_set(run: Run) -> None:
     children.stop_if_requested(run)  # also when the requester has lost the permission
     if user is None:
         raise Cancelled
-    applier = SetApplier(run.operation.organization, user, stored["name"], stored["take_over"])
+    applier = SetApplier(
+        run.operation.organization, user, stored["name"], stored["take_over"], stored.get("places", [])
+    )
     targets = [SetTarget.of_stored(data) for data in stored["targets"]]
     steps = {target.key: step for target, step in zip(targets, run.steps, strict=True)}
     described = [target.key for target in targets if target.specs]
@@ -50,7 +52,11 @@ def apply_set(run: Run) -> None:
         step = steps[target.key]
         if step["state"] not in ("pending", "running") or step.get("operation") in busy:
             continue
-        before = {steps[key]["state"] for key in target.needs + ([] if target.specs else described) if key in steps}
+        before = {
+            steps[key]["state"]
+            for key in target.needs + ([] if target.specs or target.stage else described)
+            if key in steps
+        }
         if before & {"failed", "skipped"}:
             run.skip(step["name"], "an earlier step failed")
         elif before <= {"done"}:
@@ -100,7 +106,7 @@ def _advance(run: Run, applier: SetApplier, step: dict[str, Any], target: SetTar
     def request() -> Operation | None:
         nonlocal child  # may be an operation that is only awaited, such as the one that an earlier attempt requested
         lock_sets(applier.organization)
-        act = applier.start if target.specs else applier.prune
+        act = applier.start if target.specs else applier.give_up_domain if target.stage else applier.prune
         line, child = act(target, installed.find(applier.organization, target))
         if target.approved is not None and line.changes not in ([], target.approved):
             raise SetPlanOutdated(f"{target.name} or its package has changed since the approval.")

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
+from contextlib import suppress
 from typing import Any
 
 from django.db import IntegrityError, transaction
@@ -11,6 +12,7 @@ from anywhere.accounts.access import check_place
 from anywhere.accounts.actions import write_audit
 from anywhere.accounts.models import Organization, User
 from anywhere.clusters.models import Cluster, ClusterState
+from anywhere.lib.errors import UserFault
 from anywhere.operations import actions as operations
 from anywhere.operations.models import ACTIVE, Operation
 from catalog.models import Version
@@ -125,7 +127,8 @@ def start_operation(
         changes=changes,
         is_first=kind == "install",
     )
-    Service.objects.filter(pk=service.pk).update(operation=operation.pk)
+    settled = {"has_deferred_change": False} if kind in effective_values.APPLYING_KINDS else {}
+    Service.objects.filter(pk=service.pk).update(operation=operation.pk, **settled)
     service.operation = operation
     detail = {"summary": summary, "cluster": service.cluster.name, "operation": str(operation.pk)}
     write_audit(service.organization, user, f"service.{kind}", ("service", service.pk, service.name), detail)
@@ -178,6 +181,37 @@ def request_change(service: Service, user: User, body: Mapping[str, Any]) -> Ope
     summary = _change_summary(row, choice, hook_seconds)
     _save_hook_seconds(row, hook_seconds)
     return _request_edit(row, user, "change", choice, summary)
+
+
+def check_resumable(service: Service) -> None:
+    """Raise what a resumption would raise, as for a service that another one has replaced."""
+    for check in extensions.OPERATION_CHECKS:
+        check(service, "resume", None)
+
+
+@transaction.atomic
+def defer_change(service: Service, user: User, body: Mapping[str, Any]) -> None:
+    """Save a change of a suspended service, to be applied after its resumption; refuse it if that is refused."""
+    row = lock_present(service)
+    check_resumable(row)
+    choice = choice_after_change(row, body)
+    check_guards(row, choice)
+    summary = _change_summary(row, choice, body.get("hook_seconds"))
+    _save_hook_seconds(row, body.get("hook_seconds"))
+    save_choice(row, choice)
+    check_reach(user, row)
+    Service.objects.filter(pk=row.pk).update(has_deferred_change=True)
+    detail = {"summary": f"{summary}, once it is resumed", "cluster": row.cluster.name}
+    write_audit(row.organization, user, "service.change", ("service", row.pk, row.name), detail)
+
+
+def request_deferred_changes() -> None:
+    """Request the changes that have waited for a resumption, once that has ended."""
+    due = Service.objects.filter(has_deferred_change=True, suspension=Suspension.NONE, state=ServiceState.PRESENT)
+    for pk in due.exclude(operation__state__in=ACTIVE).values_list("pk", flat=True):
+        with suppress(UserFault), transaction.atomic():  # what is refused now is tried again at the next call
+            if row := due.select_for_update(of=("self",)).filter(pk=pk).first():
+                start_operation(row, None, "change", "Apply what was changed while it was suspended", supersede=False)
 
 
 def _save_hook_seconds(service: Service, seconds: int | None) -> None:

@@ -173,6 +173,9 @@ def _apply_member(run: Run, stack: Stack, service: Service, verb: str) -> None:
     if service.state == ServiceState.UNINSTALLED:
         run.skip(service.member, "uninstalled")
         return
+    if service.suspension and service.has_deferred_change:
+        run.skip(service.member, "waits for its resumption")
+        return
     with run.step(service.member):
         child = _current_operation(run, service)
         if child is None and (_has_failed(service) or not _is_installed(service)):

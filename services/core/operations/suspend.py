@@ -72,7 +72,9 @@ def _start(run: Run, gateways: Gateways, service: Service, manifest: list[Object
     for other in bindings.bound_to(service):
         if other.suspension == Suspension.SUSPENDED:
             run.log(f"It is bound to {other.name}, which is suspended.", level="warning", step="start")
-    if service.applied_generation < service.generation:
+    if service.has_deferred_change:
+        run.log("It was changed while it was suspended. That change is applied next.", step="start")
+    elif service.applied_generation < service.generation:
         run.log("Its last change is not finished: retry it or roll back.", level="warning", step="start")
     for obj in reversed(suspension.workloads(manifest)):
         live = gateways.kubernetes.find(Ref.of(obj, service.namespace))

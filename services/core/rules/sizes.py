@@ -72,11 +72,16 @@ def with_grown(
 
     `now` and `after` are the merged values before the change and after it.
     """
-    for path in _volumes(definition):
-        has, wanted = find(now, path), find(after, path)
-        if has and wanted and not is_named(given, path) and _amount(has) > _amount(wanted):
-            values = put(values, path, has)
+    for path, size in grown(definition, now, after).items():
+        if not is_named(given, path):
+            values = put(values, path, size)
     return values
+
+
+def grown(definition: Mapping[str, Any], now: Mapping[str, Any], after: Mapping[str, Any]) -> dict[str, Any]:
+    """Return the present size of each volume that is larger than a change would make it, by its path."""
+    pairs = ((path, find(now, path), find(after, path)) for path in _volumes(definition))
+    return {path: has for path, has, wanted in pairs if has and wanted and _amount(has) > _amount(wanted)}
 
 
 def differences(

@@ -43,6 +43,8 @@ def applied_values(service: Service) -> dict[str, Any]:
     may still apply the desired state, the desired values are returned.
     """
     last = service.revisions.select_related("version", "operation").order_by("-number").first()
+    if service.has_deferred_change:
+        return merged(last.version, last.plan, last.values) if last else {}
     since = Operation.objects.filter(subject_type="service", subject_id=service.pk, kind__in=APPLYING_KINDS)
     if last:
         since = since.filter(created_at__gt=(last.operation or last).created_at)

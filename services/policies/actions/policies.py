@@ -21,22 +21,33 @@ MAX_POLICIES = 30
 
 
 @transaction.atomic
-def add(service: Service, user: User | None, kind: str, spec: Spec, now: datetime | None = None) -> Policy:
-    """Add a policy with a spec of its kind's shape; raise InvalidPolicy or PolicyConflict."""
+def add(
+    service: Service,
+    user: User | None,
+    kind: str,
+    spec: Spec,
+    now: datetime | None = None,
+    *,
+    like: Service | None = None,
+) -> Policy:
+    """Add a policy with a spec of its kind's shape; raise InvalidPolicy or PolicyConflict.
+
+    `like` is the service with other values, against which the spec is checked instead.
+    """
     policy = Policy(service=lock_present(service), kind=kind)
     if policy.service.policies.count() >= MAX_POLICIES:
         raise errors.too_many(MAX_POLICIES)
-    _set_spec(policy, spec)
+    _set_spec(policy, spec, like)
     return _save(policy, user, "service.add_policy", now)
 
 
 @transaction.atomic
-def change(policy: Policy, user: User, spec: Spec) -> Policy:
+def change(policy: Policy, user: User, spec: Spec, *, like: Service | None = None) -> Policy:
     """Replace the spec of a policy, and continue it if it has stopped."""
     row = _lock(policy)
     if row.is_leaving:
         raise errors.being_removed()
-    _set_spec(row, spec)
+    _set_spec(row, spec, like)
     return _save(row, user, "service.change_policy")
 
 
@@ -65,9 +76,9 @@ def _lock(policy: Policy) -> Policy:
     return row
 
 
-def _set_spec(policy: Policy, spec: Spec) -> None:
+def _set_spec(policy: Policy, spec: Spec, like: Service | None) -> None:
     kind = registry.kinds()[policy.kind]
-    policy.spec = dict(kind.check(policy.service, spec))
+    policy.spec = dict(kind.check(like or policy.service, spec))
     policy.key = kind.key(policy.spec)
     if other := policy.service.policies.filter(kind=policy.kind, key=policy.key).exclude(pk=policy.pk).first():
         raise errors.being_removed() if other.is_leaving else errors.already_there(_summary(other))

@@ -79,7 +79,8 @@ def scale(policy: Policy, name: str, replicas: int) -> Request:
 
 def check_not_scaled_by(service: Service, component: Component, kind: str) -> None:
     """Raise PolicyConflict when a policy of that kind sets the same number."""
-    if other := Policy.objects.filter(service=service, kind=kind, spec__component=component["component"]).first():
+    rows = Policy.objects.filter(service=service, kind=kind, is_leaving=False)
+    if other := rows.filter(spec__component=component["component"]).first():
         raise errors.already_there(kinds()[kind].describe(service, other.spec))
 
 

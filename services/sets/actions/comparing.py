@@ -13,9 +13,10 @@ from catalog.rules.stack import plan_of
 from catalog.rules.values import MASK, find, insert_secrets, is_masked, overlay, put
 from services.core.actions import service_choices
 from services.core.models import Service, Stack
-from services.core.rules import conditions, edits, found_secrets
+from services.core.rules import edits, found_secrets
 from services.core.selectors import effective_values
 from services.sets import errors
+from services.sets.actions import one_way
 from services.sets.rules.documents import errors_at
 from services.sets.rules.targets import ServiceSpec, SetTarget, change, path_in
 from services.sets.selectors import installed
@@ -24,10 +25,10 @@ from services.sets.selectors.installed import Installed
 Changes = list[dict[str, Any]]
 
 
-def compare(target: SetTarget, row: Installed, version: Version) -> tuple[dict[str, Any], Changes]:
-    """Return the body of a change request for each service that differs, and the changes."""
+def compare(target: SetTarget, row: Installed, version: Version) -> tuple[dict[str, Any], Changes, list[str]]:
+    """Return the body of a change request for each service that differs, the changes, and notes on what stays."""
     services = installed.services_of(row)
-    bodies, changes = {}, []
+    bodies, changes, notes = {}, [], []
     if isinstance(row, Stack):
         base = installed.stack_values(version, row.name, {name: one.version for name, one in services.items()})
         plans = {member["name"]: plan_of(member, target.plan) for member in version.definition["members"]}
@@ -38,23 +39,24 @@ def compare(target: SetTarget, row: Installed, version: Version) -> tuple[dict[s
         values = overlay([base[member], spec.values]) if member else spec.values
         values = _with_portal_values(service, spec, chart, plan, values)
         body = {"version": chart, "plan": plan, "values": values, "secrets": spec.secrets}
+        if _is_identical(service, spec, body):
+            continue
+        body, kept = one_way.with_kept(service, body)
+        notes += [f"{service.name}: {note}" if member else note for note in kept]
         with errors_at(path_in(member, "values")):
             if found := _changes(service, spec, body):
                 bodies[member] = body
                 changes += in_document(member, found)
     if isinstance(row, Service) and row.hook_seconds != target.hook_seconds:
         changes.append(change("hookSeconds", row.hook_seconds, target.hook_seconds))
-    return bodies, changes
+    return bodies, changes, notes
 
 
 def _changes(service: Service, spec: ServiceSpec, body: Mapping[str, Any]) -> Changes:
-    if _is_identical(service, spec, body):
-        return []
     choice = service_choices.choice_after_change(service, body)
     check_masks(spec, choice.secrets)
     if changes := service_choices.changed_fields(service, choice):
         service_choices.check_guards(service, choice)
-        _check_scale_in(service, choice)
     return changes
 
 
@@ -70,17 +72,6 @@ def _is_identical(service: Service, spec: ServiceSpec, body: Mapping[str, Any]) 
     return json.dumps(insert_secrets(service.values, masks), sort_keys=True) == json.dumps(
         body["values"], sort_keys=True
     )
-
-
-def _check_scale_in(service: Service, choice: service_choices.Choice) -> None:
-    """Refuse what Scale would refuse: a file also removes pods by not knowing that somebody has added them."""
-    old = effective_values.last_running_values(service)
-    new = effective_values.merged(choice.version, choice.plan, choice.values)
-    for rule in conditions.scaling(choice.version.definition, old):
-        now, then = find(old, rule["path"]), find(new, rule["path"])
-        if rule.get("in") == "refused" and isinstance(now, int) and isinstance(then, int) and then < now:
-            detail = f"It has {now} and cannot scale in. {rule.get('reason', '')}".strip()
-            raise errors.InvalidDocument.of_field(rule["path"], detail)
 
 
 def check_masks(spec: ServiceSpec, secrets: Mapping[str, str]) -> None:
@@ -103,13 +94,19 @@ def _with_portal_values(
 ) -> dict[str, Any]:
     """Return the values with those that no file has: a build's, the publisher's defaults, and a policy's choice.
 
-    A policy's choice stays until the file changes the value beneath it or drops the policy; volumes never shrink.
+    A policy's choice stays until the file changes the value beneath it or drops the policy. Only a promotion ends a
+    standby, and no file undoes that.
     """
     if "build" in version.definition and "built" in service.values:
         values = {**values, "built": service.values["built"]}
     for path, default in corrections.leaves(version.definition.get("defaults") or {}):
         if edits.is_named(service.values, path) and not edits.is_named(values, path):
             values = overlay([put({}, path, default), values])
+    follows = (version.definition.get("standby") or {}).get("enabled")
+    if follows and (present := find(service.values, follows)) and find(values, follows) is None:
+        values = put(values, follows, present)
+    elif follows and not present and service.lineage and find(values, follows):
+        values = edits.patched(values, put({}, follows, None))
     for override in installed.policy_values(service):
         own = find(effective_values.merged(version, plan, values), override.path)
         if own == override.own and override.kind in ("disk", *dict(spec.policies)):

@@ -10,7 +10,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import asdict, dataclass, field
 from graphlib import CycleError, TopologicalSorter
 from typing import Any
-from uuid import uuid4, uuid5
+from uuid import UUID, uuid4, uuid5
 
 from django.db import transaction
 
@@ -27,14 +27,17 @@ from services.approvals.selectors import guard_of_changes
 from services.core.actions.service_requests import users_of
 from services.core.models import Service, ServiceState
 from services.core.rules.found_secrets import is_marked
+from services.sets.actions.handovers import with_handovers
 from services.sets.actions.ordering import bind_and_order
 from services.sets.actions.resolving import DocumentResolver, ResolvedDocument
 from services.sets.actions.settings import save_settings
 from services.sets.actions.starting import SetApplier
 from services.sets.errors import InvalidDocument
-from services.sets.rules import documents
+from services.sets.rules import documents, places
 from services.sets.rules.targets import ALONE, IDLE_ACTIONS, PlannedTarget, SetTarget, change, path_in
 from services.sets.selectors import installed
+
+ELSEWHERE = "It was applied with files for another cluster or namespace, and only those prune it."
 
 
 @dataclass(frozen=True)
@@ -78,24 +81,29 @@ def request_apply(organization: Organization, user: User, request: SetRequest) -
     if request.prune and not described and not request.allow_empty:
         raise InvalidDocument("The files have no service, so pruning would remove all. Confirm with --allow-empty.")
     lock_sets(organization)
-    resolved = DocumentResolver(organization, user, header["name"], request.secrets).resolve(described, header)
-    entries = bind_and_order(organization, user, resolved)
-    applier = SetApplier(organization, user, header["name"], request.take_over)
+    resolver = DocumentResolver(organization, user, header["name"], request.secrets)
+    entries = bind_and_order(organization, user, resolver.resolve(described, header))
+    applier = SetApplier(organization, user, header["name"], request.take_over, resolver.places(entries, header))
     known = [entry.row for entry in entries if entry.row]
-    left = installed.of_set(organization, applier.name, known) if applier.name else []
+    named = installed.of_set(organization, applier.name, known) if applier.name else []
+    left = [row for row in named if places.overlap(applier.places, installed.places_of(row))]
+    pruned = [row for row in left if request.prune and (row.managed_by or {})["is_created"]]
+    steps = with_handovers(entries, pruned)
     with transaction.atomic(), plans.recording():  # what is rolled back asks for no approval
-        lines = [_rehearse(applier, entry) for entry in entries]
-        guards = {entry.target.key: _guard(applier, entry.target) for entry in entries}
+        lines = [_rehearse(applier, target, entry, is_reread=len(steps) > len(entries)) for target, entry in steps]
+        guards = {target.key: _guard(applier, target) for target, _ in steps}
         lines += _rehearse_pruning(applier, left) if request.prune else _kept(user, left)
         transaction.set_rollback(True)
+    if request.prune:
+        lines += _kept(user, [row for row in named if row not in left], ELSEWHERE)
     if request.dry_run:
         return SetPlan(applier.name, lines, None)
     if applier.name:  # a commit that reverts another must not leave that one to be approved
-        places = sorted({str(line.target.cluster_id) for line in lines})
-        plans.replace_earlier(f"set {organization.pk} {applier.name} {places}")
-    for entry, line in zip(entries, lines, strict=False):
-        if line.action == "none" and entry.row and entry.row.managed_by:  # its file may have another name
-            applier.mark(entry.row, entry.target, is_created=entry.row.managed_by["is_created"])
+        clusters = sorted({str(line.target.cluster_id) for line in lines if ELSEWHERE not in line.notes})
+        plans.replace_earlier(f"set {organization.pk} {applier.name} {clusters} {header.get('namespace', '')}")
+    for (target, entry), line in zip(steps, lines, strict=False):
+        if line.action == "none" and target.specs and entry.row and entry.row.managed_by:  # its file may have moved
+            applier.mark(entry.row, target, is_created=entry.row.managed_by["is_created"])
     work = [line for line in lines if line.action not in IDLE_ACTIONS]
     for line in sorted(work, key=lambda line: line.action != "prune"):  # lists of approvals show the first step
         _note_for_approval(applier, line, guards.get(line.target.key) or _guard(applier, line.target))
@@ -115,18 +123,21 @@ def _header(sets: Sequence[documents.SetDocument], request: SetRequest) -> Mappi
     return dict(sets[0].data) if sets else {"name": request.name}
 
 
-def _rehearse(applier: SetApplier, entry: ResolvedDocument) -> PlannedTarget:
-    target, row = entry.target, entry.row
+def _rehearse(applier: SetApplier, target: SetTarget, entry: ResolvedDocument, *, is_reread: bool) -> PlannedTarget:
+    """Return the plan of a step; with `is_reread`, an earlier step may have changed its row."""
+    row = installed.find(applier.organization, target) if is_reread else entry.row
     with entry.document.locating_errors():
-        line, operation = applier.start(target, row)
+        line, operation = (applier.start if target.specs else applier.give_up_domain)(target, row)
         if _guard(applier, target):
             target.approved = list(line.changes)
-            if line.changes:
+            if line.changes and target.specs:
                 line.changes += _hidden_values(entry)
+        if not target.specs:
+            return line
         if operation and target.kind == "stack":
             members = Service.objects.filter(stack=operation.subject_id, state=ServiceState.PLANNED)
             members.update(state=ServiceState.PRESENT)
-        if operation and (row or target.has_settings):
+        if (operation or line.action == "change") and (row or target.has_settings):
             row = installed.find(applier.organization, target)
         if row and (changes := save_settings(applier.user, target, row, is_running=operation is None)):
             line.changes += changes
@@ -145,9 +156,9 @@ def _hidden_values(entry: ResolvedDocument) -> Iterator[dict[str, Any]]:
                 yield change(place, None, "hidden by the requester; the package does not mark it as secret")
 
 
-def _kept(user: User, rows: Sequence[installed.Installed]) -> list[PlannedTarget]:
+def _kept(user: User, rows: Sequence[installed.Installed], *notes: str) -> list[PlannedTarget]:
     visible = [row for row in rows if access.within_limit(type(row).objects.filter(pk=row.pk), user).exists()]
-    return [PlannedTarget(installed.target_of(row), "keep") for row in visible]
+    return [PlannedTarget(installed.target_of(row), "keep", notes=list(notes)) for row in visible]
 
 
 def _rehearse_pruning(applier: SetApplier, rows: Sequence[installed.Installed]) -> list[PlannedTarget]:
@@ -195,17 +206,28 @@ def _note_for_approval(applier: SetApplier, line: PlannedTarget, guard: Cluster 
         plans.note(cluster, target.name, title, changes, values.get(ALONE, values), guard=guard)
 
 
+def _subject_id(applier: SetApplier) -> UUID:
+    """Return the subject of an apply of the same set that is under way, else one for these places."""
+    organization = applier.organization
+    active = Operation.objects.filter(organization=organization, subject_type="set", state__in=ACTIVE)
+    for other in active.filter(subject_name=applier.name):
+        theirs = other.input.get("places")
+        if other.subject_id and (not theirs or places.overlap(applier.places, theirs)):
+            return other.subject_id
+    return uuid5(organization.pk, " ".join([applier.name, *applier.places]))
+
+
 def _request_operation(applier: SetApplier, work: Sequence[PlannedTarget], title: str) -> Operation | None:
     """Return the operation; it supersedes the same person's earlier one, which would apply older files."""
     organization, user = applier.organization, applier.user
-    subject = ("set", uuid5(organization.pk, applier.name) if applier.name else uuid4(), title)
+    subject = ("set", _subject_id(applier) if applier.name else uuid4(), title)
     earlier = Operation.objects.filter(subject_type="set", subject_id=subject[1], state__in=ACTIVE)
     if not work and not earlier.exists():
         return None
     targets = [asdict(line.target) for line in work]
     operation = operations.request(
         kind="apply_set", organization=organization, summary=f"Apply {title}", subject=subject, requested_by=user,
-        input={"name": applier.name, "take_over": applier.takes_over, "targets": targets},
+        input={"name": applier.name, "take_over": applier.takes_over, "places": applier.places, "targets": targets},
         steps=[(str(number), line.title) for number, line in enumerate(work)],
         supersede=not earlier.exclude(requested_by=user).exists(),
     )  # fmt: skip

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Mapping, Sequence
+from contextlib import suppress
 from dataclasses import dataclass
 from functools import cache, partial
 from typing import Any
@@ -16,6 +17,7 @@ from anywhere.clusters.access import get_cluster_by_name
 from anywhere.clusters.models import Cluster
 from anywhere.lib.api.errors import as_app_error
 from anywhere.lib.errors import UserFault
+from anywhere.lib.variables import as_typed
 from catalog import access as catalog
 from catalog.models import Package, PackageKind, Version
 from catalog.rules.stack import members_without
@@ -28,6 +30,7 @@ from services.policies.api.serializers import read_spec
 from services.sets import errors
 from services.sets.errors import InvalidDocument
 from services.sets.rules.documents import SetDocument, errors_at
+from services.sets.rules.places import ANY, place
 from services.sets.rules.references import take_secrets
 from services.sets.rules.schema import APP_PACKAGE
 from services.sets.rules.targets import ALONE, ServiceSpec, SetTarget, path_in
@@ -46,8 +49,19 @@ class ResolvedDocument:
 
     def settings(self, member: str) -> Mapping[str, Any]:
         """Return the part of the document that is about one service."""
-        data = self.document.data
-        return ((data.get("members") or {}).get(member) if member else data) or {}
+        return _part(self.document.data, member)
+
+    def values(self, member: str) -> dict[str, Any]:
+        """Return the values of one service, with its variables as they were typed."""
+
+        def typed() -> Any:
+            return _part(self.document.typed_file()[self.document.number], member)["values"]
+
+        return as_typed(self.settings(member).get("values") or {}, self.versions[member].schema or {}, typed)
+
+
+def _part(data: Mapping[str, Any], member: str) -> Mapping[str, Any]:
+    return ((data.get("members") or {}).get(member) if member else data) or {}
 
 
 class DocumentResolver:
@@ -70,6 +84,19 @@ class DocumentResolver:
                     raise InvalidDocument.of_field("name", f"{first.document.place('name')} describes this already.")
                 resolved[entry.target.key] = entry
         return resolved
+
+    def places(self, entries: Sequence[ResolvedDocument], defaults: Mapping[str, Any]) -> list[str]:
+        """Return the place that the Set names; the documents fill in what it leaves open."""
+        cluster, namespace = None, defaults.get("namespace")
+        found: set[str] = set()
+        with suppress(UserFault) if entries else errors_at("cluster"):  # no document may use it
+            cluster = self.cluster(defaults["cluster"]).pk if "cluster" in defaults else None
+        for entry in entries:
+            target = entry.target
+            found.add(place(cluster or target.cluster_id, namespace or target.namespace))
+            if not namespace and ("namespace" not in entry.document.data or target.namespace == target.name):
+                found.add(place(cluster or target.cluster_id, ""))
+        return sorted(found) or [place(cluster or ANY, namespace or ANY)]
 
     def _cluster(self, name: str) -> Cluster:
         if name:
@@ -104,7 +131,7 @@ class DocumentResolver:
         entry = ResolvedDocument(document, target, row, versions)
         for member, chart in versions.items():
             with errors_at(path_in(member, "").rstrip(".")):
-                target.specs[member] = self._spec(chart, entry.settings(member))
+                target.specs[member] = self._spec(chart, entry.settings(member), entry.values(member))
         if row and (row.managed_by or {}).get("name") != self.name:
             _check_protection_is_named(entry, row)
         return entry
@@ -121,9 +148,9 @@ class DocumentResolver:
         with errors_at("version"):
             return self.offered(package, number)
 
-    def _spec(self, version: Version, settings: Mapping[str, Any]) -> ServiceSpec:
+    def _spec(self, version: Version, settings: Mapping[str, Any], given: Mapping[str, Any]) -> ServiceSpec:
         with errors_at("values"):
-            values, secrets = take_secrets(settings.get("values") or {}, self.variables)
+            values, secrets = take_secrets(given, self.variables)
             public, literals = split_secrets(values, version.secret_paths)
             if paths := [*literals, *(leaf.path for leaf in effective_values.secrets_among(version, public))]:
                 raise errors.literal_secret(paths[0])

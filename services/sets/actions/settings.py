@@ -3,12 +3,15 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping
+from copy import copy
 from typing import Any
 
 from anywhere.accounts.models import User
+from catalog.rules.values import find, put
 from services.core.actions.label_requests import label_service
 from services.core.actions.undo_requests import set_deletion_protection
 from services.core.models import Service
+from services.core.rules.edits import patched
 from services.policies import registry
 from services.policies.actions import policies
 from services.policies.models import Policy
@@ -39,6 +42,9 @@ def _save_policies(user: User, service: Service, spec: ServiceSpec, is_running: 
     kinds, rows, declared = registry.kinds(), installed.own_policies(service), list(spec.policies)
     if "healing" not in dict(declared) and any(row.kind == "healing" for row in rows):
         declared.append(("healing", installed.default_healing()))
+    if "updates" in dict(declared) and hasattr(service, "update_choice"):  # the other form of the same setting
+        service.update_choice.delete()
+    like = _as_described(service, spec) if spec.policies else service
     pairs = [(kind, fields, _take(rows, kind, fields)) for kind, fields in declared]
     for obsolete in rows:
         policies.remove(obsolete, user)
@@ -46,11 +52,21 @@ def _save_policies(user: User, service: Service, spec: ServiceSpec, is_running: 
     for number, (kind, fields, row) in enumerate(pairs):
         with errors_at(str(number), instead_of="spec."):
             if row is None:
-                saved = policies.add(service, user, kind, fields).spec if is_running or kind != "disk" else None
+                saved = (
+                    policies.add(service, user, kind, fields, like=like).spec if is_running or kind != "disk" else None
+                )
                 yield None, kinds[kind].describe(service, saved or {**fields, "path": fields["path"] or "the volume"})
-            elif _completed(fields, row) != row.spec and kinds[kind].check(service, fields) != row.spec:
-                after = policies.change(row, user, fields).spec
+            elif _completed(fields, row) != row.spec and kinds[kind].check(like, fields) != row.spec:
+                after = policies.change(row, user, fields, like=like).spec
                 yield kinds[kind].describe(service, row.spec), kinds[kind].describe(service, after)
+
+
+def _as_described(service: Service, spec: ServiceSpec) -> Service:
+    """Return the service with the file's sizes. A policy that fits those is valid, also where they are outgrown."""
+    definition, described = service.version.definition, copy(service)
+    for entry in (*(definition.get("volumes") or ()), *(definition.get("scaling") or ())):
+        described.values = patched(described.values, put({}, entry["path"], find(spec.values, entry["path"])))
+    return described
 
 
 def _take(rows: list[Policy], kind: str, fields: Mapping[str, Any]) -> Policy | None:

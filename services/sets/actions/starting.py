@@ -2,7 +2,8 @@
 
 from __future__ import annotations
 
-from functools import cache
+from collections.abc import Sequence
+from functools import cache, partial
 from typing import Any
 
 from anywhere.accounts.actions import write_audit
@@ -20,6 +21,7 @@ from services.core.selectors.effective_values import APPLYING_KINDS
 from services.policies.selectors import has_unapplied_edit
 from services.sets import errors
 from services.sets.actions.comparing import Changes, check_masks, compare, in_document
+from services.sets.actions.handovers import held_host
 from services.sets.rules.documents import errors_at
 from services.sets.rules.targets import ALONE, PlannedTarget, SetTarget, change, path_in
 from services.sets.selectors import installed
@@ -31,8 +33,11 @@ Started = tuple[PlannedTarget, Operation | None]
 class SetApplier:
     """Acts for one set in a person's name; `name` is empty for files without a set. Use it in a transaction."""
 
-    def __init__(self, organization: Organization, user: User, name: str, takes_over: bool) -> None:
+    def __init__(
+        self, organization: Organization, user: User, name: str, takes_over: bool, places: Sequence[str]
+    ) -> None:
         self.organization, self.user, self.name, self.takes_over = organization, user, name, takes_over
+        self.places = list(places)
         self.cluster = cache(lambda pk: get_cluster_by_name(organization, pk))
         self.version = cache(lambda pk: Version.objects.select_related("package__provider").get(pk=pk))
 
@@ -45,16 +50,31 @@ class SetApplier:
         if (active := _active(row)) and "uninstall" in active.kind:
             raise operation_in_progress(active.kind, active.pk)
         adoption = self._adopt(target, row)
-        bodies, changes = compare(target, row, self.version(target.version_id) if target.is_pinned else row.version)
+        version = self.version(target.version_id) if target.is_pinned else row.version
+        services = installed.services_of(row)
+        bodies, changes, notes = compare(target, row, version)
+        waiting = [
+            one for member, one in services.items() if one.suspension and (member in bodies or one.has_deferred_change)
+        ]
+        notes += [f"{one.name} is suspended. Its change is applied once it is resumed." for one in waiting]
+        line = partial(PlannedTarget, target, changes=adoption + changes, notes=notes)
         if changes:
-            return PlannedTarget(target, "change", adoption + changes), self._change(target, row, bodies)
-        if not any(map(_is_unapplied, installed.services_of(row).values())):
-            return PlannedTarget(target, "adopt" if adoption else "none", adoption), None
+            return line("change"), self._change(target, row, bodies)
+        if not any(map(_is_unapplied, services.values())):
+            return line("adopt" if adoption else "none"), None
         if active:
-            return PlannedTarget(target, "wait", adoption), active
+            return line("wait"), active
         if isinstance(row, Stack):
-            return PlannedTarget(target, "retry", adoption), stack_requests.request_retry(row, self.user)
-        return PlannedTarget(target, "retry", adoption), service_requests.request_retry(row, self.user)
+            return line("retry"), stack_requests.request_retry(row, self.user)
+        return line("retry"), service_requests.request_retry(row, self.user)
+
+    def give_up_domain(self, target: SetTarget, row: Installed | None) -> Started:
+        """Stop sharing a service under its domain, which another service of the set takes."""
+        service = installed.services_of(row).get(target.member) if row else None
+        if service is None or not (host := held_host(service)):
+            return PlannedTarget(target, "none"), None
+        line = PlannedTarget(target, "change", [change(path_in(target.member, "domain"), host, None)])
+        return line, service_requests.request_change(service, self.user, {"domain": None})
 
     def prune(self, target: SetTarget, row: Installed | None) -> Started:
         """Uninstall what the set has created and keep its data; only release what the set has adopted."""
@@ -77,6 +97,7 @@ class SetApplier:
     def mark(self, row: Installed, target: SetTarget, *, is_created: bool) -> None:
         """Record the set and the file that manage the row."""
         mark = {"name": self.name, "file": target.file, "is_created": is_created}
+        mark |= {"places": self.places} if self.places else {}  # an operation of an earlier portal has none
         if row.managed_by != mark:
             type(row).objects.filter(pk=row.pk).update(managed_by=mark)
 
@@ -89,6 +110,8 @@ class SetApplier:
             raise errors.in_another_set(row.name, before)
         if row.package_id != self.version(target.version_id).package_id:  # installed since the request
             raise errors.fixed("package", row.name, row.package.reference)
+        if isinstance(row, Service) and row.suspension:  # older files may name a former primary, and prune the new one
+            service_requests.check_resumable(row)
         self.mark(row, target, is_created=False)
         write_audit(self.organization, self.user, "set.adopt", row, {"file": target.file})
         return [change("managed by", before, self.name or target.file)]
@@ -120,12 +143,19 @@ class SetApplier:
         )  # fmt: skip
         return stack_requests.request_install(self.organization, self.user, cluster=cluster, wanted=choice)
 
-    def _change(self, target: SetTarget, row: Installed, bodies: dict[str, Any]) -> Operation:
+    def _change(self, target: SetTarget, row: Installed, bodies: dict[str, Any]) -> Operation | None:
+        """Return the operation that changes what runs; suspended services only get their new desired state."""
         if isinstance(row, Stack):
+            for member, service in installed.services_of(row).items():
+                if service.suspension and member in bodies:
+                    service_requests.defer_change(service, self.user, bodies.pop(member))
             return stack_requests.request_change(row, self.user, {"plan": target.plan, "members": bodies})
         if row.hook_seconds and target.hook_seconds is None:
             Service.objects.filter(pk=row.pk).update(hook_seconds=None)
         body = {**bodies.get(ALONE, {}), "hook_seconds": target.hook_seconds}
+        if row.suspension:
+            service_requests.defer_change(row, self.user, body)
+            return None
         return service_requests.request_change(row, self.user, body)
 
 
@@ -155,5 +185,7 @@ def _active(row: Installed) -> Operation | None:
 
 def _is_unapplied(service: Service) -> bool:
     last = service.operation
-    is_unfinished = last and last.kind in APPLYING_KINDS and last.state != State.SUCCEEDED and not last.policy
+    is_unfinished = (
+        last and last.kind in (*APPLYING_KINDS, "uninstall") and last.state != State.SUCCEEDED and not last.policy
+    )
     return not service.suspension and (bool(is_unfinished) or has_unapplied_edit(service))

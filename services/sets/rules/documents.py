@@ -2,10 +2,11 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Callable, Iterator, Mapping, Sequence
 from contextlib import contextmanager
 from dataclasses import dataclass, field
 from difflib import get_close_matches
+from functools import cache
 from itertools import islice
 from typing import Any
 
@@ -30,6 +31,7 @@ class SetDocument:
     number: int
     text: str = field(repr=False)
     data: Any = field(repr=False)
+    typed_file: Callable[[], list[Any]] = field(repr=False)  # the file's documents with their scalars as typed
 
     def place(self, path: str = "") -> str:
         """Return "file:line" of a path, or of the nearest key above it."""
@@ -95,10 +97,11 @@ def read(files: Sequence[Mapping[str, str]]) -> list[SetDocument]:
 
 def _parse(name: str, text: str) -> Iterator[SetDocument]:
     text = text.replace("\n\ufeff", "\n")  # files with byte order marks that were concatenated
+    typed = cache(lambda: list(helm_yaml.load_all(text, limits=LIMITS, warnings=[], plain=helm_yaml.typed_text)))
     try:
         for number, data in enumerate(helm_yaml.load_all(text, limits=LIMITS)):
             if data is not None:
-                yield SetDocument(name, number, text, data)
+                yield SetDocument(name, number, text, data, typed)
     except helm_yaml.BadYaml as error:
         place = f"{name}:{error.line or 1}"
         reason = error.reason

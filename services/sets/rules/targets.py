@@ -15,6 +15,7 @@ TITLES = {
     "release": "Take {} out of the set and leave it running",
 }
 ALONE = ""  # in the place of a member's name, for a service outside of stacks
+WITHOUT_DOMAIN, GIVE_UP = "without-domain", "give-up-domain"  # the stages that come before a domain's new service
 
 
 @dataclass
@@ -45,11 +46,14 @@ class SetTarget:
     specs: dict[str, ServiceSpec] = field(default_factory=dict)
     needs: list[str] = field(default_factory=list)  # the keys of the targets that come first
     approved: list[dict[str, Any]] | None = None  # the changes that a second person sees, where one is needed
+    stage: str = ""  # empty unless this only prepares the handover of a domain
+    member: str = ""  # the one that gives up its domain
 
     @property
     def key(self) -> str:
         """Return what tells it from the other targets."""
-        return f"{self.kind}/{self.cluster}/{self.namespace}/{self.name}"
+        key = f"{self.kind}/{self.cluster}/{self.namespace}/{self.name}"
+        return f"{key} {self.stage} {self.member}" if self.stage else key
 
     @property
     def has_settings(self) -> bool:
@@ -69,11 +73,15 @@ class PlannedTarget:
     target: SetTarget
     action: str
     changes: list[dict[str, Any]] = field(default_factory=list)
+    notes: list[str] = field(default_factory=list)  # what does not follow the file, or not yet
 
     @property
     def title(self) -> str:
         """Return, for example, "Install shop/orders on prod"."""
         title = TITLES.get(self.action, self.action.capitalize() + " {}")
+        title = {GIVE_UP: "Take the domain from {}", WITHOUT_DOMAIN: f"{title} without its domain"}.get(
+            self.target.stage, title
+        )
         return title.format(f"{self.target.namespace}/{self.target.name} on {self.target.cluster}")
 
 

@@ -26,7 +26,7 @@ def document_of(service: Service) -> dict[str, Any]:
     }  # fmt: skip
     if isinstance(row, Stack):
         return _given(document | _of_stack(row))
-    if any(policy.kind == "updates" for policy in installed.own_policies(service)):
+    if hasattr(service, "update_choice") or any(one.kind == "updates" for one in installed.own_policies(service)):
         del document["version"]
     return _given(document | _settings(service, {}) | {"hookSeconds": service.hook_seconds})
 

@@ -15,9 +15,11 @@ from services.core.models import Service, ServiceState, Stack
 from services.core.rules.connection import binding_secret
 from services.core.rules.stacks import member_name
 from services.core.selectors import stack_details
+from services.core.selectors.name_suggestions import namespace_for
 from services.policies import selectors as policies
 from services.policies.api.serializers import read_spec
 from services.policies.models import Override, Policy
+from services.sets.rules.places import place
 from services.sets.rules.targets import ALONE, SetTarget
 
 Installed = Service | Stack
@@ -58,6 +60,17 @@ def of_set(organization: Organization, name: str, apart_from: Collection[Install
         .filter(managed_by__name=name)
         .exclude(pk__in=[known.pk for known in apart_from])
         .order_by("name", "pk")
+    ]
+
+
+def places_of(row: Installed) -> list[str]:
+    """Return the places with which a row of a set was last applied; its own, where none are recorded."""
+    if recorded := (row.managed_by or {}).get("places"):
+        return list(recorded)
+    is_default = row.namespace == namespace_for(row.cluster, row.name, row.package)
+    former = (row.managed_by or {}).get("moved_from", ())
+    return [
+        place(cluster, space) for cluster in (row.cluster_id, *former) for space in (row.namespace, *[""] * is_default)
     ]
 
 

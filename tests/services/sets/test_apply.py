@@ -266,7 +266,8 @@ def test_a_policys_choice_is_no_difference_but_a_persons_is(git):
     assert (Policy.objects.get().spec["replicas"], service("db").values) == (4, {"replicas": 3})
     service_requests.request_scale(service("db"), git.world.owner, None, 5)
     git.work()
-    assert "Data would be lost" in git.send(text)["detail"]
+    [line] = git.send(text.replace("replicas: 3", "replicas: 4"))["results"]
+    assert (line["action"], line["notes"]) == ("none", ["replicas stays at 5. Data would be lost."])
 
 
 def test_newer_files_supersede_older_ones_and_a_killed_worker_repeats_nothing(git, monkeypatch):

@@ -29,8 +29,8 @@ ACTIONS = {
     "adopt": ("=", "cyan", "to adopt"),
     "prune": ("-", "red", "to uninstall (data is kept)"),
     "release": ("=", "cyan", "to release (keeps running)"),
-    "keep": ("?", "dim", "in no file (kept without --prune)"),
-    "none": ("", "", "unchanged"),
+    "keep": ("?", "dim", "in no file (kept)"),
+    "none": (" ", "", "unchanged"),
 }
 
 
@@ -80,12 +80,13 @@ def _send(client: Client, paths: list[str], **options: Any) -> Any:
 
 def _print(lines: list[dict[str, Any]]) -> None:
     text = Text()
-    for line in (line for line in lines if line["action"] != "none"):
+    for line in (line for line in lines if line["action"] != "none" or line.get("notes")):
         mark, style, phrase = ACTIONS[line["action"]]
         text.append(f"{mark} {line['kind']} {line['namespace']}/{line['name']} on {line['cluster']}: {phrase}\n", style)
         for change in line["changes"]:
             before = "" if line["action"] == "install" else f"{errors.quoted(change['before'])} → "
             text.append(f"    {change['path']}: {before}{errors.quoted(change['after'])}".replace("\n", "\\n") + "\n")
+        text.append("".join(f"    {note}\n" for note in line.get("notes", ())), "dim")
     counts = Counter(line["action"] for line in lines)
     summary = ", ".join(f"{counts[action]} {phrase}" for action, (_, _, phrase) in ACTIONS.items() if counts[action])
     output.out.print(text.append(f"{summary or 'The set is empty'}."), soft_wrap=True)
