@@ -4073,6 +4073,110 @@ paths:
               schema:
                 $ref: '#/components/schemas/Problem'
           description: A refusal, with a stable code.
+  /api/v1/organizations/{org}/attention/:
+    get:
+      operationId: attention_list
+      description: Return what needs a person, over all services. An item ends with
+        its cause.
+      parameters:
+      - in: path
+        name: org
+        schema:
+          type: string
+        required: true
+      tags:
+      - services
+      security:
+      - token: []
+      - cookieAuth: []
+      responses:
+        '200':
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/AttentionList'
+          description: ''
+        default:
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+          description: A refusal, with a stable code.
+  /api/v1/organizations/{org}/attention/dismissals/:
+    post:
+      operationId: attention_dismiss
+      description: Take a gap in protection or a failed operation off the list, for
+        everybody.
+      parameters:
+      - in: header
+        name: Idempotency-Key
+        schema:
+          type: string
+          minLength: 1
+          maxLength: 200
+          pattern: ^[ -~]+$
+        description: The same key with the same body replays the first response, for
+          24 hours.
+      - in: header
+        name: If-Match
+        schema:
+          type: string
+        description: The ETag of this resource or, for an action, of its parent resource.
+          If the ETag has changed, the response is 412.
+      - in: path
+        name: org
+        schema:
+          type: string
+        required: true
+      tags:
+      - services
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: '#/components/schemas/DismissalRequest'
+        required: true
+      security:
+      - token: []
+      - cookieAuth: []
+      responses:
+        '204':
+          description: No response body
+        default:
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+          description: A refusal, with a stable code.
+    delete:
+      operationId: attention_show_dismissed
+      description: Put all dismissed items back.
+      parameters:
+      - in: header
+        name: If-Match
+        schema:
+          type: string
+        description: The ETag of this resource or, for an action, of its parent resource.
+          If the ETag has changed, the response is 412.
+      - in: path
+        name: org
+        schema:
+          type: string
+        required: true
+      tags:
+      - services
+      security:
+      - token: []
+      - cookieAuth: []
+      responses:
+        '204':
+          description: No response body
+        default:
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+          description: A refusal, with a stable code.
   /api/v1/organizations/{org}/audit/:
     get:
       operationId: audit_list
@@ -5692,7 +5796,7 @@ paths:
   /api/v1/organizations/{org}/overview/:
     get:
       operationId: organizations_overview
-      description: Return the items that need attention, service and alert counts,
+      description: Return the failures that need attention, service and alert counts,
         and recent operations.
       parameters:
       - in: path
@@ -15563,6 +15667,14 @@ components:
           $ref: '#/components/schemas/AttentionSubject'
         operation:
           $ref: '#/components/schemas/AttentionOperation'
+        affected:
+          type: array
+          items:
+            $ref: '#/components/schemas/AttentionSubject'
+          description: Unhealthy services that depend on it.
+        key:
+          type: string
+          description: Only an item that can be dismissed has one.
       required:
       - action
       - detail
@@ -15580,6 +15692,19 @@ components:
       required:
       - href
       - label
+    AttentionList:
+      type: object
+      description: Failures, approvals and gaps in protection, most urgent first.
+      properties:
+        results:
+          type: array
+          items:
+            $ref: '#/components/schemas/Attention'
+        has_dismissed:
+          type: boolean
+      required:
+      - has_dismissed
+      - results
     AttentionOperation:
       type: object
       description: The operation that failed.
@@ -18210,6 +18335,17 @@ components:
       - free
       - path
       - size
+    DismissalRequest:
+      type: object
+      description: An item to take off the list.
+      properties:
+        key:
+          type: string
+          minLength: 1
+          maxLength: 100
+      required:
+      - key
+      additionalProperties: false
     Domain:
       type: object
       description: The domain of a service; empty while it has none. `records` are
@@ -22975,6 +23111,11 @@ components:
           type: array
           items:
             $ref: '#/components/schemas/PlannedChange'
+        notes:
+          type: array
+          items:
+            type: string
+          description: What does not follow the file, or not yet.
       required:
       - action
       - changes
@@ -22983,6 +23124,7 @@ components:
       - kind
       - name
       - namespace
+      - notes
     PlaybookEnum:
       enum:
       - deleted_objects

@@ -238,6 +238,9 @@ CASES: dict[tuple[str, str], str] = {
     ("repositories/<uuid:repository>/refresh/", "post"): CHANGE,
     # services
     ("organizations/<slug:org>/overview/", "get"): VIEW,
+    ("organizations/<slug:org>/attention/", "get"): VIEW,
+    ("organizations/<slug:org>/attention/dismissals/", "post"): CHANGE,
+    ("organizations/<slug:org>/attention/dismissals/", "delete"): CHANGE,
     ("organizations/<slug:org>/preflight/", "post"): VIEW,
     ("organizations/<slug:org>/services/", "get"): VIEW,
     ("organizations/<slug:org>/services/", "post"): CHANGE,

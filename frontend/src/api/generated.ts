@@ -1410,6 +1410,41 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/organizations/{org}/attention/": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** @description Return what needs a person, over all services. An item ends with its cause. */
+        get: operations["attention_list"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/organizations/{org}/attention/dismissals/": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** @description Take a gap in protection or a failed operation off the list, for everybody. */
+        post: operations["attention_dismiss"];
+        /** @description Put all dismissed items back. */
+        delete: operations["attention_show_dismissed"];
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/organizations/{org}/audit/": {
         parameters: {
             query?: never;
@@ -1836,7 +1871,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** @description Return the items that need attention, service and alert counts, and recent operations. */
+        /** @description Return the failures that need attention, service and alert counts, and recent operations. */
         get: operations["organizations_overview"];
         put?: never;
         post?: never;
@@ -4916,11 +4951,20 @@ export interface components {
             stack?: components["schemas"]["AttentionSubject"];
             cluster?: components["schemas"]["AttentionSubject"];
             operation?: components["schemas"]["AttentionOperation"];
+            /** @description Unhealthy services that depend on it. */
+            affected?: components["schemas"]["AttentionSubject"][];
+            /** @description Only an item that can be dismissed has one. */
+            key?: string;
         };
         /** @description The page that helps with an item. */
         AttentionAction: {
             label: string;
             href: string;
+        };
+        /** @description Failures, approvals and gaps in protection, most urgent first. */
+        AttentionList: {
+            results: components["schemas"]["Attention"][];
+            has_dismissed: boolean;
         };
         /** @description The operation that failed. */
         AttentionOperation: {
@@ -5933,6 +5977,10 @@ export interface components {
             size: number;
             /** @description Bytes. */
             free: number;
+        };
+        /** @description An item to take off the list. */
+        DismissalRequest: {
+            key: string;
         };
         /** @description The domain of a service; empty while it has none. `records` are known once it has an address. */
         Domain: {
@@ -7792,6 +7840,8 @@ export interface components {
             cluster: string;
             file: string;
             changes: components["schemas"]["PlannedChange"][];
+            /** @description What does not follow the file, or not yet. */
+            notes: string[];
         };
         /** @enum {string} */
         PlaybookEnum: "deleted_objects" | "changed_fields" | "crash_loop" | "failed_pods" | "lost_node" | "lost_member" | "finalizers";
@@ -13957,6 +14007,106 @@ export interface operations {
                 content: {
                     "application/json": components["schemas"]["HeldRequest"];
                 };
+            };
+            /** @description A refusal, with a stable code. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    attention_list: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                org: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["AttentionList"];
+                };
+            };
+            /** @description A refusal, with a stable code. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    attention_dismiss: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description The same key with the same body replays the first response, for 24 hours. */
+                "Idempotency-Key"?: string;
+                /** @description The ETag of this resource or, for an action, of its parent resource. If the ETag has changed, the response is 412. */
+                "If-Match"?: string;
+            };
+            path: {
+                org: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["DismissalRequest"];
+            };
+        };
+        responses: {
+            /** @description No response body */
+            204: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+            /** @description A refusal, with a stable code. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    attention_show_dismissed: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description The ETag of this resource or, for an action, of its parent resource. If the ETag has changed, the response is 412. */
+                "If-Match"?: string;
+            };
+            path: {
+                org: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description No response body */
+            204: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
             };
             /** @description A refusal, with a stable code. */
             default: {

@@ -60,6 +60,7 @@ export function readChanges(data: string): Changes {
 /** The kinds that each organization list depends on; other queries under its key are never refetched automatically. */
 const lists: Record<string, Kind[]> = {
   overview: ['services', 'operations', 'stacks', 'clusters', 'alerts'],
+  attention: ['services', 'operations', 'stacks', 'clusters', 'alerts', 'audit'],
   services: ['services', 'stacks'],
   stacks: ['stacks', 'services'],
   clusters: ['clusters', 'services'],

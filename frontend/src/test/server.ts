@@ -107,6 +107,7 @@ const always = [
   http.get('*/api/v1/services/:id/metrics/', () =>
     HttpResponse.json(problem('cluster.unreachable', 'The cluster cannot be reached', ''), { status: 502 }),
   ),
+  http.get('*/api/v1/organizations/tern/attention/', () => HttpResponse.json({ results: [], has_dismissed: false })),
   http.get('*/api/v1/organizations/tern/overview/', () =>
     HttpResponse.json({
       needs_attention: [],

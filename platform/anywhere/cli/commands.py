@@ -55,6 +55,7 @@ COMMANDS = {
     "backups storage": ("data.backups.storage_app", "Where the organization's backups go."),
     "stacks": ("services.stacks.app", "Manage stacks: several services installed as one."),
     "volumes": ("data.volumes.app", "Manage volumes that were kept when their service was uninstalled."),
+    "attention": ("observing.attention.app", "List what needs a person: failures, approvals, gaps in protection."),
     "alerts": ("observing.alerts.app", "List the open alerts; acknowledge and mute them."),
     "alerts channels": (
         "observing.channels.app",

@@ -42,6 +42,7 @@ APPS = [  # ours: the routes, tasks and operations of each are found from this l
     "services.exports",
     "services.forwarding",
     "services.healing",
+    "services.home",
     "services.approvals",
     "services.promotions",
     "services.logs",

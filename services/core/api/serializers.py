@@ -850,6 +850,8 @@ class AttentionOut(Out):
     stack = AttentionSubjectOut(required=False)
     cluster = AttentionSubjectOut(required=False)
     operation = AttentionOperationOut(required=False)
+    affected = AttentionSubjectOut(many=True, required=False, help_text="Unhealthy services that depend on it.")
+    key = serializers.CharField(required=False, help_text="Only an item that can be dismissed has one.")
 
 
 class OverviewOut(Out):

@@ -16,7 +16,6 @@ from services.core.api import (
 )
 
 urlpatterns = [
-    path("organizations/<slug:org>/overview/", views.Overview.as_view()),
     path("organizations/<slug:org>/preflight/", views.Preflight.as_view()),
     path("organizations/<slug:org>/services/", views.Services.as_view()),
     path("organizations/<slug:org>/services/bindable/", views.Bindable.as_view()),

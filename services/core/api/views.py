@@ -11,7 +11,6 @@ from drf_spectacular.utils import OpenApiParameter, extend_schema
 from rest_framework.response import Response
 
 from anywhere.accounts import access as organizations
-from anywhere.alerts import selectors as alerts
 from anywhere.clusters import access as clusters
 from anywhere.clusters.models import Cluster
 from anywhere.lib import helm_yaml
@@ -21,7 +20,6 @@ from anywhere.lib.api.pagination import CursorPages
 from anywhere.lib.api.parsers import MergePatchParser, StrictJSONParser
 from anywhere.lib.api.serializers import EmptyIn, page_of
 from anywhere.lib.api.views import ApiRequest, ApiView, GenerationView
-from anywhere.operations import selectors as operation_selectors
 from anywhere.operations.api.serializers import OperationOut
 from catalog import access as catalog
 from catalog.models import PackageKind
@@ -32,7 +30,6 @@ from services.core.api import serializers as shapes
 from services.core.live import connection, nodes, uninstall_preview
 from services.core.models import Revision, Service, ServiceState, Verdict
 from services.core.selectors import (
-    attention,
     availability,
     bindings,
     effective_values,
@@ -515,25 +512,6 @@ class ServiceObjects(ApiView):
         """Return workloads, pods and volumes as last observed."""
         service = access.get_service(request.user, id)
         return Response({**service_details.objects(service), "observed_at": service.observed_at})
-
-
-class Overview(ApiView):
-    """The overview on an organization's home page."""
-
-    is_compressed = True
-
-    @extend_schema(operation_id="organizations_overview", responses=shapes.OverviewOut)
-    def get(self, request: ApiRequest, org: str) -> Response:
-        """Return the items that need attention, service and alert counts, and recent operations."""
-        organization = organizations.get_organization(request.user, org)
-        operations = operation_selectors.list_operations(organization).filter(parent=None)
-        overview = {
-            "needs_attention": attention.needs_attention(organization),
-            "counts": attention.counts(organization),
-            "open_alerts": alerts.open_counts(organization),
-            "recent": operations.order_by("-created_at")[:10],
-        }
-        return self.show(shapes.OverviewOut, overview)
 
 
 class ProviderPackages(ApiView):

@@ -2,9 +2,11 @@
 
 from __future__ import annotations
 
+from collections.abc import Collection, Sequence
 from typing import Any
+from uuid import UUID
 
-from django.db.models import Count, Exists, OuterRef, Q
+from django.db.models import Count, Exists, F, OuterRef, Q
 
 from anywhere.accounts.models import Organization
 from anywhere.clusters import selectors as clusters
@@ -13,14 +15,25 @@ from anywhere.kubernetes.health.sentences import shorten
 from anywhere.kubernetes.health.verdicts import UNHEALTHY
 from anywhere.operations.models import Operation
 from services.core.models import Service, Stack, Verdict
+from services.core.selectors import bindings
 
+Item = dict[str, Any]
 MAX_REASON = 300  # characters of an error message in a list
 REPEATED_TAIL = 40  # if this many trailing characters of a title appear in the detail, the detail repeats the title
 NOT_INSTALLED = "release.install_failed"
+# It has become healthy since its operation failed, and nothing that was asked for is left to do.
+_RECOVERED = Q(
+    ~Q(operation__kind__in=("uninstall", "suspend")),
+    verdict=Verdict.HEALTHY,
+    health_since__gt=F("operation__finished_at"),
+    applied_generation__gte=F("generation"),
+)
 _VERDICT_TEXTS = {Verdict.FAILED: "does not work", Verdict.DEGRADED: "is degraded"}
 
 
-def needs_attention(organization: Organization, limit: int = 50) -> list[dict[str, Any]]:
+def needs_attention(
+    organization: Organization, limit: int = 50, without_operations: Collection[UUID] = ()
+) -> list[Item]:
     """Return the items that need attention, worst first: unreachable clusters, failed services, failed operations."""
     slug = organization.slug
     found: list[dict[str, Any]] = []
@@ -28,14 +41,14 @@ def needs_attention(organization: Organization, limit: int = 50) -> list[dict[st
         state__in=("removed", "removing")
     )[:limit]:
         found.append(
-            _attention(
+            item(
                 "cluster_unreachable",
                 f"{cluster.name} does not answer",
                 cluster.unreachable_reason,
                 cluster.reachable_since,
                 "View cluster",
                 f"/o/{slug}/clusters/{cluster.pk}",
-                cluster=_reference(cluster),
+                cluster=reference(cluster),
             )  # fmt: skip
         )
     failed_registrations = Cluster.objects.filter(organization=organization, state=ClusterState.FAILED)
@@ -43,31 +56,33 @@ def needs_attention(organization: Organization, limit: int = 50) -> list[dict[st
     for cluster in failed_registrations[:limit]:
         operation = last.get(cluster.pk)
         found.append(
-            _attention(
+            item(
                 "operation_failed",
                 f"{cluster.name} was not connected",
                 failure_reason(operation) if operation else "",
                 operation.finished_at if operation else cluster.created_at,
                 "View details",
                 f"/o/{slug}/operations/{operation.pk}" if operation else f"/o/{slug}/clusters/{cluster.pk}",
-                cluster=_reference(cluster),
+                cluster=reference(cluster),
             )  # fmt: skip
         )
     not_installed = Q(health_code=NOT_INSTALLED)  # shown as the failed operation, with its next actions
     bad = Service.objects.filter(organization=organization, state="present", verdict__in=UNHEALTHY).exclude(
         not_installed
     )
-    for service in sorted(bad.select_related("cluster")[:50], key=lambda s: UNHEALTHY.index(s.verdict)):
+    bad = bad.prefetch_related("cluster", "version", "stack__version").order_by("severity", "name", "pk")
+    for service, affected in _by_cause(list(bad[:limit])).items():
         found.append(
-            _attention(
+            item(
                 f"service_{service.verdict}",
                 f"{service.name} {_VERDICT_TEXTS[Verdict(service.verdict)]}",
                 service.reason,
                 service.health_since,
                 "See why",
                 f"/o/{slug}/services/{service.pk}",
-                service=_reference(service),
-                cluster=_reference(service.cluster),
+                service=reference(service),
+                cluster=reference(service.cluster),
+                affected=[reference(other) for other in affected],
             )  # fmt: skip
         )
     unfinished = Service.objects.filter(stack=OuterRef("pk")).exclude(state="present", operation__state="succeeded")
@@ -80,6 +95,8 @@ def needs_attention(organization: Organization, limit: int = 50) -> list[dict[st
         Service.objects.filter(organization=organization, state="present", operation__state="failed")
         .exclude(~not_installed, verdict__in=UNHEALTHY)
         .exclude(operation__parent__in=stacks_failed.values("operation"))
+        .exclude(_RECOVERED)
+        .exclude(operation__in=without_operations)
         .select_related("operation", "cluster")
     )
     for service in failed[:limit]:
@@ -87,10 +104,24 @@ def needs_attention(organization: Organization, limit: int = 50) -> list[dict[st
     return found[:limit]
 
 
+def _by_cause(unhealthy: Sequence[Service]) -> dict[Service, list[Service]]:
+    """Return the services that depend on no other one that is as unhealthy, each with those that depend on it."""
+    causes: dict[Service, Service] = {}
+
+    def root(service: Service) -> Service:
+        return root(causes[service]) if service in causes else service
+
+    for service in unhealthy:
+        for other in bindings.bound_among(service, unhealthy):
+            if other.severity <= service.severity and root(other) != service:
+                causes.setdefault(service, other)
+    return {one: [other for other in causes if root(other) == one] for one in unhealthy if one not in causes}
+
+
 def _operation_failed(slug: str, noun: str, row: Service | Stack) -> dict[str, Any]:
     operation = row.operation
     assert operation is not None
-    return _attention(
+    return item(
         "operation_failed",
         f"{row.name}: {operation.kind.removesuffix('_stack')} failed",
         failure_reason(operation),
@@ -98,7 +129,7 @@ def _operation_failed(slug: str, noun: str, row: Service | Stack) -> dict[str, A
         "View details",
         f"/o/{slug}/operations/{operation.pk}",
         operation={"id": str(operation.pk), "kind": operation.kind},
-        **{noun: _reference(row)},
+        **{noun: reference(row)},
     )
 
 
@@ -110,11 +141,13 @@ def failure_reason(operation: Operation) -> str:
     return shorten(title if repeated else f"{title}: {detail}", MAX_REASON)
 
 
-def _reference(row: Any) -> dict[str, str]:
+def reference(row: Any) -> dict[str, str]:
+    """Return the id and name of what an item is about."""
     return {"id": str(row.pk), "name": row.name}
 
 
-def _attention(kind: str, title: str, detail: str, since: Any, label: str, href: str, **about: Any) -> dict[str, Any]:
+def item(kind: str, title: str, detail: str, since: Any, label: str, href: str, **about: Any) -> Item:
+    """Return an item with the button that leads to its fix."""
     action = {"label": label, "href": href}
     return {"kind": kind, "title": title, "detail": detail, "since": since, "action": action, **about}
 

@@ -60,6 +60,14 @@ def bound_by(service: Service) -> list[Service]:
     ]
 
 
+def bound_among(service: Service, others: Iterable[Service]) -> list[Service]:
+    """Return those of the given services that this one is bound to."""
+    named = qualified_names(service.values)
+    near = bound_names(effective_values.merged_values(service), _paths(service))
+    beside = (one for one in others if one != service and one.cluster_id == service.cluster_id)
+    return [one for one in beside if _is_named(one, near if one.namespace == service.namespace else (), named)]
+
+
 def _is_named(other: Service, near: Iterable[str], far: Iterable[str]) -> bool:
     secret = secret_of(other)
     return bool(secret) and (secret in near or qualified(secret, other.namespace) in far)

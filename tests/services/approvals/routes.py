@@ -310,5 +310,5 @@ ELSEWHERE = (
     "auth/", "account/", "admin/", "invitations/", "service-accounts/", "alerts/", "mutes/", "channels/", "catalog/",
     "providers/", "rollouts/", "repositories/",
     *(f"{ORG}{part}/" for part in ("members", "teams", "authentication", "service-accounts")),
-    *(f"{ORG}{part}/" for part in ("alerts", "mutes", "channels", "repositories")),
+    *(f"{ORG}{part}/" for part in ("alerts", "attention", "mutes", "channels", "repositories")),
 )  # fmt: skip

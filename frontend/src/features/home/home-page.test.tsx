@@ -3,7 +3,7 @@ import { expect, test } from 'vitest'
 import { sharedTexts } from '../../lib/texts'
 import { violations } from '../../test/axe'
 import { renderAt } from '../../test/render'
-import { answer, listOf, problem, protection, session } from '../../test/server'
+import { answer, listOf, problem, session } from '../../test/server'
 import { homeTexts } from './rules/texts'
 
 const counts = { healthy: 1, progressing: 0, degraded: 0, failed: 1, suspended: 0, unknown: 0 }
@@ -42,10 +42,12 @@ function totals(clusters: object[], packages: object[]) {
 
 test('the title shows what needs attention, each line its fix, then the services and counts by cluster', async () => {
   answer('get', 'organizations/tern/overview/', { needs_attention: [attention], counts, recent: [] })
+  answer('get', 'organizations/tern/attention/', { results: [{ ...attention, affected: [{ id: 's2', name: 'web' }] }] })
   totals([cluster('prod-us', {}, { reachable: false }), cluster('prod-eu', { healthy: 1, failed: 1 })], [kafka])
   renderAt('/o/tern')
   expect(await screen.findByRole('heading', { name: homeTexts.toDo(1) })).toBeInTheDocument()
   expect(screen.getByRole('link', { name: 'Choose a fix' })).toHaveAttribute('href', '/o/tern/operations/o1')
+  expect(screen.getByText(homeTexts.affected(['web']))).toBeInTheDocument()
   const lines = within(await screen.findByRole('region', { name: 'By cluster' })).getAllByRole('listitem')
   expect(lines.map((line) => line.textContent)).toEqual(['prod-eu 12 services', 'prod-usis unreachable0 services'])
   expect(within(lines[0] as HTMLElement).getByRole('link', { name: /Failed/ })).toHaveAttribute(
@@ -58,28 +60,20 @@ test('the title shows what needs attention, each line its fix, then the services
   expect(await violations()).toEqual([])
 })
 
-test.each([
-  ['off', null, 0, ['Set up backups', 'Add a channel']],
-  ['on_demand', null, 1, ['Set up backups']],
-  ['on_demand', '2026-11-01T00:00:00Z', 1, []],
-  ['scheduled', null, 1, []],
-])('with backups %s, the last at %s, and %i channels, the fixes are %j', async (state, last_at, channels, fixes) => {
-  answer('get', 'organizations/tern/overview/', { needs_attention: [], counts, recent: [] })
+test('a gap is dismissed, and brought back', async () => {
+  const gap = { ...attention, kind: 'no_backups', title: 'zebra has no backups', key: 'backups:s9' }
+  answer('get', 'organizations/tern/attention/', { results: [gap], has_dismissed: false })
+  const dismissed = answer('post', 'organizations/tern/attention/dismissals/', null, 204)
+  const restored = answer('delete', 'organizations/tern/attention/dismissals/', null, 204)
   totals([cluster('prod-eu', { healthy: 1 })], [kafka])
-  answer('get', 'services/s1/protection/', { ...protection, backups: { state, last_at }, alert_channels: channels })
-  renderAt('/o/tern')
-  await screen.findByRole('region', { name: 'By cluster' })
-  const links = screen.queryByRole('region', { name: 'Protection gaps' })?.querySelectorAll('a') ?? []
-  expect([...links].map((link) => link.textContent)).toEqual(fixes)
-})
-
-test('backups that are on but were never taken are a gap', async () => {
-  answer('get', 'organizations/tern/overview/', { needs_attention: [], counts, recent: [] })
-  totals([cluster('prod-eu', { healthy: 1 })], [kafka])
-  const volume_backups = { ...protection.volume_backups, state: 'on' }
-  answer('get', 'services/s1/protection/', { ...protection, volume_backups, alert_channels: 1 })
-  renderAt('/o/tern')
-  expect(await screen.findByRole('link', { name: 'Open backups' })).toBeInTheDocument()
+  const { user } = renderAt('/o/tern')
+  const button = await screen.findByRole('button', { name: 'Dismiss: zebra has no backups' })
+  answer('get', 'organizations/tern/attention/', { results: [], has_dismissed: true })
+  await user.click(button)
+  await user.click(await screen.findByRole('button', { name: 'Show dismissed items' }))
+  expect(dismissed.map(({ body }) => body)).toEqual([{ key: 'backups:s9' }])
+  expect(screen.queryByText(gap.title)).not.toBeInTheDocument()
+  await waitFor(() => expect(restored).toHaveLength(1))
 })
 
 test('it stays short with many clusters', async () => {

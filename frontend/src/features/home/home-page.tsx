@@ -1,8 +1,8 @@
-/** Home: what needs attention, the services and their protection gaps, clusters, operations; short at any scale. */
+/** Home: what needs a person, the services, clusters, operations; short at any scale. */
 import { useInfiniteQuery, useQuery } from '@tanstack/react-query'
 import { Link } from '@tanstack/react-router'
 import type { ReactElement } from 'react'
-import type { Overview, ServiceSummary, ServiceTotals } from '../../api/types'
+import type { Attention, Overview, ServiceSummary, ServiceTotals } from '../../api/types'
 import { ButtonLink } from '../../components/button'
 import { Icon } from '../../components/icon'
 import { OperationLine } from '../../components/operation-line'
@@ -14,11 +14,10 @@ import { count } from '../../lib/format'
 import { unhealthyFirst } from '../../lib/service-totals'
 import { servicesQuery, totalsQuery } from '../../lib/services'
 import { useMayChange, useOrg } from '../../lib/session'
-import { useGaps } from './api/gaps'
+import { attentionQuery } from './api/attention'
 import { overviewQuery } from './api/overview'
 import { AttentionCard } from './components/attention-card'
 import { FirstSteps } from './components/first-steps'
-import { GapsCard } from './components/gaps-card'
 import { TotalsCard, type TotalsLine } from './components/totals-card'
 import { clusterNote, isNew } from './rules/first'
 import { homeTitle } from './rules/title'
@@ -44,6 +43,7 @@ function HomeSkeleton(): ReactElement {
 export function HomePage(): ReactElement {
   const org = useOrg()
   const overview = useQuery(overviewQuery(org))
+  const attention = useQuery(attentionQuery(org))
   const totals = useQuery(totalsQuery(org))
   const services = useInfiniteQuery(servicesQuery(org))
   // Wait for all queries before rendering, to avoid layout shift.
@@ -57,12 +57,18 @@ export function HomePage(): ReactElement {
             ) : (
               <QueryView page query={services} what="your services" skeleton={<HomeSkeleton />}>
                 {({ pages }) => (
-                  <Ready
-                    org={org}
-                    overview={seen}
-                    totals={counted}
-                    services={pages[0]?.results.slice(0, mostServices) ?? []}
-                  />
+                  <QueryView page query={attention} what="what needs attention" skeleton={<HomeSkeleton />}>
+                    {({ results, has_dismissed }) => (
+                      <Ready
+                        org={org}
+                        overview={seen}
+                        items={results}
+                        hasDismissed={has_dismissed}
+                        totals={counted}
+                        services={pages[0]?.results.slice(0, mostServices) ?? []}
+                      />
+                    )}
+                  </QueryView>
                 )}
               </QueryView>
             )
@@ -76,17 +82,20 @@ export function HomePage(): ReactElement {
 function Ready({
   org,
   overview,
+  items,
+  hasDismissed,
   totals,
   services,
 }: {
   org: string
   overview: Overview
+  items: Attention[]
+  hasDismissed: boolean
   totals: ServiceTotals
   services: ServiceSummary[]
 }): ReactElement {
   const mayChange = useMayChange()
-  const gaps = useGaps(services)
-  const title = homeTitle(overview)
+  const title = homeTitle({ needs_attention: items, counts: overview.counts })
   const clusters = unhealthyFirst(totals.clusters).map(
     (each): TotalsLine => ({
       ...each,
@@ -124,7 +133,7 @@ function Ready({
             ))}
         </div>
       </PageHead>
-      {overview.needs_attention.length > 0 && <AttentionCard items={overview.needs_attention} />}
+      <AttentionCard org={org} items={items} hasDismissed={hasDismissed} />
       <section className="card" aria-labelledby="services-head">
         <header>
           <h2 id="services-head">Services</h2>
@@ -145,40 +154,36 @@ function Ready({
           </p>
         )}
       </section>
-      {gaps && <GapsCard org={org} gaps={gaps} />}
-      {/* These wait for the gaps above them, to avoid layout shift. */}
-      {gaps && (
-        <div className="cols" style={{ '--min': '19rem' }}>
-          <TotalsCard
-            org={org}
-            title="By cluster"
-            lines={clusters}
-            all={
-              <Link to="/o/$org/clusters" params={{ org }}>
-                All clusters
-              </Link>
-            }
-          />
-          <section className="card" aria-labelledby="recent-head">
-            <header>
-              <h2 id="recent-head">Recent operations</h2>
-              <Link className="end small" to="/o/$org/activity/operations" params={{ org }}>
-                All operations
-              </Link>
-            </header>
-            <div className="pad">
-              {overview.recent.length === 0 && (
-                <p className="dim">Installs, changes and checks are listed here with who requested them.</p>
-              )}
-              <ol className="time" aria-label={count(Math.min(recent, overview.recent.length), 'operation')}>
-                {overview.recent.slice(0, recent).map((operation) => (
-                  <OperationLine key={operation.id} org={org} operation={operation} />
-                ))}
-              </ol>
-            </div>
-          </section>
-        </div>
-      )}
+      <div className="cols" style={{ '--min': '19rem' }}>
+        <TotalsCard
+          org={org}
+          title="By cluster"
+          lines={clusters}
+          all={
+            <Link to="/o/$org/clusters" params={{ org }}>
+              All clusters
+            </Link>
+          }
+        />
+        <section className="card" aria-labelledby="recent-head">
+          <header>
+            <h2 id="recent-head">Recent operations</h2>
+            <Link className="end small" to="/o/$org/activity/operations" params={{ org }}>
+              All operations
+            </Link>
+          </header>
+          <div className="pad">
+            {overview.recent.length === 0 && (
+              <p className="dim">Installs, changes and checks are listed here with who requested them.</p>
+            )}
+            <ol className="time" aria-label={count(Math.min(recent, overview.recent.length), 'operation')}>
+              {overview.recent.slice(0, recent).map((operation) => (
+                <OperationLine key={operation.id} org={org} operation={operation} />
+              ))}
+            </ol>
+          </div>
+        </section>
+      </div>
     </>
   )
 }

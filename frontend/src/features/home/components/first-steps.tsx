@@ -37,7 +37,7 @@ export function FirstSteps({ org, problems }: { org: string; problems: Attention
           (features.practice ? ' Connect one, or try everything on a practice cluster first.' : '')
         }
       />
-      {problems.length > 0 && <AttentionCard items={problems} />}
+      <AttentionCard org={org} items={problems} />
       {practice.error ? <ProblemPanel problem={practice.error} onRetry={start} alert /> : null}
       <div className="cols" style={{ '--min': '19rem' }}>
         <section className="card start">

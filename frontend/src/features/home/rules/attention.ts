@@ -2,6 +2,8 @@
 import type { VerdictName } from '../../../api/types'
 
 const verdicts: [RegExp, VerdictName][] = [
+  [/approval/, 'progressing'],
+  [/backups/, 'degraded'],
   [/fail/, 'failed'],
   [/unreach|unknown|silent|stale/, 'unknown'],
   [/degrad|expir|credential|warn/, 'degraded'],

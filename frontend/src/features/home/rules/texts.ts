@@ -2,8 +2,7 @@
 import { count, pluralize } from '../../../lib/format'
 
 export const homeTexts = {
-  noBackups: (service: string) => `${service} has no backups`,
-  nobodyNotified: 'Nobody is notified of failures',
+  affected: (names: string[]) => `Also affected: ${names.join(', ')}`,
   installFirst: 'Install the first one from the catalogue.',
   nothingToDo: 'Nothing needs attention',
   toDo: (needs: number) => `${count(needs, 'item')} ${pluralize(needs, 'needs', 'need')} attention`,

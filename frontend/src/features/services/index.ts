@@ -1,2 +1,0 @@
-/** What other features use of services. */
-export { protectionQuery } from './api/protection'
