@@ -107,6 +107,7 @@ BUILDS = app("builds") + core("cluster_jobs.py") + chart("registry")
 ALERTS = app("alerting") + platform("alerts")
 DOWNTIME = app("watcher core/rules/roles.py core/rules/availability.py alerting/selectors/role_observations.py")
 POSTGRESQL, VALKEY, KAFKA, CASSANDRA, STORE = map(chart, ("postgresql", "valkey", "kafka", "cassandra", "object-store"))
+PROBED = ("postgresql", "valkey", "kafka", "cassandra", "object-store", "webapp")
 PORTAL, PAGES = ("platform/", "catalog/", "services/", "requirements/run.txt"), ("frontend/",)
 
 # Tests that data survives a restore, a move, a failover or an upgrade. They run before the others.
@@ -158,6 +159,8 @@ OTHERS = (
     Slice("path-deploy", path("deploy"), BUILDS + chart("webapp"), "node golang kaniko"),
     Slice("path-agent", path("agent", "hidden_cluster", "revocation"), platform("gate accounts"), "jupyter"),
     Slice("path-connect", path("browser_clusters", "join.py", "clusters"), platform("clusters")),
+    Slice("path-probes", path("probe"),
+          core("probing") + tuple(f"helm-charts/{name}/package.yaml" for name in PROBED), "cassandra etcd patroni"),
     Slice("path-kafka", path("kafka"), KAFKA + core("procedures")),
     Slice("path-clients", path("console", "forward"), app("consoles forwarding core/live"), "cassandra"),
     Slice("path-routes", path("gateway", "https", "monitoring", "apply"), chart("monitoring") + core("apply checks"),

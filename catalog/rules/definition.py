@@ -37,7 +37,7 @@ COMMAND_LISTS = ("beforeIn", "afterIn", "afterOut", "check", "after", "steps")
 _MISSING = object()
 NAMING_VALUES = (
     "scaling", "guards", "volumes", "upgrades", "costs", "procedures", "consoles", "clients", "endpoints", "pages",
-    "snippets", "failover", "volumeBackups", "rebuild", "role",
+    "snippets", "failover", "volumeBackups", "rebuild", "role", "probe",
 )  # fmt: skip
 
 
@@ -156,6 +156,7 @@ def inconsistencies(
     found += _command_problems(definition)
     found += _console_problems(definition)
     found += _role_problems(definition)
+    found += _probe_problems(definition)
     found += _upgrade_problems(definition)
     found += pages.problems(definition)
     found += clients.problems(definition)
@@ -206,6 +207,8 @@ def _paths_of(part: str, entry: Mapping[str, Any]) -> list[str | None]:
     """Return the value paths that the entry refers to, directly or through placeholders in its text."""
     if part == "consoles":
         return NAMED_VALUE.findall(" ".join(entry["command"]))
+    if part == "probe":
+        return NAMED_VALUE.findall(" ".join([*entry.get("command", ()), entry.get("path", ""), entry.get("host", "")]))
     if part == "pages":  # here `path` is a URL path
         return NAMED_VALUE.findall(entry.get("path", ""))
     if part == "endpoints":
@@ -268,6 +271,18 @@ def _role_problems(definition: Mapping[str, Any]) -> Iterator[str]:
             yield f"role names the component {component}, which is not defined in nodes or scaling."
         if "leader" in entry and "label" not in entry["leader"] and component not in asked:
             yield f"The leader of {component} needs a label, or a container and a role command in nodes."
+
+
+def _probe_problems(definition: Mapping[str, Any]) -> Iterator[str]:
+    """Yield the problems with the probes: unknown components, and endpoints that take no plain HTTP."""
+    named = [*(definition.get("nodes") or []), *(definition.get("scaling") or [])]
+    components = {entry["component"] for entry in named}
+    endpoints = {entry["name"] for entry in definition.get("endpoints") or [] if entry.get("protocol") == "http"}
+    for entry in definition.get("probe") or []:
+        if "component" in entry and entry["component"] not in components:
+            yield f"probe names the component {entry['component']}, which is not defined in nodes or scaling."
+        if "endpoint" in entry and entry["endpoint"] not in endpoints:
+            yield f"probe names {entry['endpoint']}, which is not an endpoint with the protocol http."
 
 
 def _upgrade_problems(definition: Mapping[str, Any]) -> Iterator[str]:

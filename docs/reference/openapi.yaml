@@ -5603,6 +5603,7 @@ paths:
           - install_stack
           - move
           - prepare_share
+          - probe
           - procedure
           - promote_standby
           - publish
@@ -5620,6 +5621,7 @@ paths:
           - start_run
           - stop_run
           - suspend
+          - test
           - undo_copies
           - uninstall
           - uninstall_stack
@@ -5718,6 +5720,7 @@ paths:
           - install_stack
           - move
           - prepare_share
+          - probe
           - procedure
           - promote_standby
           - publish
@@ -5735,6 +5738,7 @@ paths:
           - start_run
           - stop_run
           - suspend
+          - test
           - undo_copies
           - uninstall
           - uninstall_stack
@@ -12703,6 +12707,56 @@ paths:
               schema:
                 $ref: '#/components/schemas/Problem'
           description: A refusal, with a stable code.
+  /api/v1/services/{id}/probe/:
+    post:
+      operationId: services_probe
+      description: Return the operation that asks the service as a client would; its
+        health follows the result.
+      parameters:
+      - in: header
+        name: Idempotency-Key
+        schema:
+          type: string
+          minLength: 1
+          maxLength: 200
+          pattern: ^[ -~]+$
+        description: The same key with the same body replays the first response, for
+          24 hours.
+      - in: header
+        name: If-Match
+        schema:
+          type: string
+        description: The ETag of this resource or, for an action, of its parent resource.
+          If the ETag has changed, the response is 412.
+      - in: path
+        name: id
+        schema:
+          type: string
+          format: uuid
+        required: true
+      tags:
+      - services
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: '#/components/schemas/EmptyRequest'
+      security:
+      - token: []
+      - cookieAuth: []
+      responses:
+        '202':
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/Operation'
+          description: ''
+        default:
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+          description: A refusal, with a stable code.
   /api/v1/services/{id}/procedures/:
     get:
       operationId: services_procedures
@@ -13716,6 +13770,55 @@ paths:
             application/problem+json:
               schema:
                 $ref: '#/components/schemas/ChangedMeanwhile'
+          description: ''
+        default:
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+          description: A refusal, with a stable code.
+  /api/v1/services/{id}/test/:
+    post:
+      operationId: services_test
+      description: Return the operation that runs `helm test` on the service's release.
+      parameters:
+      - in: header
+        name: Idempotency-Key
+        schema:
+          type: string
+          minLength: 1
+          maxLength: 200
+          pattern: ^[ -~]+$
+        description: The same key with the same body replays the first response, for
+          24 hours.
+      - in: header
+        name: If-Match
+        schema:
+          type: string
+        description: The ETag of this resource or, for an action, of its parent resource.
+          If the ETag has changed, the response is 412.
+      - in: path
+        name: id
+        schema:
+          type: string
+          format: uuid
+        required: true
+      tags:
+      - services
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: '#/components/schemas/EmptyRequest'
+      security:
+      - token: []
+      - cookieAuth: []
+      responses:
+        '202':
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/Operation'
           description: ''
         default:
           content:

@@ -187,6 +187,27 @@ costs:
   - {unit: disk, path: persistence.size, times: replicas}
   - {unit: cpu, path: metrics.resources.cpu, times: replicas, when: {path: metrics.enabled, equals: true}}
   - {unit: memory, path: metrics.resources.memory, times: replicas, when: {path: metrics.enabled, equals: true}}
+probe:
+  - timeoutSeconds: 90
+    command:
+      - bash
+      - -c
+      - |
+        # The table stays, empty: it has the replicas of the application's data, and a schema change is slow.
+        table=\"$KEYSPACE\".anywhere_probe id=$RANDOM
+        said=$(bash /settings/ask.sh "$0" "$1" 2>&1 <<END
+        CONSISTENCY LOCAL_QUORUM
+        CREATE TABLE IF NOT EXISTS $table (id int PRIMARY KEY, word text) WITH default_time_to_live = 60;
+        INSERT INTO $table (id, word) VALUES ($id, 'written');
+        SELECT word FROM $table WHERE id = $id;
+        DELETE FROM $table WHERE id = $id;
+        END
+        ) && grep -qw written <<<"$said" && exit
+        why=$(grep -m 1 -E 'rror|NoHostAvailable|Unavailable|Time[do]|Unauthorized|InvalidRequest|Failure' <<<"$said" | sed 's/^[^ ]*cql:[0-9]*://')
+        echo "Cassandra does not let $0 write and read: ${why:-the row that was written is missing}" >&2
+        exit 1
+      - "{values.auth.username}"
+      - "{release}.{namespace}.svc.{values.clusterDomain}"
 binding: {secret: "{fullname}-binding", type: cassandra}
 fullname: "{release}"
 credentials: [username, password, contact-points, port, keyspace-name, local-datacenter]

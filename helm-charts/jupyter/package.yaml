@@ -137,6 +137,9 @@ build:
       rm $script
     fi
 monitoring: {alerts: monitoring/alerts.yaml, dashboard: monitoring/dashboard.yaml}
+probe:
+  - {endpoint: notebook, path: "{values.ingress.path}/api", when: {path: ingress.enabled, equals: true}}
+  - {endpoint: notebook, path: /api}
 binding: {secret: "{fullname}-binding", type: jupyter}
 fullname: "{release}"
 credentials: [token, uri]

@@ -204,6 +204,35 @@ costs:
   - {unit: memory, path: metrics.resources.memory, times: replicas, when: {path: metrics.enabled, equals: true}}
   - {unit: cpu, path: metrics.resources.cpu, times: controllers, when: {path: metrics.enabled, equals: true}}
   - {unit: memory, path: metrics.resources.memory, times: controllers, when: {path: metrics.enabled, equals: true}}
+probe:
+  - timeoutSeconds: 120
+    command:
+      - bash
+      - -c
+      - |
+        . /etc/kafka/settings/admin.sh
+        umask 077
+        servers=$0:9092 login=/tmp/run/probe.properties topic=__anywhere_probe protocol=SASL_PLAINTEXT module=scram.ScramLoginModule
+        exec 9>/tmp/run/probe.lock
+        flock 9  # two probes would share the topic, and the broker's memory
+        [ "$1" != PLAIN ] || module=plain.PlainLoginModule
+        {
+          if [ -e /etc/kafka/tls/tls.crt ]; then
+            protocol=SASL_SSL
+            printf '%s\n' ssl.truststore.type=PEM ssl.truststore.location=/etc/kafka/tls/tls.crt ssl.endpoint.identification.algorithm=
+          fi
+          printf '%s\n' security.protocol=$protocol "sasl.mechanism=$1" default.api.timeout.ms=20000 request.timeout.ms=10000 \
+            "sasl.jaas.config=org.apache.kafka.common.security.$module required username=\"$APP_USER\" password=\"$(cat /etc/kafka/auth/password)\";"
+        } >$login
+        fail() { say "Kafka does not $1: $(grep -E 'Exception|Error' <<<"$said" | tail -n 1 | sed -E 's/^.*(Exception|topic command ): //')"; exit 1; }
+        said=$(kafka topics --create --if-not-exists --topic $topic --partitions 1 2>&1) || fail "let $APP_USER create a topic"
+        trap 'kafka topics --delete --topic $topic >/dev/null 2>&1' EXIT
+        said=$(kafka console-producer --topic $topic --sync --command-property acks=all --command-property delivery.timeout.ms=20000 \
+          --max-block-ms 20000 --message-send-max-retries 100 <<<written 2>&1) || fail "take writes"
+        said=$(kafka console-consumer --topic $topic --partition 0 --offset earliest --max-messages 1 --timeout-ms 20000 2>&1)
+        grep -qx written <<<"$said" || fail "return what was written"
+      - "{release}.{namespace}.svc.{values.clusterDomain}"
+      - "{values.auth.mechanism}"
 binding: {secret: "{fullname}-binding", type: kafka}
 fullname: "{release}"
 credentials: [username, password, bootstrap-servers, security-protocol, sasl-mechanism]

@@ -41,6 +41,7 @@ costs:
   - {unit: memory, path: proxy.resources.memory, times: replicas}
   - {unit: disk, path: persistence.size, times: replicas}
 monitoring: {alerts: monitoring/alerts.yaml, dashboard: monitoring/dashboard.yaml}
+probe: [{endpoint: api, path: /health}]
 binding: {secret: "{fullname}-binding", type: openai}
 fullname: "{release}"
 credentials: [uri, host, port, api-key, model-name]

@@ -45,6 +45,7 @@ costs:
   - {unit: memory, path: resources.memory}
 modelRegistry: {component: server, command: [python, -W, ignore, /etc/anywhere/registry.py]}
 monitoring: {alerts: monitoring/alerts.yaml, dashboard: monitoring/dashboard.yaml}
+probe: [{endpoint: tracking, path: /health}]
 binding: {secret: "{fullname}-binding", type: mlflow}
 fullname: "{release}"
 credentials: [uri, username, password, basic-token]

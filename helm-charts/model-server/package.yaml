@@ -75,6 +75,11 @@ promotion:
     current: avg by (kind, feature, bin) (model_window_share{$pods})
     score: max by (kind, feature) (model_drift_psi{$pods})
     drifting: max by (kind, feature) (model_drift_windows{$pods}) >= 2 and on () sum(rate(model_rows_total{$pods}[15m])) > 0
+probe:
+  # Without a model, or until the gate lets a version through, it is installed but cannot answer.
+  - {endpoint: endpoint, path: "/v2/models/{values.modelName}/ready", required: false, when: {path: models, equals: []}}
+  - {endpoint: endpoint, path: "/v2/models/{values.modelName}/ready", when: {path: promotion.model, equals: ""}}
+  - {endpoint: endpoint, path: "/v2/models/{values.modelName}/ready", required: false}
 binding: {secret: "{fullname}-binding", type: model}
 fullname: "{release}"
 credentials: [uri, host, port, protocol, model-name]

@@ -56,6 +56,7 @@ costs:
   - {unit: memory, path: resources.memory}
   - {unit: disk, path: persistence.size}
 monitoring: {alerts: monitoring/alerts.yaml, dashboard: monitoring/dashboard.yaml}
+probe: [{endpoint: prometheus, path: /-/ready}]
 binding: {secret: "{fullname}-binding", type: prometheus}
 fullname: "{release}"
 credentials: [uri, host, port]

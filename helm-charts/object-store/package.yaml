@@ -207,6 +207,47 @@ costs:
   - {unit: memory, path: master.resources.memory, times: master.replicas}
   - {unit: disk, path: master.persistence.size, times: master.replicas}
 monitoring: {alerts: monitoring/alerts.yaml, dashboard: monitoring/dashboard.yaml}
+probe:
+  - timeoutSeconds: 60
+    command:
+      - sh
+      - -c
+      - |
+        umask 077
+        folder=$(mktemp -d)
+        trap 'rm -rf "$folder"' EXIT
+        # The identity after the administrator's is that of the binding.
+        user=$(sed 's/{"actions"/\n/g' /etc/seaweedfs/identities.json | sed -n 3p)
+        echo "$user" | sed -E 's/.*"accessKey":"([^"]*)","secretKey":"([^"]*)".*/user = "\1:\2"/' >"$folder/login"
+        bucket=$(echo "$user" | sed -E 's/^:\["[A-Za-z]*:([^"]*)".*/\1/')
+        at=http://$0:8333/$bucket key=.anywhere-probe-$HOSTNAME-$$
+        may() { echo "$user" | grep -qE "\"($1|Admin):"; }
+        expect() {
+          what=$1 wanted=$2
+          shift 2
+          : >"$folder/answer"
+          got=$(curl -sS -K "$folder/login" --aws-sigv4 aws:amz:us-east-1:s3 --max-time 15 -D "$folder/head" -o "$folder/answer" -w '%{http_code}' "$@" 2>"$folder/error")
+          [ "$got" != "$wanted" ] || return 0
+          echo "The object store does not $what the bucket $bucket: $(grep . "$folder/error" || echo "$got $(sed -n 's/.*<Message>\(.*\)<.Message>.*/\1/p' "$folder/answer")")" >&2
+          exit 1
+        }
+        if may Write; then
+          echo written >"$folder/object"
+          expect "take writes to" 200 -T "$folder/object" -H "x-amz-content-sha256: $(sha256sum <"$folder/object" | cut -d' ' -f1)" "$at/$key"
+          # A bucket with versioning keeps what is deleted without its version.
+          version=$(tr -d '\r' <"$folder/head" | grep -i '^x-amz-version-id:' | cut -d' ' -f2)
+          read=$(! may Read || { expect "return an object of" 200 "$at/$key"; grep -qx written "$folder/answer" || echo "The object store returns other data than was written."; } 2>&1)
+          expect "delete an object of" 204 -X DELETE "$at/$key${version:+?versionId=$version}"
+          [ -z "$read" ] || { echo "$read" >&2; exit 1; }
+        elif may List; then
+          expect list 200 "$at?max-keys=1"
+        elif may Read; then
+          expect "read from" 404 "$at/$key"
+        else
+          echo "The user of the binding may neither write nor read." >&2
+          exit 77
+        fi
+      - "{release}.{namespace}.svc.{values.clusterDomain}"
 binding: {secret: "{fullname}-binding", type: s3}
 fullname: "{release}"
 credentials: [endpoint, bucket, region, path-style, access-key-id, secret-access-key]

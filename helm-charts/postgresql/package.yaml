@@ -230,6 +230,22 @@ costs:
   - {unit: memory, path: metrics.resources.memory, times: replicas, when: {path: metrics.enabled, equals: true}}
   - {unit: cpu, path: backup.resources.cpu, times: replicas, when: {path: backup.enabled, equals: true}}
   - {unit: memory, path: backup.resources.memory, times: replicas, when: {path: backup.enabled, equals: true}}
+probe:
+  - command:
+      - bash
+      - -c
+      - |
+        [ ! -s "$VOLUME/fence.conf" ] || { echo "It admits no clients, because its standby has taken over." >&2; exit 77; }
+        PGPASSWORD=$(cat /etc/postgresql/auth/password)
+        export PGPASSWORD PGHOST=$SERVICE PGUSER=$APP_USER PGDATABASE=$APP_DATABASE PGCONNECT_TIMEOUT=5 PGAPPNAME=anywhere-probe
+        sql() {
+          said=$(timeout 10 psql -XAtqw -v ON_ERROR_STOP=1 -c "$2" 2>&1) && return
+          echo "PostgreSQL does not $1: $(head -n 1 <<<"${said:-no reply within 10 seconds}")" >&2
+          exit 1
+        }
+        sql "admit $APP_USER" "SELECT pg_is_in_recovery()"
+        [ "$said" = t ] && [ -e /etc/postgresql/conf/standby ] ||
+          sql "take writes" "CREATE TEMPORARY TABLE anywhere_probe ON COMMIT DROP AS SELECT 1; SELECT * FROM pg_temp.anywhere_probe"
 binding: {secret: "{fullname}-binding", type: postgresql}
 fullname: "{release}"
 credentials: [username, password, database, read-host]

@@ -48,6 +48,7 @@ volumeBackups:
 failover:
   - {mode: none, summary: One server. Running apps do not need it; a new pod may.}
 monitoring: {alerts: monitoring/alerts.yaml, dashboard: monitoring/dashboard.yaml}
+probe: [{endpoint: registry, path: /v2/, accept: [401]}]
 binding: {secret: "{fullname}-binding", type: registry}
 fullname: "{release}"
 credentials: [username, password]

@@ -239,6 +239,26 @@ costs:
   - {unit: memory, path: proxy.resources.memory, times: proxy.replicas, when: [{path: replicas, above: 1}, {path: cluster.enabled, equals: false}]}
   - {unit: cpu, path: metrics.resources.cpu, times: replicas, when: {path: metrics.enabled, equals: true}}
   - {unit: memory, path: metrics.resources.memory, times: replicas, when: {path: metrics.enabled, equals: true}}
+probe:
+  - command:
+      - sh
+      - -c
+      - |
+        user=$0 host=$1 key=anywhere:probe:$HOSTNAME:$$
+        REDISCLI_AUTH=$(cat /auth/password)
+        export REDISCLI_AUTH
+        expect() {
+          what=$1 wanted=$2
+          shift 2
+          said=$(timeout 8 valkey-cli -c -h "$host" --user "$user" --no-auth-warning "$@" 2>&1)
+          [ "$said" != "$wanted" ] || return 0
+          echo "Valkey does not $what: $(echo "${said:-no reply within 8 seconds}" | head -n 1)" >&2
+          exit 1
+        }
+        expect "take writes from $user" OK SET "$key" written EX 30
+        expect "return what was written" written GETDEL "$key"
+      - "{values.auth.username}"
+      - "{release}.{namespace}.svc.{values.clusterDomain}"
 binding: {secret: "{fullname}-binding", type: redis}
 fullname: "{release}"
 credentials: [username, password]

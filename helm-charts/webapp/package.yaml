@@ -47,6 +47,9 @@ failover:
   - {when: {path: autoscaling.enabled, equals: true}, mode: none, summary: At low load there is one pod.}
   - {mode: none, summary: One pod. Requests fail until it is replaced., fix: scale}
 monitoring: {alerts: monitoring/alerts.yaml, dashboard: monitoring/dashboard.yaml}
+probe:
+  - {endpoint: http, host: "{values.ingress.host}", accept: [401, 403, 404], required: false, when: {path: health.path, equals: ""}}
+  - {endpoint: http, host: "{values.ingress.host}", path: "{values.health.path}"}
 binding: {secret: "{fullname}-binding", type: http}
 fullname: "{release}"
 credentials: [uri]

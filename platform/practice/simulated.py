@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 import shlex
 from collections.abc import Sequence
 from dataclasses import dataclass, field
@@ -10,6 +11,7 @@ from pathlib import PurePosixPath
 STDOUT, STDERR = 1, 2
 NOWHERE = "/no/such/"  # programs under this path do not exist
 SHELLS = {"sh", "bash", "ash"}
+_BRANCH = re.compile(r"\|\||&&|^\s*(if|case) ", re.MULTILINE)
 
 
 @dataclass
@@ -56,6 +58,8 @@ def _run(words: list[str], done: SimulatedResult) -> bool:
 
 
 def _script(text: str, done: SimulatedResult) -> bool:
+    if _BRANCH.search(text):  # which of its lines would run is not known
+        return _run(["a script"], done)
     for line in text.replace("\n", ";").split(";"):
         try:
             words = shlex.split(line)

@@ -20,6 +20,7 @@ class ServicesConfig(AppConfig):
         from services.core.operations import restart, stack, suspend, uninstall  # noqa: F401
         from services.core.operations.apply import apply_desired_state, finish  # noqa: F401
         from services.core.operations.checks import plan, preflight, upgrade_check  # noqa: F401
+        from services.core.operations.probing import on_request  # noqa: F401
         from services.core.operations.procedures import procedure  # noqa: F401
         from services.core.operations.volumes import volumes  # noqa: F401
         from services.core.selectors.package_installs import ServicesAndStacks

@@ -148,6 +148,10 @@ class Service(Row):
     release_revision = models.PositiveIntegerField(default=0)
     operation = models.ForeignKey(Operation, null=True, on_delete=models.SET_NULL, related_name="+")
     rendered_secrets_blob = SealedField()  # the texts in the release's Secrets; null until they were read
+    # probed: the problem that the last probe found, if any, and when to ask again
+    probe_verdict = models.CharField(max_length=12, blank=True, default="", db_default="")
+    probe_reason = models.CharField(max_length=500, blank=True, default="", db_default="")
+    probe_due_at = models.DateTimeField(null=True, blank=True)
     # health: the observed state, written only by the watcher
     verdict = models.CharField(max_length=12, choices=Verdict.choices, default=Verdict.UNKNOWN)
     reason = models.CharField(max_length=500, blank=True)
@@ -193,6 +197,7 @@ class Service(Row):
             models.Index(fields=["verdict"], condition=~Q(verdict="healthy"), name="service_not_healthy"),
             models.Index(fields=["state"], condition=Q(values__promotion__has_key="model"), name="service_gated"),
             models.Index(fields=["suspension"], condition=Q(has_deferred_change=True), name="service_deferred"),
+            models.Index(fields=["probe_due_at"], condition=Q(probe_due_at__isnull=False), name="service_probe_due"),
         ]
 
     def __str__(self) -> str:

@@ -12,6 +12,7 @@ from anywhere.operations import backlog
 from services.core.actions import service_requests, stack_requests, undo_requests
 from services.core.operations import retention
 from services.core.operations.apply import late_success, stored_secrets
+from services.core.operations.probing import problems
 from services.core.operations.release import binding_copies
 from services.core.selectors import bindings
 
@@ -20,12 +21,22 @@ logger = logging.getLogger(__name__)
 
 @shared_task(name="services.finish_late", ignore_result=True, expires=30)
 def finish_late() -> None:
-    """Publish the addresses of services that became ready late, and continue the stacks and changes that waited."""
+    """Publish the addresses of services that became ready late, and continue the stacks and changes that waited.
+
+    A service whose probe failed cannot be healthy before one passes, so those that are due are queued for it.
+    """
     service_requests.request_deferred_changes()
+    backlog.add(probe_again, problems.services_to_recheck())
     for service in late_success.unfinished_services():
         late_success.request_finish(service)
     for stack in late_success.unfinished_stacks():
         stack_requests.request_retry(stack, None)
+
+
+@shared_task(name="services.probe_again")
+def probe_again(service: str) -> None:
+    """Probe a service whose last probe found a problem."""
+    problems.recheck(UUID(service))
 
 
 @shared_task(name="services.refresh_bindings", ignore_result=True, expires=240)

@@ -13,6 +13,7 @@ from anywhere.clusters.models import ClusterState
 from anywhere.operations.models import Operation, State
 from catalog.rules.values import find
 from services.core.models import Service, ServiceState
+from services.core.rules.probes import CHECK_KINDS
 from services.policies import registry
 from services.policies.models import Action, Override, Pause, Policy
 
@@ -49,8 +50,8 @@ def operations(service: Service) -> QuerySet[Operation]:
 
 
 def requests_of_people(service: Service) -> QuerySet[Operation]:
-    """Return the operations on the service that no policy requested, newest first."""
-    return operations(service).filter(policy=None)
+    """Return the operations on the service that no policy requested and that are no checks, newest first."""
+    return operations(service).filter(policy=None).exclude(kind__in=CHECK_KINDS)
 
 
 def edits_of_people(service: Service, path: str) -> QuerySet[Operation]:

@@ -15,7 +15,7 @@ from anywhere.kubernetes.health.pods import just_restarted
 from anywhere.kubernetes.kinds import POD_KINDS
 from anywhere.kubernetes.release_health import objects_seen, service_health
 from anywhere.lib import redact
-from services.core.rules import connection, suspension
+from services.core.rules import connection, probes, suspension
 from services.watcher.full_volumes import FullVolumes
 from services.watcher.heartbeats import Heartbeats
 from services.watcher.object_cache import CachedObjects, ObjectCache, WatchedService
@@ -72,7 +72,7 @@ def evaluate(
 ) -> HealthUpdate | None:
     """Return the change in a service's health, or None; `forbidden` are the kinds the credential may not list."""
     health, objects = _observe(cache, service, shown, now, zones, forbidden, nodes or Heartbeats())
-    return compare(service, shown, health, objects, now)
+    return compare(service, shown, probes.with_problem(health, *cache.services[service].probed), objects, now)
 
 
 def compare(

@@ -52,6 +52,7 @@ class WatchedService:
     roles: tuple[WriteRule, ...] = ()
     leaders: Mapping[str, Sequence[str]] = field(default_factory=dict, compare=False)  # as stored, by workload
     procedure: str = ""  # the id of its last operation, if that is a procedure that has succeeded
+    probed: tuple[str, str] = ("", "")  # the verdict and reason of a problem that its last probe found
 
 
 @dataclass
@@ -95,6 +96,7 @@ class ObjectCache:
             self.remove(key)
         self.dirty = (self.dirty & set(self.services)) | (set(self.services) - set(self.manifests))
         self.dirty |= {id_ for id_, one in self.services.items() if one.roles and one != known.get(id_)}
+        self.dirty |= {id_ for id_, one in self.services.items() if id_ in known and one.probed != known[id_].probed}
         return self.namespaces - before
 
     def set_manifest(self, service: UUID, manifest: Manifest) -> None:

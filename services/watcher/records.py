@@ -81,15 +81,18 @@ def services_by_cluster(clusters: Iterable[UUID]) -> dict[UUID, list[tuple[Watch
         "id", "cluster_id", "namespace", "name", "applied_generation", "created_at",
         "verdict", "health_code", "reason", "health_since", "operation__state", "operation__kind",
         "operation__error__title", "release", "was_applied", "version_id", "package__latest_id",
+        "probe_verdict", "probe_reason",
     )  # fmt: skip
     versions = {}
     for row in rows.iterator(2000):
         id_, cluster, namespace, name, applied, created, verdict, code, reason, since, *operation = row
-        *operation, release, was_applied, version, latest = operation
+        *operation, release, was_applied, version, latest, probe_verdict, probe_reason = operation
         versions[id_] = (version, latest)
         is_unmarked = release == ReleaseState.UNMARKED or (release == ReleaseState.NONE and applied > 0)
         failure = "" if was_applied else _failure(*operation)
-        wanted = WatchedService(id_, namespace, name, applied > 0, created, failure, is_unmarked)
+        wanted = WatchedService(
+            id_, namespace, name, applied > 0, created, failure, is_unmarked, probed=(probe_verdict, probe_reason)
+        )
         found[cluster].append((wanted, ShownHealth(verdict, code, reason, since)))
     more = _roles(versions)
     return {

@@ -300,6 +300,8 @@ CASES: dict[tuple[str, str], str] = {
     ("services/<uuid:service>/scale/", "post"): OPERATE,
     ("services/<uuid:service>/retry/", "post"): OPERATE,
     ("services/<uuid:service>/restart/", "post"): OPERATE,
+    ("services/<uuid:service>/probe/", "post"): OPERATE,
+    ("services/<uuid:service>/test/", "post"): OPERATE,
     ("services/<uuid:service>/suspend/", "post"): OPERATE,
     ("services/<uuid:service>/resume/", "post"): OPERATE,
     ("services/<uuid:service>/uninstall/", "get"): VIEW,

@@ -79,7 +79,7 @@ def _installs(page: Page) -> None:
         return page.locator(".steps > li").all_inner_texts()
 
     told = steps()
-    assert len(told) == 5
+    assert len(told) == 6
     page.reload()
     ends(page, operation_title("install", "orders-db"))
     assert steps() == told

@@ -40,6 +40,7 @@ from anywhere.kubernetes.gateway import (
     Ref,
 )
 from anywhere.kubernetes.kinds import RESOURCES, resource_for
+from anywhere.kubernetes.responses import Answer
 from practice import simulated
 
 Key = tuple[str, str, str, str]  # apiVersion, kind, namespace, name
@@ -101,6 +102,7 @@ class FakeCluster:
     render: Renderer = simple_render
     commands: Commands = simple_commands
     services: dict[tuple[str, str], HttpService] = field(default_factory=dict)  # by namespace and "http:name:port"
+    pages: Callable[[str], Answer] = lambda path: Answer(200, {}, b"")  # what every pod answers to a GET
     becomes_ready: bool = True
     reachable: bool = True
     git_version: str = "v1.36.3"
@@ -374,6 +376,14 @@ class FakeKubernetes:
             raise NotFound(f'services "{service}" not found')
         return self.cluster.services[namespace, service](path, query)
 
+    def ask_pod(self, namespace: str, pod: str, port: int, path: str, *, host: str, seconds: float = 10.0) -> Answer:
+        """Return what the cluster's `pages` answer; the pod must exist."""
+        self._enter("ask_pod", f"{namespace}/{pod}:{port} {host}{path}")
+        if ("get", "pods/portforward") in self.cluster.forbidden:
+            raise Forbidden(f'pods "{pod}" is forbidden: pods/portforward')
+        self.get(Ref("v1", "Pod", pod, namespace))
+        return self.cluster.pages(path)
+
     def version(self) -> KubernetesVersion:
         """Return the planned version."""
         self._enter("version", "")
@@ -531,6 +541,12 @@ class FakeHelm:
         if keep_history and kept:
             self.cluster.releases[namespace, name] = [*kept[:-1], replace(kept[-1], status=h.UNINSTALLED)]
         return bool(kept)
+
+    def test(self, name: str, namespace: str, timeout_seconds: int, should_abort: Callable[[], bool] = h.never) -> None:
+        """Pass, unless a failure is planned."""
+        self._enter("test", name)
+        if not self._kept(name, namespace):
+            raise NotFound("release: not found")
 
     def status(self, name: str, namespace: str) -> Release | None:
         """Return the newest revision."""

@@ -7,6 +7,7 @@ import os
 import time
 import uuid
 from collections.abc import Callable, Sequence
+from dataclasses import replace
 from pathlib import Path
 
 import pytest
@@ -183,6 +184,10 @@ class KubernetesContract:
         assert time.monotonic() - began < PATIENCE
         assert (caught.value.output, caught.value.retryable) == ("begun\n", False)
 
+    def test_a_missing_pod_cannot_be_asked(self, gateways: Gateways, namespace: str) -> None:
+        with pytest.raises(NotFound):
+            gateways.kubernetes.ask_pod(namespace, "nobody", 80, "/", host="localhost")
+
     def test_a_missing_service_is_not_found(self, gateways: Gateways, namespace: str) -> None:
         with pytest.raises(NotFound):
             gateways.kubernetes.ask_service(namespace, "http:nobody:80", "/", {})
@@ -254,6 +259,15 @@ class HelmContract:
         helm.uninstall("web", namespace)
         helm.install_or_upgrade(self.request(namespace, chart))
         assert helm.owner("web", namespace) == "", "another release of the name"
+
+    def test_a_release_keeps_its_owner_and_revision_when_it_is_tested(
+        self, gateways: Gateways, namespace: str, chart: Path
+    ) -> None:
+        with pytest.raises(NotFound):
+            gateways.helm.test("web", namespace, 60)
+        gateways.helm.install_or_upgrade(replace(self.request(namespace, chart), owner="first"))
+        gateways.helm.test("web", namespace, 60)
+        assert [(one.revision, one.owner) for one in gateways.helm.history("web", namespace)] == [(1, "first")]
 
     def test_an_unknown_release_is_not_found(self, gateways: Gateways, namespace: str) -> None:
         with pytest.raises(NotFound):

@@ -291,6 +291,13 @@ class HelmClient:
             return False
         return True
 
+    def test(self, name: str, namespace: str, timeout_seconds: int, should_abort: Callable[[], bool] = h.never) -> None:
+        """Run the release's test hooks."""
+        check_names(name, namespace)
+        command = self._command(online=True, seconds=UNTIL_STOPPED)
+        command.cancelled = lambda: self.cancelled() or should_abort()
+        run_coroutine(command.run(["test", name, "--namespace", namespace, "--timeout", f"{timeout_seconds}s"]))
+
     # verbs that read Helm's storage
 
     def _labels(self, name: str, namespace: str) -> dict[int, dict[str, str]]:

@@ -141,6 +141,13 @@ class HelmGateway(Protocol):
         """Return True when the release is being removed, False when there was none."""
         ...
 
+    def test(self, name: str, namespace: str, timeout_seconds: int, should_abort: Callable[[], bool] = never) -> None:
+        """Run the release's test hooks, each for at most `timeout_seconds`; a release without any passes.
+
+        Raise HelmFailed when a test fails, TimedOut when one takes too long, and Stopped after `should_abort`.
+        """
+        ...
+
     def status(self, name: str, namespace: str) -> Release | None:
         """Return the newest revision, or None when there is no such release."""
         ...

@@ -269,6 +269,12 @@ class KubernetesClient:
             raise error_of(answer, "GET")
         return decode_numbers(answer.body)
 
+    def ask_pod(self, namespace: str, pod: str, port: int, path: str, *, host: str, seconds: float = 10.0) -> Answer:
+        """Return the status of a GET to a port of a pod, and the start of an error's body."""
+        forward = f"{kinds.path('Pod', namespace, quote(pod, safe=''))}/portforward?ports={port}"
+        call = Call(seconds, self.cancelled, MAX_SERVICE_BYTES)
+        return forwarded_request.probe(self.transport, forward, self._headers(), host, path, call)
+
     def _forward_path(self, namespace: str, service: str, port: int, call: Call) -> str:
         """Return the portforward subresource of a ready pod behind a port of a Service."""
         found = self.request("GET", kinds.path("Service", namespace, service), timeout=call.remaining())

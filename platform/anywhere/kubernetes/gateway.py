@@ -7,6 +7,7 @@ from dataclasses import dataclass
 from typing import Any, Protocol, Self
 
 from anywhere.kubernetes import kinds
+from anywhere.kubernetes.responses import Answer
 
 Object = dict[str, Any]
 Objects = list[Object]
@@ -188,6 +189,15 @@ class KubernetesGateway(Protocol):
         forbidden or does not reach the pod, the port is forwarded. Raise Forbidden when neither is allowed, NotFound
         without the service, Unreachable when no pod responds behind it, Invalid when the service itself refuses the
         request, and TooLarge or TimedOut beyond the limits.
+        """
+        ...
+
+    def ask_pod(self, namespace: str, pod: str, port: int, path: str, *, host: str, seconds: float = 10.0) -> Answer:
+        """Send a GET to a port of a pod by port forwarding; return any status, and the start of an error's body.
+
+        Raise Unreachable with the code `pod.port_closed` when nothing listens on the pod's loopback address, and with
+        `pod.no_response` when no HTTP response comes in time. Raise Forbidden without access to pods/portforward, and
+        NotFound without the pod.
         """
         ...
 

@@ -14,7 +14,7 @@ from anywhere.operations.models import READ_ONLY_KINDS, Operation
 # The kinds that an operator may request, and those that they start as their parts.
 OPERATOR_KINDS = frozenset(
     {"scale", "autoscale", "retry", "restart", "suspend", "resume", "procedure", "heal"}
-    | {"back_up", "drill", "start_run", "stop_run"}
+    | {"back_up", "drill", "start_run", "stop_run", "probe", "test"}
 )
 # Apps add the rows of each subject type that is in one namespace: tokens with a limit see operations on no others.
 PLACED_SUBJECTS: dict[str, QuerySet[Any]] = {}

@@ -23,6 +23,7 @@ from anywhere.operations.errors import Cancelled, CheckAgain, LeaseLost, Operati
 from anywhere.operations.lease import Heartbeat, check_cancelled, seconds_added
 from anywhere.operations.models import Operation, OperationEvent, State
 from anywhere.operations.rules.steps import step as step_of
+from anywhere.operations.rules.steps import with_declared
 
 
 def _now() -> str:
@@ -65,10 +66,8 @@ class Run:
         self._verifying = operation.state == State.VERIFYING
         self._unwritten: dict[str, Any] = {}  # fields that are written with the next event
         self._deferred: list[OperationEvent] = []  # events that are written with the next event
-        known = {step["name"]: step for step in operation.steps}
-        self.steps = operation.steps  # the declared steps, and any that were inserted later
-        if not all(name in known for name, _ in handler.steps):
-            self.steps = [known.get(name) or step_of(name, title) for name, title in handler.steps]
+        self.steps = with_declared(operation.steps, handler.steps)  # and any that were inserted later
+        self._current: dict[str, Any] | None = None  # the step whose block is running
         self._seq = _last_seq(operation) if operation.epoch > 1 else 0  # a new operation has no events
 
     # input and checkpoint
@@ -203,6 +202,7 @@ class Run:
             step["detail"], self.left_behind = before["detail"], self.resumed["left_behind"]
         if step != before:
             self._publish_step(step)
+        self._current = step
         try:
             yield
         except Cancelled:
@@ -217,7 +217,9 @@ class Run:
             self._end_step_after_error(step, exc)
             raise
         else:
-            self._end_step(step, "done", defer=defer_end)
+            self._end_step(step, "skipped" if step["state"] == "skipped" else "done", defer=defer_end)
+        finally:
+            self._current = None
 
     def _end_step_after_error(self, step: dict[str, Any], exc: Exception) -> None:
         """Record the state of a step that raised an error; raise LeaseLost if the lease is lost."""
@@ -244,11 +246,12 @@ class Run:
         return any(step["state"] in ("done", "skipped") for step in self.steps if step["name"] == name)
 
     def skip(self, name: str, why: str = "") -> None:
-        """Mark a step as not needed."""
+        """Mark a step as not needed, also from inside it."""
         step = next(s for s in self.steps if s["name"] == name)
         if step["state"] != "done":  # by an earlier attempt
-            step.update(state="skipped", detail=why)
-            self._publish_step(step)
+            step.update(state="skipped", detail=redact.text(why, self.secrets, 500))
+            if step is not self._current:  # which is published as it ends
+                self._publish_step(step)
 
     def detail(self, name: str, text: str, manifest: str = "") -> None:
         """Set the detail shown beside a step, such as what it waits for, with a manifest that unblocks it."""

@@ -27,7 +27,7 @@ def import_export(run: Run, gateways: Gateways, service: Service, manifest: Sequ
     if run.operation.kind not in ("install", "retry"):
         run.log("Its backup is not fully imported. A retry imports it again, over newer data.", level="warning")
         return
-    run.insert_steps([(STEP, "Import the backup")], before="binding")
+    run.insert_steps([(STEP, "Import the backup")], before="probe")
     run.extend_deadline(jobs.JOB_SECONDS, STEP)
     with run.step(STEP):
         kubernetes, commands = gateways.kubernetes, selectors.hooks_of(service)

@@ -9,6 +9,7 @@ from anywhere.clusters.rules.findings import Finding
 from anywhere.helm.errors import InvalidChart
 from anywhere.kubernetes.health import Cause
 from anywhere.operations.errors import Cancelled, OperationFailed, RetryLater
+from services.core.rules.probes import CHECK_KINDS, ProbeResult
 
 Action = Mapping[str, Any]
 
@@ -168,6 +169,53 @@ def not_ready_in_time(reason: str, missing: Sequence[str], minutes: int, kind: s
         kept=KEEP_VOLUMES,
         next=next_actions(kind),
     )
+
+
+def probe_failed(service: str, result: ProbeResult, kind: str) -> OperationFailed:
+    """Return the failure of a service whose pods are ready, but which does not answer as a client expects."""
+    is_check = kind in CHECK_KINDS
+    cause = {"kind": "Pod", "name": result.pod, "reason": "probe.failed", "message": result.message}
+    return OperationFailed(
+        result.message,
+        code="probe.failed",
+        title=f"{service} does not work for its clients",
+        cause={**cause, "log_tail": list(result.lines)} if result.pod else None,
+        kept=UNCHANGED if is_check else KEEP_VOLUMES,
+        next=[] if is_check else next_actions(kind),
+    )
+
+
+def probe_not_possible(service: str, message: str) -> OperationFailed:
+    """Return the failure of a requested probe that could not ask the service."""
+    title = f"{service} could not be probed"
+    return OperationFailed(message, code="probe.not_possible", title=title, whose="cluster", kept=UNCHANGED)
+
+
+def probe_warning(service: str, message: str) -> str:
+    """Return the warning about a failed probe that the package does not require."""
+    return f"{service} runs, but may not work for its clients. {message}"
+
+
+def not_probed(service: str, message: str) -> str:
+    """Return the warning about a service that the portal could not ask."""
+    return f"{service} was not probed, so it is not known whether clients can use it. {message}"
+
+
+def no_tests(service: str) -> OperationFailed:
+    """Return the failure of `helm test` for a chart without tests."""
+    return OperationFailed(
+        f"The chart of {service} has no hook for `helm test`. Probe the service instead.",
+        code="test.none",
+        title="There are no tests to run",
+        whose="package",
+        kept=UNCHANGED,
+    )
+
+
+def tests_failed(cause: Mapping[str, Any] | None, message: str) -> OperationFailed:
+    """Return the failure of `helm test`; `cause` names the test's pod and has its output, if that was seen."""
+    output = (cause or {}).get("log_tail") or [(cause or {}).get("message") or message]
+    return OperationFailed(output[-1], code="test.failed", title="A test of the chart failed", cause=cause)
 
 
 def nothing_to_restart(service: str) -> OperationFailed:

@@ -19,6 +19,7 @@ from anywhere.operations.registry import handler
 from anywhere.operations.run import Run
 from services.core.models import Service
 from services.core.operations import failures
+from services.core.operations.probing import probe_step
 from services.core.operations.readiness.broken_pods import delete_pod
 from services.core.operations.readiness.settle import TIMEOUT_SECONDS, settle
 from services.core.operations.release import ownership
@@ -26,7 +27,7 @@ from services.core.operations.release.live_objects import LiveObjects, read_live
 from services.core.operations.release.opened_release import opened_release
 from services.core.rules import restarts
 
-STEPS = (("find", "Find the workloads"), ("settle", "Wait for readiness"))
+STEPS = (("find", "Find the workloads"), ("settle", "Wait for readiness"), probe_step.STEP)
 
 
 @handler("restart", steps=STEPS, deadline_seconds=15 * 60, verifies=True)
@@ -45,8 +46,10 @@ def restart(run: Run) -> None:
             if not run.is_done(one["step"]):
                 with run.step(one["step"]):
                     _restart_workload(run, gateways, service, one)
-        with run.step("settle"):
-            settle(run, gateways, service, manifest)
+        if not run.is_resumed_in(probe_step.NAME):
+            with run.step("settle"):
+                settle(run, gateways, service, manifest)
+        probe_step.probe(run, gateways, service)
     run.result = {"restarted": [{"kind": one["kind"], "name": one["name"]} for one in planned]}
 
 

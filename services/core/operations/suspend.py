@@ -11,6 +11,7 @@ from anywhere.operations.registry import handler
 from anywhere.operations.run import Run
 from services.core.models import Service, Suspension
 from services.core.operations import failures
+from services.core.operations.probing import probe_step
 from services.core.operations.readiness.settle import TIMEOUT_SECONDS, settle
 from services.core.operations.release import desired_release, ownership
 from services.core.operations.release.live_objects import read_live_objects
@@ -18,7 +19,7 @@ from services.core.operations.release.opened_release import opened_release
 from services.core.rules import suspension
 from services.core.selectors import bindings
 
-RESUME_STEPS = (("start", "Start the workloads"), ("settle", "Wait for readiness"))
+RESUME_STEPS = (("start", "Start the workloads"), ("settle", "Wait for readiness"), probe_step.STEP)
 
 
 @handler("suspend", steps=(("stop", "Stop the workloads"),), deadline_seconds=5 * 60, verifies=True)
@@ -63,8 +64,10 @@ def resume(run: Run) -> None:
         if not run.resumed:
             with run.step("start"):
                 _start(run, gateways, service, manifest)
-        with run.step("settle"):
-            settle(run, gateways, service, [obj for obj in manifest if kind_of(obj) != "Job"])
+        if not run.is_resumed_in(probe_step.NAME):
+            with run.step("settle"):
+                settle(run, gateways, service, [obj for obj in manifest if kind_of(obj) != "Job"])
+        probe_step.probe(run, gateways, service)
     inventory.read_soon(service.cluster_id)
 
 

@@ -68,6 +68,7 @@ AREAS = {
     "policy": "A policy of the cluster refused it",
     "portal": "An internal error of the portal",
     "preflight": "A preflight check failed",
+    "probe": "It does not work for its clients",
     "quota": "A quota of the namespace is used up",
     "release": "Helm's record of the release blocked it",
     "role": "It does not take writes",
@@ -75,6 +76,7 @@ AREAS = {
     "service": "The request was refused",
     "settle": "It did not become ready in time",
     "storage": "A volume could not be used",
+    "test": "A test of the chart failed",
     "workload": "The pods did not become ready",
 }
 OTHER = "Another cause"

@@ -15,6 +15,7 @@ from django.db import transaction
 from django.db.models import Q
 from django.utils import timezone
 
+from anywhere.clusters.connection import access_of
 from anywhere.kubernetes.errors import Stopped
 from anywhere.lib.inheritance import Occasion
 from anywhere.lib.times import format_time
@@ -29,6 +30,7 @@ from services.core.actions.service_requests import save_choice, start_operation
 from services.core.models import Service, ServiceState, Suspension
 from services.core.operations import children
 from services.core.operations.checks import carry_check
+from services.core.operations.probing import probe_step
 from services.standbys import actions, selectors
 from services.standbys.models import Stage, Standby
 from services.standbys.operations import failures
@@ -40,8 +42,9 @@ STEPS = (
     ("verify", "Verify that the standby has the last commit"),
     ("promote", "Promote the standby"),
     ("suspend", "Wait for the source to stop"),
+    probe_step.STEP,
 )
-REOPEN_STEPS = (("resume", "Start the source"), ("unfence", "Admit its clients"))
+REOPEN_STEPS = (("resume", "Start the source"), ("unfence", "Admit its clients"), probe_step.STEP)
 ROUNDS, CLOSE_SECONDS = 5, 15  # catching up is repeated until it takes no longer than this
 STALLED_SECONDS = 180
 VERIFY_SECONDS = 45
@@ -69,15 +72,23 @@ def promote_standby(run: Run) -> None:
         run.skip(step)
     if not run.is_done("promote"):
         _promote(run, standby)
-    with run.step("suspend"):
-        if not _has_stopped(run, standby.source):
-            run.log(failures.STOPS_LATER, level="warning", step="suspend")
+    if not run.is_done("suspend"):
+        with run.step("suspend"):
+            if not _has_stopped(run, standby.source):
+                run.log(failures.STOPS_LATER, level="warning", step="suspend")
+    _probe(run, standby.service)
 
 
 @handler("reopen_source", steps=REOPEN_STEPS, deadline_seconds=45 * 60)
 def reopen_source(run: Run) -> None:
     """Wait for a source that is being started, and lift its fence."""
     standby = _load(run)
+    if not run.is_done("unfence"):
+        _reopen(run, standby)
+    _probe(run, standby.source)
+
+
+def _reopen(run: Run, standby: Standby) -> None:
     if start := children.find(run, kind="resume") or children.find(run, kind="install"):
         with run.step("resume"):
             children.wait_for(run, "resume", start)
@@ -86,6 +97,11 @@ def reopen_source(run: Run) -> None:
         source.run("unfence")  # a server that is down must not keep clients from the others
         replace(source, needs_all=True).run("unfence")
         _save(run, is_source_fenced=False)
+
+
+def _probe(run: Run, service: Service) -> None:
+    with run.connect(access_of(service.cluster)) as gateways:
+        probe_step.probe(run, gateways, Service.objects.select_related("version", "package").get(pk=service.pk))
 
 
 def _load(run: Run) -> Standby:
@@ -209,7 +225,9 @@ def _set_following(service: Service, *, follows: bool) -> list[dict[str, Any]]:
 def _request_change(run: Run) -> Operation:
     service, parent = _locked(run).service, run.operation
     changes = _set_following(service, follows=False)
-    return start_operation(service, parent.requested_by, "change", "Promote", parent=parent, changes=changes)
+    return start_operation(
+        service, parent.requested_by, "change", "Promote", {"parent_probes": True}, parent=parent, changes=changes
+    )
 
 
 @transaction.atomic

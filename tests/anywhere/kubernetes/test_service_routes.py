@@ -63,9 +63,12 @@ class Cluster:
             conversation.sock.sendall(bytes([0x82, len(message)]) + message)
         conversation.sock.sendall(b"\x88\x00")
 
+    def client(self) -> KubernetesClient:
+        policy = AddressPolicy(allow_loopback=True)
+        return KubernetesClient(ClusterAccess(self.server.url, self.server.ca, "a-token", policy=policy))
+
     def ask(self, **options: Any) -> Any:
-        access = ClusterAccess(self.server.url, self.server.ca, "a-token", policy=AddressPolicy(allow_loopback=True))
-        return KubernetesClient(access).ask_service("shop", "http:p:80", "/query", {"q": "up"}, **options)
+        return self.client().ask_service("shop", "http:p:80", "/query", {"q": "up"}, **options)
 
 
 @pytest.fixture
@@ -116,3 +119,25 @@ def test_errors_and_limits_hold_for_a_forwarded_port(cluster: Cluster) -> None:
     cluster.may_forward = False
     with pytest.raises(Forbidden, match="no proxy"):
         cluster.ask()
+
+
+@pytest.mark.parametrize(
+    ("response", "wanted"),
+    [
+        (b"HTTP/1.1 200 OK\r\nContent-Length: 999999999\r\n\r\nendless", (200, b"")),
+        (b"HTTP/1.0 503 Busy\r\n\r\nNo model", (503, b"No model")),
+    ],
+)
+def test_a_pod_is_asked_for_its_status_and_only_an_error_is_read(cluster, response, wanted):
+    cluster.pod = response
+    answer = cluster.client().ask_pod("shop", "p-0", 9090, "/up?a=b c", host="shop.example.com")
+    assert (answer.status, answer.body) == wanted
+    assert cluster.heard.startswith(b"GET /up?a=b%20c HTTP/1.1\r\nHost: shop.example.com\r\n")
+    assert b"a-token" not in cluster.heard
+
+
+def test_a_pod_that_speaks_no_http_gives_no_response(cluster):
+    cluster.pod = b"SSH-2.0\r\n"
+    with pytest.raises(Unreachable) as caught:
+        cluster.client().ask_pod("shop", "p-0", 9090, "/", host="localhost")
+    assert caught.value.code == "pod.no_response"

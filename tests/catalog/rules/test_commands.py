@@ -60,6 +60,9 @@ def test_a_consistent_definition_has_no_problems():
     ({"role": [{"component": "node", "leader": {"is": "a", "label": "role", "per": {"path": "no"}}}]}, "role no,"),
     ({"role": [{"component": "boss"}]}, "role boss"),
     ({"role": [{"component": "node", "leader": {"is": "primary"}}]}, "node label command"),
+    ({"probe": [{"command": ["ask", "{values.nowhere}"]}]}, "probe nowhere"),
+    ({"probe": [{"command": ["ask"], "component": "boss"}]}, "probe boss"),
+    ({"probe": [{"endpoint": "sql"}], "endpoints": [{"name": "sql", "protocol": "tcp"}]}, "probe sql"),
 ])  # fmt: skip
 def test_inconsistencies_in_a_definition_are_named(definition, named):
     (sentence,) = wrong(**definition)

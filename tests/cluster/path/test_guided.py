@@ -28,7 +28,7 @@ def marks(kubectl: Kubectl, name: str) -> Callable[[], list[str]]:
     return read
 
 
-USUAL = {"preflight", "namespace", "apply", "settle", "binding"}
+USUAL = {"preflight", "namespace", "apply", "settle", "probe", "binding"}
 
 
 def titles(operation: dict[str, Any]) -> list[str]:

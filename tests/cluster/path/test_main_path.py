@@ -35,7 +35,7 @@ def rows(port: int, credentials: dict[str, str], *statements: str) -> list[Any]:
 def test_postgresql_from_install_to_reinstall(aw: CommandLine, kubectl: Kubectl, forward: Any, name: str) -> None:
     operation = aw.json("install", "postgresql", name, "--cluster", "real", "--plan", "small", "--wait")
     assert operation["state"] == "succeeded"
-    assert [s["state"] for s in operation["steps"]] == ["done"] * 5
+    assert [s["state"] for s in operation["steps"]] == ["done"] * 6
     aw.wait_for(lambda: aw.health(name)["verdict"] == "healthy", what="the watcher sees it healthy")
 
     answer = aw.json("services", "connect", name)

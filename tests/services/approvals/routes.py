@@ -267,6 +267,8 @@ ROUTINE: dict[Key, Call] = {
     (f"{SERVICE}major-upgrade/check/", "post"): Call({}, _upgradable),
     (f"{SERVICE}labels/", "patch"): Call({"labels": {"team": "shop"}}),
     (f"{SERVICE}restart/", "post"): Call(),
+    (f"{SERVICE}probe/", "post"): Call(),
+    (f"{SERVICE}test/", "post"): Call(),
     (f"{SERVICE}resume/", "post"): Call({}, lambda company: _set(company, suspension="suspended")),
     (f"{SERVICE}runs/", "post"): Call({}, _job),
     (f"{SERVICE}runs/<int:run>/stop/", "post"): Call({}, _run),

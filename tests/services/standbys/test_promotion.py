@@ -149,6 +149,16 @@ def test_a_killed_promotion_ends_with_every_commit_and_one_writer(pair: Pair, ve
     assert (pair.listed()["state"], alerts()) == ("promoted", [])
 
 
+def test_a_promotion_is_probed_once_the_standby_takes_writes(pair: Pair) -> None:
+    pair.world.version.definition["probe"] = [{"command": ["standby", "probe"]}]
+    pair.world.version.save(update_fields=["definition"])
+    probed: list[bool] = []
+    pair.before["probe"] = lambda: probed.append(pair.is_promoted)
+    pair.failing.add("probe")
+    ended = pair.end(pair.promote())
+    assert (ended.error["code"], probed, pair.writers()) == ("probe.failed", [True], ["copy"])
+
+
 def test_a_major_upgrade_warns_of_a_standby_until_it_is_promoted(pair: Pair) -> None:
     source = Service.objects.get(name="db")
     (warning,) = major_upgrades.warnings(source)

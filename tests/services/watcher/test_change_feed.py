@@ -17,6 +17,7 @@ pytestmark = pytest.mark.django_db
 CHANGES = {
     "applied": lambda: Service.objects.update(applied_generation=2),
     "uninstalled": lambda: Service.objects.update(state="uninstalled"),
+    "probed": lambda: Service.objects.update(probe_verdict="failed"),
     "failed": lambda: Operation.objects.update(state="failed"),
     "renewed": lambda: Credential.objects.update(renewed_at=timezone.now()),
     "credential deleted": lambda: Credential.objects.all().delete(),

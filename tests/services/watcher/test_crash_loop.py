@@ -85,3 +85,17 @@ def test_a_sleeping_app_is_healthy_unless_it_is_suspended(marks, after):
     put(cache, raw("Deployment", "web", apiVersion="apps/v1", metadata=metadata, spec={"replicas": 0}))
     evaluate(cache, service, shown, NOW, {}, frozenset())
     assert (shown.verdict, shown.code) == after
+
+
+def test_the_problem_of_a_probe_is_shown_as_soon_as_it_is_read_and_until_it_is_gone():
+    service, shown, cache = uuid4(), ShownHealth("healthy", "", "", NOW), ObjectCache()
+    cache.set_services([WatchedService(service, "shop", "web", True)])
+    cache.set_manifest(service, Manifest(1, "1", ()))
+    release = {"labels": {"name": "web", "version": "1", "status": "deployed"}}
+    put(cache, raw("Release", "sh.helm.release.v1.web.v1", metadata=release))
+    for probed, verdict in ((("failed", "It takes no writes."), "failed"), (("", ""), "healthy")):
+        cache.dirty.clear()
+        cache.set_services([WatchedService(service, "shop", "web", True, probed=probed)])
+        assert cache.dirty == {service}
+        evaluate(cache, service, shown, NOW, {}, frozenset())
+        assert shown.verdict == verdict

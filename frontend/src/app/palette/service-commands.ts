@@ -163,6 +163,14 @@ export function serviceCommands(
             { to: '/o/$org/services/$id', params, search: { do: 'restart' } },
             'Replace its pods in a rolling restart',
           ),
+          one(
+            'probe',
+            `Probe ${name}`,
+            'check',
+            ['probe'],
+            { to: '/o/$org/services/$id', params, search: { do: 'probe' } },
+            'Ask it as a client would',
+          ),
           service.health?.verdict === 'suspended'
             ? one('resume', `Resume ${name}`, 'play', ['resume'], {
                 to: '/o/$org/services/$id',

@@ -23,6 +23,7 @@ import { connectionQuery } from './api/get-connection'
 import { proceduresQuery } from './api/procedures'
 import { protectionQuery } from './api/protection'
 import { ByName } from './components/by-name'
+import { CheckDialog } from './components/check-dialog'
 import { ExportDialog } from './components/export-dialog'
 import { LabelTags } from './components/label-tags'
 import { LabelsDialog } from './components/labels-dialog'
@@ -89,6 +90,9 @@ function Dialogs({ service, org }: { service: Service; org: string }): ReactElem
       <RestartDialog service={service} org={org} opened={opened.do === 'restart'} onClose={close} />
       {(opened.do === 'suspend' || opened.do === 'resume') && mayRun && (
         <SuspendDialog service={service} org={org} verb={opened.do} onClose={close} />
+      )}
+      {(opened.do === 'probe' || opened.do === 'test') && mayRun && (
+        <CheckDialog service={service} org={org} check={opened.do} onClose={close} />
       )}
       {opened.do === 'move' && mayChange && <MoveDialog service={service} org={org} onClose={close} />}
       {opened.do === 'mute' && (

@@ -439,10 +439,13 @@ describe('pod roles, resource requests and procedures of the package', () => {
 })
 
 test.each([
-  [{ health: { ...service.health, verdict: 'healthy' as const } }, ['Restart', 'Suspend', 'Scale', 'Mute alerts']],
+  [
+    { health: { ...service.health, verdict: 'healthy' as const } },
+    ['Restart', 'Suspend', 'Scale', 'Probe', 'Run chart tests', 'Mute alerts'],
+  ],
   [
     { desired: { ...service.desired, generation: 2 } },
-    ['Retry', 'Restart', 'Suspend', 'Scale', 'Roll back', 'Mute alerts'],
+    ['Retry', 'Restart', 'Suspend', 'Scale', 'Roll back', 'Probe', 'Run chart tests', 'Mute alerts'],
   ],
 ])('Retry and Roll back are offered only when they apply', async (over, offered) => {
   given(over)
@@ -1103,6 +1106,20 @@ describe('the web pages of a service', () => {
     expect(item).toHaveTextContent('Switched off.')
     expect(item).toBeDisabled()
   })
+})
+
+test.each([
+  ['Probe', 'Probe', 'probe'],
+  ['Run chart tests', 'Run tests', 'test'],
+])('%s starts its operation and follows it', async (item, verb, kind) => {
+  given()
+  const subject = { type: 'service', id: 's1', name: 'orders' }
+  answer('post', `services/s1/${kind}/`, { id: 'o9', kind, state: 'queued', subject }, 202)
+  const { user, path } = renderAt('/o/tern/services/s1')
+  await user.click(await within(await screen.findByRole('main')).findByRole('button', { name: 'Actions' }))
+  await user.click(await screen.findByRole('menuitem', { name: item }))
+  await user.click(within(await screen.findByRole('dialog')).getByRole('button', { name: verb }))
+  await waitFor(() => expect(path()).toBe('/o/tern/operations/o9'))
 })
 
 test('a restart is confirmed first and sends the displayed generation as If-Match', async () => {

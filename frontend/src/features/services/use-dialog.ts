@@ -6,6 +6,8 @@ const dialogs = [
   'change',
   'retry',
   'restart',
+  'probe',
+  'test',
   'suspend',
   'resume',
   'move',

@@ -285,6 +285,22 @@ def restart(
     return output.follow(client, client.act(client.service(name, cluster, namespace), "restart"), wait, timeout)
 
 
+@app.command("probe")
+def probe(name: ServiceName, cluster: Cluster = "", namespace: Namespace = "", timeout: Timeout = 600) -> int:
+    """Ask a service as a client would: log in, write and read, or request its page."""
+    client = connected()
+    service = client.service(name, cluster, namespace)
+    return output.follow(client, client.post(f"services/{service['id']}/probe/"), True, timeout)
+
+
+@app.command("test")
+def run_tests(name: ServiceName, cluster: Cluster = "", namespace: Namespace = "", timeout: Timeout = 1800) -> int:
+    """Run the tests of a service's chart, as `helm test` does."""
+    client = connected()
+    service = client.service(name, cluster, namespace)
+    return output.follow(client, client.post(f"services/{service['id']}/test/"), True, timeout)
+
+
 @app.command("suspend")
 def suspend(
     name: ServiceName,

@@ -109,7 +109,7 @@ _NAMESPACED = (
         "Packages define commands that move data off a pod before it is removed, make backups, or report a pod's "
         "role. These commands and consoles run only in that service's containers. Older clusters require get, newer "
         "ones create.",
-        "Consoles, guided scale-in, backups and other package procedures do not work.",
+        "Consoles, probes, guided scale-in, backups and other package procedures do not work.",
     ),
     AccessRule(
         ("",),
@@ -117,7 +117,7 @@ _NAMESPACED = (
         ("get", "create"),
         "Port forwarding opens services' web pages in the browser, and databases on a local port, without a "
         "kubeconfig. Kubernetes requires both verbs.",
-        "Pages of services do not open, and their ports are not forwarded.",
+        "Pages of services do not open, apps are not probed, and ports are not forwarded.",
     ),
     AccessRule(
         ("",),

@@ -12,6 +12,18 @@ def step(name: str, title: str) -> dict[str, Any]:
     return {"name": name, "title": title, "state": "pending", **times, "detail": "", "manifest": "", "operation": None}
 
 
+def with_declared(steps: list[dict[str, Any]], declared: Sequence[tuple[str, str]]) -> list[dict[str, Any]]:
+    """Return an operation's steps with those that its handler has gained since the request, each in its place."""
+    place = len(steps)
+    for name, title in reversed(declared):
+        names = [one["name"] for one in steps]
+        if name in names:
+            place = names.index(name)
+        else:
+            steps = [*steps[:place], step(name, title), *steps[place:]]
+    return steps
+
+
 def is_applied(steps: Sequence[Mapping[str, Any]]) -> bool:
     """Return whether the "apply" step ran: in this attempt, or in an earlier attempt that its detail mentions.
 

@@ -33,6 +33,7 @@ from services.core.operations.apply import guided_upgrade, rollback_offer, store
 from services.core.operations.apply.apply_release import apply_release, helm_request, state_before_apply
 from services.core.operations.checks import permissions, preflight
 from services.core.operations.checks.namespaces import new_namespace
+from services.core.operations.probing import probe_step
 from services.core.operations.procedures import guided_scaling
 from services.core.operations.readiness.broken_pods import restart_broken_pods
 from services.core.operations.readiness.full_volumes import restart_when_grown
@@ -42,12 +43,14 @@ from services.core.operations.release.desired_release import DesiredRelease
 from services.core.operations.release.live_objects import read_live_objects
 from services.core.operations.volumes import restoring
 from services.core.rules import found_secrets, preflight_findings
+from services.core.selectors import effective_values
 
 STEPS = (
     ("preflight", "Run preflight checks"),
     ("namespace", "Prepare the namespace"),
     ("apply", "Apply"),
     ("settle", "Wait for readiness"),
+    probe_step.STEP,
     ("binding", "Publish connection details"),
 )
 DEADLINE_SECONDS = 30 * 60
@@ -112,7 +115,7 @@ def _continue(run: Run, service: Service) -> None:
         run.read_stop_request()  # the row that was just loaded may hold the desired state of a newer request
         run.raise_if_cancelled()
         with run.connect(access_of(service.cluster)) as gateways:
-            if run.is_resumed_in("settle"):
+            if run.is_resumed_in("settle") or run.is_resumed_in(probe_step.NAME):
                 manifest = gateways.helm.manifest(service.name, service.namespace, run.checkpoint["applied_revision"])
             else:
                 wanted, newest = desired_release.of_service(service), recovery.recover_release(run, gateways, service)
@@ -148,8 +151,25 @@ def _apply_all(
 
 
 def _complete(run: Run, gateways: Gateways, service: Service, manifest: list[Object]) -> None:
-    """Wait for the applied release, and do what needs the running service."""
+    """Wait until the applied release answers a client, and publish its binding."""
     revision = run.checkpoint["applied_revision"]
+    if not run.is_resumed_in(probe_step.NAME):
+        _make_ready(run, gateways, service, manifest)
+    with run.step(probe_step.NAME, defer_end=True):
+        found = binding.read(service, gateways, manifest, revision)
+        if run.input.get("parent_probes"):  # this change alone does not make the service usable
+            run.skip(probe_step.NAME, "The parent operation ends with it.")
+        else:
+            probe_step.wait(run, gateways, service, effective_values.merged_values(service), binding=found)
+    with run.step("binding", defer_end=True):
+        if _save_applied_state(run, service, revision, found).number > 1:
+            binding_copies.delete_unused(gateways, service)
+    inventory.read_soon(service.cluster_id)
+    run.result = {"revision": revision, "version": service.version.version, "plan": service.plan}
+
+
+def _make_ready(run: Run, gateways: Gateways, service: Service, manifest: list[Object]) -> None:
+    """Wait for the workloads, and do what needs the running service."""
     with run.step("settle", defer_end=True):
         if run.operation.kind == "retry" and not run.checkpoint.get("started_again"):
             run.save_checkpoint(started_again=True)
@@ -161,12 +181,6 @@ def _complete(run: Run, gateways: Gateways, service: Service, manifest: list[Obj
         guided_scaling.run_commands_after(run, gateways, service, one)
     for complete in extensions.AFTER_SETTLE:
         complete(run, gateways, service, manifest)
-    with run.step("binding", defer_end=True):
-        found = binding.read(service, gateways, manifest, revision)
-        if _save_applied_state(run, service, revision, found).number > 1:
-            binding_copies.delete_unused(gateways, service)
-    inventory.read_soon(service.cluster_id)
-    run.result = {"revision": revision, "version": service.version.version, "plan": service.plan}
 
 
 @contextmanager

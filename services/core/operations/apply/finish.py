@@ -7,15 +7,17 @@ from datetime import UTC, datetime
 from anywhere.clusters.connection import access_of
 from anywhere.kubernetes.health import HEALTHY
 from anywhere.kubernetes.release_health import service_health, workload_rows
+from anywhere.operations.errors import OperationFailed
 from anywhere.operations.registry import handler
 from anywhere.operations.run import Run
 from services.core.models import Revision, Service
 from services.core.operations import failures
 from services.core.operations.apply import late_success
+from services.core.operations.probing import probe_step
 from services.core.operations.release import binding, desired_release, ownership, recovery
 from services.core.operations.release.live_objects import read_live_objects
 
-STEPS = (("settle", "Check readiness"), ("binding", "Publish connection details"))
+STEPS = (("settle", "Check readiness"), probe_step.STEP, ("binding", "Publish connection details"))
 
 
 @handler(late_success.KIND, steps=STEPS, deadline_seconds=5 * 60)
@@ -38,6 +40,10 @@ def finish(run: Run) -> None:
             health = service_health(seen.objects, seen.pods, seen.claims, seen.events, datetime.now(UTC))
             if seen.missing or health.verdict != HEALTHY:
                 raise failures.stopped_working(health.reason)
+        try:
+            probe_step.probe(run, gateways, service, seconds=0)
+        except OperationFailed as failure:
+            raise failures.stopped_working(failure.detail) from failure
         with run.step("binding"):
             found = binding.read(service, gateways, manifest, newest.revision)
             with desired_release.locked(service), run.fenced():

@@ -15,7 +15,7 @@ from services.core.models import Revision, Service, ServiceState, Stack, StackSt
 from services.core.selectors.effective_values import APPLYING_KINDS
 
 KIND = "finish"
-STEPS_AFTER_APPLY = {"settle", "binding"}  # the steps that follow when everything was applied
+STEPS_AFTER_APPLY = {"settle", "probe", "binding"}  # the steps that follow when everything was applied
 USUAL_STEPS = {"preflight", "namespace", "apply", *STEPS_AFTER_APPLY}
 
 
@@ -32,6 +32,7 @@ def unfinished_services(limit: int = 50) -> list[Service]:
         ~Exists(tried),
         state=ServiceState.PRESENT,
         verdict=Verdict.HEALTHY,
+        probe_verdict="",  # the watcher may not have seen it yet
         observed_at__gt=F("operation__finished_at"),
         operation__state__in=(State.FAILED, State.CANCELLED),
         operation__kind__in=APPLYING_KINDS,

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import threading
 import time
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator, Sequence, Set
 from contextlib import contextmanager
 from datetime import UTC, datetime
 from typing import Any
@@ -37,10 +37,10 @@ def timeout_for(service: Service) -> int:
     return int(service.hook_seconds or of_package or DEFAULT_SECONDS)
 
 
-def awaited_hooks(objects: Sequence[Object]) -> list[Object]:
-    """Return the hooks among rendered objects that run something when a release is installed or upgraded."""
+def awaited_hooks(objects: Sequence[Object], events: Set[str] = INSTALL_AND_UPGRADE_EVENTS) -> list[Object]:
+    """Return the hooks among rendered objects that run something at these events."""
     awaited = (obj for obj in objects if obj.get("kind") in AWAITED_KINDS)
-    return [obj for obj in awaited if hook_events(obj) & INSTALL_AND_UPGRADE_EVENTS]
+    return [obj for obj in awaited if hook_events(obj) & events]
 
 
 class HookWatcher(threading.Thread):
@@ -113,9 +113,15 @@ def _has_status(seen: LiveObjects, condition: str, phase: str) -> bool:
 
 
 @contextmanager
-def watched(run: Run, gateways: Gateways, objects: Sequence[Object], namespace: str) -> Iterator[HookWatcher]:
+def watched(
+    run: Run,
+    gateways: Gateways,
+    objects: Sequence[Object],
+    namespace: str,
+    events: Set[str] = INSTALL_AND_UPGRADE_EVENTS,
+) -> Iterator[HookWatcher]:
     """Watch the hooks in the background while Helm runs in the `with` block."""
-    watch = HookWatcher(gateways, awaited_hooks(objects), namespace)
+    watch = HookWatcher(gateways, awaited_hooks(objects, events), namespace)
     if not watch.hooks:
         yield watch
         return

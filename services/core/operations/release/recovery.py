@@ -22,6 +22,7 @@ from anywhere.operations.run import Run
 from services.core.models import ReleaseState, Service
 from services.core.operations import failures
 from services.core.operations.release import desired_release, ownership
+from services.core.rules.probes import CHECK_KINDS
 
 INSTALL_HOOKS = {"pre-install"}
 RECHECK_SECONDS = 5.0
@@ -113,8 +114,9 @@ def _set_release_marked(service: Service) -> None:
 
 
 def operations_on_subject(run: Run) -> QuerySet[Operation]:
-    """Return all operations on the subject of this one."""
-    return Operation.objects.filter(subject_type=run.operation.subject_type, subject_id=run.operation.subject_id)
+    """Return the operations on the subject of this one, without those that only check it."""
+    rows = Operation.objects.filter(subject_type=run.operation.subject_type, subject_id=run.operation.subject_id)
+    return rows.exclude(kind__in=CHECK_KINDS)
 
 
 def _fail_pending_revision(run: Run, gateways: Gateways, newest: Release) -> Release:

@@ -85,6 +85,8 @@ const sentences: Record<string, (detail: Detail) => string> = {
     `Started promoting the standby ${it}${d.source_is_off ? ', and confirmed that its source is off' : ''}`,
   'service.release_former_primary': () => `Released the former primary ${it} to run as a separate service`,
   'service.suspend': () => `Started suspending ${it}`,
+  'service.probe': () => `Started a probe of ${it}`,
+  'service.test': () => `Started the chart tests of ${it}`,
   'service.resume': () => `Started resuming ${it}`,
   'service.retry': (d) => `Started applying ${it} again${asked(d).replace(/^in /, ' in ')}`,
   'service.procedure': (d) => `Started the procedure${part(' “', d.summary, '”')} of ${it}`,

@@ -123,3 +123,8 @@ test('workloads are shown inside the step that waits for them', () => {
   )
   expect(workloadStep([step({})])).toBeNull()
 })
+
+test.each(['done', 'skipped'] as const)('a step that is %s with a warning does not look like a success', (state) => {
+  const [row] = timeline(operation({ steps: [step({ state, detail: 'Warning: GET / answers 500.' })] }), now)
+  expect(row).toMatchObject({ verdict: 'degraded', label: 'Warning', time: '' })
+})

@@ -20,8 +20,12 @@ export interface TimelineRow {
   manifest: string
 }
 
+/** Whether a step ended without failing, but must not look like a success. */
+const hasWarning = (step: Step): boolean =>
+  (step.state === 'done' || step.state === 'skipped') && step.detail.startsWith('Warning: ')
+
 function stepTime(step: Step, ended: boolean, now: number): string {
-  if (step.state === 'skipped') return operationTexts.notNeeded
+  if (step.state === 'skipped') return hasWarning(step) ? '' : operationTexts.notNeeded
   if (step.state === 'cancelled') return operationTexts.stepCancelled
   if (step.state === 'pending') return ended ? operationTexts.notReached : ''
   if (!step.started_at) return ''
@@ -46,6 +50,7 @@ export function timeline(operation: Pick<Operation, 'steps' | 'state'>, now: num
     title: step.title,
     detail: inLocalTime(step.detail, now),
     ...styles[step.state],
+    ...(hasWarning(step) && { verdict: 'degraded' as const, label: 'Warning' }),
     time: stepTime(step, ended, now),
     operation: step.operation ?? null,
     manifest: step.manifest ?? '',

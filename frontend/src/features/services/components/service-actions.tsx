@@ -84,6 +84,9 @@ function ActionsMenu({ service, org }: { service: Service; org: string }): React
       icon: 'back',
       onSelect: () => void navigate({ to: '/o/$org/services/$id/activity', params }),
     },
+    isInstalled &&
+      !service.has_runs && { label: 'Probe', icon: 'check', disabled: busy, onSelect: () => open({ do: 'probe' }) },
+    isInstalled && { label: 'Run chart tests', icon: 'check', disabled: busy, onSelect: () => open({ do: 'test' }) },
     { label: 'Mute alerts', icon: 'bell', onSelect: () => open({ do: 'mute' }) },
   ]
   return (

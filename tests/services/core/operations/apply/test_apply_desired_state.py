@@ -56,7 +56,7 @@ def test_an_install_applies_the_release_and_records_the_result(world):
     assert work(operation) == "succeeded"
     operation.refresh_from_db()
     service.refresh_from_db()
-    assert [s["state"] for s in operation.steps] == ["done"] * 5
+    assert [s["state"] for s in operation.steps] == ["done"] * 4 + ["skipped", "done"], "it has no Service to probe"
     assert operation.result == {"revision": 1, "version": "1.0.0", "plan": "small"}
     assert (service.applied_generation, service.release_revision, service.binding["secret"]) == (1, 1, "db-binding")
     assert_deployed_once(world, service, operation)

@@ -17,6 +17,7 @@ from catalog.publishing.actions import publish_archive
 from practice.simulated import STDERR, STDOUT, SimulatedResult
 from services.core.actions import service_requests
 from services.core.models import Revision, Service
+from services.core.operations.probing import probe_step
 from services.core.operations.procedures import guided_scaling
 from services.core.operations.release import desired_release
 from tests.catalog.archives import chart
@@ -174,7 +175,7 @@ def applied(ring: World) -> list[tuple[int, bool]]:
 def steps(operation: Operation) -> list[str]:
     """Return the names of the steps, which are all done."""
     operation.refresh_from_db()
-    assert {step["state"] for step in operation.steps} == {"done"}
+    assert {step["state"] for step in operation.steps if step["name"] != "probe"} == {"done"}
     return [step["name"] for step in operation.steps]
 
 
@@ -198,7 +199,7 @@ def test_pods_are_removed_one_by_one_each_through_all_steps(ring):
         "preflight", "namespace",
         "r1-b-0-0", "r1-apply", "r1-settle", "r1-a-0-0", "r1-claims",
         "r2-b-0-0", "r2-apply", "r2-settle", "r2-a-0-0", "r2-claims",
-        "apply", "settle", "binding",
+        "apply", "settle", "probe", "binding",
     ]  # fmt: skip
     service.refresh_from_db()
     assert "mayShrink" not in str(service.values)
@@ -251,7 +252,7 @@ def test_pods_join_one_by_one_each_followed_by_its_commands(ring):
     assert ring.cell.words() == [
         "ring-0: spread 2", "ring-0: clean ring-0", "ring-0: spread 3", "ring-0: clean ring-0", "ring-1: clean ring-1",
     ]  # fmt: skip
-    assert {state for _, state in titles(operation)} == {"done"}
+    assert {state for title, state in titles(operation) if title != probe_step.STEP[1]} == {"done"}
 
 
 def test_a_change_of_something_else_runs_no_command(ring):

@@ -1,0 +1,77 @@
+"""The problem that the last probe of a service found. The watcher adds it to the health until a probe passes."""
+
+from __future__ import annotations
+
+import logging
+from datetime import datetime
+from typing import Any
+from uuid import UUID
+
+from django.db.models import QuerySet
+from django.utils import timezone
+
+from anywhere.clusters.connection import access_of
+from anywhere.clusters.gateways import open_cluster
+from anywhere.lib.errors import AppError
+from anywhere.operations.models import ACTIVE
+from services.core.models import Service, ServiceState, Suspension, Verdict
+from services.core.operations.probing import asking
+from services.core.operations.release import ownership
+from services.core.rules import probes
+from services.core.rules.probes import ProbeResult, ProbeState
+from services.core.selectors import effective_values
+
+logger = logging.getLogger(__name__)
+
+
+def save(service: Service, result: ProbeResult) -> None:
+    """Save the problem that a probe found, or that it found none."""
+    Service.objects.filter(pk=service.pk).update(**_columns(result, timezone.now() + probes.MIN_RECHECK))
+
+
+def _columns(result: ProbeResult, due_at: datetime) -> dict[str, Any]:
+    if not result.verdict:
+        return {"probe_verdict": "", "probe_reason": "", "probe_due_at": None}
+    return {"probe_verdict": result.verdict, "probe_reason": result.message, "probe_due_at": due_at}
+
+
+def _due() -> QuerySet[Service]:
+    rows = Service.objects.filter(
+        probe_due_at__lte=timezone.now(),
+        state=ServiceState.PRESENT,
+        suspension=Suspension.NONE,
+        verdict__in=(Verdict.HEALTHY, Verdict.DEGRADED, Verdict.FAILED),
+    )
+    return rows.exclude(operation__state__in=ACTIVE)
+
+
+def services_to_recheck() -> list[tuple[UUID, UUID, UUID]]:
+    """Return (organization, cluster, service) of the running services whose problem is due to be checked again."""
+    return list(_due().values_list("organization", "cluster", "pk"))
+
+
+def recheck(service_id: UUID) -> None:
+    """Probe a service with a problem again. The problem stays when the portal cannot ask."""
+    service = _due().select_related("cluster", "version", "package").filter(pk=service_id).first()
+    if service is None:
+        return
+    now = timezone.now()
+    due_at = now + probes.recheck_after(now - (service.health_since or now))
+    if not Service.objects.filter(pk=service.pk, probe_due_at=service.probe_due_at).update(probe_due_at=due_at):
+        return
+    try:
+        result = _ask(service)
+    except AppError as error:
+        logger.info("service.not_probed", extra={"service": str(service.pk), "code": error.code})
+        return
+    if result.verdict or result.state == ProbeState.PASSED:  # unless an operation has begun or probed meanwhile
+        unchanged = Service.objects.filter(pk=service.pk, probe_due_at=due_at, operation=service.operation_id)
+        unchanged.update(**_columns(result, due_at + (timezone.now() - now)))
+
+
+def _ask(service: Service) -> ProbeResult:
+    values = effective_values.applied_values(service)
+    with open_cluster(access_of(service.cluster)) as gateways:
+        if not ownership.check_owner(gateways.helm, service):
+            return ProbeResult(ProbeState.IDLE)
+        return asking.ask(gateways, service, values)
