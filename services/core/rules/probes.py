@@ -23,7 +23,10 @@ MIN_RECHECK, MAX_RECHECK = timedelta(seconds=10), timedelta(minutes=2)
 _EXCEPTION = re.compile(r"(Error|Exception)\b|^panic:|\b(ERROR|FATAL|CRITICAL)\b|\[error\]|Invalid HTTP_HOST")
 _NAMED_EXCEPTION = re.compile(r"^(Caused by: )?[\w.$]*(Error|Exception|DisallowedHost)\b.*: ")
 _HOST = re.compile(r"[A-Za-z0-9.:-]+")
-_NOT_REACHED = re.compile(r"time[d ]*out|did not end|resol(ve|ution)|translate host", re.IGNORECASE)
+_NOT_REACHED = re.compile(
+    r"time[d ]*out|did not end|no reply|resol(v|ution)|translate host|connection refused|(not|failed to) connect",
+    re.IGNORECASE,
+)
 
 
 class ProbeState(StrEnum):
@@ -95,7 +98,7 @@ def last_exception(lines: Sequence[str]) -> str:
 
 
 def is_network_problem(message: str) -> bool:
-    """Return whether a command's words are those of dropped packets, as a network policy causes them."""
+    """Return whether a command's words are those of dropped or rejected packets, as a network policy causes them."""
     return bool(_NOT_REACHED.search(message))
 
 
