@@ -253,6 +253,8 @@ probe:
           said=$(timeout 8 valkey-cli -c -h "$host" --user "$user" --no-auth-warning "$@" 2>&1)
           [ "$said" != "$wanted" ] || return 0
           echo "Valkey does not $what: $(echo "${said:-no reply within 8 seconds}" | head -n 1)" >&2
+          # A full or busy server can still be changed, restored and moved.
+          case $said in *"OOM command"* | *"max number of clients"*) exit 75 ;; esac
           exit 1
         }
         expect "take writes from $user" OK SET "$key" written EX 30

@@ -71,6 +71,8 @@ def _run_command(kubernetes: KubernetesGateway, service: Service, entry: Entry, 
         return ProbeResult(ProbeState.UNKNOWN, error.detail)
     if ran.exit_code in probes.NOT_PROBED_EXIT_CODES:
         return ProbeResult(ProbeState.UNKNOWN, ran.error_lines[-1], is_final=True)
+    if ran.exit_code == probes.WARNING_EXIT_CODE:
+        return ProbeResult(ProbeState.WARNING, ran.error_lines[-1], name_of(pod))
     return (
         _command_failed(kubernetes, service, pod, ran.error_lines) if ran.exit_code else ProbeResult(ProbeState.PASSED)
     )

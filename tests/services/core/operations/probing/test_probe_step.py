@@ -118,6 +118,12 @@ def test_a_failed_probe_fails_the_install_until_the_service_works(world):
     assert finish_late(service).state == "succeeded"
 
 
+def test_a_command_can_warn_without_failing_the_operation(world):
+    answers(world, 75, "It is full.")
+    assert ended(world.install()[1]) == ("succeeded", "done", "Warning: It is full.")
+    assert problem() == ("degraded", "It is full.")
+
+
 def test_a_service_that_becomes_ready_late_is_probed_before_it_counts(world):
     world.cell.becomes_ready = False
     service, operation = world.install()

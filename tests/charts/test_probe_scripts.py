@@ -1,0 +1,38 @@
+"""Which refusals of a server fail the bundled probes, and which only warn. Stub clients print the servers' words."""
+
+import os
+import subprocess
+from pathlib import Path
+
+import pytest
+import yaml
+
+from tests.charts.chart import ROOT
+
+
+def probe(folder: Path, package: str, client: str, stub: str) -> subprocess.CompletedProcess[str]:
+    """Run a package's probe with its files in a folder, and a shell script in place of its client."""
+    shell, flag, script, *arguments = yaml.safe_load((ROOT / package / "package.yaml").read_text())["probe"][0][
+        "command"
+    ]
+    for mounted in ("/etc/postgresql/auth/", "/etc/postgresql/conf/", "/auth/"):
+        script = script.replace(mounted, f"{folder}/")
+    (folder / "password").write_text("password")
+    (folder / client).write_text(f"#!/bin/sh\n{stub}\n")
+    (folder / client).chmod(0o755)
+    variables = {"PATH": f"{folder}:{os.environ['PATH']}", "VOLUME": str(folder)}
+    command = [shell, flag, script, *arguments]
+    return subprocess.run(command, env=variables, capture_output=True, text=True, timeout=30, check=False)
+
+
+@pytest.mark.parametrize(
+    ("words", "code"),
+    [
+        ("OOM command not allowed when used memory > 'maxmemory'.", 75),
+        ("ERR max number of clients reached", 75),
+        ("NOREPLICAS Not enough good replicas to write.", 1),
+    ],
+)
+def test_a_full_valkey_only_warns(tmp_path, words, code):
+    ran = probe(tmp_path, "valkey", "valkey-cli", f'echo "{words}"')
+    assert ran.returncode == code and words in ran.stderr
