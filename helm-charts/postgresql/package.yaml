@@ -241,9 +241,16 @@ probe:
         sql() {
           said=$(timeout 10 psql -XAtqw -v ON_ERROR_STOP=1 -c "$2" 2>&1) && return
           echo "PostgreSQL does not $1: $(head -n 1 <<<"${said:-no reply within 10 seconds}")" >&2
+          case $said in
+            *"too many clients"* | *"too many connections"* | *"remaining connection slots"*) exit 75 ;;
+            *"permission denied to create temporary"*) exit 77 ;;
+            # Until its promotion, a standby has the passwords of its source.
+            *"password authentication failed"*) [ ! -e /etc/postgresql/conf/standby ] || exit 77 ;;
+          esac
           exit 1
         }
         sql "admit $APP_USER" "SELECT pg_is_in_recovery()"
+        ! grep -qiE "^default_transaction_read_only = '?(on|true|yes|1)" /etc/postgresql/conf/postgresql.conf || exit 0
         [ "$said" = t ] && [ -e /etc/postgresql/conf/standby ] ||
           sql "take writes" "CREATE TEMPORARY TABLE anywhere_probe ON COMMIT DROP AS SELECT 1; SELECT * FROM pg_temp.anywhere_probe"
 binding: {secret: "{fullname}-binding", type: postgresql}

@@ -36,3 +36,38 @@ def probe(folder: Path, package: str, client: str, stub: str) -> subprocess.Comp
 def test_a_full_valkey_only_warns(tmp_path, words, code):
     ran = probe(tmp_path, "valkey", "valkey-cli", f'echo "{words}"')
     assert ran.returncode == code and words in ran.stderr
+
+
+WRONG_PASSWORD = "FATAL:  password authentication failed for user app"
+READ_ONLY = "ERROR:  cannot execute CREATE TABLE AS in a read-only transaction"
+
+
+@pytest.mark.parametrize(
+    ("words", "is_standby", "code"),
+    [
+        ("FATAL:  sorry, too many clients already", False, 75),
+        ("FATAL:  remaining connection slots are reserved for roles with the SUPERUSER attribute", False, 75),
+        (WRONG_PASSWORD, True, 77),
+        (WRONG_PASSWORD, False, 1),
+    ],
+)
+def test_a_refused_login_to_postgresql(tmp_path, words, is_standby, code):
+    if is_standby:
+        (tmp_path / "standby").touch()
+    ran = probe(tmp_path, "postgresql", "psql", f'echo "{words}" >&2; exit 2')
+    assert ran.returncode == code and words in ran.stderr
+
+
+@pytest.mark.parametrize(
+    ("words", "setting", "code"),
+    [
+        (READ_ONLY, "'on'", 0),
+        (READ_ONLY, "true", 0),
+        (READ_ONLY, "'off'", 1),
+        ("ERROR:  permission denied to create temporary tables in database app", "'off'", 77),
+    ],
+)
+def test_a_refused_write_to_postgresql(tmp_path, words, setting, code):
+    (tmp_path / "postgresql.conf").write_text(f"default_transaction_read_only = {setting}\n")
+    stub = f'case "$*" in *CREATE*) echo "{words}" >&2; exit 1 ;; esac; echo f'
+    assert probe(tmp_path, "postgresql", "psql", stub).returncode == code
