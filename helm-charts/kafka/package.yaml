@@ -225,7 +225,7 @@ probe:
             "sasl.jaas.config=org.apache.kafka.common.security.$module required username=\"$APP_USER\" password=\"$(cat /etc/kafka/auth/password)\";"
         } >$login
         fail() { say "Kafka does not $1: $(grep -E 'Exception|Error' <<<"$said" | tail -n 1 | sed -E 's/^.*(Exception|topic command ): //')"; exit 1; }
-        said=$(kafka topics --create --if-not-exists --topic $topic --partitions 1 2>&1) || fail "let $APP_USER create a topic"
+        said=$(kafka topics --create --if-not-exists --topic $topic --partitions 1 --config cleanup.policy=delete 2>&1) || fail "let $APP_USER create a topic"
         trap 'kafka topics --delete --topic $topic >/dev/null 2>&1' EXIT
         said=$(kafka console-producer --topic $topic --sync --command-property acks=all --command-property delivery.timeout.ms=20000 \
           --max-block-ms 20000 --message-send-max-retries 100 <<<written 2>&1) || fail "take writes"

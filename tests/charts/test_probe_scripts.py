@@ -1,6 +1,7 @@
 """Which refusals of a server fail the bundled probes, and which only warn. Stub clients print the servers' words."""
 
 import os
+import re
 import subprocess
 from pathlib import Path
 
@@ -15,8 +16,7 @@ def probe(folder: Path, package: str, client: str, stub: str) -> subprocess.Comp
     shell, flag, script, *arguments = yaml.safe_load((ROOT / package / "package.yaml").read_text())["probe"][0][
         "command"
     ]
-    for mounted in ("/etc/postgresql/auth/", "/etc/postgresql/conf/", "/auth/"):
-        script = script.replace(mounted, f"{folder}/")
+    script = re.sub(r"/etc/(postgresql|kafka)/\w+/|/auth/|/tmp/run/", f"{folder}/", script)
     (folder / "password").write_text("password")
     (folder / client).write_text(f"#!/bin/sh\n{stub}\n")
     (folder / client).chmod(0o755)
@@ -71,3 +71,22 @@ def test_a_refused_write_to_postgresql(tmp_path, words, setting, code):
     (tmp_path / "postgresql.conf").write_text(f"default_transaction_read_only = {setting}\n")
     stub = f'case "$*" in *CREATE*) echo "{words}" >&2; exit 1 ;; esac; echo f'
     assert probe(tmp_path, "postgresql", "psql", stub).returncode == code
+
+
+COMPACTING_KAFKA = """
+say() { echo "$*" >&2; }
+kafka() {
+  case "$*" in
+    *--create*cleanup.policy=delete*) touch "$VOLUME/takes-no-key" ;;
+    console-producer*)
+      [ -e "$VOLUME/takes-no-key" ] && cat >"$VOLUME/record" && return
+      echo "InvalidRecordException: Compacted topic cannot accept message without key"; return 1 ;;
+    console-consumer*) cat "$VOLUME/record" ;;
+  esac
+}
+"""
+
+
+def test_kafka_passes_when_its_topics_are_compacted_by_default(tmp_path):
+    ran = probe(tmp_path, "kafka", "admin.sh", COMPACTING_KAFKA)
+    assert (ran.returncode, ran.stderr) == (0, "")
