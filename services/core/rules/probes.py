@@ -86,10 +86,10 @@ def is_answer(entry: Mapping[str, Any], status: int) -> bool:
 
 def http_problem(path: str, status: int, body: str, exception: str) -> str:
     """Return the sentence about a refused request: with the body if that is short and no page, and the log's error."""
-    said = " ".join(body.split())
-    said = f": {said}" if 0 < len(said) <= 160 and not said.startswith("<") else ""  # noqa: PLR2004
+    quoted = " ".join(body.split())
+    quoted = f": {quoted}" if 0 < len(quoted) <= 160 and not quoted.startswith("<") else ""  # noqa: PLR2004
     logged = f" Its log says: {exception}" if exception else ""
-    return f"GET {path} answers {status}{said.rstrip('.')}.{logged}"
+    return f"GET {path} answers {status}{quoted.rstrip('.')}.{logged}"
 
 
 def last_exception(lines: Sequence[str]) -> str:
