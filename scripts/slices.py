@@ -161,6 +161,7 @@ OTHERS = (
     Slice("path-connect", path("browser_clusters", "join.py", "clusters"), platform("clusters")),
     Slice("path-probes", path("probe"),
           core("probing") + tuple(f"helm-charts/{name}/package.yaml" for name in PROBED), "cassandra etcd patroni"),
+    Slice("path-verify", path("verify"), app("verification"), "restic"),
     Slice("path-kafka", path("kafka"), KAFKA + core("procedures")),
     Slice("path-clients", path("console", "forward"), app("consoles forwarding core/live"), "cassandra"),
     Slice("path-routes", path("gateway", "https", "monitoring", "apply"), chart("monitoring") + core("apply checks"),

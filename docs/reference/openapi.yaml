@@ -3198,6 +3198,58 @@ paths:
               schema:
                 $ref: '#/components/schemas/Problem'
           description: A refusal, with a stable code.
+  /api/v1/clusters/{id}/verify/:
+    post:
+      operationId: clusters_verify
+      description: |-
+        Return the operation that installs, probes, backs up, restores and removes each package.
+
+        Its result has the `report`, also when it has failed.
+      parameters:
+      - in: header
+        name: Idempotency-Key
+        schema:
+          type: string
+          minLength: 1
+          maxLength: 200
+          pattern: ^[ -~]+$
+        description: The same key with the same body replays the first response, for
+          24 hours.
+      - in: header
+        name: If-Match
+        schema:
+          type: string
+        description: The ETag of this resource or, for an action, of its parent resource.
+          If the ETag has changed, the response is 412.
+      - in: path
+        name: id
+        schema:
+          type: string
+          format: uuid
+        required: true
+      tags:
+      - clusters
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: '#/components/schemas/VerifyClusterRequest'
+      security:
+      - token: []
+      - cookieAuth: []
+      responses:
+        '202':
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/Operation'
+          description: ''
+        default:
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+          description: A refusal, with a stable code.
   /api/v1/invitations/:
     get:
       operationId: invitations_list
@@ -5625,6 +5677,7 @@ paths:
           - undo_copies
           - uninstall
           - uninstall_stack
+          - verify_cluster
       - in: query
         name: limit
         schema:
@@ -5742,6 +5795,7 @@ paths:
           - undo_copies
           - uninstall
           - uninstall_stack
+          - verify_cluster
       - in: query
         name: limit
         schema:
@@ -7174,6 +7228,51 @@ paths:
             text/csv:
               schema:
                 type: string
+          description: ''
+        default:
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+          description: A refusal, with a stable code.
+  /api/v1/organizations/{org}/verifications/:
+    get:
+      operationId: verifications_list
+      description: Return a page of the latest results, one for each cluster and package.
+      parameters:
+      - in: query
+        name: cluster
+        schema:
+          type: string
+        description: The name of a cluster.
+      - in: query
+        name: cursor
+        schema:
+          type: string
+        description: '`next` or `previous` of a page, or the cursor in it.'
+      - in: query
+        name: limit
+        schema:
+          type: integer
+          minimum: 1
+        description: Rows per page, 50 by default. More than 200 means 200; `limit`
+          of the page is the value used.
+      - in: path
+        name: org
+        schema:
+          type: string
+        required: true
+      tags:
+      - clusters
+      security:
+      - token: []
+      - cookieAuth: []
+      responses:
+        '200':
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/PackageVerificationPage'
           description: ''
         default:
           content:
@@ -22339,6 +22438,12 @@ components:
           type: boolean
       minProperties: 1
       additionalProperties: false
+    OutcomeEnum:
+      enum:
+      - passed
+      - partial
+      - failed
+      type: string
     Override:
       type: object
       description: A value that a policy has put over the person's. Changing the value
@@ -22854,6 +22959,58 @@ components:
       - name
       - provider
       - title
+    PackageVerification:
+      type: object
+      description: The latest result of a package on a cluster.
+      properties:
+        cluster:
+          type: string
+        package:
+          type: string
+        title:
+          type: string
+        version:
+          type: string
+        outcome:
+          allOf:
+          - $ref: '#/components/schemas/OutcomeEnum'
+          description: '`partial`: nothing failed, but a check could not be made.'
+        report:
+          type: string
+          description: Plain text for a bug report, without secrets.
+        created_at:
+          type: string
+          format: date-time
+      required:
+      - cluster
+      - created_at
+      - outcome
+      - package
+      - report
+      - title
+      - version
+    PackageVerificationPage:
+      type: object
+      description: A page of PackageVerificationOut.
+      properties:
+        results:
+          type: array
+          items:
+            $ref: '#/components/schemas/PackageVerification'
+        next:
+          type: string
+          nullable: true
+        previous:
+          type: string
+          nullable: true
+        limit:
+          type: integer
+          description: The maximum number of rows per page.
+      required:
+      - limit
+      - next
+      - previous
+      - results
     Page:
       type: object
       description: A web page of a service.
@@ -27871,6 +28028,7 @@ components:
       - runs
       - model
       - set
+      - verify
       - none
       type: string
     Suggestion:
@@ -28774,6 +28932,32 @@ components:
         verified:
           type: boolean
           default: true
+      additionalProperties: false
+    VerifyClusterRequest:
+      type: object
+      description: What to verify.
+      properties:
+        packages:
+          type: array
+          items:
+            type: string
+            minLength: 1
+            maxLength: 200
+          description: By default PostgreSQL, Valkey and a small app that is built
+            on the cluster.
+          maxItems: 20
+        storage_class:
+          type: string
+          minLength: 1
+          description: In place of the cluster's default.
+          maxLength: 253
+          pattern: ^[a-z0-9][-a-z0-9.]*$
+        image_registry:
+          type: string
+          minLength: 1
+          description: A mirror from which all images are pulled.
+          maxLength: 253
+          pattern: ^[\w.:/-]+$
       additionalProperties: false
     Version:
       type: object

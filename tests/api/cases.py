@@ -360,6 +360,8 @@ CASES: dict[tuple[str, str], str] = {
     ("services/<uuid:service>/standbys/", "post"): CHANGE,
     ("services/<uuid:service>/standbys/promote/", "post"): CHANGE,
     ("services/<uuid:service>/standbys/release/", "post"): CHANGE,
+    ("clusters/<uuid:cluster>/verify/", "post"): CHANGE,
+    ("organizations/<slug:org>/verifications/", "get"): VIEW,
     ("services/<uuid:service>/copies/", "get"): VIEW,
     ("services/<uuid:service>/copies/", "post"): CHANGE,
     ("services/<uuid:service>/copies/change/", "post"): CHANGE,

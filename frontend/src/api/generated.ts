@@ -1106,6 +1106,27 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/clusters/{id}/verify/": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * @description Return the operation that installs, probes, backs up, restores and removes each package.
+         *
+         *     Its result has the `report`, also when it has failed.
+         */
+        post: operations["clusters_verify"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/invitations/": {
         parameters: {
             query?: never;
@@ -2188,6 +2209,23 @@ export interface paths {
         };
         /** @description Return the month's usage as CSV. */
         get: operations["usage_export"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/organizations/{org}/verifications/": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** @description Return a page of the latest results, one for each cluster and package. */
+        get: operations["verifications_list"];
         put?: never;
         post?: never;
         delete?: never;
@@ -7539,6 +7577,8 @@ export interface components {
             requires_sso?: boolean;
             requires_second_factor?: boolean;
         };
+        /** @enum {string} */
+        OutcomeEnum: "passed" | "partial" | "failed";
         /** @description A value that a policy has put over the person's. Changing the value ends it. */
         Override: {
             path: string;
@@ -7717,6 +7757,27 @@ export interface components {
             category: string;
             is_job: boolean;
             counts: components["schemas"]["VerdictCounts"];
+        };
+        /** @description The latest result of a package on a cluster. */
+        PackageVerification: {
+            cluster: string;
+            package: string;
+            title: string;
+            version: string;
+            /** @description `partial`: nothing failed, but a check could not be made. */
+            outcome: components["schemas"]["OutcomeEnum"];
+            /** @description Plain text for a bug report, without secrets. */
+            report: string;
+            /** Format: date-time */
+            created_at: string;
+        };
+        /** @description A page of PackageVerificationOut. */
+        PackageVerificationPage: {
+            results: components["schemas"]["PackageVerification"][];
+            next: string | null;
+            previous: string | null;
+            /** @description The maximum number of rows per page. */
+            limit: number;
         };
         /** @description A web page of a service. */
         Page: {
@@ -9753,7 +9814,7 @@ export interface components {
             name: string;
         };
         /** @enum {string} */
-        SubjectTypeEnum: "service" | "cluster" | "stack" | "volume" | "repository" | "backups" | "copies" | "standby" | "share" | "move" | "runs" | "model" | "set" | "none";
+        SubjectTypeEnum: "service" | "cluster" | "stack" | "volume" | "repository" | "backups" | "copies" | "standby" | "share" | "move" | "runs" | "model" | "set" | "verify" | "none";
         /** @description A well-known repository. */
         Suggestion: {
             name: string;
@@ -10129,6 +10190,15 @@ export interface components {
         VerificationRequest: {
             /** @default true */
             verified?: boolean;
+        };
+        /** @description What to verify. */
+        VerifyClusterRequest: {
+            /** @description By default PostgreSQL, Valkey and a small app that is built on the cluster. */
+            packages?: string[];
+            /** @description In place of the cluster's default. */
+            storage_class?: string;
+            /** @description A mirror from which all images are pulled. */
+            image_registry?: string;
         };
         /** @description One published version. */
         Version: {
@@ -13308,6 +13378,45 @@ export interface operations {
             };
         };
     };
+    clusters_verify: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description The same key with the same body replays the first response, for 24 hours. */
+                "Idempotency-Key"?: string;
+                /** @description The ETag of this resource or, for an action, of its parent resource. If the ETag has changed, the response is 412. */
+                "If-Match"?: string;
+            };
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: {
+            content: {
+                "application/json": components["schemas"]["VerifyClusterRequest"];
+            };
+        };
+        responses: {
+            202: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Operation"];
+                };
+            };
+            /** @description A refusal, with a stable code. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
     invitations_list: {
         parameters: {
             query?: {
@@ -15341,7 +15450,7 @@ export interface operations {
                 cluster?: string;
                 /** @description `next` or `previous` of a page, or the cursor in it. */
                 cursor?: string;
-                kind?: "accept_share" | "adopt" | "apply_set" | "autoscale" | "back_up" | "build_model" | "change" | "change_copies" | "change_stack" | "delete_volume" | "drill" | "end_share" | "finish" | "freeze_model" | "heal" | "install" | "install_stack" | "move" | "prepare_share" | "probe" | "procedure" | "promote_standby" | "publish" | "refresh" | "refresh_repository" | "register" | "remove" | "reopen_source" | "replace_credential" | "restart" | "resume" | "retry" | "rollback" | "scale" | "start_run" | "stop_run" | "suspend" | "test" | "undo_copies" | "uninstall" | "uninstall_stack";
+                kind?: "accept_share" | "adopt" | "apply_set" | "autoscale" | "back_up" | "build_model" | "change" | "change_copies" | "change_stack" | "delete_volume" | "drill" | "end_share" | "finish" | "freeze_model" | "heal" | "install" | "install_stack" | "move" | "prepare_share" | "probe" | "procedure" | "promote_standby" | "publish" | "refresh" | "refresh_repository" | "register" | "remove" | "reopen_source" | "replace_credential" | "restart" | "resume" | "retry" | "rollback" | "scale" | "start_run" | "stop_run" | "suspend" | "test" | "undo_copies" | "uninstall" | "uninstall_stack" | "verify_cluster";
                 /** @description Rows per page, 50 by default. More than 200 means 200; `limit` of the page is the value used. */
                 limit?: number;
                 /** @description An id or a name. */
@@ -15385,7 +15494,7 @@ export interface operations {
                 cluster?: string;
                 /** @description `next` or `previous` of a page, or the cursor in it. */
                 cursor?: string;
-                kind?: "accept_share" | "adopt" | "apply_set" | "autoscale" | "back_up" | "build_model" | "change" | "change_copies" | "change_stack" | "delete_volume" | "drill" | "end_share" | "finish" | "freeze_model" | "heal" | "install" | "install_stack" | "move" | "prepare_share" | "probe" | "procedure" | "promote_standby" | "publish" | "refresh" | "refresh_repository" | "register" | "remove" | "reopen_source" | "replace_credential" | "restart" | "resume" | "retry" | "rollback" | "scale" | "start_run" | "stop_run" | "suspend" | "test" | "undo_copies" | "uninstall" | "uninstall_stack";
+                kind?: "accept_share" | "adopt" | "apply_set" | "autoscale" | "back_up" | "build_model" | "change" | "change_copies" | "change_stack" | "delete_volume" | "drill" | "end_share" | "finish" | "freeze_model" | "heal" | "install" | "install_stack" | "move" | "prepare_share" | "probe" | "procedure" | "promote_standby" | "publish" | "refresh" | "refresh_repository" | "register" | "remove" | "reopen_source" | "replace_credential" | "restart" | "resume" | "retry" | "rollback" | "scale" | "start_run" | "stop_run" | "suspend" | "test" | "undo_copies" | "uninstall" | "uninstall_stack" | "verify_cluster";
                 /** @description Rows per page, 50 by default. More than 200 means 200; `limit` of the page is the value used. */
                 limit?: number;
                 /** @description An id or a name. */
@@ -16456,6 +16565,43 @@ export interface operations {
                 };
                 content: {
                     "text/csv": string;
+                };
+            };
+            /** @description A refusal, with a stable code. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    verifications_list: {
+        parameters: {
+            query?: {
+                /** @description The name of a cluster. */
+                cluster?: string;
+                /** @description `next` or `previous` of a page, or the cursor in it. */
+                cursor?: string;
+                /** @description Rows per page, 50 by default. More than 200 means 200; `limit` of the page is the value used. */
+                limit?: number;
+            };
+            header?: never;
+            path: {
+                org: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["PackageVerificationPage"];
                 };
             };
             /** @description A refusal, with a stable code. */

@@ -73,6 +73,7 @@ export interface Amounts {
 export type ClusterInventory = Schemas['Inventory']
 export type Cluster = Schemas['Cluster']
 export type FoundRelease = Schemas['FoundRelease']
+export type Verification = Schemas['PackageVerification']
 export type Volume = Schemas['Volume']
 export type Removal = Schemas['Removal']
 export type Bindable = Schemas['Bindable']

@@ -73,6 +73,7 @@ const lists: Record<string, Kind[]> = {
   invitations: ['audit'],
   repositories: ['repositories', 'audit'],
   volumes: ['operations'],
+  verifications: ['operations'],
   backups: ['operations', 'audit'],
   'backup-storage': ['audit'],
 }

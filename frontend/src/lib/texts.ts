@@ -71,6 +71,7 @@ export const operationVerbs = {
   change_stack: { doing: 'Changing', done: 'is changed', undone: 'was not changed', noun: 'Change' },
   move: { doing: 'Moving', done: 'has moved', undone: 'did not finish its move', noun: 'Move' },
   change_copies: { doing: 'Changing', done: 'is changed', undone: 'was not changed everywhere', noun: 'Staged change' },
+  verify_cluster: { doing: 'Verifying', done: 'is verified', undone: 'was not verified', noun: 'Verify' },
   undo_copies: {
     doing: 'Rolling back',
     done: 'is rolled back',

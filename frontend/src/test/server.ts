@@ -94,6 +94,7 @@ const always = [
   http.get('*/api/v1/organizations/tern/alerts/', () => HttpResponse.json(page([]))),
   http.get('*/api/v1/organizations/tern/operations/', () => HttpResponse.json(page([]))),
   http.get('*/api/v1/organizations/tern/mutes/', () => HttpResponse.json(page([]))),
+  http.get('*/api/v1/organizations/:org/verifications/', () => HttpResponse.json({ results: [], next: null })),
   http.get('*/api/v1/clusters/:id/monitoring/', () =>
     HttpResponse.json({
       state: 'not_installed',

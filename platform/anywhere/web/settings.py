@@ -61,6 +61,7 @@ APPS = [  # ours: the routes, tasks and operations of each are found from this l
     "services.standbys",
     "services.support",
     "services.timeline",
+    "services.verification",
 ]
 INSTALLED_APPS = [
     "django.contrib.auth",

@@ -345,7 +345,7 @@ def request_retry(service: Service, user: User, ways: Sequence[str] = (), hook_s
 @transaction.atomic
 def request_uninstall(
     service: Service,
-    user: User,
+    user: User | None,
     *,
     delete_data: bool,
     confirm: str,

@@ -193,6 +193,7 @@ HELD: dict[Key, Call] = {
     (f"{CLUSTER}approval-rule/", "post"): Call({"is_required": False}),
     (f"{CLUSTER}monitoring/", "post"): Call({}, _monitoring_package),
     (f"{CLUSTER}monitoring/", "delete"): Call(),
+    (f"{CLUSTER}verify/", "post"): Call({"packages": ["store"]}),
     (STACK, "patch"): Call({"values": {"first": {"note": "new"}}}, _stack),
     (f"{STACK}retry/", "post"): Call({}, _stack),
     (f"{STACK}uninstall/", "post"): Call({}, _stack),

@@ -14,6 +14,7 @@ import { useMayChange, useSession } from '../../lib/session'
 import { useRefreshCluster } from './api/refresh-cluster'
 import { CapacityCard } from './components/capacity-card'
 import { PracticeCard } from './components/practice-card'
+import { VerifiedPackages } from './components/verification'
 import { capabilities } from './rules/capabilities'
 import { credentialLine, isJustConnected } from './rules/reachability'
 import { useCluster } from './use-cluster'
@@ -94,6 +95,7 @@ export function OverviewPage(): ReactElement {
                   ))}
                 </ul>
               </div>
+              {!cluster.is_practice && <VerifiedPackages cluster={cluster} org={org} />}
             </section>
           )}
           <ConnectionDetails cluster={cluster} org={org} />

@@ -6,6 +6,7 @@ import { type ReactElement, useState } from 'react'
 import type { Operation, OperationEvent } from '../../api/types'
 import { Button, ButtonLink } from '../../components/button'
 import { ChangeProblem } from '../../components/changed-meanwhile'
+import { CodeBlock } from '../../components/code-block'
 import { ConnectionLost } from '../../components/connection-lost'
 import { ConfirmDialog } from '../../components/dialog'
 import { MonitoringOffer } from '../../components/monitoring-offer'
@@ -195,7 +196,7 @@ function Done({ operation, org }: { operation: Operation; org: string }): ReactE
         All clusters
       </ButtonLink>
     )
-  if (type === 'cluster') {
+  if (type === 'cluster' || type === 'verify') {
     return (
       <ButtonLink variant="main" to="/o/$org/clusters/$id" params={{ org, id }}>
         Open the cluster
@@ -356,6 +357,9 @@ function Ready({
       {operation.kind === 'register' && operation.state === 'succeeded' && operation.subject.id !== null && (
         <Connected cluster={operation.subject.id} org={org} />
       )}
+      {operation.kind === 'verify_cluster' && operation.result ? (
+        <CodeBlock text={(operation.result as { report: string }).report} label="the report" />
+      ) : null}
       {operation.state === 'superseded' && <Replaced operation={operation} org={org} />}
       {operation.state === 'cancelled' && <Cancelled operation={operation} org={org} />}
       <section className="card" aria-labelledby="steps">

@@ -10,7 +10,7 @@ from typing import Annotated, Any
 import typer
 from rich.text import Text
 
-from anywhere.cli.clusters import joining, monitoring
+from anywhere.cli.clusters import joining, monitoring, verification
 from anywhere.cli.lib import errors, files, output
 from anywhere.cli.lib.client import Client
 from anywhere.cli.lib.completion import ClusterName
@@ -22,6 +22,7 @@ app = typer.Typer(no_args_is_help=True)
 GIB = 2**30
 app.command("join")(joining.join)
 app.command("monitoring")(monitoring.monitoring)
+app.command("verify")(verification.verify)
 
 
 @app.command("add")

@@ -32,6 +32,7 @@ class SubjectOut(Out):
             "runs",
             "model",
             "set",
+            "verify",
             "none",
         ]
     )

@@ -4,6 +4,7 @@ import type { ReactElement } from 'react'
 import type { PackageCard } from '../../../api/types'
 import { Badges } from '../../../components/badges'
 import { Tile } from '../../../components/tile'
+import { VerifiedOn } from '../../../components/verified-on'
 import { count } from '../../../lib/format'
 import { referenceOf } from '../../../lib/packages'
 import { packageVersionText, softwareName } from '../../../lib/software'
@@ -34,6 +35,7 @@ export function Card({
         item={item}
         softwareVersion={item.kind === 'stack' ? '' : item.app_version}
         from={`${item.provider.name} · ${item.kind === 'stack' ? 'stack' : packageVersionText(item.version)}`}
+        verified={<VerifiedOn org={org} item={item} cluster={cluster} />}
       />
     </Link>
   )
@@ -43,10 +45,12 @@ function Facts({
   item,
   softwareVersion,
   from,
+  verified,
 }: {
   item: PackageCard
   softwareVersion?: string
   from: string
+  verified?: ReactElement
 }): ReactElement {
   return (
     <>
@@ -60,6 +64,7 @@ function Facts({
       <p title={item.summary}>{item.summary}</p>
       <footer>
         <Badges of={item.badges} />
+        {verified}
         {item.successor && <span>{catalogTexts.successor(item.successor)}</span>}
         {item.kind === 'stack' && (
           <span className="tiles">

@@ -6,6 +6,7 @@ import type { ReactElement } from 'react'
 import type { Finding, Package } from '../../../api/types'
 import { Skeleton } from '../../../components/states'
 import { Verdict } from '../../../components/verdict'
+import { VerifiedOn } from '../../../components/verified-on'
 import { referenceOf } from '../../../lib/packages'
 import { preflightQuery, valuesRefusal } from '../../../lib/preflight'
 import { suggestedNameQuery } from '../api/suggested-name'
@@ -54,7 +55,8 @@ export function FitCard({ org, item }: { org: string; item: Package }): ReactEle
               <span className="small dim break">
                 {unchecked && `${packageTexts.notChecked} `}
                 {reason(each.findings)}
-              </span>
+              </span>{' '}
+              <VerifiedOn org={org} item={item} cluster={each.cluster.name} />
             </div>
           )
         })}

@@ -1,0 +1,112 @@
+/** The packages that were verified on a cluster, and the button that verifies some. */
+import { useMutation, useQuery } from '@tanstack/react-query'
+import { useNavigate } from '@tanstack/react-router'
+import { type ReactElement, useState } from 'react'
+import { api } from '../../../api/client'
+import type { Cluster, Verification } from '../../../api/types'
+import { Button } from '../../../components/button'
+import { CodeBlock } from '../../../components/code-block'
+import { ConfirmDialog, Dialog } from '../../../components/dialog'
+import { Field } from '../../../components/field'
+import { VerdictIcon } from '../../../components/icon'
+import { QueryView, Skeleton } from '../../../components/states'
+import { TimeAgo } from '../../../components/time'
+import { useMayChange } from '../../../lib/session'
+import { outcomes, verificationsQuery } from '../../../lib/verifications'
+
+function VerifyDialog({ cluster, org, onClose }: { cluster: Cluster; org: string; onClose: () => void }): ReactElement {
+  const navigate = useNavigate()
+  const [given, setGiven] = useState({ packages: 'postgresql, valkey, webapp', storage_class: '', image_registry: '' })
+  const packages = given.packages.split(/[\s,]+/).filter(Boolean)
+  const verify = useMutation({
+    mutationFn: () =>
+      api.post('/clusters/{id}/verify/', {
+        path: { id: cluster.id },
+        body: {
+          packages,
+          storage_class: given.storage_class.trim() || undefined,
+          image_registry: given.image_registry.trim() || undefined,
+        },
+      }),
+    onSuccess: ({ id }) => navigate({ to: '/o/$org/operations/$id', params: { org, id } }),
+  })
+  const field = (name: keyof typeof given, label: string, help: string) => (
+    <Field
+      label={label}
+      help={help}
+      value={given[name]}
+      spellCheck={false}
+      onChange={(event) => setGiven({ ...given, [name]: event.target.value })}
+    />
+  )
+  return (
+    <ConfirmDialog
+      title={`Verify ${cluster.name}`}
+      opened
+      onClose={onClose}
+      verb="Verify"
+      busy={verify.isPending}
+      disabled={packages.length === 0}
+      problem={verify.error}
+      onConfirm={() => verify.mutate()}
+    >
+      <div className="stack" style={{ '--gap': 'var(--aw-3)' }}>
+        <p>
+          Each package is installed in a scratch namespace, probed, backed up, restored and removed again. Your own
+          services are not touched.
+        </p>
+        {field('packages', 'Packages', 'Names from the catalogue. For webapp, a small app is built and deployed.')}
+        {field('storage_class', 'Storage class', 'Empty: the default of the cluster.')}
+        {field('image_registry', 'Image mirror', 'Empty: the public registries.')}
+      </div>
+    </ConfirmDialog>
+  )
+}
+
+export function VerifiedPackages({ cluster, org }: { cluster: Cluster; org: string }): ReactElement {
+  const query = useQuery(verificationsQuery(org, cluster.name))
+  const mayChange = useMayChange()
+  const [isAsking, setAsking] = useState(false)
+  const [shown, setShown] = useState<Verification>()
+  return (
+    <div className="pad stack" style={{ '--gap': 'var(--aw-3)' }}>
+      <h3>Verified packages</h3>
+      <QueryView
+        query={query}
+        what="the verified packages"
+        skeleton={<Skeleton />}
+        isEmpty={(found) => found.length === 0}
+        empty={<p className="small dim">None yet. Try installs, backups and builds here before you rely on them.</p>}
+      >
+        {(found) => (
+          <ul className="ticks">
+            {found.map((each) => (
+              <li key={each.package}>
+                <VerdictIcon verdict={outcomes[each.outcome].verdict} label={outcomes[each.outcome].word} />
+                <span>
+                  <button type="button" className="link-btn" onClick={() => setShown(each)}>
+                    {each.title}
+                  </button>{' '}
+                  <span className="small dim">
+                    package {each.version}, <TimeAgo at={each.created_at} />
+                  </span>
+                </span>
+              </li>
+            ))}
+          </ul>
+        )}
+      </QueryView>
+      <div className="row">
+        <Button small disabled={!mayChange || cluster.state !== 'registered'} onClick={() => setAsking(true)}>
+          Verify…
+        </Button>
+      </div>
+      {isAsking && <VerifyDialog cluster={cluster} org={org} onClose={() => setAsking(false)} />}
+      {shown && (
+        <Dialog title={`${shown.title}: ${outcomes[shown.outcome].word}`} opened onClose={() => setShown(undefined)}>
+          <CodeBlock text={shown.report} label="the report" />
+        </Dialog>
+      )}
+    </div>
+  )
+}

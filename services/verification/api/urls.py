@@ -1,0 +1,10 @@
+"""URL routes of the API for verifications."""
+
+from django.urls import path
+
+from services.verification.api import views
+
+urlpatterns = [
+    path("clusters/<uuid:id>/verify/", views.VerifyCluster.as_view()),
+    path("organizations/<slug:org>/verifications/", views.Verifications.as_view()),
+]

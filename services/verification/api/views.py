@@ -1,0 +1,46 @@
+"""API views for verifying clusters."""
+
+from __future__ import annotations
+
+from uuid import UUID
+
+from drf_spectacular.utils import OpenApiParameter, extend_schema
+from rest_framework.response import Response
+
+from anywhere.clusters.access import get_cluster
+from anywhere.lib.api.serializers import page_of
+from anywhere.lib.api.views import ApiRequest, ApiView
+from anywhere.operations.api.serializers import OperationOut
+from services.verification import access, actions
+from services.verification.api.serializers import PackageVerificationOut, VerifyClusterIn
+
+
+class VerifyCluster(ApiView):
+    """Verifying a cluster."""
+
+    @extend_schema(operation_id="clusters_verify", request=VerifyClusterIn, responses={202: OperationOut})
+    def post(self, request: ApiRequest, id: UUID) -> Response:
+        """Return the operation that installs, probes, backs up, restores and removes each package.
+
+        Its result has the `report`, also when it has failed.
+        """
+        cluster = get_cluster(request.user, id, to="change")
+        body = self.read(VerifyClusterIn)
+        operation = actions.request_verification(cluster, request.user, body.pop("packages", []), body)
+        return self.accepted(OperationOut(operation).data)
+
+
+class Verifications(ApiView):
+    """What has been verified on an organization's clusters."""
+
+    is_paged = True
+
+    @extend_schema(
+        operation_id="verifications_list",
+        parameters=[OpenApiParameter("cluster", str, description="The name of a cluster.")],
+        responses=page_of(PackageVerificationOut),
+    )
+    def get(self, request: ApiRequest, org: str) -> Response:
+        """Return a page of the latest results, one for each cluster and package."""
+        rows = access.verifications(request.user, org, request.query_params.get("cluster", ""))
+        return self.page(rows, PackageVerificationOut)
