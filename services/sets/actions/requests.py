@@ -37,7 +37,7 @@ from services.sets.rules import documents, places
 from services.sets.rules.targets import ALONE, IDLE_ACTIONS, PlannedTarget, SetTarget, change, path_in
 from services.sets.selectors import installed
 
-ELSEWHERE = "It was applied with files for another cluster or namespace, and only those prune it."
+ELSEWHERE = "It belongs to another cluster or namespace, and only files for that place prune it."
 
 
 @dataclass(frozen=True)
@@ -86,7 +86,7 @@ def request_apply(organization: Organization, user: User, request: SetRequest) -
     applier = SetApplier(organization, user, header["name"], request.take_over, resolver.places(entries, header))
     known = [entry.row for entry in entries if entry.row]
     named = installed.of_set(organization, applier.name, known) if applier.name else []
-    left = [row for row in named if places.overlap(applier.places, installed.places_of(row))]
+    left = [row for row in named if _is_in_reach(row, applier.places, names_cluster="cluster" in header)]
     pruned = [row for row in left if request.prune and (row.managed_by or {})["is_created"]]
     steps = with_handovers(entries, pruned)
     with transaction.atomic(), plans.recording():  # what is rolled back asks for no approval
@@ -121,6 +121,17 @@ def _header(sets: Sequence[documents.SetDocument], request: SetRequest) -> Mappi
     if request.prune and not sets and not request.name:
         raise InvalidDocument("Pruning needs a set with a name. Add a document of the kind Set, or use --name.")
     return dict(sets[0].data) if sets else {"name": request.name}
+
+
+def _is_in_reach(row: installed.Installed, wanted: Sequence[str], *, names_cluster: bool) -> bool:
+    """Return whether files with these places may prune a row of their set.
+
+    The files of one cluster may not prune what has moved to another: its document is on its way to that one's files.
+    """
+    is_on_cluster = places.overlap([places.place(row.cluster_id, places.ANY)], wanted)
+    if names_cluster and (row.managed_by or {}).get("moved_from") and not is_on_cluster:
+        return False
+    return places.overlap(wanted, installed.places_of(row))
 
 
 def _rehearse(applier: SetApplier, target: SetTarget, entry: ResolvedDocument, *, is_reread: bool) -> PlannedTarget:

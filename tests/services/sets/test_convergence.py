@@ -129,6 +129,22 @@ def test_folders_with_one_name_prune_and_supersede_only_their_own_place(fleet: F
     assert present() == [f"{fleet.home}/api"]
 
 
+@pytest.mark.parametrize("how", ["move", "promotion"])
+def test_the_folder_of_the_former_cluster_does_not_prune_a_successor(fleet: Fleet, how: str) -> None:
+    east, far = [{**SET, "cluster": fleet.home}, fleet.document("web")], {**SET, "cluster": "west"}
+    fleet.apply([*east, fleet.document("db")])
+    db = Service.objects.get(name="db")
+    if how == "move":
+        assert fleet.ask(db, "move/", {"cluster": "west", "services": [db.pk]})
+    else:
+        assert fleet.ask(fleet.add_standby(db), "standbys/promote/")
+    assert [line["action"] for line in fleet.apply(east, prune=True)] == ["none", "keep"]
+    fleet.apply([far, fleet.document("db", cluster="west")], prune=True)
+    assert "west/db" in present()
+    fleet.apply([far], prune=True, allow_empty=True)
+    assert "west/db" not in present()
+
+
 def test_a_service_that_two_folders_describe_does_not_make_them_one_set(fleet: Fleet) -> None:
     for stage in ("production", "staging"):
         shared = fleet.document("monitoring", namespace="monitoring")
