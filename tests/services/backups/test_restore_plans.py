@@ -53,6 +53,11 @@ def test_a_notebook_server_does_not_back_up_into_the_folder_of_its_original() ->
     assert kept == {"backup": {"keep": 3}, "bindings": {"objectStore": "files-binding"}}
 
 
+def test_a_registry_is_not_pulled_from_the_domain_that_it_leaves() -> None:
+    values = {"pullFrom": "domain"}
+    assert copies.applied(values, copies.declared(package("registry"), "1.1.0", values, is_standby=False)) == {}
+
+
 def test_kafka_leaves_its_node_ports() -> None:
     values = {"external": {"enabled": True}, "replicas": 3}
     assert copies.applied(values, copies.declared(package("kafka"), "1.5.1", values, is_standby=False)) == {
