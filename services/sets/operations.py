@@ -62,7 +62,7 @@ def apply_set(run: Run) -> None:
         elif before <= {"done"}:
             try:
                 with suppress(WaitFor), _step(run, step, target):
-                    _advance(run, applier, step, target, ended.get(step.get("operation")))
+                    _advance(run, applier, step, target, ended.get(step.get("operation", "")))
             except CheckAgain as later:
                 pause = later
     if pause:

@@ -10,7 +10,7 @@ from django.db import transaction
 from anywhere.accounts.actions import write_audit
 from anywhere.accounts.models import User
 from anywhere.clusters.models import Cluster
-from anywhere.lib.errors import UserFault
+from anywhere.lib.errors import NotFoundFault, UserFault
 from anywhere.operations import actions as operations
 from anywhere.operations.models import Operation
 from catalog.access import get_chart
@@ -31,7 +31,10 @@ def request_verification(
     if cluster.is_practice:
         raise errors.practice_cluster(cluster.name)
     namespace = cluster.namespace if cluster.access_mode == "namespace" else rules.NAMESPACE
-    versions = list(dict.fromkeys(get_chart(user, package) for package in packages or rules.DEFAULT_PACKAGES))
+    try:
+        versions = list(dict.fromkeys(get_chart(user, package) for package in packages or rules.DEFAULT_PACKAGES))
+    except NotFoundFault as missing:  # 404 would say that the cluster is
+        raise errors.CannotVerify(missing.detail) from None
     has_registry = bool(builds.settings_of(cluster.organization_id).registry) or (
         builds.registry_services(cluster.organization_id).filter(cluster=cluster).exists()
     )

@@ -13,7 +13,7 @@ REMOVED = "The scratch services were removed."
 
 
 class CannotVerify(ConflictFault):
-    """The cluster is a practice cluster, or a package cannot be installed with its defaults."""
+    """The cluster is a practice cluster, or a package does not exist or cannot be installed with its defaults."""
 
     code = "verification.not_possible"
     title = "This cannot be verified"
@@ -46,5 +46,6 @@ def not_removed(left: Sequence[str]) -> OperationFailed:
 
 def failed(cluster: str, problems: Sequence[str]) -> OperationFailed:
     """Return the failure of the whole verification, with the first line of each failed check."""
-    title = f"Not everything works on {cluster}"
-    return OperationFailed(" ".join(problems), code="verification.failed", title=title, whose="cluster")
+    return OperationFailed(
+        " ".join(problems), code="verification.failed", title=f"Not everything works on {cluster}", whose="cluster"
+    )

@@ -144,6 +144,8 @@ class Trial:
             self.run.save_checkpoint(**{self.name: lines})
 
     def _outcome(self, part: str) -> str:
+        if part in ("backup", "restore") and self.notes("stateless"):
+            return "needless"
         return "skipped" if self.state(part) == "done" and self.notes(part) else self.state(part)
 
     def check(self, part: str) -> None:
@@ -200,6 +202,7 @@ class Trial:
     def _backup(self, step: str) -> str:
         service = self._source()
         if backup_selectors.why_unsupported(service) == backup_selectors.NO_VOLUMES:
+            self.run.save_checkpoint(**{f"{self.name}-stateless": [backup_selectors.NO_VOLUMES]})
             self.run.detail(step, "it has no volumes")
             return ""
         if not Storage.objects.filter(organization=service.organization_id).exists():
@@ -214,8 +217,10 @@ class Trial:
             self.run.detail(step, "nothing to restore")
             return errors.NO_BACKUP if self.notes("backup") else ""
         source, name = self._source(), f"{self.name}-copy"
-        place = {"name": name, "namespace": source.namespace, "cluster": self.cluster, "at": None}
-        request = partial(backups.request_restore, source, self.user, **place)
+        request = partial(
+            backups.request_restore, source, self.user, name=name, namespace=source.namespace, cluster=self.cluster,
+            at=None,
+        )  # fmt: skip
         return rules.why_not_probed(self._delegate(step, request, "install", name).steps)
 
     def _remove(self, step: str) -> str:

@@ -5,8 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Mapping, Sequence
 from typing import Any
 
-from anywhere.kubernetes.gateway import Object
-from anywhere.kubernetes.objects import mappings_at, name_of, text_at
+from anywhere.kubernetes.objects import Raw, mappings_at, name_of, text_at
 from catalog.rules.values import find, put
 
 NAMESPACE = "anywhere-verify"
@@ -23,7 +22,7 @@ TITLES = {
     "remove": "Remove",
 }
 WARNING = "Warning: "  # begins the detail of a probe that has not passed, where that fails no operation
-WORDS = {"done": "passed", "failed": "FAILED", "skipped": "not checked"}
+WORDS = {"done": "passed", "failed": "FAILED", "skipped": "not checked", "needless": "not needed, it has no volumes"}
 
 
 def is_app(definition: Mapping[str, Any]) -> bool:
@@ -47,7 +46,7 @@ def values(definition: Mapping[str, Any], defaults: Mapping[str, Any], options: 
     return chosen
 
 
-def environment(portal: str, kubernetes: str, nodes: Iterable[Object], options: Mapping[str, str]) -> list[str]:
+def environment(portal: str, kubernetes: str, nodes: Iterable[Raw], options: Mapping[str, str]) -> list[str]:
     """Return the lines that describe the portal and the cluster, without names and addresses."""
     keys = ("architecture", "osImage", "containerRuntimeVersion", "kubeletVersion")
     kinds = {", ".join(filter(None, (text_at(node, "status", "nodeInfo", key) for key in keys))) for node in nodes}
@@ -58,7 +57,7 @@ def environment(portal: str, kubernetes: str, nodes: Iterable[Object], options: 
     ]
 
 
-def images(pods: Iterable[Object], service: str) -> list[str]:
+def images(pods: Iterable[Raw], service: str) -> list[str]:
     """Return the images of a service's pods, each with its digest once a node has pulled it."""
     found = set()
     for pod in (pod for pod in pods if name_of(pod).startswith(service)):

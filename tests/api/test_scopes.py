@@ -18,7 +18,7 @@ NEEDS_DEPLOY_TOO = {("services/<uuid:service>/volume-backups/hooks/", method) fo
 ORGANIZATION = "organizations/<slug:org>/"
 # All that a token with a limit reaches in its organization, apart from the services in its place.
 WITH_A_LIMIT = {
-    *((ORGANIZATION + path, "get") for path in ("", "clusters/", "stacks/", "backup-storage/")),
+    *((ORGANIZATION + path, "get") for path in ("", "clusters/", "stacks/", "backup-storage/", "verifications/")),
     *((ORGANIZATION + path, "get") for path in ("services/", "services/summaries/", "services/bindable/")),
     *((ORGANIZATION + path, "get") for path in ("operations/", "operations/summaries/", "approvals/")),
     *((ORGANIZATION + path, "post") for path in ("services/", "stacks/", "preflight/", "fetch/", "uploads/")),

@@ -17,7 +17,7 @@ SUMMARIES = {"probe": "Probe", "test": "Run the chart's tests"}
 
 
 @transaction.atomic
-def request_check(service: Service, user: User, kind: str) -> Operation:
+def request_probe_or_test(service: Service, user: User, kind: str) -> Operation:
     """Return the operation of a kind in SUMMARIES; raise OperationInProgress while another is under way.
 
     It does not become the service's latest operation: it must neither hide a failed change nor look like one.

@@ -22,7 +22,7 @@ class ServiceProbe(ApiView):
         """Return the operation that asks the service as a client would; its health follows the result."""
         service = access.get_service(request.user, id, to="operate")
         self.read(EmptyIn)
-        return self.accepted(OperationOut(probe_requests.request_check(service, request.user, "probe")).data)
+        return self.accepted(OperationOut(probe_requests.request_probe_or_test(service, request.user, "probe")).data)
 
 
 class ServiceTest(ApiView):
@@ -33,4 +33,4 @@ class ServiceTest(ApiView):
         """Return the operation that runs `helm test` on the service's release."""
         service = access.get_service(request.user, id, to="operate")
         self.read(EmptyIn)
-        return self.accepted(OperationOut(probe_requests.request_check(service, request.user, "test")).data)
+        return self.accepted(OperationOut(probe_requests.request_probe_or_test(service, request.user, "test")).data)

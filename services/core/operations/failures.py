@@ -187,8 +187,9 @@ def probe_failed(service: str, result: ProbeResult, kind: str) -> OperationFaile
 
 def probe_not_possible(service: str, message: str) -> OperationFailed:
     """Return the failure of a requested probe that could not ask the service."""
-    title = f"{service} could not be probed"
-    return OperationFailed(message, code="probe.not_possible", title=title, whose="cluster", kept=UNCHANGED)
+    return OperationFailed(
+        message, code="probe.not_possible", title=f"{service} could not be probed", whose="cluster", kept=UNCHANGED
+    )
 
 
 def probe_warning(service: str, message: str) -> str:

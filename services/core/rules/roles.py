@@ -7,7 +7,7 @@ from dataclasses import dataclass
 from typing import Any
 
 from catalog.rules.values import find
-from services.core.rules import commands, conditions
+from services.core.rules import commands, conditions, connection
 
 NO_LEADER, NO_WRITES = OUTAGES = ("role.no_leader", "role.no_writes")  # codes of health
 TAKEOVER = "takeover"  # the kind of the sightings of a new leader; their reason is one of these:
@@ -62,7 +62,7 @@ def declared(definition: Entry, values: Entry, release: str) -> tuple[WriteRule,
     found = []
     for component, entry in entries.items():
         if "workload" in entry:
-            name = commands.expand(entry["workload"], commands.facts_of(definition, release))
+            name = connection.expand(entry["workload"], commands.facts_of(definition, release))
             workloads[component] = commands.Workload(component, name, component)
         if workload := workloads.get(component):  # an earlier version may lack it
             needs, most = entry.get("needs", 1), sizes.get(component)

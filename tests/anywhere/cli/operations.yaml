@@ -56,6 +56,7 @@ commands:
   clusters list: [clusters_list]
   clusters monitoring: [clusters_monitoring, clusters_monitoring_set, clusters_monitoring_forget]
   clusters refresh: [clusters_refresh]
+  clusters verify: [clusters_verify, verifications_list]
   clusters remove: [clusters_remove]
   clusters set: [clusters_show, clusters_rename]
   clusters simulate: [clusters_practice_settings, clusters_practice_configure]

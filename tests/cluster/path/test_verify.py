@@ -3,8 +3,10 @@
 import json
 
 import pytest
+from playwright.sync_api import expect
 
 from tests.cluster.path.test_backups import store
+from tests.support.browser import chromium, seat, sign_in
 from tests.support.build_sources import serving_sources
 
 __all__ = ["store"]
@@ -37,9 +39,31 @@ def test_the_default_packages_pass(aw, api, kubectl, store, tmp_path):
     assert "containerd://" in report and "(sha256:" in report
 
 
-def test_a_missing_image_is_named(aw, kubectl):
-    report = verify(aw, kubectl, "--package", "valkey", "--image-registry", "docker.io/missing", code=1)
-    assert "FAILED" in report and "docker.io/missing/valkey/valkey" in report and "not pulled" in report
+@pytest.mark.browser
+def test_a_missing_image_is_named_in_the_browser(aw, portal, tmp_path):
+    def look(name):
+        taken.settle()
+        for scheme in ("light", "dark"):
+            assert taken.overflow() <= 0 and taken.violations(scheme) == []
+            page.screenshot(path=tmp_path / f"{name}-{scheme}.png", full_page=True)
+
+    with chromium() as browser, seat(browser, portal.address, width=360) as taken:
+        sign_in(page := taken.open("/"))
+        cluster = f"/o/home/clusters/{aw.json('clusters', 'show', 'real')['id']}"
+        taken.open(cluster).get_by_role("button", name="Verify…").click()
+        page.get_by_label("Packages").fill("valkey")
+        page.get_by_label("Image mirror").fill("docker.io/missing")
+        look("dialog")
+        page.get_by_role("dialog").get_by_role("button", name="Verify").click()
+        report = page.get_by_role("group", name="the report")
+        expect(report).to_contain_text("FAILED", timeout=300_000)
+        expect(report).to_contain_text("docker.io/missing/valkey/valkey")
+        look("operation")
+        expect(taken.open(cluster).get_by_role("button", name="Valkey")).to_be_visible()
+        look("cluster")
+        taken.open("/o/home/catalogue?cluster=real&q=valkey")
+        expect(page.get_by_text("Verification failed on this cluster")).to_be_visible()
+        look("catalogue")
     assert outcomes(aw)["anywhere/valkey"] == "failed"
 
 

@@ -13,10 +13,16 @@ from services.core.models import Service
 from services.verification import errors, rules
 from tests.services.backups.test_backups import STORAGE, cell, post
 from tests.services.core.operations.conftest import Killed, due, work, world
+from tests.services.core.operations.probing.test_probe_step import answers, declare
 from tests.support import factories
 
 __all__ = ["cell", "world"]
 pytestmark = pytest.mark.django_db(transaction=True)
+
+
+@pytest.fixture(autouse=True)
+def _probed(world):
+    declare(world, probe=[{"command": ["ask"]}])
 
 
 @pytest.fixture
@@ -28,7 +34,7 @@ def request(world, **body):
     return post(world, f"clusters/{world.cluster.pk}/verify/", {"packages": ["store"], **body})
 
 
-def verify(world, meanwhile=lambda parent: None):
+def verify(world, meanwhile=lambda parent: None, claims=({"name": "data"},)):
     """Run a verification and its children as workers and the watcher would, and return it."""
     response = request(world)
     assert response.status_code == 202, response.content
@@ -40,7 +46,7 @@ def verify(world, meanwhile=lambda parent: None):
                 work(operation)
             except Killed:
                 continue
-        Service.objects.filter(state="present").update(verdict="healthy", objects_seen={"claims": [{"name": "data"}]})
+        Service.objects.filter(state="present").update(verdict="healthy", objects_seen={"claims": claims})
         parent.refresh_from_db()
         if parent.state not in ACTIVE:
             assert not Service.objects.filter(state="present") and not VolumeBackup.objects.exists()
@@ -73,6 +79,17 @@ def test_without_backup_storage_the_result_is_only_partial(world):
     parent = verify(world)
     assert parent.state == "succeeded" and errors.NO_STORAGE in parent.result["report"]
     assert [result["outcome"] for result in results(world)] == ["partial"]
+
+
+def test_a_probe_that_only_warns_is_no_pass(world, storage):
+    answers(world, 75, "It is full.")
+    assert "It is full." in verify(world).result["report"]
+    assert [result["outcome"] for result in results(world)] == ["partial"]
+
+
+def test_a_service_without_volumes_is_not_said_to_be_backed_up(world):
+    assert "Back up: not needed" in verify(world, claims=()).result["report"]
+    assert [result["outcome"] for result in results(world)] == ["passed"]
 
 
 def test_a_failure_is_quoted_and_replaces_the_earlier_pass(world, storage):
@@ -120,7 +137,7 @@ def test_killed_workers_repeat_no_check(world, storage):
 
 
 def test_what_cannot_be_verified_is_refused_at_once(world):
-    assert request(world, packages=["nothing"]).status_code == 404
+    assert request(world, packages=["nothing"]).json()["code"] == "verification.not_possible"
     assert request(world, storage_class="a b").json()["fields"].keys() == {"storage_class"}
     Cluster.objects.update(is_practice=True)
     assert request(world).json()["code"] == "verification.not_possible"

@@ -81,7 +81,7 @@ def test_only_a_few_clusters_are_listed_at_once(monkeypatch, first_cluster):
         if first_cluster == "stays slow":
             watches[0].intervals = Intervals(full_read=0.01, probe=600)
         for watch in watches:
-            watch.cache.services[uuid4()] = Mock()
+            watch.cache.services[uuid4()] = Mock(roles=())
         tasks = [asyncio.create_task(watch._watch(Mock())) for watch in watches]
         await asyncio.sleep(0)
         assert listing == set(watches[:FULL_READS])

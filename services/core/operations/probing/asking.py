@@ -81,13 +81,20 @@ def _run_command(kubernetes: KubernetesGateway, service: Service, entry: Entry, 
 def _command_failed(kubernetes: KubernetesGateway, service: Service, pod: Object, lines: Sequence[str]) -> ProbeResult:
     """Return the failure, unless a network policy may keep the pod from its own Service: clients may still reach it."""
     failed = ProbeResult(ProbeState.FAILED, lines[-1], name_of(pod), [line[:400] for line in lines[-SHOWN_LINES:]])
-    with suppress(Forbidden):
-        is_suspect = probes.is_network_problem(failed.message)
-        for policy in kubernetes.list(kinds.collection("NetworkPolicy"), service.namespace) if is_suspect else ():
-            if probes.restricts_egress(policy, pod):
-                blocked = f"The NetworkPolicy {name_of(policy)} may keep {name_of(pod)} from its own Service."
-                return ProbeResult(ProbeState.UNKNOWN, f"{blocked} {failed.message}")
+    if probes.is_network_problem(failed.message) and (policy := _egress_policy(kubernetes, service.namespace, pod)):
+        blocked = f"{policy} may keep {name_of(pod)} from its own Service."
+        return ProbeResult(ProbeState.UNKNOWN, f"{blocked} {failed.message}")
     return failed
+
+
+def _egress_policy(kubernetes: KubernetesGateway, namespace: str, pod: Object) -> str:
+    """Name what may limit a pod's egress, or return "". The portal may not read a network plugin's own policies."""
+    with suppress(Forbidden):
+        for policy in kubernetes.list(kinds.collection("NetworkPolicy"), namespace):
+            if probes.restricts_egress(policy, pod):
+                return f"The NetworkPolicy {name_of(policy)}"
+    served = {version.rpartition("/")[2] for version in kubernetes.api_versions()}
+    return next((f"A {kind}" for kind in probes.PLUGIN_POLICIES if kind in served), "")
 
 
 def _request(kubernetes: KubernetesGateway, service: Service, entry: Entry, values: Entry) -> ProbeResult:

@@ -31,7 +31,7 @@ export function CheckDialog({
     >
       <p>
         {isProbe
-          ? 'The portal asks the service as a client would. Its health follows the answer, and your data stays as it is.'
+          ? 'The portal asks the service as a client would. Its health follows the answer. Your data is not changed.'
           : 'Helm runs the tests that come with the chart. They start pods, and may write to the service.'}
       </p>
     </ConfirmDialog>

@@ -22,6 +22,7 @@ from services.core.operations.apply import late_success
 from services.core.operations.probing import problems
 from tests.services.core.operations.apply.test_finish import finish_late, seen_healthy
 from tests.services.core.operations.conftest import World, due, let_pass, render, work
+from tests.support import fakes
 
 pytestmark = pytest.mark.django_db(transaction=True)
 
@@ -212,6 +213,14 @@ def test_what_cannot_be_probed_is_a_warning(world, obstacle, words):
     assert words in warning and problem() == ("", "")
 
 
+def test_a_blocked_connection_is_a_warning_where_the_network_plugin_has_policies(world, monkeypatch):
+    answers(world, 1, "connection timed out")
+    served = [*fakes.FakeKubernetes(world.cell).api_versions(), "cilium.io/v2/CiliumClusterwideNetworkPolicy"]
+    monkeypatch.setattr(fakes.FakeKubernetes, "api_versions", lambda _: served)
+    _, operation = world.install()
+    assert ended(operation)[:2] == ("succeeded", "skipped") and "Cilium" in warnings(operation)[0]
+
+
 @pytest.mark.parametrize("status", [200, 302, 401, 403, 404])
 def test_these_statuses_of_an_app_are_answers(world, status):
     declare(world, **APP)
@@ -254,19 +263,19 @@ def test_any_other_chart_needs_a_ready_endpoint_unless_it_is_scaled_to_zero(worl
 
     endpoints(world, ready=False)
     world.cell.objects["apps/v1", "StatefulSet", "db", "db"]["spec"]["replicas"] = 0
-    assert ended(probe_requests.request_check(service, world.owner, "probe"))[:2] == ("succeeded", "skipped")
+    assert ended(probe_requests.request_probe_or_test(service, world.owner, "probe"))[:2] == ("succeeded", "skipped")
 
 
 def test_a_probe_on_request_changes_the_health_and_not_the_latest_operation(world):
     service = world.installed()
     answers(world, 1)
-    assert ended(probe_requests.request_check(service, world.owner, "probe"))[0] == "failed"
+    assert ended(probe_requests.request_probe_or_test(service, world.owner, "probe"))[0] == "failed"
     assert (problem()[0], Service.objects.get().operation.kind) == ("failed", "install")
     refuse_exec(world)
-    refused = probe_requests.request_check(service, world.owner, "probe")
+    refused = probe_requests.request_probe_or_test(service, world.owner, "probe")
     assert (ended(refused)[0], refused.error["code"], problem()[0]) == ("failed", "probe.not_possible", "failed")
     answers(world, 0)
-    assert ended(probe_requests.request_check(service, world.owner, "probe"))[0] == "succeeded"
+    assert ended(probe_requests.request_probe_or_test(service, world.owner, "probe"))[0] == "succeeded"
     assert problem() == ("", "")
 
 
@@ -275,15 +284,15 @@ def test_a_check_waits_its_turn_and_needs_a_running_service(world):
     change = world.change(service, values={"replicas": 2})
     Operation.objects.filter(pk=change.pk).update(policy=service.pk)
     with pytest.raises(OperationInProgress):
-        probe_requests.request_check(service, world.owner, "probe")
+        probe_requests.request_probe_or_test(service, world.owner, "probe")
     Service.objects.update(suspension="suspended")
     with pytest.raises(errors.ServiceSuspended):
-        probe_requests.request_check(service, world.owner, "test")
+        probe_requests.request_probe_or_test(service, world.owner, "test")
 
 
 def test_the_tests_of_a_chart_pass_fail_or_are_missing(world):
     def run_tests() -> Operation:
-        operation = probe_requests.request_check(service, world.owner, "test")
+        operation = probe_requests.request_probe_or_test(service, world.owner, "test")
         work(operation)
         return Operation.objects.get(pk=operation.pk)
 
