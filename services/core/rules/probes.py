@@ -20,6 +20,7 @@ CHECK_KINDS = ("probe", "test")  # operations that ask a service and change noth
 SECONDS = 20  # as the schema of package.yaml says
 NOT_PROBED_EXIT_CODES = (77, 126, 127)  # the command declines; a shell cannot run or find a program
 WARNING_EXIT_CODE = 75  # the server works, but its use keeps a client out: it is full, say
+PLUGIN_POLICIES = ("CiliumClusterwideNetworkPolicy", "GlobalNetworkPolicy")  # the second is Calico's
 MIN_RECHECK, MAX_RECHECK = timedelta(seconds=10), timedelta(minutes=2)
 _EXCEPTION = re.compile(r"(Error|Exception)\b|^panic:|\b(ERROR|FATAL|CRITICAL)\b|\[error\]|Invalid HTTP_HOST")
 _NAMED_EXCEPTION = re.compile(r"^(Caused by: )?[\w.$]*(Error|Exception|DisallowedHost)\b.*: ")
