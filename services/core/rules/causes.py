@@ -47,6 +47,7 @@ TITLES = {
     "storage.no_default_class": "The cluster has no default storage class",
     "storage.not_expandable": "A volume cannot grow",
     "storage.provisioning_failed": "A volume could not be provisioned",
+    "storage.no_provisioner": "The provisioner of a storage class does not answer",
     "workload.no_progress": "The pods did not become ready in time",
 }
 AREAS = {

@@ -17,6 +17,8 @@ from anywhere.lib.times import parse_time
 
 RETRY = {"action": "retry", "title": "Retry", "detail": "After it is fixed."}
 
+UNANSWERED = 20  # Kubernetes repeats its request for a volume every 15 seconds, so this is five minutes
+
 _CLASS = re.compile(r'storageclass(?:\.storage\.k8s\.io)? "([^"]+)" not found')
 _MISSING = re.compile(r'(secret|configmap|persistentvolumeclaim) "([^"]+)" not found')
 _QUOTA = re.compile(r"exceeded quota: ([^,]+), requested: (.+?), used: (.+?), limited: (.+)$")
@@ -137,6 +139,11 @@ def of_claim(events: Sequence[Raw], claim: Raw, now: datetime | None) -> Cause |
             certain = count_of(event) >= 3
             title = f"The volume for claim {name} cannot be provisioned"
             return _cause("storage.provisioning_failed", title, text, "cluster", 4, base | {"certain": certain})
+        if text_at(event, "reason") == "ExternalProvisioning" and count_of(event) >= UNANSWERED:
+            reasons = {text_at(one, "reason") for one in events_about(events, "PersistentVolumeClaim", name, uid)}
+            if not reasons & {"Provisioning", "ProvisioningFailed"}:  # a provisioner that runs says so at once
+                title = f"The provisioner of storage class {wanted} does not answer"
+                return _cause("storage.no_provisioner", title, text, "cluster", 4, base | {"certain": True})
     return None
 
 
