@@ -45,7 +45,7 @@ procedures:
       - {title: Collect garbage, pods: one, component: server, container: registry, command: [sh, /etc/anywhere/collect.sh], timeoutSeconds: 7200}
 carry:
   values:
-    - {path: pullFrom, reason: The domain that nodes pull from stays with the original.}
+    - {path: pullFrom, reason: The domain for pulls stays with the original.}
 volumeBackups:
   - count: {unit: images, command: [sh, -c, "find /data -path '*/_manifests/revisions/*' -name link | wc -l"]}
 failover:
