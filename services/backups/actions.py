@@ -227,14 +227,14 @@ def request_restore(
 
 
 def inherit_hooks(original: Service, heir: Service, occasion: Occasion) -> None:
-    """Give the heir the hooks that a person has set for the original."""
+    """Copy the original's custom backup hooks to the heir."""
     for own in BackupHooks.objects.filter(service=original):
         BackupHooks.objects.filter(service=heir).delete()
         save_hooks(heir, own.commands)
 
 
 def inherit_schedule(original: Service, heir: Service, occasion: Occasion) -> None:
-    """Give a successor the original's schedule and request its first backup. "Off" has to be there for its install."""
+    """Copy the backup schedule to a successor and request its first backup; a disabled one before its install."""
     schedule, now = BackupSchedule.objects.filter(service=original).first(), timezone.now()
     if schedule is None or schedule.enabled == (occasion == Occasion.MOVE_INSTALL):
         return

@@ -83,7 +83,7 @@ def _list(run: Run, cluster: Cluster, kind: str, namespace: str | None = None) -
 
 @dataclass
 class Trial:
-    """The checks of one package. Each method that is named like a part returns why it could not check, or ""."""
+    """The checks of one package. The method of each part returns why it could not check, or ""."""
 
     run: Run
     cluster: Cluster
@@ -154,9 +154,13 @@ class Trial:
         if self.state(part) in ("done", "skipped", "failed"):
             return
         self.run.raise_if_cancelled()
+        methods = {
+            "registry": self._registry, "app": self._install, "install": self._install, "backup": self._backup,
+            "restore": self._restore, "remove": self._remove,
+        }  # fmt: skip
         with suppress(OperationFailed), self.run.step(step):
             try:
-                unchecked: str = getattr(self, f"_{part}")(step)
+                unchecked = methods[part](step)
             except (OperationFailed, UserFault) as error:
                 failure = error if isinstance(error, OperationFailed) else errors.refused(error)
                 self.run.save_checkpoint(**{step: rules.failure_lines(failure.as_error())})
@@ -186,8 +190,6 @@ class Trial:
 
     def _install(self, step: str) -> str:
         return self._install_as(step, self.name, self.chart)
-
-    _app = _install
 
     def _source(self) -> Service:
         """Return the scratch service once the watcher has seen it, and so its volumes."""

@@ -34,7 +34,7 @@ def tables() -> list[type[models.Model]]:
 
 @transaction.atomic
 def inherit(original: Service, heir: Service, occasion: Occasion) -> None:
-    """Give the heir what it inherits on this occasion. It is safe to repeat."""
+    """Copy to the heir what it inherits on this occasion; idempotent."""
     if occasion in TAKEOVERS:
         Service.objects.select_for_update().filter(pk=heir.pk).exists()
         heir.refresh_from_db()
@@ -68,7 +68,7 @@ def _copy_rows(model: Any, declared: Inheritance, original: Service, heir: Servi
 
 
 def _take_identity(original: Service, heir: Service, occasion: Occasion) -> None:
-    """Give a successor the columns that are not part of its install."""
+    """Copy to a successor the fields that its install does not set."""
     heir.channel_id, heir.scaled, heir.hook_seconds = original.channel_id, original.scaled, original.hook_seconds
     heir.deletion_protection |= original.deletion_protection
     heir.labels = original.labels if occasion == Occasion.MOVE else heir.labels | original.labels

@@ -12,7 +12,7 @@ from services.policies.models import Override, Policy
 
 
 def inherit_policies(original: Service, heir: Service, occasion: Occasion) -> None:
-    """Give the heir the original's policies, in place of its own of the same kind and key."""
+    """Copy the original's policies to the heir, replacing those of the same kind and key."""
     now = timezone.now()
     for policy in original.policies.filter(is_leaving=False):
         place = {"service": heir, "kind": policy.kind, "key": policy.key}

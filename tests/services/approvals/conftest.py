@@ -74,7 +74,7 @@ class Company:
         service.backup_repositories.create(volume=volume).backups.create(snapshot="a" * 64, taken_at=now, bytes=1)
 
     def archive(self) -> None:
-        """Give `db` what a standby needs."""
+        """Prepare `db` as the source of a standby."""
         restore = {"folder": "restore.prefix", "time": "restore.time"}
         paths = {"enabled": "backup.enabled", "destination": "bindings.objectStore"}
         self.declare(

@@ -52,7 +52,7 @@ def endpoints(world: World, *, ready: bool) -> None:
 
 @pytest.fixture(autouse=True)
 def _running(world: World) -> None:
-    """Give the release a Service, and a ready pod behind it; its probe is a command."""
+    """Create the release's Service and a ready pod behind it, and declare a command probe."""
 
     def with_service(request: ReleaseRequest) -> list[dict[str, Any]]:
         secret, workload = render(request)
