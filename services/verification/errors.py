@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
-from anywhere.lib.errors import ConflictFault, UserFault
+from anywhere.lib.errors import ConflictFault
 from anywhere.operations.errors import OperationFailed
 
 NO_STORAGE = "There is no backup storage. Set one on the Backups page, or with `anywhere backups storage set`."
@@ -32,11 +32,6 @@ def not_with_defaults(package: str, why: str) -> CannotVerify:
 def not_seen_healthy(reason: str) -> OperationFailed:
     """Return the failure of a service that was installed, but that the watcher does not report as healthy."""
     return OperationFailed(reason, code="verification.not_healthy", title="It is not seen healthy", whose="cluster")
-
-
-def refused(refusal: UserFault) -> OperationFailed:
-    """Return the failure of a check whose request was refused."""
-    return OperationFailed(refusal.detail, code=refusal.code, title=refusal.title)
 
 
 def not_removed(left: Sequence[str]) -> OperationFailed:

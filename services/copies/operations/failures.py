@@ -5,7 +5,6 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from typing import Any
 
-from anywhere.lib.errors import AppError
 from anywhere.operations.errors import OperationFailed
 from services.core.models import Service
 
@@ -22,11 +21,6 @@ def progress(changed: Sequence[str], unchanged: Sequence[str]) -> str:
     """Return on which clusters the change is in place."""
     parts = (("The change is applied on", changed), ("It is not applied on", unchanged))
     return " ".join(f"{words} {', '.join(names)}." for words, names in parts if names)
-
-
-def refused(refusal: AppError) -> OperationFailed:
-    """Return the failure of a step whose operation could not be requested."""
-    return OperationFailed(refusal.detail, code=refusal.code, title=refusal.title)
 
 
 def unhealthy(copy: Service, verdict: str) -> OperationFailed:

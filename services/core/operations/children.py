@@ -11,6 +11,7 @@ from typing import Any
 
 from django.db import transaction
 
+from anywhere.lib.errors import AppError
 from anywhere.operations import actions as operations
 from anywhere.operations.errors import Cancelled, NotCancellable, OperationFailed, WaitFor
 from anywhere.operations.models import ACTIVE, Operation, State
@@ -72,6 +73,11 @@ def stop_if_requested(run: Run) -> None:
         if stopping is not None:
             raise WaitFor(stopping.pk, stopping=True)
     run.raise_if_cancelled()
+
+
+def refused(refusal: AppError) -> OperationFailed:
+    """Return the failure of a step whose operation could not be requested."""
+    return OperationFailed(refusal.detail, code=refusal.code, title=refusal.title)
 
 
 def child_failure(
