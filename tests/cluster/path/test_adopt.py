@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import os
 import subprocess
 from collections.abc import Callable
 from pathlib import Path
@@ -44,7 +45,7 @@ def test_a_release_made_by_hand_becomes_a_service(
     for path, text in FILES.items():
         (file := tmp_path / "by-hand" / path).parent.mkdir(parents=True, exist_ok=True)
         file.write_text(text.replace("IMAGE", SHELL))
-    helm = ("helm", "--kubeconfig", kubeconfig, "--namespace", name)
+    helm = (os.environ["ANYWHERE_HELM"], "--kubeconfig", kubeconfig, "--namespace", name)
     given = ("--set", "greeting=moin", "--set", "auth.password=not-in-any-log")
     subprocess.run(
         [*helm, "install", name, str(tmp_path / "by-hand"), "--create-namespace", *given], check=True, timeout=60

@@ -6,6 +6,7 @@ from collections.abc import Callable, Iterator, Mapping
 from dataclasses import dataclass, field, replace
 from datetime import timedelta
 from typing import Any
+from unittest.mock import patch
 
 import pytest
 from django.db.models import F
@@ -18,6 +19,7 @@ from anywhere.helm import gateway as h
 from anywhere.helm.gateway import Release, ReleaseRequest
 from anywhere.operations import runner
 from anywhere.operations.models import FINAL, Operation
+from anywhere.operations.run import Run
 from catalog.models import Version
 from catalog.publishing.actions import publish_archive
 from services.core.actions import service_requests
@@ -244,6 +246,17 @@ def finish(operation: Operation, attempts: int = 8) -> Operation:
             return operation
         due(operation)
     raise AssertionError(f"still {operation.state} after {attempts} attempts: {operation.steps}")
+
+
+def time_out(operation: Operation) -> Operation:
+    """Run the operation with a deadline that passes at its first wait, however slow the machine is, and return it."""
+
+    def sleep(run: Run, _seconds: float) -> None:
+        run._heartbeat.extend(-run.seconds_left())
+        run.raise_if_cancelled()
+
+    with patch.object(Run, "sleep", sleep):
+        return finish(operation)
 
 
 @pytest.fixture

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import threading
 from collections.abc import Callable
-from datetime import timedelta
 from typing import Any
 
 import pytest
@@ -38,6 +37,7 @@ from tests.services.core.operations.conftest import (  # fmt: skip
     World,
     due,
     inventory,
+    time_out,
     work,
     work_until_killed,
 )
@@ -646,8 +646,8 @@ def test_the_stack_resumes_when_a_member_becomes_healthy_late(world, pair):
     for _ in range(20):
         for each in Operation.objects.exclude(state__in=FINAL).order_by("created_at"):
             if each.kind == "install":
-                Operation.objects.filter(pk=each.pk).update(deadline_at=timezone.now() + timedelta(seconds=1))
-            if work(each) == "not_owner":
+                time_out(each)
+            elif work(each) == "not_owner":
                 due(each)
         operation.refresh_from_db()
         if operation.state in FINAL:

@@ -14,7 +14,6 @@ from anywhere.helm import gateway as h
 from anywhere.helm.errors import HelmFailed, InvalidChart, ReleaseBusy
 from anywhere.kubernetes.errors import Forbidden, Invalid, QuotaExceeded, TimedOut, Unreachable
 from anywhere.operations import actions as operations
-from anywhere.operations import runner
 from anywhere.operations.lease import correct_times_after_clock_change
 from anywhere.operations.models import Operation, OperationEvent
 from catalog.models import Archive
@@ -23,7 +22,16 @@ from services.core.errors import CannotScale, ChangeRefused, ClusterNotConnected
 from services.core.models import Revision, Service, Sighting
 from services.core.operations import failures
 from services.core.operations.release import recovery
-from tests.services.core.operations.conftest import Killed, World, due, finish, let_pass, work, work_until_killed
+from tests.services.core.operations.conftest import (
+    Killed,
+    World,
+    due,
+    finish,
+    let_pass,
+    time_out,
+    work,
+    work_until_killed,
+)
 from tests.support.clock import set_database_clock
 from tests.support.heartbeats import wait_until_stops_are_noticed
 
@@ -465,9 +473,7 @@ def test_a_change_that_does_not_settle_is_a_failed_revision_that_can_be_rolled_b
     world.cell.becomes_ready = False
     world.cell.logs["db", "db-0"] = ["no such file"]
     operation = world.change(service, values={"replicas": 2})
-    Operation.objects.filter(pk=operation.pk).update(deadline_at=timezone.now() + timedelta(seconds=2))
-    runner.run(str(operation.pk))  # deadlines use real time
-    assert Operation.objects.get(pk=operation.pk).error["code"] == "operation.deadline_passed"
+    assert time_out(operation).error["code"] == "operation.deadline_passed"
     rows = Revision.objects.filter(service=service).order_by("number").values_list("number", "status")
     assert list(rows) == [(1, "superseded"), (2, "failed")]
     world.cell.becomes_ready = True
@@ -503,8 +509,7 @@ def failed_upgrade(world):
     service = world.installed()
     world.cell.becomes_ready = False
     operation = world.change(service, values={"image": "store:1.1"})
-    Operation.objects.filter(pk=operation.pk).update(deadline_at=timezone.now() + timedelta(seconds=2))
-    assert finish(operation).state == "failed"
+    assert time_out(operation).state == "failed"
     world.cell.becomes_ready = True
     return service
 
@@ -547,8 +552,7 @@ def test_a_version_that_became_healthy_late_counts_as_running_after_a_later_chan
     Sighting.objects.create(service=service, **seen)
     world.cell.becomes_ready = False
     operation = world.change(service, values={"image": "store:1.1", "replicas": 2})
-    Operation.objects.filter(pk=operation.pk).update(deadline_at=timezone.now() + timedelta(seconds=2))
-    assert finish(operation).state == "failed"
+    assert time_out(operation).state == "failed"
     with pytest.raises(ChangeRefused, match="The files are newer"):
         service_requests.request_rollback(service, world.owner, 1)
 

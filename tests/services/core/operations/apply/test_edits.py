@@ -2,19 +2,17 @@
 
 from __future__ import annotations
 
-from datetime import timedelta
 from threading import Barrier, Thread
 
 import pytest
 from django.db import connection
-from django.utils import timezone
 
 from anywhere.operations.models import Operation
 from services.core.actions import service_requests
 from services.core.errors import CannotScale, ChangeRefused, InvalidValues
 from services.core.models import Service
 from services.core.operations.readiness import hooks
-from tests.services.core.operations.conftest import World, finish, work
+from tests.services.core.operations.conftest import World, finish, time_out, work
 from tests.support import factories
 from tests.support.waiting import PATIENCE
 
@@ -196,8 +194,7 @@ def test_a_change_that_was_applied_and_does_not_work_offers_the_last_working_rev
     service = world.installed()
     world.cell.becomes_ready = False
     operation = patch(world, service, values={"image": "store:1.1"})
-    Operation.objects.filter(pk=operation.pk).update(deadline_at=timezone.now() + timedelta(seconds=2))
-    error = finish(operation).error
+    error = time_out(operation).error
     assert (error["next"][0]["action"], error["next"][0]["revision"]) == ("rollback", 1)
     assert [way["action"] for way in error["next"]].count("rollback") == 1
     assert service.name in error["kept"]

@@ -2,8 +2,6 @@
 
 from __future__ import annotations
 
-from datetime import timedelta
-
 import pytest
 from django.utils import timezone
 
@@ -14,7 +12,7 @@ from services.core.actions import service_requests
 from services.core.models import Revision, Service
 from services.core.operations.apply import late_success
 from services.core.selectors import attention
-from tests.services.core.operations.conftest import World, finish, work
+from tests.services.core.operations.conftest import World, time_out, work
 
 pytestmark = pytest.mark.django_db(transaction=True)
 
@@ -34,8 +32,7 @@ def seen_healthy(service: Service) -> None:
 def too_slow(world: World, operation: Operation) -> Operation:
     """Return the operation once it has timed out."""
     world.cell.becomes_ready = False
-    Operation.objects.filter(pk=operation.pk).update(deadline_at=timezone.now() + timedelta(seconds=2))
-    ended = finish(operation)
+    ended = time_out(operation)
     assert ended.state == "failed"
     world.cell.becomes_ready = True
     return ended
