@@ -99,85 +99,67 @@ class Watched:
         return max(overlaps, default=0)
 
 
-@pytest.mark.parametrize("packages", ["postgresql+valkey", "kafka", "cassandra", "object-store"])
-def test_downtime_is_what_a_client_sees(kubeconfig: str, name: str, tmp_path: Path, packages: str) -> None:  # noqa: F811
+@pytest.mark.parametrize("package", ENGINES)
+def test_downtime_is_what_a_client_sees(kubeconfig: str, name: str, tmp_path: Path, package: str) -> None:  # noqa: F811
     api = client.CoreV1Api(config.new_client_from_config(kubeconfig))
-    releases = {
-        one: Release(one, name, Path("helm-charts", one), "", "kubectl", api, tmp_path) for one in packages.split("+")
-    }
-    services = [Watched(package, release) for package, release in releases.items()]
+    one = Watched(package, Release(package, name, Path("helm-charts", package), "", "kubectl", api, tmp_path))
+    _, connect, component = ENGINES[package]
     with telling_portal(kubeconfig, tmp_path) as told, ExitStack() as clients:
-        _install(told, services)
-        first = services[0]
-        leaders = {one.package: _leader(one) for one in services}
-        lost = api.read_namespaced_pod(leaders[first.package] or f"{first.package}-0", name).spec.node_name
-        staying, second = sorted(first.release.places(ENGINES[first.package][2] or "server") - {lost})
-        replaced = [
-            pod for pod in leaders.values() if pod and api.read_namespaced_pod(pod, name).spec.node_name == lost
-        ]
-        for one in services:
-            one.ledger = Ledger(clients.enter_context(ENGINES[one.package][1](one.release, staying)), between=0.25)
-            clients.enter_context(one.ledger.running(at_least=5))
+        _install(told, one)
+        roles = one.release.told(component) if component else {}
+        leader = next((pod for pod, role in roles.items() if role in ("primary", "leader")), "")
+        lost = api.read_namespaced_pod(leader or f"{package}-0", name).spec.node_name
+        staying, second = sorted(one.release.places(component or "server") - {lost})
+        one.ledger = Ledger(clients.enter_context(connect(one.release, staying)), between=0.25)
+        clients.enter_context(one.ledger.running(at_least=5))
 
-        with _compared(told, services, "one node") as problems, off("node", lost):
-            _follow(told, services, 45, lambda one: one.ledger.is_writing() and one.verdicts[-1][1] == "degraded")
-        for pod in replaced:
-            wait_for(lambda: _failovers(told, pod), f"the failover from {pod} is at the channel", 150)  # noqa: B023
+        with _compared(told, one, "one node") as problems, off("node", lost):
+            _follow(told, one, 45, lambda: one.ledger.is_writing() and one.verdicts[-1][1] == "degraded")
+        if leader:
+            wait_for(lambda: _failovers(told, leader), f"the failover from {leader} is at the channel", 150)
 
-        with _compared(told, services, "two nodes") as more, off("node", lost), off("node", second):
-            _follow(told, services, BOTH_OFF_SECONDS, lambda one: _is_paged(told, one))
+        with _compared(told, one, "two nodes") as more, off("node", lost), off("node", second):
+            _follow(told, one, BOTH_OFF_SECONDS, lambda: _is_paged(told, one))
         assert not problems + more
 
 
-def _install(told: Told, services: list[Watched]) -> None:
-    started = []
-    for one in services:
-        one.release.external = ENGINES[one.package][0](one.release)
-        more = {"plan": "standard", "values": LESS[one.package] | one.release.external}
-        started.append(told.api.install(one.package, one.package, namespace=one.release.namespace, **more))
-    for one, operation in zip(services, started, strict=True):
-        ended = told.api.ended(operation["id"], SLOW)
-        assert ended["state"] == "succeeded", ended["error"]
-        one.id = told.api.service(one.package)["id"]
-    _follow(told, services, 10, lambda one: one.verdicts[-1][1] == "healthy")
+def _install(told: Told, one: Watched) -> None:
+    one.release.external = ENGINES[one.package][0](one.release)
+    more = {"plan": "standard", "values": LESS[one.package] | one.release.external}
+    started = told.api.install(one.package, one.package, namespace=one.release.namespace, **more)
+    ended = told.api.ended(started["id"], SLOW)
+    assert ended["state"] == "succeeded", ended["error"]
+    one.id = told.api.service(one.package)["id"]
+    _follow(told, one, 10, lambda: one.verdicts[-1][1] == "healthy")
 
 
-def _leader(one: Watched) -> str:
-    """Return the pod that leads, "" for a package without leaders."""
-    component = ENGINES[one.package][2]
-    roles = one.release.told(component) if component else {}
-    return next((pod for pod, role in roles.items() if role in ("primary", "leader")), "")
-
-
-def _follow(told: Told, services: list[Watched], seconds: float, until: Callable[[Watched], object]) -> None:
-    """Note the verdicts for at least these seconds, and until the condition holds for every service."""
-    start = time.monotonic()
+def _follow(told: Told, one: Watched, seconds: float, until: Callable[[], object]) -> None:
+    """Note the verdicts for at least these seconds, and until the condition holds."""
+    start, said = time.monotonic(), ""
     while True:
-        for one in services:
-            health = told.api.call("GET", f"services/{one.id}/")["health"]
-            if not one.verdicts or one.verdicts[-1][1] != health["verdict"]:
-                print(f"{time.strftime('%X')} {one.package}: {health['verdict']}: {health['reason']}", flush=True)
-            one.verdicts.append((time.monotonic(), health["verdict"]))
-        if time.monotonic() > start + seconds and all(map(until, services)):
+        health = told.api.call("GET", f"services/{one.id}/")["health"]
+        if said != (said := f"{health['verdict']}: {health['reason']}"):
+            print(time.strftime("%X"), said, flush=True)
+        one.verdicts.append((time.monotonic(), health["verdict"]))
+        if time.monotonic() > start + seconds and until():
             return
-        assert time.monotonic() < start + seconds + 300, [(one.package, one.verdicts[-1]) for one in services]
+        assert time.monotonic() < start + seconds + 300, said
         time.sleep(2)
 
 
 @contextmanager
-def _compared(told: Told, services: list[Watched], what: str) -> Iterator[list[str]]:
-    """Yield a list that has the disagreements between portal and clients once all have recovered from the block."""
+def _compared(told: Told, one: Watched, what: str) -> Iterator[list[str]]:
+    """Yield a list that has the disagreement between portal and client, if any, once both have recovered."""
     problems: list[str] = []
-    before, since = [_down_seconds(told, one) for one in services], time.monotonic()
+    earlier, since = _down_seconds(told, one), time.monotonic()
     yield problems
-    _follow(told, services, 10, lambda one: one.ledger.is_writing() and one.verdicts[-1][1] == "healthy")
-    for one, earlier in zip(services, before, strict=True):
-        seen, counted = sum(b - a for a, b in one.stalls(since)), _down_seconds(told, one) - earlier
-        wrong = one.false_health(since)
-        line = f"{one.package}, {what}: client {seen:.0f} s, portal {counted} s, falsely healthy for {wrong:.0f} s"
-        print(line, flush=True)
-        if abs(seen - counted) > AGREEMENT or wrong > LONGEST_FALSE_HEALTH:
-            problems.append(line)
+    _follow(told, one, 10, lambda: one.ledger.is_writing() and one.verdicts[-1][1] == "healthy")
+    seen, counted = sum(b - a for a, b in one.stalls(since)), _down_seconds(told, one) - earlier
+    wrong = one.false_health(since)
+    line = f"{one.package}, {what}: client {seen:.0f} s, portal {counted} s, falsely healthy for {wrong:.0f} s"
+    print(line, flush=True)
+    if abs(seen - counted) > AGREEMENT or wrong > LONGEST_FALSE_HEALTH:
+        problems.append(line)
 
 
 def _down_seconds(told: Told, one: Watched) -> int:
