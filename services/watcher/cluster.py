@@ -350,8 +350,7 @@ class ClusterWatch:
             for event, kind in shown.writability.take_events(now) if shown.writability else ():
                 self.updates.on_event(ServiceEvent(service, event, kind))
             if self._questions:
-                groups = shown.writability.groups if shown.writability else {}
-                self._questions.put(service, self.cache.services[service].namespace, groups, shown.volumes)
+                self._questions.put(service, self.cache.services[service].namespace, shown.writability, shown.volumes)
             if count % 50 == 49:
                 await asyncio.sleep(0)
 

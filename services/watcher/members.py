@@ -65,9 +65,9 @@ class MemberState:
     answer: tuple[Question, tuple[str, ...]] | None = None
     takeovers: list[Takeover] = field(default_factory=list)
     pauses: list[tuple[datetime, datetime]] = field(default_factory=list)  # times without writes that no verdict shows
+    stalled_until: datetime | None = None  # after the loss of a node, unless the probe passes sooner
     _left: dict[str, Absence] = field(default_factory=dict)  # leaders that went away and have no successor yet
     _claims: list[str] = field(default_factory=list)  # labelled, newest first: one on a lost node keeps its label
-    _stalled_until: datetime | None = None
 
     def observe(
         self, role: WriteRule, wanted: int, pods: Sequence[Raw], nodes: Heartbeats, after: str, now: datetime
@@ -76,15 +76,19 @@ class MemberState:
         named = {name_of(pod): pod for pod in pods}
         serving = {name: node_of(pod) for name, pod in named.items() if _serves(pod, nodes)}
         gone = {name: _absence(named.get(name), nodes, now) for name in self.serving if name not in serving}
-        self.serving = serving
+        was_serving, self.serving = len(self.serving), serving
         self._left = {name: gone[name] for name in self.leaders if name in gone} | self._left
         members = len(serving) + sum(is_lost(pod, nodes) for pod in pods)
         self.joined = min(max(self.joined, members), wanted, role.most or wanted)
         since = max((one.since for one in gone.values()), default=now)
         if role.pause_seconds and any(one.is_node_lost for one in gone.values()):
-            self._stalled_until = since + timedelta(seconds=role.pause_seconds)
-            self.pauses.append((since, min(now, self._stalled_until)))
+            self.stalled_until = since + timedelta(seconds=role.pause_seconds)
+            self.pauses.append((since, min(now, self.stalled_until)))
         needed = role.needed(wanted, self.joined)
+        if self.stalled_until and was_serving < needed <= len(serving):  # those that are back must find each other
+            self.stalled_until = now + timedelta(seconds=role.pause_seconds)
+        elif self.stalled_until and self.stalled_until <= now and needed <= len(serving):
+            self.stalled_until = None
         found = None
         self.question = None
         if role.leader and wanted > 1:
@@ -95,8 +99,8 @@ class MemberState:
         if found is None and len(serving) < needed:
             reason = f"It does not take writes: they need {needed} of its {wanted} {role.title} pods."
             found = Outage(NO_WRITES, reason, role.remedy, since)
-        if found is None and self._stalled_until and now < self._stalled_until:
-            reason = f"It does not take writes for about {role.pause_seconds} seconds after the loss of a node."
+        if found is None and self.stalled_until and now < self.stalled_until:
+            reason = f"It does not take writes for up to {role.pause_seconds} seconds after a node is lost or back."
             found = Outage(NO_WRITES, reason, "Wait: the other servers take over by themselves.", since)
         if found and self.outage:
             found = Outage(found.code, found.reason, found.remedy, min(found.since, self.outage.since))

@@ -14,7 +14,7 @@ from anywhere.kubernetes.kinds import pod_count
 from anywhere.kubernetes.objects import text_at
 from anywhere.kubernetes.release_health.event_causes import seen_at
 from anywhere.kubernetes.release_health.workload_pods import controller_of, is_made_by_deployment, mounted_claims
-from services.core.rules.roles import WriteRule
+from services.core.rules.roles import StallProbe, WriteRule
 from services.watcher.sources import RELEASE
 
 Key = tuple[str, str, str]  # kind, namespace, name
@@ -50,6 +50,7 @@ class WatchedService:
     failure: str = ""  # why its install failed, when that was the last operation
     is_unmarked: bool = True  # its release was created by an earlier portal and has no owner label
     roles: tuple[WriteRule, ...] = ()
+    stall_probe: StallProbe | None = None
     leaders: Mapping[str, Sequence[str]] = field(default_factory=dict, compare=False)  # as stored, by workload
     procedure: str = ""  # the id of its last operation, if that is a procedure that has succeeded
     probed: tuple[str, str] = ("", "")  # the verdict and reason of a problem that its last probe found

@@ -1,10 +1,13 @@
-"""Asks pods what no object shows: which member leads, and why one stopped. Only a change raises a question."""
+"""Asks pods what no object shows: which member leads, whether writes go on, and why one stopped.
+
+Only a change raises a question.
+"""
 
 from __future__ import annotations
 
 import asyncio
 import logging
-from collections.abc import Callable, Coroutine, Hashable, Mapping
+from collections.abc import Callable, Coroutine, Hashable, Mapping, Sequence
 from contextlib import aclosing, suppress
 from typing import Any
 from uuid import UUID
@@ -15,6 +18,7 @@ from anywhere.kubernetes.exec_protocol import STDOUT
 from anywhere.kubernetes.watch import ClusterStream
 from services.watcher.full_volumes import FullVolumes, LogQuestion, says_full
 from services.watcher.members import MemberState, Question
+from services.watcher.writability import StallQuestion, Writability
 
 logger = logging.getLogger(__name__)
 AT_ONCE = 8  # for each cluster
@@ -22,6 +26,7 @@ COMMAND_SECONDS, LOG_SECONDS = 60.0, 10.0
 FIRST_WAIT, LONGEST_WAIT = 2.0, 30.0
 ATTEMPTS = 4  # then a question rests until the next change, unless a known leader is missing
 LOG_LINES, MOST_BYTES = 40, 65_536
+PASSES, PROBE_SECONDS = 5, 4.0  # a stall is over after so many quick probes in a row: one may miss the lost node
 
 
 class Questions:
@@ -33,16 +38,16 @@ class Questions:
         self._tasks: dict[UUID, dict[Hashable, asyncio.Task[None]]] = {}
         self._slots = asyncio.Semaphore(AT_ONCE)
 
-    def put(
-        self, service: UUID, namespace: str, groups: Mapping[str, MemberState], volumes: FullVolumes | None
-    ) -> None:
+    def put(self, service: UUID, namespace: str, writes: Writability | None, volumes: FullVolumes | None) -> None:
         """Start the service's new questions, and drop those that no longer stand."""
         before, tasks = self._tasks.pop(service, {}), dict[Hashable, asyncio.Task[None]]()
-        for members in groups.values():
+        for members in writes.groups.values() if writes else ():
             if question := members.question:
                 tasks[question] = before.get(question) or _start(
                     self._find_leaders(service, namespace, members, question)
                 )
+        if writes and (stall := writes.question):
+            tasks[stall] = before.get(stall) or _start(self._await_writes(service, namespace, writes, stall))
         for about in volumes.questions if volumes else ():
             assert volumes is not None
             tasks[about] = before.get(about) or _start(self._read_log(service, namespace, volumes, about))
@@ -54,7 +59,7 @@ class Questions:
     def keep_only(self, services: Mapping[UUID, object]) -> None:
         """Drop the questions about all other services."""
         for service in self._tasks.keys() - services.keys():
-            self.put(service, "", {}, None)
+            self.put(service, "", None, None)
 
     async def _find_leaders(self, service: UUID, namespace: str, members: MemberState, question: Question) -> None:
         order = sorted((name for name, _ in question.pods), key=lambda name: (name not in question.first, name))
@@ -63,7 +68,8 @@ class Questions:
             roles: dict[str, str | None] = {}
             leaders: list[str] = []
             for name in order:
-                roles[name] = await self._role(kinds.path("Pod", namespace, name), question)
+                words = await self._run(namespace, name, question.leader.container, question.leader.command)
+                roles[name] = words[-1] if words else None
                 leaders += [name] if roles[name] == question.leader.name else []
                 if len(leaders) == question.count:
                     break
@@ -76,20 +82,33 @@ class Questions:
             await asyncio.sleep(wait)
             attempt, wait = attempt + 1, min(wait * 1.5, LONGEST_WAIT)
 
-    async def _role(self, pod: str, question: Question) -> str | None:
-        """Return the word that a pod prints; None when the command fails."""
+    async def _await_writes(self, service: UUID, namespace: str, writes: Writability, question: StallQuestion) -> None:
+        probe, passes = question.probe, 0
+        while passes < PASSES:
+            if await self._run(namespace, question.pod, probe.container, probe.command, PROBE_SECONDS) is None:
+                passes = 0
+                await asyncio.sleep(FIRST_WAIT)
+            else:
+                passes += 1
+        writes.end_stall()
+        self.on_answer(service)
+
+    async def _run(
+        self, namespace: str, pod: str, container: str, arguments: Sequence[str], seconds: float = COMMAND_SECONDS
+    ) -> list[str] | None:
+        """Return the words that a command prints in a pod; None when it fails."""
         output = b""
         with suppress(GatewayError, TimeoutError):
             async with (
                 self._slots,
-                asyncio.timeout(COMMAND_SECONDS),
-                self.stream.command(pod, question.leader.container, question.leader.command) as command,
+                asyncio.timeout(seconds),
+                self.stream.command(kinds.path("Pod", namespace, pod), container, arguments) as command,
                 aclosing(command.output()) as pieces,
             ):
                 async for channel, data in pieces:
                     output = (output + data)[-MOST_BYTES:] if channel == STDOUT else output
-            if command.exit_code == 0 and output.split():
-                return output.split()[-1].decode(errors="replace")
+            if command.exit_code == 0:
+                return output.decode(errors="replace").split()
         return None
 
     async def _read_log(self, service: UUID, namespace: str, volumes: FullVolumes, question: LogQuestion) -> None:

@@ -115,14 +115,17 @@ def _roles(versions: Mapping[UUID, tuple[UUID, UUID | None]]) -> dict[UUID, dict
     }
     charts = used.filter(pk__in={versions[id_][0] for id_ in declared}).only("definition", "values", "plans").in_bulk()
     rows = Service.objects.filter(pk__in=list(declared)).values_list(
-        "id", "name", "plan", "values", "objects_seen__leaders", "operation_id", "operation__kind", "operation__state"
-    )
+        "id", "name", "namespace", "plan", "values", "objects_seen__leaders",
+        "operation_id", "operation__kind", "operation__state",
+    )  # fmt: skip
     found = {}
-    for id_, name, plan, values, leaders, operation, kind, state in rows:
+    for id_, name, namespace, plan, values, leaders, operation, kind, state in rows:
         chart = charts[versions[id_][0]]
         merged = overlay([chart.values, *(one["values"] for one in chart.plans if one["name"] == plan), values])
+        rules = roles.declared({**chart.definition, "role": declared[id_]}, merged, name)
         found[id_] = {
-            "roles": roles.declared({**chart.definition, "role": declared[id_]}, merged, name),
+            "roles": rules,
+            "stall_probe": roles.stall_probe(chart.definition, merged, name, namespace, rules),
             "leaders": leaders or {},
             "procedure": str(operation) if (kind, state) == ("procedure", "succeeded") else "",
         }

@@ -16,12 +16,21 @@ from anywhere.kubernetes.objects import Raw, has_unobserved_changes, kind_of, na
 from anywhere.kubernetes.release_health.workload_pods import group_by_workload
 from anywhere.lib.times import format_time
 from services.core.rules.availability import PAUSE
-from services.core.rules.roles import FAILOVER, OUTAGES, TAKEOVER
+from services.core.rules.roles import FAILOVER, OUTAGES, TAKEOVER, StallProbe
 from services.watcher.heartbeats import Heartbeats
 from services.watcher.members import MemberState, Outage, is_lost
 from services.watcher.object_cache import CachedObjects, WatchedService
 
 HANDOVER = timedelta(seconds=30)  # without a failed member, writes may pause so long before the service has failed
+
+
+@dataclass(frozen=True)
+class StallQuestion:
+    """Runs the probe in a pod until writes go on. Another lost node moves `until`, and so asks anew."""
+
+    probe: StallProbe
+    pod: str
+    until: datetime
 
 
 @dataclass
@@ -31,6 +40,7 @@ class Writability:
     has_served: bool
     groups: dict[str, MemberState] = field(default_factory=dict)  # by workload
     outage: Outage | None = None
+    question: StallQuestion | None = None
 
     def judge(
         self,
@@ -52,6 +62,7 @@ class Writability:
             if name not in self.groups:
                 self.groups[name] = MemberState(tuple(wanted.leaders.get(name, ())), size if has_formed else 0)
             self.groups[name].observe(role, size, workloads[name].pods, nodes, wanted.procedure, now)
+        self.question = self._about_stall(wanted.stall_probe, now)
         pods = [pod for name in roles for pod in workloads[name].pods]
         is_any_serving = any(members.serving for members in self.groups.values())
         lost = next((pod for pod in pods if is_lost(pod, nodes)), None)
@@ -72,6 +83,17 @@ class Writability:
         if is_expected or health.verdict not in (HEALTHY, PROGRESSING):
             return health
         return replace(failed, verdict=PROGRESSING, since=None) if now - self.outage.since < HANDOVER else failed
+
+    def _about_stall(self, probe: StallProbe | None, now: datetime) -> StallQuestion | None:
+        until = max((members.stalled_until or now for members in self.groups.values()), default=now)
+        if probe and until > now and (members := self.groups.get(probe.workload)) and members.serving:
+            return StallQuestion(probe, min(members.serving), until)
+        return None
+
+    def end_stall(self) -> None:
+        """Note that the probe passes again."""
+        for members in self.groups.values():
+            members.stalled_until = None
 
     def facts(self) -> dict[str, Any]:
         """Return what is stored beside the service's objects: its leaders, and the way out of an outage."""

@@ -7,7 +7,7 @@ from dataclasses import dataclass
 from typing import Any
 
 from catalog.rules.values import find
-from services.core.rules import commands, conditions, connection
+from services.core.rules import commands, conditions, connection, probes
 
 NO_LEADER, NO_WRITES = OUTAGES = ("role.no_leader", "role.no_writes")  # codes of health
 TAKEOVER = "takeover"  # the kind of the sightings of a new leader; their reason is one of these:
@@ -51,6 +51,15 @@ class WriteRule:
         return joined // 2 + 1 if self.needs == MAJORITY else min(int(self.needs), wanted)
 
 
+@dataclass(frozen=True, slots=True)
+class StallProbe:
+    """The probe's command, which shows that a stall after the loss of a node has ended early."""
+
+    workload: str
+    container: str
+    command: tuple[str, ...]
+
+
 def declared(definition: Entry, values: Entry, release: str) -> tuple[WriteRule, ...]:
     """Return each component's role: its first entry whose condition matches."""
     entries: dict[str, Entry] = {}
@@ -73,6 +82,19 @@ def declared(definition: Entry, values: Entry, release: str) -> tuple[WriteRule,
             )  # fmt: skip
             found.append(role)
     return tuple(found)
+
+
+def stall_probe(
+    definition: Entry, values: Entry, release: str, namespace: str, rules: tuple[WriteRule, ...]
+) -> StallProbe | None:
+    """Return the package's probe if it is a command that needs no longer than the longest stall."""
+    entry, longest = probes.declared(definition, values) or {}, max((one.pause_seconds for one in rules), default=0)
+    if "command" not in entry or entry.get("timeoutSeconds", probes.SECONDS) > longest:
+        return None
+    place = commands.CommandContext(release, namespace, commands.workloads(definition, release))
+    workload = place.workload_of(entry.get("component", ""))
+    command = tuple(probes.command_of(entry, release, namespace, values))
+    return StallProbe(workload.name, entry.get("container", workload.container), command)
 
 
 def _leader(entry: Entry, node: Entry, values: Entry) -> Leader | None:

@@ -5,6 +5,7 @@ from __future__ import annotations
 import asyncio
 from collections.abc import AsyncIterator
 from contextlib import asynccontextmanager
+from dataclasses import replace
 from datetime import UTC, datetime, timedelta
 from types import SimpleNamespace
 from typing import Any
@@ -31,10 +32,14 @@ BEAT = timedelta(seconds=10)
 LABEL = "anywhere/role"
 
 
-def declared(package: str, plan: str = "standard", **values: Any) -> tuple[roles.WriteRule, ...]:
+def settings_of(package: str, plan: str = "standard", **values: Any) -> tuple[dict, dict]:
     files = ("package.yaml", "values.yaml", f"plans/{plan}.yaml")
     definition, *layers = (yaml.safe_load((ROOT / package / file).read_text()) for file in files)
-    return roles.declared(definition, overlay([*layers, values]), "db")
+    return definition, overlay([*layers, values])
+
+
+def declared(package: str, plan: str = "standard", **values: Any) -> tuple[roles.WriteRule, ...]:
+    return roles.declared(*settings_of(package, plan, **values), "db")
 
 
 class Scene:
@@ -205,6 +210,11 @@ def test_a_declared_stall_is_shown_and_counted():
     scene.off = {0}
     assert scene.wait(30) == ("failed", roles.NO_WRITES)
     assert scene.wait(60)[0] == "degraded" and scene.down == 60
+    scene.off = {0, 1}
+    scene.wait(120)
+    scene.off = set()
+    assert scene.wait(50) == ("failed", roles.NO_WRITES)
+    assert scene.wait(30)[0] == "healthy"
 
 
 def test_members_that_are_still_joining_are_not_missed():
@@ -267,7 +277,7 @@ def ask(scene: Scene, pods: Pods, monkeypatch: pytest.MonkeyPatch) -> None:
     async def run() -> None:
         asking = questions.Questions(pods, lambda service: scene.wait(1))
         for _ in range(50):
-            asking.put(scene.id, "shop", scene.shown.writability.groups, scene.shown.volumes)
+            asking.put(scene.id, "shop", scene.shown.writability, scene.shown.volumes)
             await asyncio.sleep(0)
         asking.keep_only({})
 
@@ -282,6 +292,23 @@ def test_members_are_asked_once_and_the_known_leader_first(monkeypatch):
     scene.wait(1)
     ask(scene, pods, monkeypatch)
     assert pods.asked[2:] == ["db-1"]
+
+
+@pytest.mark.parametrize(("said", "verdict", "down"), [(b"", "degraded", range(25, 37)), (None, "failed", [60])])
+def test_a_stall_ends_early_when_the_probe_passes(monkeypatch, said, verdict, down):
+    rules = declared("object-store")
+    scene, pods = Scene(rules), Pods({"db-1": said, "db-master-1": b"leader"})
+    probe = roles.stall_probe(*settings_of("object-store"), "db", "shop", rules)
+    scene.cache.set_services([replace(scene.cache.services[scene.id], stall_probe=probe)])
+    scene.off = {0}
+    assert scene.wait(30) == ("failed", roles.NO_WRITES)
+    ask(scene, pods, monkeypatch)
+    assert scene.wait(1)[0] == verdict and pods.asked.count("db-1") >= questions.PASSES
+    assert scene.wait(60)[0] == "degraded" and scene.down in down and scene.shown.writability.question is None
+
+
+def test_a_probe_that_may_take_longer_than_the_stall_is_not_run():
+    assert roles.stall_probe(*settings_of("kafka"), "db", "shop", declared("kafka")) is None
 
 
 def test_members_that_cannot_be_asked_prove_nothing(monkeypatch):
