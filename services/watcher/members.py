@@ -66,6 +66,7 @@ class MemberState:
     takeovers: list[Takeover] = field(default_factory=list)
     pauses: list[tuple[datetime, datetime]] = field(default_factory=list)  # times without writes that no verdict shows
     stalled_until: datetime | None = None  # after the loss of a node, unless the probe passes sooner
+    is_probed: bool = False
     _left: dict[str, Absence] = field(default_factory=dict)  # leaders that went away and have no successor yet
     _claims: list[str] = field(default_factory=list)  # labelled, newest first: one on a lost node keeps its label
 
@@ -85,7 +86,8 @@ class MemberState:
             self.stalled_until = since + timedelta(seconds=role.pause_seconds)
             self.pauses.append((since, min(now, self.stalled_until)))
         needed = role.needed(wanted, self.joined)
-        if self.stalled_until and was_serving < needed <= len(serving):  # those that are back must find each other
+        is_back = was_serving < needed <= len(serving)
+        if self.stalled_until and self.is_probed and is_back:  # the members have yet to find each other
             self.stalled_until = now + timedelta(seconds=role.pause_seconds)
         elif self.stalled_until and self.stalled_until <= now and needed <= len(serving):
             self.stalled_until = None

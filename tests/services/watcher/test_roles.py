@@ -210,11 +210,6 @@ def test_a_declared_stall_is_shown_and_counted():
     scene.off = {0}
     assert scene.wait(30) == ("failed", roles.NO_WRITES)
     assert scene.wait(60)[0] == "degraded" and scene.down == 60
-    scene.off = {0, 1}
-    scene.wait(120)
-    scene.off = set()
-    assert scene.wait(50) == ("failed", roles.NO_WRITES)
-    assert scene.wait(30)[0] == "healthy"
 
 
 def test_members_that_are_still_joining_are_not_missed():
@@ -297,7 +292,7 @@ def test_members_are_asked_once_and_the_known_leader_first(monkeypatch):
 @pytest.mark.parametrize(("said", "verdict", "down"), [(b"", "degraded", range(25, 37)), (None, "failed", [60])])
 def test_a_stall_ends_early_when_the_probe_passes(monkeypatch, said, verdict, down):
     rules = declared("object-store")
-    scene, pods = Scene(rules), Pods({"db-1": said, "db-master-1": b"leader"})
+    scene, pods = Scene(rules), Pods({"db-0": said, "db-1": said} | {f"db-master-{n}": b"leader" for n in range(3)})
     probe = roles.stall_probe(*settings_of("object-store"), "db", "shop", rules)
     scene.cache.set_services([replace(scene.cache.services[scene.id], stall_probe=probe)])
     scene.off = {0}
@@ -305,6 +300,12 @@ def test_a_stall_ends_early_when_the_probe_passes(monkeypatch, said, verdict, do
     ask(scene, pods, monkeypatch)
     assert scene.wait(1)[0] == verdict and pods.asked.count("db-1") >= questions.PASSES
     assert scene.wait(60)[0] == "degraded" and scene.down in down and scene.shown.writability.question is None
+    scene.off = {0, 1}
+    scene.wait(120)
+    scene.off = set()
+    assert scene.wait(20) == ("failed", roles.NO_WRITES)
+    ask(scene, pods, monkeypatch)
+    assert (scene.wait(1)[0] == "healthy") == (said is not None) and scene.wait(60)[0] == "healthy"
 
 
 def test_a_probe_that_may_take_longer_than_the_stall_is_not_run():
