@@ -95,7 +95,7 @@ def _step(run: Run, step: dict[str, Any], target: SetTarget) -> Iterator[None]:
             yield
         except (UserFault, OperationFailed) as error:
             failure = OperationFailed(error.detail, code=error.code, title=error.title)
-            facts = (error if isinstance(error, OperationFailed) else failure).as_error()
+            facts = children.as_failure(error).as_error()
             if "failure" not in run.checkpoint:
                 facts["title"] = f"{target.name}: {error.title}"
                 run.save_checkpoint(failure={key: facts[key] for key in ("detail", "code", "title", "whose", "cause")})

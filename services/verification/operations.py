@@ -162,7 +162,7 @@ class Trial:
             try:
                 unchecked = methods[part](step)
             except (OperationFailed, UserFault) as error:
-                failure = error if isinstance(error, OperationFailed) else children.refused(error)
+                failure = children.as_failure(error)
                 self.run.save_checkpoint(**{step: rules.failure_lines(failure.as_error())})
                 raise failure from None
             if unchecked:

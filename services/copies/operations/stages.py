@@ -93,7 +93,7 @@ def _step(run: Run, part: rules.Part, copy: Service) -> Iterator[str]:
         try:
             yield name
         except (OperationFailed, UserFault) as error:
-            failure = error if isinstance(error, OperationFailed) else children.refused(error)
+            failure = children.as_failure(error)
             run.log(f"{copy.cluster.name}: {failure.title}. {failure.detail}", level="error", step=name)
             if "failed" not in run.checkpoint:
                 run.save_checkpoint(failed=str(copy.pk), error=failure.as_error())

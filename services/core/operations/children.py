@@ -75,9 +75,11 @@ def stop_if_requested(run: Run) -> None:
     run.raise_if_cancelled()
 
 
-def refused(refusal: AppError) -> OperationFailed:
-    """Return the failure of a step whose operation could not be requested."""
-    return OperationFailed(refusal.detail, code=refusal.code, title=refusal.title)
+def as_failure(error: AppError) -> OperationFailed:
+    """Return an error as the failure of a step, such as the refusal of the operation that it requested."""
+    if isinstance(error, OperationFailed):
+        return error
+    return OperationFailed(error.detail, code=error.code, title=error.title)
 
 
 def child_failure(

@@ -5,15 +5,7 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from typing import Any
 
-from anywhere.lib.errors import AppError
 from anywhere.operations.errors import OperationFailed
-
-
-def of_step(error: AppError) -> OperationFailed:
-    """Return an error as the failure of a step."""
-    if isinstance(error, OperationFailed):
-        return error
-    return OperationFailed(error.detail, code=error.code, title=error.title)
 
 
 def not_copied(volume: str, problem: str) -> OperationFailed:

@@ -152,7 +152,7 @@ def _attempt(run: Run, name: str, work: Callable[[], None]) -> None:
         if isinstance(error, GatewayError) and (error.retryable or error.outcome_unknown or isinstance(error, Stopped)):
             raise
         run.log(f"{error.title}. {error.detail}", level="error", step=name)
-        first = run.checkpoint.get("error") or redact.data(failures.of_step(error).as_error(), run.secrets)
+        first = run.checkpoint.get("error") or redact.data(children.as_failure(error).as_error(), run.secrets)
         run.save_checkpoint(error=first, failed=[*run.checkpoint.get("failed", ()), name])
 
 
@@ -166,7 +166,7 @@ def _check(run: Run, members: list[MovingService]) -> None:
         for member in members:
             check.check_volumes(run, member.source(), member.method, target)
     except GatewayError as error:  # without retries, which would begin the interruption at a time that nobody chose
-        raise failures.of_step(error) from error
+        raise children.as_failure(error) from error
 
 
 def _unchanged(member: MovingService) -> Service:

@@ -151,8 +151,7 @@ def company(helm, tmp_path_factory):
     [("python", "pip", "app/venv/lib/*/*/lib-1*"), ("node", "npm", "app/src/*/lib"), ("go", "go", "app/bin/shop")],
 )
 def test_source_dependencies_and_images_pass_the_proxy(company, runtime, program, installed):
-    if not shutil.which(program):
-        pytest.skip(f"needs {program} on the PATH")
+    assert shutil.which(program), f"needs {program} on the PATH"
     repository, problem = company.run(runtime)
     assert not problem and "build" in company.tags("images", repository)
     layers = [tarfile.open(path) for path in (company.root / repository / "tmp").glob("*.tar")]  # noqa: SIM115

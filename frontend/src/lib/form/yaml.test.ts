@@ -25,3 +25,9 @@ describe('values files', () => {
     if (line && !parsed.ok) expect(parsed.errors[0]?.line).toBe(line)
   })
 })
+
+test('an environment variable keeps its spelling', () => {
+  const values = { env: { VERSION: '1.10', N: 'no', PORT: 80, EMPTY: null, enabled: false }, size: 1.1 }
+  const text = 'env: {VERSION: 1.10, N: no, PORT: 80, EMPTY: null, enabled: no}\nsize: 1.10'
+  expect(parseYaml(text)).toEqual({ ok: true, values })
+})

@@ -29,6 +29,11 @@ function matches(path: string, keys: string[]): boolean {
   return parts.length === keys.length && parts.every((part, i) => part === '*' || part === keys[i])
 }
 
+/** Whether this is an environment variable, which keeps its spelling although YAML reads `1.10` as 1.1. */
+function isVariable(keys: string[]): boolean {
+  return keys.at(-2) === 'env' && /^[A-Z_][A-Z0-9_]*$/.test(keys.at(-1) ?? '')
+}
+
 /** Turns the nodes of one document into values. */
 class Reader {
   private left = mostValues
@@ -51,7 +56,8 @@ class Reader {
     if (value !== null && typeof value !== 'string' && this.texts.some((path) => matches(path, keys))) {
       throw new Unreadable(formTexts.secretNotText(keys.join('.')), node as Node)
     }
-    return value
+    const typed = isScalar(node) ? String(node.value) : ''
+    return value !== null && isVariable(keys) && String(value) !== typed && !(node as Node).tag ? typed : value
   }
 
   private map(pairs: { key: unknown; value: unknown }[], keys: string[]): Values {
@@ -65,7 +71,7 @@ class Reader {
       const name = this.scalar(isAlias(key) ? key.resolve(this.document) : key)
       if (name === null || isMap(key) || isSeq(key))
         throw new Unreadable('A key must be a string or a number.', key as Node)
-      const text = String(name)
+      const text = isScalar(key) && isVariable([...keys, String(key.value)]) ? String(key.value) : String(name)
       if (given.has(text)) throw new Unreadable(formTexts.twice(text), key as Node)
       given.add(text)
       result[text] = this.value(value, [...keys, text])
