@@ -29,7 +29,8 @@ def failing_standbys(known: Known, now: datetime) -> Iterator[Observation]:
 
 
 def _problems(now: datetime) -> Iterator[Observation]:
-    rows = selectors.rows()
+    if not (rows := selectors.rows()).exists():  # saves five wide queries in every round
+        return
     for second, first in _second_primaries():
         title, detail = f"{named(second)} runs as a second primary", f"{named(first)} is the primary of this data."
         way = f"Keep clients away from {named(second)} and suspend it. What was written to it is on no other server."
