@@ -55,6 +55,8 @@ model_drift:
   drift counting, 1000 rows a request: {noise: 0.15, ratio: 0.95}
 pgbench:
   pgbench through the Service: {noise: 0.5, ratio: 1.25}
+probe:
+  Probe of PostgreSQL: {noise: 0.5, ratio: 0.778}
 reverse_proxy:
   reverse proxy and web: {noise: 0.3, ratio: 1.48}
 services_list:
