@@ -240,7 +240,9 @@ probe:
         export PGPASSWORD PGHOST=$SERVICE PGUSER=$APP_USER PGDATABASE=$APP_DATABASE PGCONNECT_TIMEOUT=5 PGAPPNAME=anywhere-probe
         sql() {
           said=$(timeout 10 psql -XAtqw -v ON_ERROR_STOP=1 -c "$2" 2>&1) && return
-          echo "PostgreSQL does not $1: $(head -n 1 <<<"${said:-no reply within 10 seconds}")" >&2
+          [[ $said != *"password authentication failed"* || -e /etc/postgresql/conf/standby ]] ||
+            way=". If the password was changed by SQL, restart the service to reset it."
+          echo "PostgreSQL does not $1: $(head -n 1 <<<"${said:-no reply within 10 seconds}")${way:-}" >&2
           case $said in
             *"too many clients"* | *"too many connections"* | *"remaining connection slots"*) exit 75 ;;
             *"permission denied to create temporary"*) exit 77 ;;

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Collection
-from datetime import datetime
+from datetime import datetime, timedelta
 from typing import Any
 
 from django.conf import settings
@@ -14,6 +14,7 @@ from django.db.models.functions import Cast, Coalesce, Extract, Floor, Least
 from anywhere.alerts.models import Alert, AlertState
 from anywhere.operations.models import READ_ONLY_KINDS, Operation, State
 from services.core.models import Service, ServiceState, Sighting
+from services.core.rules.availability import PAUSE, disjoint
 from services.core.rules.roles import FAILOVER, SWITCHOVER, TAKEOVER
 from services.core.selectors.attention import failure_reason
 
@@ -80,8 +81,15 @@ def _health(service: Service, start: datetime, end: datetime) -> list[Entry]:
 
 
 def _takeovers(service: Service, start: datetime, end: datetime) -> list[Entry]:
-    rows = Sighting.objects.filter(service=service, kind=TAKEOVER, at__range=(start, end))
+    """Return the changes of leader, and the pauses of writes that no verdict shows."""
+    found = Sighting.objects.filter(service=service, kind__in=(TAKEOVER, PAUSE), at__range=(start, end))
+    rows = list(found.order_by("-at")[: MOST + 1])
+    pauses = disjoint([(row.at, row.at + timedelta(seconds=row.count)) for row in rows if row.kind == PAUSE])
     return [
+        entry("failover", since.isoformat(), since, until, f"No writes for {(until - since).seconds} s",
+              severity="warning", detail="The portal learned of this afterwards. It counts as downtime.")
+        for since, until in pauses
+    ] + [
         entry(
             "failover",
             row.pk,
@@ -91,8 +99,9 @@ def _takeovers(service: Service, start: datetime, end: datetime) -> list[Entry]:
             severity=row.level,
             detail=_OF_TAKEOVERS.get(row.reason, ""),
         )
-        for row in rows.order_by("-at")[: MOST + 1]
-    ]
+        for row in rows
+        if row.kind == TAKEOVER
+    ]  # fmt: skip
 
 
 def _uninstalled_at(service: Service) -> datetime | None:

@@ -167,8 +167,7 @@ class Trial:
                 raise failure from None
             if unchecked:
                 self.run.save_checkpoint(**{step: [unchecked]})
-                self.run.log(f"Not checked. {unchecked}", level="warning", step=step)
-                self.run.detail(step, f"not checked: {unchecked}")
+                self.run.detail(step, f"{rules.WARNING}It was not checked. {unchecked}")
 
     def _delegate(self, step: str, request: Callable[[], Operation], kind: str, name: str) -> Operation:
         child = children.delegate(self.run, step, request, kind=kind, subject_name=name)

@@ -56,6 +56,7 @@ def test_a_refused_login_to_postgresql(tmp_path, words, is_standby, code):
         (tmp_path / "standby").touch()
     ran = probe(tmp_path, "postgresql", "psql", f'echo "{words}" >&2; exit 2')
     assert ran.returncode == code and words in ran.stderr
+    assert ("restart the service" in ran.stderr) == (code == 1)
 
 
 @pytest.mark.parametrize(

@@ -122,11 +122,11 @@ Takes (dict "context" $ "image" .Values.metrics.image); without an image it is t
 {{- if hasSuffix "m" . }}{{ trimSuffix "m" . | int64 }}{{ else }}{{ mulf (float64 .) 1000.0 | int64 }}{{ end -}}
 {{- end }}
 
-{{/* Formats a value for a configuration file: a string unchanged, an integer without an exponent. */}}
+{{/* Formats a value for a configuration file: a string unchanged, an integer without an exponent, null as no text. */}}
 {{- define "common.setting" -}}
 {{- if kindIs "float64" . -}}
 {{- if and (eq (floor .) .) (lt . 9e15) (gt . -9e15) }}{{ int64 . }}{{ else }}{{ toJson . }}{{ end -}}
-{{- else }}{{ toString . }}{{ end -}}
+{{- else if not (kindIs "invalid" .) }}{{ toString . }}{{ end -}}
 {{- end }}
 
 {{/* Changes when a restart is needed; truncated, so that it reveals nothing about a secret. Takes any text. */}}

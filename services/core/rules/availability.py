@@ -44,7 +44,7 @@ def measure(
     Waiting for the first pod after an install or a suspension is not downtime.
     """
     up = down = 0.0
-    is_starting, pauses = True, _disjoint(pauses)
+    is_starting, pauses = True, disjoint(pauses)
     for (since, state), (until, _) in pairwise([*changes, (end, "")]):
         span = max(since, start), min(until, end)
         seconds = _overlap(span, span)
@@ -61,7 +61,8 @@ def _overlap(one: Span, other: Span) -> float:
     return max(0.0, (min(one[1], other[1]) - max(one[0], other[0])).total_seconds())
 
 
-def _disjoint(spans: Sequence[Span]) -> list[Span]:
+def disjoint(spans: Sequence[Span]) -> list[Span]:
+    """Return the spans in order, with those that overlap joined."""
     found: list[Span] = []
     for since, until in sorted(spans):
         if found and since <= found[-1][1]:

@@ -7,8 +7,9 @@ from datetime import datetime, timedelta
 from django.db.models import Exists, OuterRef, Q, Subquery
 from django.db.models.functions import Coalesce
 
-from services.core.models import Service, ServiceState, Sighting
+from services.core.models import Service, ServiceState, Sighting, Verdict
 from services.core.rules.availability import DAYS, DOWN, KINDS, PAUSE, UP, Availability, measure
+from services.core.selectors.service_details import is_stale
 
 
 def availability(service: Service, now: datetime) -> Availability:
@@ -21,7 +22,8 @@ def availability(service: Service, now: datetime) -> Availability:
     pauses = [(at, at + timedelta(seconds=seconds)) for kind, at, _, seconds in found if kind == PAUSE]
     if not changes and service.health_since:  # an earlier version of the portal deleted the sighting of a lasting state
         changes = [(service.health_since, service.verdict)]
-    return measure(changes, start, service.observed_at or start, pauses)
+    is_still_down = service.verdict == Verdict.FAILED and not is_stale(service)  # `observed_at` lags by a minute
+    return measure(changes, start, now if is_still_down else service.observed_at or start, pauses)
 
 
 def counts_at(moment: datetime) -> Q:

@@ -10,6 +10,7 @@ from anywhere.alerts.models import Alert
 from anywhere.operations.models import Operation
 from services.core.models import Service, Sighting
 from services.core.rules import roles
+from services.core.rules.availability import PAUSE
 from services.timeline.selectors import timeline
 from tests.anywhere.alerts.test_covering import NODE, run
 from tests.support import factories
@@ -77,3 +78,11 @@ def test_a_takeover_is_in_the_timeline_and_told_unless_it_was_planned(world, how
     world.wait(minutes=12)
     assert world.told() == ([("opened", TITLE), ("resolved", TITLE)] if is_told else [])
     assert [one["title"] for one in timeline(service, at, world.now, ["failover"])["entries"]] == [TITLE]
+
+
+def test_pauses_that_overlap_are_one_entry_of_the_timeline(world):
+    service = factories.service(world.organization, "orders")
+    for after, seconds in ((0, 21), (5, 30)):
+        Sighting.objects.create(service=service, kind=PAUSE, at=world.now + timedelta(seconds=after), count=seconds)
+    (entry,) = timeline(service, world.now, world.now + timedelta(minutes=1), ["failover"])["entries"]
+    assert (entry["title"], entry["at"]) == ("No writes for 35 s", world.now)

@@ -175,6 +175,8 @@ def problem(error: dict[str, Any], service: str = "") -> None:
     for action in error.get("next") or []:
         text = ": ".join(filter(None, (action.get("title") or action.get("action"), action.get("detail"))))
         err.print(Text(f"→ {text}"))
+        if action.get("action") == "force":
+            err.print(Text(f"  anywhere services {text.split()[0].lower()} NAME --force", "dim"))
         if action.get("manifest"):
             out.print(Text(str(action["manifest"])), soft_wrap=True)  # alone on stdout, to be piped to kubectl
         if service and action.get("action") in RETRIES:
@@ -202,11 +204,16 @@ def operation_state(operation: dict[str, Any]) -> str:
     return f"queued, place {place}" if place and operation["state"] == "queued" else str(operation["state"])
 
 
+def _mark(step: dict[str, Any]) -> tuple[str, str]:
+    has_warned = step["state"] in ("done", "skipped") and step["detail"].startswith("Warning: ")
+    return ("▲", "yellow") if has_warned else MARKS.get(step["state"], ("·", "dim"))
+
+
 def progress_lines(operation: dict[str, Any]) -> Group:
     """Return the steps and workloads of an operation as lines."""
     lines = [Text(headline(operation), "bold")]
     for step in operation["steps"]:
-        mark, style = MARKS.get(step["state"], ("·", "dim"))
+        mark, style = _mark(step)
         line = Text.assemble((f"  {mark} ", style), step["title"])
         if seconds := _seconds(step):
             line.append(f"  {seconds}", "dim")
@@ -273,7 +280,7 @@ def _place_shown(client: Client, operation: dict[str, Any], show: Callable[[dict
 
 
 def _plain_step(step: dict[str, Any]) -> Text:
-    mark, style = MARKS[step["state"]]
+    mark, style = _mark(step)
     return Text.assemble((mark, style), f" {step['title']} {_seconds(step)} {step['detail']}".rstrip())
 
 

@@ -80,6 +80,7 @@ def _state(alert: dict[str, Any]) -> str:
     if alert["state"] == "resolved":
         return "resolved"
     remarks = ["acknowledged"] if alert["acknowledged_at"] else []
+    remarks += ["flapping"] if alert.get("unsteady") else []
     remarks += [f"muted until {local(alert['muted_until'])}"] if alert["muted_until"] else []
     return ", ".join(remarks) or "open"
 

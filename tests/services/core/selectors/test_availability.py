@@ -110,3 +110,12 @@ def test_the_api_shows_it_for_a_service_whose_sightings_are_gone():
         "observed_seconds": pytest.approx(29 * DAY * 60, 0.01),
         "down_seconds": 0,
     }
+
+
+def test_an_outage_counts_before_the_next_observation_is_saved(service):
+    watch(service, "healthy", 10, 2)
+    watch(service, "failed", 1, 1)
+    Service.objects.update(observed_at=timezone.now() - timedelta(seconds=50))
+    service.refresh_from_db()
+    now = service.observed_at + timedelta(seconds=50)
+    assert availability(service, now).down_seconds == round((now - ago(1)).total_seconds())

@@ -8,7 +8,7 @@ export const homeTexts = {
   toDo: (needs: number) => `${count(needs, 'item')} ${pluralize(needs, 'needs', 'need')} attention`,
   allHealthy: (all: number) => pluralize(all, 'Your service is healthy.', `All ${all} services are healthy.`),
   someHealthy: (healthy: number, all: number) =>
-    `${healthy} of ${count(all, 'service')} ${pluralize(healthy, 'is', 'are')} healthy.`,
+    `${healthy} of ${count(all, 'service')} ${pluralize(all === 1 ? 1 : healthy, 'is', 'are')} healthy.`,
   urgentFirst: 'The most urgent comes first.',
   firstCluster: 'Where should your services run?',
 }

@@ -231,7 +231,7 @@ export function Cause({ operation, org }: { operation: Operation; org: string })
         <div className="grow">
           <h2 id="why">{problem.title}</h2>
           {problem.detail && <p className="dim break">{problem.detail}</p>}
-          <p className="small dim">{faultSentence(problem.whose)}</p>
+          {problem.code !== 'probe.failed' && <p className="small dim">{faultSentence(problem.whose)}</p>}
           {problem.kept && (
             <p className="small">
               <b>Kept:</b> {problem.kept}

@@ -15,7 +15,7 @@ import { AlertLine } from '../components/alert-line'
 import { Credentials } from '../components/credentials'
 import { TopologyCard } from '../components/topology-card'
 import { endpointLines } from '../rules/connect'
-import { availabilityText, hasCrashed, healthView } from '../rules/facts'
+import { availabilityText, hasCrashed, healthView, isJustDown } from '../rules/facts'
 import { serviceTexts } from '../rules/texts'
 import { EntryIcon, EntryTitle } from '../timeline/components/entry-list'
 import { useService } from '../use-service'
@@ -48,7 +48,7 @@ function State({ service, org }: { service: Service; org: string }): ReactElemen
             </Link>
           </p>
         )}
-        {service.state === 'present' && service.availability && (
+        {service.state === 'present' && service.availability && !isJustDown(service) && (
           <p className="small dim">{availabilityText(service.availability)}</p>
         )}
         {service.state === 'present' && <AlertLine service={service} org={org} />}

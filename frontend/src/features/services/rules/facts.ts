@@ -53,6 +53,11 @@ export function availabilityText(measured: NonNullable<Service['availability']>)
   return `${serviceTexts.availability(percent, days)}: ${time}.`
 }
 
+/** Whether it has failed so recently that its availability still says "never down". */
+export function isJustDown({ health, availability }: Pick<Service, 'health' | 'availability'>): boolean {
+  return health.verdict === 'failed' && availability?.down_seconds === 0
+}
+
 /** Whether a container of the service has crashed, in which case its log is the most useful. */
 export function hasCrashed({ health, state }: Pick<Service, 'health' | 'state'>): boolean {
   return (
