@@ -61,7 +61,7 @@ class Writability:
             size = pod_count(workloads[name].workload)
             if name not in self.groups:
                 self.groups[name] = MemberState(tuple(wanted.leaders.get(name, ())), size if has_formed else 0)
-            self.groups[name].is_probed = wanted.stall_probe is not None
+            self.groups[name].is_probed = bool(wanted.stall_probe and wanted.stall_probe.workload in roles)
             self.groups[name].observe(role, size, workloads[name].pods, nodes, wanted.procedure, now)
         self.question = self._about_stall(wanted.stall_probe, now)
         pods = [pod for name in roles for pod in workloads[name].pods]
