@@ -158,6 +158,7 @@ OTHERS = (
     Slice("downtime-object-store", path("downtime.py*[object-store"), DOWNTIME + STORE, "etcd"),
     Slice("full-volume", path("full_volume"), app("alerting watcher") + core("readiness volumes")),
     Slice("path-deploy", path("deploy"), BUILDS + chart("webapp"), "node golang kaniko"),
+    Slice("builds-authority", path("deploy_company"), BUILDS),
     Slice("path-agent", path("agent", "hidden_cluster", "revocation"), platform("gate accounts"), "jupyter"),
     Slice("path-connect", path("browser_clusters", "join.py", "clusters"), platform("clusters")),
     Slice("path-probes", path("probe"),

@@ -15,10 +15,11 @@ HUSH = "$2a$10$iFGbuJj0fRAWZQWhgo/0m.Dqmn65p.NVsboucvA8B/I6FnJINAXoK"  # the has
 
 
 @contextmanager
-def registry_server(folder: Path, user: str) -> Iterator[int]:
-    """Yield its port. With a user, it needs that login."""
+def registry_server(folder: Path, user: str, host: str = "127.0.0.1", certificate: Path | None = None) -> Iterator[int]:
+    """Yield its port. With a user, it needs that login; `certificate` is a PEM file that has the key too."""
     folder.mkdir()
-    config = {"version": "0.1", "storage": {"inmemory": {}}, "http": {"addr": "127.0.0.1:0", "relativeurls": True}}
+    tls = {"tls": {"certificate": str(certificate), "key": str(certificate)}} if certificate else {}
+    config = {"version": "0.1", "storage": {"inmemory": {}}, "http": {"addr": f"{host}:0", "relativeurls": True, **tls}}
     (folder / "users").write_text(f"{user}:{HUSH}\n")
     login = {"auth": {"htpasswd": {"realm": "images", "path": str(folder / "users")}}} if user else {}
     (folder / "config").write_text(json.dumps(config | login))
