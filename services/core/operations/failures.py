@@ -173,13 +173,13 @@ def not_ready_in_time(reason: str, missing: Sequence[str], minutes: int, kind: s
 
 def probe_failed(service: str, result: ProbeResult, kind: str) -> OperationFailed:
     """Return the failure of a service whose pods are ready, but which does not answer as a client expects."""
-    is_check, is_said = kind in CHECK_KINDS, all(line in result.message for line in result.lines)
+    is_check, is_quoted = kind in CHECK_KINDS, all(line in result.message for line in result.lines)
     cause = {"kind": "Pod", "name": result.pod, "reason": "probe.failed", "message": result.message}
     return OperationFailed(
         result.message,
         code="probe.failed",
         title=f"{service} does not work for its clients",
-        cause={**cause, "log_tail": [] if is_said else list(result.lines)} if result.pod else None,
+        cause={**cause, "log_tail": [] if is_quoted else list(result.lines)} if result.pod else None,
         kept=UNCHANGED if is_check else KEEP_VOLUMES,
         next=[] if is_check else next_actions(kind),
     )
