@@ -51,7 +51,7 @@ def is_installed(name: str) -> bool:
 
 def released_python(source: Path, folder: Path) -> Path:
     """Return a Python that has the current packages plus those that only the released version requires."""
-    venv.create(folder)
+    venv.create(folder, symlinks=True)  # a copied interpreter may not find its own libraries
     python = folder / "bin" / "python"
     (packages,) = folder.glob("lib/python*/site-packages")
     (packages / "today.pth").write_text(sysconfig.get_path("purelib") + "\n")
