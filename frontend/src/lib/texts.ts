@@ -104,7 +104,7 @@ export const operationVerbs = {
   },
   heal: { doing: 'Repairing', done: 'is repaired', undone: 'was not repaired', noun: 'Repair' },
   restart: { doing: 'Restarting', done: 'is restarted', undone: 'did not finish its restart', noun: 'Restart' },
-  probe: { doing: 'Probing', done: 'passed its probe', undone: 'did not pass its probe', noun: 'Probe' },
+  probe: { doing: 'Probing', done: 'is probed', undone: 'did not pass its probe', noun: 'Probe' },
   test: { doing: 'Testing', done: 'passed its tests', undone: 'did not pass its tests', noun: 'Chart tests' },
   suspend: { doing: 'Suspending', done: 'is suspended', undone: 'was not suspended', noun: 'Suspend' },
   resume: { doing: 'Resuming', done: 'is resumed', undone: 'was not resumed', noun: 'Resume' },
