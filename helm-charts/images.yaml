@@ -127,12 +127,20 @@ images:
     license: BSD-3-Clause
   - image: docker.io/curlimages/curl
     tags: ["8.22.0"]
-    used_by: [builds, cassandra, kafka, llm-server, object-store, postgresql, table-store]
+    used_by: [builds, cassandra, kafka, llm-server, object-store, table-store]
     published: https://github.com/curl/curl-container/blob/main/CHANGELOG.md
     dockerfile: https://github.com/curl/curl-container/blob/main/create_base_image.sh
     architectures: [amd64, arm64]
     user: 100
     license: curl
+  - image: docker.io/percona/percona-pgbackrest
+    tags: ["2.59.1-2"]
+    used_by: [postgresql]
+    published: https://hub.docker.com/r/percona/percona-pgbackrest
+    dockerfile: https://github.com/percona/percona-docker/blob/main/percona-pgbackrest/Dockerfile
+    architectures: [amd64, arm64]
+    user: 26
+    license: MIT
   - image: docker.io/library/haproxy
     tags: ["3.0.26"]
     used_by: [valkey, webapp]

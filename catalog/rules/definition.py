@@ -37,7 +37,7 @@ COMMAND_LISTS = ("beforeIn", "afterIn", "afterOut", "check", "after", "steps")
 _MISSING = object()
 NAMING_VALUES = (
     "scaling", "guards", "volumes", "upgrades", "costs", "procedures", "consoles", "clients", "endpoints", "pages",
-    "snippets", "failover", "volumeBackups", "rebuild", "role", "probe",
+    "snippets", "failover", "volumeBackups", "rebuild", "role", "probe", "drill", "download",
 )  # fmt: skip
 
 
@@ -205,7 +205,7 @@ def _named_paths(definition: Mapping[str, Any]) -> Iterator[tuple[str, list[str]
 
 def _paths_of(part: str, entry: Mapping[str, Any]) -> list[str | None]:
     """Return the value paths that the entry refers to, directly or through placeholders in its text."""
-    if part == "consoles":
+    if part in ("consoles", "download"):
         return NAMED_VALUE.findall(" ".join(entry["command"]))
     if part == "probe":
         return NAMED_VALUE.findall(" ".join([*entry.get("command", ()), entry.get("path", ""), entry.get("host", "")]))

@@ -133,6 +133,8 @@ volumeBackups:
       import: python3 -c "$SCRIPT" import
       count: python3 -c "$SCRIPT" count
       unit: rows
+drill:
+  - values: {metrics: {enabled: false, operator: false}}
 rebuild:
   - component: server
     when: {path: replicas, above: 2}

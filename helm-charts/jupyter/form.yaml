@@ -119,9 +119,9 @@ properties:
     properties:
       enabled:
         type: boolean
-        title: Backups
-        description: On-demand backups of the home folder to the bound object store.
-        form: {group: Storage}
+        title: Backups to a bound object store
+        description: On-demand copies of the home folder, besides those in the organization's backup storage.
+        form: {group: Storage, showIf: {path: backup.enabled, equals: true}}
       folder:
         type: string
         title: Folder in the bucket

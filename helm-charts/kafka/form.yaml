@@ -149,6 +149,30 @@ properties:
     pattern: ^$|^[A-Za-z0-9_-]{21}[AQgw]$
     words: the 22 characters of a cluster ID, such as MkU3OEVBNTcwNTJENDM2Qg
     form: {group: Advanced, immutable: true, generate: chart}
+  backup:
+    type: object
+    title: Backups
+    properties:
+      records:
+        type: boolean
+        title: Back up records
+        description: "Off: backups have topics, users and ACLs, but neither records nor consumer offsets."
+        form: {group: Storage}
+      topics:
+        type: array
+        title: Topics to back up
+        description: "The topics whose records are backed up; * stands for any text. The console Topic sizes shows how large they are."
+        minItems: 1
+        maxItems: 200
+        items: {type: string, pattern: "^[A-Za-z0-9._*-]{1,249}$", words: "the name of a topic, or a pattern such as orders.*"}
+        form: {group: Storage, widget: list, showIf: {path: backup.records, equals: true}}
+      index:
+        type: string
+        title: Package index
+        description: Backups and restores fetch Kafka's Python client from here. PyPI or a mirror of it.
+        pattern: ^https?://[A-Za-z0-9][A-Za-z0-9.:/_+~-]*$
+        words: an address without a password, such as https://pypi.org/simple
+        form: {group: Storage, level: advanced, showIf: {path: backup.records, equals: true}}
   external:
     type: object
     title: External access

@@ -13,7 +13,13 @@ plans:
   - {name: small, title: Small, summary: "One broker: a quarter of a core, 768 MiB of memory, 5 GiB of disk. For development.", values: plans/small.yaml, recommended: true}
   - {name: standard, title: Standard, summary: "Three brokers, each half a core, 2 GiB of memory, 50 GiB of disk, and three controllers. Survives the loss of one of each.", values: plans/standard.yaml}
   - {name: large, title: Large, summary: "Six brokers, each 2 cores, 8 GiB of memory, 500 GiB of disk, and five controllers. Survives the loss of one broker and two controllers.", values: plans/large.yaml}
-requires: {kubernetes: ">=1.29.0-0", storage: true}
+requires:
+  kubernetes: ">=1.29.0-0"
+  storage: true
+  downloads:
+    - when: {path: backup.records, equals: true}
+      path: backup.index
+      text: Each backup and each restore fetches Kafka's Python client, and fails without it.
 creates:
   - 1 StatefulSet of brokers, and one of controllers if they are dedicated
   - 1 volume per pod, which is kept when the service is uninstalled
@@ -132,13 +138,24 @@ carry:
   values:
     - {path: external, reason: Its node ports and its host belong to the original.}
 volumeBackups:
-  - note: Only topics with their settings, users and ACLs are backed up. Records and consumer offsets are not; mirror them to a second cluster.
+  - when: {path: backup.records, equals: true}
+    note: Partitions are read one after the other, so a backup is not of one moment. Restored records get new offsets, and consumer groups follow them.
+    hooks:
+      script: backup/records.py
+      image: docker.io/library/python:3.13-slim
+      export: python3 -c "$SCRIPT" export
+      import: python3 -c "$SCRIPT" import
+      count: python3 -c "$SCRIPT" count
+      unit: records
+  - note: Only topics with their settings, users and ACLs are backed up. Records and consumer offsets are not; that takes backup.records, from version 1.7.0.
     hooks:
       script: backup/hooks.sh
       export: bash -c "$SCRIPT" hooks export
       import: bash -c "$SCRIPT" hooks import
       count: awk '$1 == "topic" {topics++} END {print topics + 0}'
       unit: topics
+drill:
+  - values: {metrics: {enabled: false, operator: false}}
 rebuild:
   - component: server
     when: [{path: replicas, above: 2}, {path: controllers, equals: 0}]
@@ -182,6 +199,18 @@ consoles:
     summary: All topics with their partitions and replicas.
     container: kafka
     command: [bash, -c, ". /etc/kafka/settings/admin.sh; kafka topics --describe"]
+  - name: sizes
+    title: Topic sizes
+    summary: The size of each topic on disk, without its replicas. A backup reads about as much.
+    container: kafka
+    command:
+      - bash
+      - -c
+      - |
+        . /etc/kafka/settings/admin.sh
+        kafka log-dirs --describe | grep -o '"partition":"[^"]*","size":[0-9]*' | tr -d : | awk -F '"' '$7 + 0 >= size[$4] {size[$4] = $7 + 0}
+          END {for (one in size) {topic = one; sub(/-[0-9]+$/, "", topic); sum[topic] += size[one]}
+               for (topic in sum) if (topic !~ /^__/) printf "%10.1f MiB  %s\n", sum[topic] / 1048576, topic}' | sort -rn
 clients:
   - name: kcat
     environment: {KCAT_CONFIG: "{file}"}
@@ -305,4 +334,3 @@ snippets:
 notes: >-
   Clients outside the cluster need external.enabled or a forwarded port, because Kafka sends them to the address of each broker.
   After going from one broker to three, the topics that exist keep their one replica.
-  Backups have topics, users and ACLs, but no records and no consumer offsets. For these, keep a second cluster up to date with MirrorMaker.

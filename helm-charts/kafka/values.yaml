@@ -48,6 +48,11 @@ persistence:
   size: 5Gi
   storageClass: ""
 
+backup:                        # what the portal's backups have besides topics, users and ACLs
+  records: true                # records and consumer offsets
+  topics: ["*"]                # of these topics; * stands for any text
+  index: https://pypi.org/simple   # the jobs fetch Kafka's Python client from here, checked by digests
+
 external:                      # for clients outside the cluster: one node port for each broker
   enabled: false
   firstNodePort: 31090         # broker 0 has this port, broker 1 the next …

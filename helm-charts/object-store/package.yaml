@@ -145,6 +145,8 @@ volumeBackups:
       import: python3 -c "$SCRIPT" import
       count: python3 -c "$SCRIPT" count
       unit: objects
+drill:
+  - values: {service: null, ingress: null, metrics: {enabled: false, operator: false}}
 rebuild:
   - component: master
     when: {path: master.replicas, equals: 3}

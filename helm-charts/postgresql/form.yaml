@@ -172,7 +172,7 @@ properties:
     type: object
     title: Bound services
     properties:
-      objectStore: {use: binding, title: Object store, description: The binding Secret of an object store. Backups go there., form: {accepts: s3}}
+      objectStore: {use: binding, title: Object store, description: The binding Secret of an object store. Backups go there., form: {accepts: s3, showIf: {path: backup.enabled, equals: true}, keepIfSet: true}}
   backup:
     type: object
     title: Backups
@@ -181,7 +181,7 @@ properties:
         type: boolean
         title: Backups to a bound object store
         description: In place of the organization's backup storage. These backups are neither encrypted nor drilled.
-        form: {group: Storage, level: advanced}
+        form: {group: Storage, level: advanced, showIf: {path: backup.enabled, equals: true}}
       schedule:
         type: string
         title: Base backup schedule
@@ -210,8 +210,19 @@ properties:
         pattern: ^$|^[A-Za-z0-9][A-Za-z0-9._-]*(/[A-Za-z0-9][A-Za-z0-9._-]*)*$
         words: a folder of the bucket without a slash at either end, such as backups/orders
         form: {group: Storage, level: advanced, showIf: {path: backup.enabled, equals: true}}
+      processes:
+        type: integer
+        title: Backup processes
+        description: How many copy a base backup or restore it. Each needs about 40 MiB of backup.resources.memory.
+        minimum: 1
+        maximum: 32
       resources: {use: resources, title: Backup sidecar resources, properties: {cpu: {form: null}, memory: {form: null}, cpuLimit: {form: null}}}
-      image: {use: otherImage, title: curl image}
+      image: {type: object, title: Unused image, description: Accepted from values that were written for versions before 2.0.0., additionalProperties: true}
+  pgbackrest:
+    type: object
+    title: pgBackRest
+    properties:
+      image: {use: otherImage, title: pgBackRest image}
   archive:
     type: object
     title: Archive in the backup storage
@@ -242,7 +253,7 @@ properties:
         description: "A backup folder in the bound object store, such as NAMESPACE/NAME. Read only at the first start. Empty: an empty database."
         pattern: ^$|^[A-Za-z0-9][A-Za-z0-9._-]*(/[A-Za-z0-9][A-Za-z0-9._-]*)*$
         words: a folder of the bucket without a slash at either end, such as backups/orders
-        form: {group: Storage, level: advanced, installOnly: true, keepIfSet: true}
+        form: {group: Storage, level: advanced, installOnly: true, showIf: {path: restore.prefix, not: ""}, keepIfSet: true}
       time:
         type: string
         title: Recovery target time

@@ -13,7 +13,13 @@ plans:
   - {name: small, title: Small, summary: "A tenth of a core, 256 MiB of memory, 5 GiB of disk. For trying things out and small applications.", values: plans/small.yaml, recommended: true}
   - {name: standard, title: Standard, summary: "Three servers, each 1 core, 2 GiB of memory, 50 GiB of disk. Each commit is on two of them, so one can fail.", values: plans/standard.yaml}
   - {name: large, title: Large, summary: "Three servers, each 4 cores, 16 GiB of memory, 500 GiB of disk. Each commit is on two of them, so one can fail.", values: plans/large.yaml}
-requires: {kubernetes: ">=1.29.0-0", storage: true}
+requires:
+  kubernetes: ">=1.29.0-0"
+  storage: true
+  downloads:
+    - when: [{path: replicas, above: 1}, {path: patroni.image.tag, equals: 3.13-slim}]
+      path: patroni.index
+      text: Each new server fetches Patroni, and does not start without it. That holds for a restore too.
 creates:
   - 1 StatefulSet with a pod for each server
   - 1 volume per pod, which is kept when the service is uninstalled
@@ -21,7 +27,7 @@ creates:
   - 2 Secrets, one with the passwords and one for applications to bind to
   - 1 ConfigMap, 1 PodDisruptionBudget and 1 NetworkPolicy
   - With several servers, 4 more ConfigMaps and a service account with a Role, for Patroni
-  - With backups, 1 CronJob and a small sidecar in each server pod
+  - With backups, 1 CronJob and a sidecar with pgBackRest in each server pod
 nodes:
   - component: server
     title: Server
@@ -134,9 +140,8 @@ backups:
     folder: archive.prefix
     restores: archive.restore
     container: postgresql
-    sidecar: store
+    format: 2
     command: [bash, /etc/postgresql/conf/archive.sh]
-    unit: rows
 standby: {enabled: restore.follow, component: server, command: [bash, /etc/postgresql/conf/standby.sh]}
 carry:
   find: {component: server, command: [bash, /etc/postgresql/conf/carry.sh]}
@@ -164,6 +169,25 @@ carry:
       reason: No subscription runs in the copy. Disable its subscriptions and set their slot_name to NONE before you remove this value.
 volumeBackups:
   - {when: {path: restore.follow, equals: true}, unsupported: A standby is backed up once it is promoted.}
+drill:
+  - values:
+      replicas: 1
+      synchronous: {replicas: 0}
+      resources: {cpu: 100m, memory: 512Mi}
+      settings: {sharedBuffers: 64MB, extra: {huge_pages: "off"}}
+      metrics: {enabled: false, operator: false}
+    unit: rows
+    count: |
+      PGPASSWORD=$(cat /etc/postgresql/auth/admin-password) PGOPTIONS="-c statement_timeout=0 -c search_path=pg_catalog"
+      export PGPASSWORD PGOPTIONS PGHOST=$HOST PGUSER=postgres PGDATABASE=postgres
+      for _ in $(seq 30); do ! pg_isready -q || break; sleep 1; done
+      psql -XAtq0 -c "SELECT datname FROM pg_database WHERE datallowconn AND datconnlimit <> -2" | while IFS= read -r -d '' PGDATABASE; do
+        psql -XAtq -v ON_ERROR_STOP=1 <<<"SELECT format('SELECT count(*) FROM ONLY %s', oid::regclass) FROM pg_class
+          WHERE relkind = 'r' AND relpersistence = 'p' AND relnamespace::regnamespace::text NOT IN ('pg_catalog', 'information_schema') \\gexec"
+      done | awk '{rows += $1} END {printf "%.0f\n", rows}'
+download:
+  - extension: dump
+    command: [bash, -c, 'PGDATABASE=$APP_DATABASE exec pg_dump --format=custom --host=/var/run/postgresql --username=postgres']
 rebuild:
   - component: server
     when: {path: replicas, above: 1}

@@ -53,11 +53,15 @@ backup:
   keep: 7                      # backups; WAL is kept back to the oldest
   archiveTimeout: 60           # seconds until a partial WAL segment is archived: the maximum data loss
   prefix: ""                   # folder in the bucket; empty: NAMESPACE/NAME
-  resources: {cpu: 20m, cpuLimit: "", memory: 64Mi}
+  processes: 2                 # that copy a base backup or restore it; each needs about 40 MiB of backup.resources.memory
+  resources: {cpu: 20m, cpuLimit: "", memory: 160Mi}
+  image: {}                    # unused; it is accepted from values that were written for versions before 2.0.0
+
+pgbackrest:
   image:
     registry: docker.io
-    repository: curlimages/curl
-    tag: "8.22.0"
+    repository: percona/percona-pgbackrest
+    tag: 2.59.1-2
     digest: ""
 
 archive:                       # the encrypted archive in the backup storage; the portal sets these

@@ -167,6 +167,21 @@ volumeBackups:
           valkey-server --port 0 --unixsocket /tmp/drill --dir /data --appendonly yes --save "" --databases 1024 &
           until [ "$(valkey-cli -s /tmp/drill PING 2>/dev/null)" = PONG ]; do kill -0 $!; sleep 1; done
           valkey-cli -s /tmp/drill INFO keyspace | awk -F '[=,]' '/^db/ {keys += $2} END {printf "%d\n", keys}'
+drill:
+  - when: {path: cluster.enabled, equals: true}
+    values: &inside {service: null, metrics: {enabled: false, operator: false}}
+  - values: *inside
+    unit: keys
+    count: |
+      REDISCLI_AUTH=$(cat /auth/password) user=$(sed -n 's/^user \([^ ]*\) on .* +@all$/\1/p' /auth/users.acl | head -n 1)
+      export REDISCLI_AUTH
+      ask() { valkey-cli -e -h "$HOST" --user "$user" --no-auth-warning "$@"; }
+      for _ in $(seq 30); do ! ask PING || break; sleep 1; done
+      ask INFO keyspace | awk -F '[=,]' '/^# Keyspace/ {seen = 1} /^db/ {keys += $2} END {if (!seen) exit 1; printf "%d\n", keys}'
+download:
+  - when: {path: cluster.enabled, equals: false}
+    extension: rdb
+    command: [sh, -c, 'REDISCLI_AUTH=$(cat /auth/password) exec valkey-cli --user "$0" --no-auth-warning --rdb -', "{values.auth.username}"]
 rebuild:
   - component: server
     when: [{path: cluster.enabled, equals: true}, {path: cluster.copies, above: 0}]

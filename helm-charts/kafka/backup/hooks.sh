@@ -2,6 +2,8 @@
 # hooks.sh export | import: topics with their settings, users and ACLs; no records and no offsets. The import may be repeated.
 # Each line has fields between tabs, and is one of:
 #   topic NAME PARTITIONS REPLICAS SETTING=VALUE… | user NAME | acl RESOURCE-TYPE NAME PATTERN PRINCIPAL HOST allow|deny OPERATION
+# It reads the start of what records.py has written too.
+# shellcheck disable=SC2034,SC2154,SC2086  # admin.sh reads SERVERS and sets login; the operations are several words
 set -euo pipefail
 umask 077
 mkdir -p /tmp/run /tmp/logs
@@ -68,6 +70,7 @@ while IFS=$'\t' read -ra fields <&3; do
         printf '%s\n' "${fields[@]:4}" >/tmp/run/settings
         kafka configs --alter --entity-type topics --entity-name "$name" --add-config-file /tmp/run/settings >/dev/null
       fi ;;
+    offset | records) break ;;
     user) grep -qxF -- "$name" <<<"$known" || missing+=("$name") ;;
     acl) operations[$(printf '%s\t' "${fields[@]:1:6}")]+=" --operation ${fields[7]//_/}" ;;
   esac

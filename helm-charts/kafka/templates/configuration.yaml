@@ -4,6 +4,7 @@ kind: ConfigMap
 metadata:
   {{- include "common.metadata" . | nindent 2 }}
 data:
+  backup.json: {{ dict "topics" .Values.backup.topics "index" .Values.backup.index "mechanism" .Values.auth.mechanism | toJson | quote }}
   {{- range $roles }}
   {{ . }}.properties: |
     {{- include "kafka.configuration" (dict "context" $ "role" .) | nindent 4 }}

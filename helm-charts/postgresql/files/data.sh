@@ -1,5 +1,5 @@
 #!/bin/bash
-# Works on this server's data: data.sh create | copy HOST | replica [HOST] | timeline | archive_again | prepare | end_pause | restore_database [OPTION…]
+# Works on this server's data: data.sh create | copy HOST | replica [HOST] | timeline | archive_again | prepare | end_pause
 set -euo pipefail
 umask 077
 # shellcheck source=servers.sh
@@ -77,7 +77,6 @@ uncommitted_drop() {
 }
 
 # Restores a base backup and recovers to RESTORE_TIME, or to the end of the WAL, before anybody can connect. A standby recovers as it runs.
-# Takes further options of the server.
 restore_database() {
   local invalid='' drop=''
   echo "start: restoring from $RESTORE_PREFIX${RESTORE_TIME:+ as of $RESTORE_TIME}"
@@ -89,14 +88,14 @@ restore_database() {
     put_in_place
     return
   fi
-  recover "$@" -c "recovery_target_time=$RESTORE_TIME"
+  recover -c "recovery_target_time=$RESTORE_TIME"
   [ -z "$RESTORE_TIME" ] || invalid=$(invalid_databases)
   [ -z "$invalid" ] || drop=$(uncommitted_drop)
   if [ -n "$drop" ]; then
     say "a DROP DATABASE follows that moment: restoring again, up to its start at $drop"
     end_recovery
     unpack_backup
-    recover "$@" -c "recovery_target_lsn=$drop" -c recovery_target_inclusive=off
+    recover -c "recovery_target_lsn=$drop" -c recovery_target_inclusive=off
     invalid=$(invalid_databases)
   fi
   # Another one may be left from a drop that was interrupted long ago.
@@ -126,7 +125,7 @@ SQL
   done
 }
 
-create() { if [ -n "$RESTORE_PREFIX" ]; then restore_database "$@"; else make_database; fi; }
+create() { if [ -n "$RESTORE_PREFIX" ]; then restore_database; else make_database; fi; }
 
 copy() {
   echo "start: copying the data of $1"

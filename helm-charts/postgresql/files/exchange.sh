@@ -1,50 +1,32 @@
-# shellcheck shell=bash
-# Sourced by the other scripts to reach the object store through the sidecar (store.sh). With store=archive it is the backup storage.
-exchange=/exchange patience=600  # seconds for one response
-delays="0.5 1 2 4 8 16 16 16"    # before each further attempt
+# shellcheck shell=bash disable=SC2034,SC2094,SC2154  # folder.sh sets and reads its variables; a pipe is opened for both directions
+# Sourced by the other scripts to run pgBackRest in the sidecar (pgbackrest.sh).
+exchange=/exchange patience=60  # seconds for which a request to the object store is repeated
 
-# exchange PUT|GET|DELETE KEY, LIST PREFIX AFTER, NEXT PREFIX TOKEN, or NEW. Put the request body into $carried; the response is left there.
-# Sets status, and answer to the status with the server's words.
-begin_exchange() { id=$exchange/${store:-bound}-$BASHPID-$RANDOM$RANDOM carried=$id.data; }
-exchange() {
-  local waited delay words
-  for delay in $delays ""; do
-    status=000 answer="no response within $patience seconds" waited=0
-    echo "$*" >"$id.new"
-    mv "$id.new" "$id.ask"
-    until [ -e "$id.said" ]; do
-      [ $waited -lt $((patience * 10)) ] || { rm -f "$id".*; return 1; }
-      waited=$((waited + 1))
-      sleep 0.1
-    done
-    read -r status words <"$id.said"
-    answer="status $status${words:+, $words}"
-    rm -f "$id.said"
-    [[ -n $delay && ($status =~ ^(000|408|429|50[0234])$ || $words = RequestTimeout:*) ]] || break
-    sleep "$delay"
+# Runs pgBackRest on the open folder, and returns its exit code. After a failure, $answer has the cause on one line.
+pgbackrest() {
+  local id=$exchange/$BASHPID-$RANDOM$RANDOM code=125 alive both result
+  printf '%s\n' "${key##*/}" "--repo1-path=/$prefix" "--io-timeout=$patience" "$@" >"$id.ask"
+  mkfifo "$id.alive" "$id.done"
+  exec {alive}<>"$id.alive" {both}<>"$id.done" {result}<"$id.done"
+  for _ in $(seq "$patience"); do
+    [ ! -p $exchange/requests ] || echo "${id##*/}" 1<>$exchange/requests
+    ! read -r -t 1 -u "$result" _ || break
   done
-  [[ $status = 2* ]]
+  exec {both}>&-
+  read -r -u "$result" code || code=125
+  answer="the container store did not run pgBackRest to its end"
+  if [ "$code" = 0 ]; then cat "$id.out"; elif [ -s "$id.error" ]; then answer=$(cause <"$id.error"); fi
+  rm -f "$id".*
+  exec {alive}>&- {result}>&-
+  return "$code"
 }
-end_exchange() { rm -f "$id".*; }
 
-elements() { { grep -o "<$1>[^<]*</$1>" "$carried" || true; } | sed 's/<[^>]*>//g'; }
-
-# Prints every key that begins with PREFIX; with a second argument, only the keys after it. A page may be empty and not be the last.
-keys() {
-  local request=(LIST "$@") found
-  begin_exchange
-  while exchange "${request[@]}"; do
-    found=$(elements Key)
-    [ -z "$found" ] || echo "$found"
-    case $(elements IsTruncated) in
-      false) end_exchange; return 0 ;;
-      true) if [ -n "$found" ]; then request=(LIST "$1" "${found##*$'\n'}"); else request=(NEXT "$1" "$(elements NextContinuationToken)"); fi ;;
-      *) break ;;
-    esac
-    [ -n "${request[2]}" ] || break
-  done
-  [[ $status != 2* ]] || answer="its response is not a whole listing"
-  end_exchange
-  echo "the object store did not list its objects ($answer)" >&2
-  return 1
+# Shortens an error to its first lines and the words of the object store.
+cause() {
+  local text
+  text=$(cat)
+  {
+    sed -E '/^ *(\*\*\*|HINT:|\[RETRY)/,$d; s/^.*ERROR: (\[[0-9]+\]: )?//' <<<"$text" | head -n 2 | cut -c-250
+    tr -d '\n' <<<"$text" | sed -n 's|.*<Code>\([^<]*\)</Code>.*<Message>\([^<]*\)</Message>.*|\1: \2|p' | cut -c-200
+  } | tr -s ' \n' ' ' | sed 's/ $//'
 }

@@ -1,77 +1,80 @@
 # shellcheck shell=bash disable=SC2034  # the scripts that source it use its variables
-# Sourced by the scripts that read or write a folder of backups:
-#   base/LABEL/part-N       a base backup: the pieces of a tar.gz
-#   base/LABEL/manifest     written last
-#   log-ID/NAME.gz          the WAL of the database with this system identifier; pg_upgrade gives it a new one
-#   database, log/NAME.gz   in a bound object store: the identifier of the folder's first database, and its WAL
-# In the backup storage, parts and WAL are OpenPGP messages.
+# Sourced by the scripts that read or write a folder of backups. It is a repository of pgBackRest, with a stanza db-ID for each system
+# identifier: pg_upgrade gives the database a new one. It is encrypted in the backup storage, and not in a bound object store.
 settings=/etc/postgresql/conf
 # shellcheck source=exchange.sh
 . $settings/exchange.sh
+# shellcheck source=old-format.sh
+. $settings/old-format.sh
 gapless=/tmp/archive-gapless  # names the base backup and the timeline between which no WAL is missing
 
 say() { echo "backup: $*" >&2; }
 stop() { say "$*"; exit 1; }
-entry() { sed -n "s/^$2=//p" <<<"$1"; }
-new_label() { date -u +%Y%m%dT%H%M%SZ; }
 identifier() { LC_ALL=C pg_controldata -D "$1" | sed -n 's/^Database system identifier: *//p'; }
 
 # Takes a prefix, and the file with its key if it is in the backup storage.
-open_folder() { prefix=$1 key=$2 store=${2:+archive}; }
+open_folder() { prefix=$1 key=$2; }
 open_folder "$BACKUP_PREFIX" "${BACKUP_KEY:-}"
 
-pgp() {
-  gpg --batch --quiet --no-options --no-keyring --no-autostart --no-symkey-cache --no-random-seed-file --lock-never --trust-model always \
-    --homedir /tmp --no-permission-warning --pinentry-mode loopback --passphrase-file "$key" "$@"
-}
-# The key is 256 random bits, so it needs no stretching.
-encrypt() { if [ -z "$key" ]; then cat; else pgp --symmetric --cipher-algo AES256 --s2k-digest-algo SHA256 --s2k-count 65536 -z 0; fi; }
-# Decrypts $carried in place. gpg also succeeds on a message that is not encrypted at all, so its status decides.
-decrypt() {
-  [ -n "$key" ] || return 0
-  pgp --status-file "$id.status" --decrypt <"$carried" >"$id.plain" 2>/dev/null && grep -qx '.GNUPG:. DECRYPTION_OKAY' "$id.status" && mv "$id.plain" "$carried"
-}
+names() { pgbackrest repo-ls "$@" || { say "the object store did not list $prefix ($answer)"; return 1; }; }
+remove() { for path; do pgbackrest repo-rm --recurse "$path" || say "could not delete $prefix/$path ($answer)"; done; }
 
-# Prints the label of every complete backup, oldest first.
-finished() { keys "$prefix/base/" | sed -n "s|^$prefix/base/\([^/]*\)/manifest\$|\1|p" | sort; }
-
-manifest_of() {
-  begin_exchange
-  exchange GET "$prefix/base/$1/manifest" || { end_exchange; say "the object store did not return the manifest of $1 ($answer)"; return 1; }
-  cat "$carried"
-  grep -q ^log= "$carried" || echo log=log
-  end_exchange
+# Prints a line for each complete backup, oldest first: END LABEL IDENTIFIER VERSION BYTES START-LSN full|incr|old
+backups() {
+  local info own old
+  info=$(pgbackrest info --output=json || stop "the object store did not list $prefix ($answer)") || exit 1
+  # The end is rounded up: no moment before it can be restored from that backup.
+  own=$(perl -MJSON::PP -MPOSIX -0e 'for my $stanza (@{decode_json <>}) {
+    $_->{status}{code} == 99 and print($_->{status}{message}), exit 1 for @{$stanza->{repo}};
+    print join(" ", strftime("%FT%TZ", gmtime $_->{timestamp}{stop} + 1), $_->{label}, $stanza->{name} =~ s/^db-//r,
+      $stanza->{db}[0]{version}, $_->{info}{size}, $_->{lsn}{start}, $_->{type}), "\n" for @{$stanza->{backup}};
+  }' <<<"$info") || stop "the backups in $prefix could not be read ($(cause <<<"$own"))"
+  old=$(old_backups) || exit 1
+  printf '%s\n' "$old" "$own" | sed '/^$/d' | sort
 }
 
-# Prints the WAL folder of a system identifier.
-log_of() {
-  local known=/tmp/owner-${prefix//\//+}
-  [ -z "$key" ] || { echo "log-$1"; return; }
-  if [ ! -s "$known" ]; then
-    begin_exchange
-    ! exchange GET "$prefix/database" || mv "$carried" "$known"
-    end_exchange
-    [ -s "$known" ] || { [ "$status" = 404 ] && echo log; return; }
+# A prefix in a bound object store belongs to the first database that writes to it, and to those that pg_upgrade makes of it: another
+# one would delete its backups. Takes a system identifier.
+refuse_other_owner() {
+  local owners
+  [ -z "$key" ] || return 0
+  owners=$(names archive | sed 's/^db-//' && first_database) || exit 1
+  [ -z "$owners" ] || grep -qxFf <(echo "$1"; cat "$PGDATA/upgraded-from" 2>/dev/null) <<<"$owners" ||
+    stop "$prefix holds the backups of another database. Set backup.prefix to another folder, or empty that one."
+}
+
+# Runs pgBackRest for this server's database. Its stanza is created at the first use.
+in_stanza() {
+  local identity own
+  identity=$(identifier "$PGDATA") own=("--stanza=db-$identity" "--pg1-path=$PGDATA")
+  pgbackrest "${own[@]}" "$@" && return
+  local code=$?
+  [[ $answer = *FileMissingError* || $answer = *"unable to open missing file"* || $answer = *"unable to load info file"* ]] || return $code
+  refuse_other_owner "$identity"
+  { flock 9; pgbackrest "${own[@]}" stanza-create --no-online; } 9>/tmp/stanza.lock && pgbackrest "${own[@]}" "$@"
+}
+
+# Takes the name of a WAL file and its path. Returns 1 when the folder has no such file, and more when that cannot be told.
+get_wal() {
+  local data=$PGDATA code=0
+  [ ! -e global/pg_control ] || data=$PWD
+  identity=$(identifier "$data")
+  pgbackrest archive-get "--stanza=db-$identity" "--pg1-path=$data" "$1" "$(realpath -m "$2")" || code=$?
+  if [ $code = 0 ]; then return; fi
+  if [ $code != 1 ]; then
+    local stanzas why=$answer
+    stanzas=$(patience=5 names archive 2>/dev/null) && ! grep -qx "db-$identity" <<<"$stanzas" || { answer=$why; return $code; }
   fi
-  if [ "$(cat "$known")" = "$1" ]; then echo log; else echo "log-$1"; fi
+  old_wal "$identity" "$1" "$2"
 }
 
-# Prints the WAL folder that a system identifier may write to. A prefix in a bound object store belongs to the first database that
-# writes to it, and to those that pg_upgrade makes of it: another one would delete its backups.
-claim() {
-  local owner
-  if [ -z "$key" ] && [ "$(cat /tmp/claimed 2>/dev/null)" != "$1" ]; then
-    begin_exchange
-    if exchange GET "$prefix/database"; then owner=$(cat "$carried")
-    elif [ "$status" = 404 ]; then echo "$1" >"$carried"; owner=$1; exchange PUT "$prefix/database" || owner=
-    else owner=; fi
-    end_exchange
-    [ -n "$owner" ] || stop "could not read the owner of $prefix from the object store ($answer). This will be retried."
-    [ "$owner" = "$1" ] || grep -qsxF "$owner" "${PGDATA:-}/upgraded-from" || [ -n "$(keys "$prefix/log-$1/")" ] ||
-      stop "$prefix holds the backups of another database. Set backup.prefix to another folder, or empty that one."
-    echo "$1" >/tmp/claimed
-  fi
-  log_of "$1"
+# Prints the names of the WAL segments of a system identifier.
+segments() {
+  local log
+  {
+    names "archive/db-$1" --recurse || exit 1
+    if has_old; then log=$(old_log "$1") && names "$log"; fi
+  } | sed -nE 's|^(.*/)?([0-9A-F]{24})(-[0-9a-f]+)?\.[a-z0-9]+$|\2|; T; /^[0-9A-F]{24}$/p' | sort -u
 }
 
 segment_at() { echo $((16#${1%/*} << 8 | 16#${1#*/} >> 24)); }
@@ -87,60 +90,32 @@ segments_between() {
   print_before $((16#${2:0:8})) $(((16#${2:8:8} << 8 | 16#${2:16}) + 1))
 }
 
-# Succeeds when the object store has all WAL of a backup. Takes its manifest and the last segment.
+# Succeeds when the object store has all WAL of a backup. Takes its system identifier, its start and the last segment.
 has_all_wal() {
-  local folder needed names
-  folder=$prefix/$(entry "$1" log)/
-  needed=$(segments_between "$(entry "$1" start)" "$2")
-  names=$(keys "$folder" "$folder${needed:0:24}") || exit 1
-  ! grep -qvxFf <(sed 's|.*/||; s/\.gz$//' <<<"$names") <<<"$needed"
+  local stored
+  stored=$(segments "$1") || exit 1
+  ! grep -qvxFf <(echo "$stored") <<<"$(segments_between "$2" "$3")"
 }
 
-# Prints the labels to keep, of those given: the newest BACKUP_KEEP. In the backup storage also the first one of as many days, so that
+# Prints the lines of `backups` to keep: the newest BACKUP_KEEP. In the backup storage, all since the first one of as many days, so that
 # backups on demand do not shorten the time that can be restored.
 kept() {
-  {
-    tail -n "$BACKUP_KEEP" <<<"$1"
-    [ -z "$key" ] || uniq -w 8 <<<"$1" | tail -n "$BACKUP_KEEP"
-  } | sort -u
+  local oldest
+  if [ -z "$key" ]; then tail -n "$BACKUP_KEEP" <<<"$1"; return; fi
+  oldest=$({ tail -n "$BACKUP_KEEP" <<<"$1"; uniq -w 10 <<<"$1" | tail -n "$BACKUP_KEEP"; } | sort | sed -n 1p)
+  awk -v oldest="$oldest" '$0 >= oldest' <<<"$1"
 }
 
-# Deletes the other backups, older incomplete ones, and the WAL that no kept backup needs.
+# Deletes the backups that no kept one builds on, and their WAL. Takes the lines of `backups`.
 expire() {
-  local all labels label manifest start name folder
-  local -A begins
-  all=$(finished)
-  labels=$(kept "$all")
-  [ -n "$labels" ] || return 0
-  for label in $(tac <<<"$labels"); do
-    manifest=$(manifest_of "$label")
-    start=$(entry "$manifest" start)
-    [[ $start =~ ^[0-9A-F]+/[0-9A-F]+$ ]] || stop "the manifest of $label is damaged. Delete $prefix/base/$label."
-    begins[$(entry "$manifest" log)]=$(printf '%08X%08X' "$((16#${start%/*}))" "$((16#${start#*/} >> 24))")
+  local keeping identity other fulls
+  keeping=$(kept "$1") identity=$(identifier "$PGDATA")
+  ! grep -q ' old$' <<<"$keeping" || return 0  # their WAL continues in the stanza
+  remove_old
+  for other in $(cut -d' ' -f3 <<<"$1" | sort -u); do
+    # Until a major upgrade is confirmed, the former database may return to its stanza.
+    [[ $keeping = *" $other "* || -n ${UPGRADE_FROM:-} ]] || remove "backup/db-$other" "archive/db-$other"
   done
-  keys "$prefix/" | while read -r name; do
-    name=${name#"$prefix"/} folder=${name%%/*} label=${name#*/} label=${label%%/*}
-    if [ "$folder" = base ]; then [[ $labels != *"$label"* && ($all = *"$label"* || $label < $labels) ]] || continue
-    elif [[ $name =~ ^log(-[0-9]+)?/[0-9A-F]{24} ]]; then [[ -z ${begins[$folder]:-} || ${label:8:16} < ${begins[$folder]} ]] || continue
-    else continue; fi
-    begin_exchange
-    exchange DELETE "$prefix/$name" || say "could not delete $prefix/$name ($answer)"
-    end_exchange
-  done
-}
-
-# Extracts and verifies a backup. Takes its label and a directory.
-extract() {
-  local manifest version number
-  manifest=$(manifest_of "$1")
-  version=$(entry "$manifest" version)
-  [ "${version%%.*}" = "$PG_MAJOR_WANTED" ] || stop "the backup $1 is from PostgreSQL $version. Restore it with that major version."
-  for number in $(seq "$(entry "$manifest" parts)"); do
-    begin_exchange
-    exchange GET "$(printf '%s/base/%s/part-%05d' "$prefix" "$1" $((number - 1)))" || { end_exchange; stop "the object store did not return part $number of $1 ($answer)"; }
-    decrypt || { end_exchange; stop "part $number of $1 is damaged, or has another key"; }
-    cat "$carried"
-    end_exchange
-  done | gunzip 2>/dev/null | tar -x -C "$2" 2>/tmp/tar || stop "the backup $1 could not be extracted: $(head -1 /tmp/tar)"
-  pg_verifybackup --quiet --no-parse-wal "$2" || stop "the backup $1 failed verification"
+  fulls=$(awk -v identity="$identity" '$3 == identity "" {print substr($2, 1, 16)}' <<<"$keeping" | sort -u | wc -l)
+  pgbackrest expire "--stanza=db-$identity" "--repo1-retention-full=$fulls" || say "earlier backups could not be deleted ($answer)"
 }

@@ -27,6 +27,7 @@ ln -sf "$VOLUME/fence.conf" $socket/fence.conf
 # A stale lock file from a killed server: its PID belongs to a container that no longer exists.
 rm -f "$PGDATA/postmaster.pid"
 
+[ ! -d /exchange ] || bash $settings/backup.sh serve &
 while is_standby; do sleep 10; bash $settings/data.sh end_pause || true; done &
 
 if [ -n "${SCOPE:-}" ]; then

@@ -10,6 +10,7 @@
 {{- define "postgresql.storeEnv" -}}
 - {name: BACKUP_PREFIX, value: {{ include "postgresql.backupPrefix" . | quote }}}
 - {name: BACKUP_KEEP, value: {{ .Values.backup.keep | quote }}}
+- {name: BACKUP_PROCESSES, value: {{ .Values.backup.processes | quote }}}
 - {name: RESTORE_PREFIX, value: {{ .Values.restore.prefix | quote }}}
 {{- /* recovery_target_time takes no Z for UTC */}}
 - {name: RESTORE_TIME, value: {{ .Values.restore.time | replace "Z" "+00" | quote }}}
@@ -21,7 +22,7 @@
 {{- end }}
 {{- end }}
 
-{{/* What the server mounts to use the sidecar. It gets the encryption keys, but not those of the bucket. */}}
+{{/* What the server mounts to use the sidecar. It gets the encryption keys, for backups in the old format. */}}
 {{- define "postgresql.storeMounts" -}}
 - {name: exchange, mountPath: /exchange}
 {{- if or .Values.archive.prefix .Values.archive.restore }}
@@ -42,18 +43,19 @@
 {{- end -}}
 {{- end }}
 
-{{/* The sidecar that accesses the object store. It starts before the other containers and stops after them. */}}
+{{/* The sidecar with pgBackRest. It starts before the other containers and stops after them. */}}
 {{- define "postgresql.store" -}}
 - name: store
   restartPolicy: Always
-  {{- include "common.containerImage" (dict "context" . "image" .Values.backup.image) | nindent 2 }}
+  {{- include "common.containerImage" (dict "context" . "image" .Values.pgbackrest.image) | nindent 2 }}
   {{- include "common.containerSecurity" . | nindent 2 }}
-  command: [sh, /etc/postgresql/conf/store.sh]
+  command: [bash, /etc/postgresql/conf/pgbackrest.sh]
   {{- include "common.resources" (dict "context" . "values" .Values.backup) | nindent 2 }}
   volumeMounts:
     - {name: configuration, mountPath: /etc/postgresql/conf, readOnly: true}
     - {name: exchange, mountPath: /exchange}
-    - {name: memory, mountPath: /memory}
+    - {name: data, mountPath: {{ include "postgresql.volume" . }}}
+    - {name: socket, mountPath: /var/run/postgresql}
     {{- if or .Values.archive.prefix .Values.archive.restore }}
     - {name: archive, mountPath: /archive, readOnly: true}
     {{- end }}
@@ -63,8 +65,6 @@
 {{- define "postgresql.storeVolumes" -}}
 - name: exchange
   emptyDir: {sizeLimit: 1Gi}
-- name: memory
-  emptyDir: {medium: Memory, sizeLimit: 1Mi}
 {{- if or .Values.archive.prefix .Values.archive.restore }}
 - name: archive
   secret: {secretName: {{ .Values.archive.secret | quote }}, defaultMode: 0440}
@@ -72,7 +72,9 @@
   secret:
     secretName: {{ .Values.archive.secret | quote }}
     defaultMode: 0440
+    optional: true
     items:
+      - {key: is-new, path: is-new}
       {{- if .Values.archive.prefix }}
       - {key: key, path: key}
       {{- end }}

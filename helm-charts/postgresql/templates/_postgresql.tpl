@@ -49,7 +49,7 @@
 {{- if or .Values.backup.enabled .Values.archive.prefix -}}
 {{- $own = merge $own (dict
   "archive_mode" "on"
-  "archive_command" "bash /etc/postgresql/conf/backup.sh archive \"%p\" \"%f\""
+  "archive_command" "bash /etc/postgresql/conf/backup.sh archive \"%p\" \"%f\" # by pgbackrest, which looks for its name here"
   "archive_timeout" (int .Values.backup.archiveTimeout)
 ) -}}
 {{- end -}}

@@ -24,8 +24,6 @@ spec:
         spec:
           restartPolicy: Never
           {{- include "common.pod" (dict "context" . "uid" 999) | nindent 10 }}
-          initContainers:
-            {{- include "postgresql.store" . | nindent 12 }}
           containers:
             - name: backup
               {{- include "common.containerImage" (dict "context" .) | nindent 14 }}
@@ -39,7 +37,6 @@ spec:
               volumeMounts:
                 - {name: configuration, mountPath: /etc/postgresql/conf, readOnly: true}
                 - {name: auth, mountPath: /etc/postgresql/auth, readOnly: true}
-                - {name: exchange, mountPath: /exchange}
                 - {name: tmp, mountPath: /tmp}
           volumes:
             - name: configuration
@@ -51,5 +48,4 @@ spec:
                 defaultMode: 0440
             - name: tmp
               emptyDir: {sizeLimit: 64Mi}
-            {{- include "postgresql.storeVolumes" . | nindent 12 }}
 {{- end }}

@@ -12,7 +12,7 @@ data:
   {{- if .Values.restore.follow }}
   standby: "true"
   {{- end }}
-  {{- (.Files.Glob "files/*.sh").AsConfig | nindent 2 }}
+  {{- (.Files.Glob "files/*.{sh,pl}").AsConfig | nindent 2 }}
   {{- if include "postgresql.hasPatroni" . }}
   {{- (.Files.Glob "files/*.{py,txt}").AsConfig | nindent 2 }}
   {{- end }}

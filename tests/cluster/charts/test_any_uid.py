@@ -161,5 +161,5 @@ def test_postgresql_stores_a_backup_with_platform_assigned_user_ids(
     batch = client.BatchV1Api(made.api.api_client)
     eventually(lambda: batch.read_namespaced_job_status("once", made.namespace).status.succeeded, "the backup", 300)
     output = made.execute("orders-0", "bash", "/etc/postgresql/conf/backup.sh", "list", container="postgresql")
-    assert "parts" in output
+    assert "MiB" in output
     assert all(given(pod) for pod in pods(made))

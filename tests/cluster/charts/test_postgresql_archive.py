@@ -10,8 +10,7 @@ from tests.cluster.charts.test_postgresql_backup import STORE
 
 pytestmark = [pytest.mark.cluster, pytest.mark.slow]
 DROP_NEWEST_SEGMENT = """. /etc/postgresql/conf/folder.sh
-name=$(keys "$prefix/log" | grep -E '/[0-9A-F]{24}.gz' | tail -1)
-begin_exchange; exchange DELETE "$name"; end_exchange; rm $gapless
+remove "archive/$(names archive --recurse | grep -E '/[0-9A-F]{24}-' | tail -1)"; rm $gapless
 """
 
 

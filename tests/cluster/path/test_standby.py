@@ -82,12 +82,12 @@ class Database:
 
     def offer_a_later_timeline(self) -> None:
         """Check what becomes of the history file that a failover leaves while the source stops."""
-        archive = f"bash {SCRIPTS}/backup.sh archive /tmp/history {HISTORY}"
-        self.shell("real", "printf '1\\t0/1000000\\tno recovery target\\n' >/tmp/history")
+        archive = f"bash {SCRIPTS}/backup.sh archive /exchange/{HISTORY} {HISTORY}"
+        self.shell("real", f"printf '1\\t0/1000000\\tno recovery target\\n' >/exchange/{HISTORY}")
         # A fence in another folder, so that the server goes on.
         assert self.shell("real", f"echo on >/tmp/fence.conf; VOLUME=/tmp {archive} 2>/dev/null; echo $?") == "1"
         self.shell("real", archive)
-        fetch = f"cd $PGDATA; bash {SCRIPTS}/backup.sh follow {HISTORY} /tmp/fetched && cat pg_wal/{HISTORY}"
+        fetch = f"cd $PGDATA; bash {SCRIPTS}/backup.sh follow {HISTORY} /exchange/fetched && cat pg_wal/{HISTORY}"
         assert "no recovery target" in self.shell("second", fetch)
 
     def shell(self, cluster: str, script: str) -> str:
