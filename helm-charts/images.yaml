@@ -17,7 +17,7 @@ images:
   - &postgres
     image: docker.io/library/postgres
     tags: ["18.6", "17.12"]
-    used_by: [postgresql, table-store]
+    used_by: [postgresql, table-store, anywhere]
     published: https://github.com/docker-library/official-images/blob/master/library/postgres
     dockerfile: https://github.com/docker-library/postgres/blob/master/Dockerfile-debian.template
     architectures: [amd64, arm64]
@@ -224,7 +224,7 @@ images:
     license: Apache-2.0
   - image: docker.io/restic/restic
     tags: ["0.18.0"]
-    used_by: [backups]
+    used_by: [backups, anywhere]
     published: https://github.com/restic/restic/blob/master/doc/020_installation.rst
     dockerfile: https://github.com/restic/restic/blob/master/docker/Dockerfile.release
     architectures: [amd64, arm64]

@@ -34,6 +34,19 @@ redis:
 keys:
   existingSecret: ""
 
+# Backups of the database and the keys, by restic; off when no Secret is named. Its entries become restic's variables:
+# RESTIC_REPOSITORY (s3:https://host/bucket/folder), RESTIC_PASSWORD, AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY.
+backup:
+  existingSecret: ""
+  # In UTC.
+  schedule: "17 */6 * * *"
+  # Its pg_dump must not be older than the server.
+  postgresImage: docker.io/library/postgres:18.6
+  resticImage: docker.io/restic/restic:0.18.0
+  resources:
+    requests: {cpu: 50m, memory: 128Mi}
+    limits: {memory: 1Gi}
+
 administrator:
   email: admin@anywhere.local
 

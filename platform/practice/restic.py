@@ -12,7 +12,7 @@ from practice.cluster import SimulatedCluster
 from practice.kinds import Obj
 
 SCRIPTS = ("restic.sh", "archive.sh")
-BACKUPS, DRILLS = ("backup", "export"), ("drill", "count")
+BACKUPS, DRILLS = ("backup", "export"), ("drill", "count", "ask")
 KEPT = 20
 NOTE = "This job is not really run here: no data is copied, and sizes and counts are made up."
 FAILURE = "The practice cluster is set to fail commands."
@@ -22,7 +22,7 @@ def _script(pod: Obj) -> tuple[Obj, str] | None:
     """Return the container that runs a backup script, and the script's first argument."""
     for container in (*pod["spec"]["containers"], *(pod["spec"].get("initContainers") or [])):
         for word, action in pairwise(container.get("command") or []):
-            if word.rpartition("/")[2] in SCRIPTS:
+            if word.rpartition("/")[2] in SCRIPTS or (word, action) == ("hook.sh", "ask"):
                 return container, action
     return None
 

@@ -14,7 +14,7 @@ from services.core.actions.service_requests import check_cluster
 from services.core.rules import names
 
 
-def request_adopt(cluster: Cluster, user: User, name: str, namespace: str) -> Operation:
+def request_adopt(cluster: Cluster, user: User, name: str, namespace: str, *, take_over: bool = False) -> Operation:
     """Return the operation that adopts a release as a service.
 
     Raise ClusterNotConnected, or NotFoundFault for a reserved namespace or a guest's.
@@ -26,8 +26,14 @@ def request_adopt(cluster: Cluster, user: User, name: str, namespace: str) -> Op
         kind="adopt",
         organization=cluster.organization,
         requested_by=user,
-        summary=f"Adopt {name}",
+        summary=f"Take {name} over from another portal" if take_over else f"Adopt {name}",
         subject=("none", cluster.pk, name),
         is_first=True,
-        input={"cluster": str(cluster.pk), "name": name, "namespace": namespace, "service": str(uuid4())},
+        input={
+            "cluster": str(cluster.pk),
+            "name": name,
+            "namespace": namespace,
+            "service": str(uuid4()),
+            "take_over": take_over,
+        },
     )

@@ -10,7 +10,18 @@ from services.core.errors import ReleaseNotOwned
 
 def release_of_a_portal(name: str, namespace: str) -> ReleaseNotOwned:
     """Return the error of a release that a portal already manages."""
-    return ReleaseNotOwned(f"A portal already manages the Helm release {name} in {namespace}.")
+    return ReleaseNotOwned(
+        f"A portal already manages the Helm release {name} in {namespace}. "
+        "If that portal is lost, take the release over (--take-over)."
+    )
+
+
+def backups_left_behind(name: str) -> str:
+    """Return the warning for a release whose backups this portal does not know."""
+    return (
+        f"This portal does not know the backups of {name}, and they are off from now on. Turn them on to start again. "
+        "Earlier ones are listed once you set the backup storage with the other portal's recovery key."
+    )
 
 
 class ReleaseNotDeployed(ConflictFault):

@@ -18,7 +18,7 @@ from anywhere.kubernetes.errors import GatewayError
 from anywhere.kubernetes.release_health import service_health
 from anywhere.lib.log_context import ContextPool
 from services.adoption import errors, rules
-from services.adoption.operations import refusal_of
+from services.adoption.operations import of_other_portals, refusal_of
 from services.core.models import Service, ServiceState
 from services.core.operations.release import ownership
 from services.core.operations.release.live_objects import read_live_objects
@@ -29,7 +29,7 @@ MAX_CONNECTIONS = 8
 TOTAL_SECONDS = 20.0
 
 
-def found_releases(cluster: Cluster) -> list[dict[str, Any]]:
+def found_releases(cluster: Cluster, *, with_other_portals: bool = False) -> list[dict[str, Any]]:
     """Return [{name, namespace, revision, status, changed_at, chart, version, app_version, health, reason, note}].
 
     Releases that a portal manages are left out: they carry its label or, if older, have the name of a service. Releases
@@ -46,10 +46,13 @@ def found_releases(cluster: Cluster) -> list[dict[str, Any]]:
         found = list_releases(gateways.kubernetes, cluster.namespace or None)
         found = [one for one in found if one.namespace not in guests]
         free = {"", *ownership.unmanaged_owners({one.owner for one in found}, cluster.organization_id)}
+        foreign = of_other_portals({one.owner for one in found}, cluster) if with_other_portals else set()
         rows = [
             one
             for one in found
-            if one.owner in free and not names.is_reserved(one.namespace) and (one.namespace, one.name) not in known
+            if one.owner in free | foreign
+            and not names.is_reserved(one.namespace)
+            and (one.namespace, one.name) not in known
         ]
         with ContextPool(MAX_CONNECTIONS) as pool:
             details = list(pool.map(lambda one: _details(gateways, one), rows[:MAX_READ]))
@@ -57,7 +60,7 @@ def found_releases(cluster: Cluster) -> list[dict[str, Any]]:
     return [
         {
             "name": one.name, "namespace": one.namespace, "revision": one.revision, "status": one.status,
-            "changed_at": _time(one.changed_at), **more,
+            "changed_at": _time(one.changed_at), "of_other_portal": one.owner in foreign, **more,
         }
         for one, more in zip(rows, details, strict=True)
     ]  # fmt: skip

@@ -2,11 +2,12 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Collection, Mapping, Sequence
 from itertools import islice
 from typing import Any
 
 from django.db import transaction
+from django.utils import timezone
 
 from anywhere.accounts.actions import write_audit
 from anywhere.clusters.connection import access_of
@@ -26,16 +27,23 @@ from anywhere.helm.found_releases import (
     values_of,
 )
 from anywhere.helm.gateway import DEPLOYED
-from anywhere.kubernetes.gateway import Object
+from anywhere.kubernetes import kinds
+from anywhere.kubernetes.gateway import Object, Ref
+from anywhere.kubernetes.objects import mappings_at, name_of
+from anywhere.lib.ids import uuid_of
 from anywhere.operations.registry import handler
 from anywhere.operations.run import Run
 from catalog.rules.values import insert_secrets, put
 from services.adoption import charts, errors, rules
+from services.backups import actions as backups
+from services.backups import selectors as backup_selectors
+from services.backups.models import BackupSchedule
+from services.backups.rules import archives, jobs
 from services.core import extensions
 from services.core.actions import service_choices
 from services.core.actions.service_choices import Choice
 from services.core.errors import InvalidValues
-from services.core.models import ReleaseState, Service
+from services.core.models import ReleaseState, Service, ServiceState
 from services.core.operations.apply.apply_desired_state import save_revision
 from services.core.operations.checks import plan
 from services.core.operations.release import binding, desired_release, ownership, recovery, rendering
@@ -54,7 +62,7 @@ def adopt(run: Run) -> None:
     run.left_behind = "Nothing was changed."
     with recovery.requeued_after_outage(run, cluster), run.connect(access_of(cluster)) as gateways:
         with run.step("read"):
-            release = _find(gateways, cluster, run.input["name"], run.input["namespace"], run.input["service"])
+            release = _find(gateways, cluster, run.input)
             record = read_record(gateways.kubernetes, release)
             if status_of(record) != DEPLOYED:
                 raise errors.release_not_deployed(release.name, status_of(record))
@@ -66,6 +74,8 @@ def adopt(run: Run) -> None:
             choice = _reproducing(cluster, gateways, release, choice, stored)
         with run.step("own"):
             service = _save(run, cluster, choice, release, record, gateways)
+            if release.owner not in ("", str(service.pk)):
+                _end_former_schedules(run, gateways, service, stored)
             _log_differences(run, service, gateways)
             seen = read_live_objects(gateways.kubernetes, stored, release.namespace, events=False)
             if tool := rules.other_manager([*stored, *seen.objects]):
@@ -73,15 +83,28 @@ def adopt(run: Run) -> None:
     run.result = {"service": str(service.pk), "version": choice.version.version}
 
 
-def _find(gateways: Gateways, cluster: Cluster, name: str, namespace: str, service: str) -> FoundRelease:
-    """Return the release; raise ReleaseNotOwned when a portal manages it."""
+def _find(gateways: Gateways, cluster: Cluster, given: Mapping[str, Any]) -> FoundRelease:
+    """Return the release; raise ReleaseNotOwned when a portal manages it, unless it is to be taken from another one."""
+    name, namespace = given["name"], given["namespace"]
     rows = list_releases(gateways.kubernetes, namespace)
     found = next((one for one in rows if one.name == name), None)
     if found is None:
         raise errors.release_not_there(name, namespace)
-    if found.owner not in ("", service) and not ownership.unmanaged_owners([found.owner], cluster.organization_id):
+    free = {"", given["service"], *ownership.unmanaged_owners([found.owner], cluster.organization_id)}
+    if found.owner not in free | (of_other_portals([found.owner], cluster) if given.get("take_over") else set()):
         raise errors.release_of_a_portal(name, namespace)
     return found
+
+
+def of_other_portals(owners: Collection[str], cluster: Cluster) -> set[str]:
+    """Return the release owners that this portal does not know, or only from the organization's recovered backups."""
+    known = Service.objects.filter(pk__in=filter(None, map(uuid_of, owners))).exclude(
+        organization=cluster.organization_id,
+        state=ServiceState.UNINSTALLED,
+        applied_generation=0,
+        release=ReleaseState.NONE,
+    )
+    return set(owners) - {"", *map(str, known.values_list("pk", flat=True))}
 
 
 def refusal_of(release: FoundRelease, record: Object) -> errors.ReleaseNotAdoptable | None:
@@ -163,6 +186,9 @@ def _save(
     objects = [*storage.manifest_of(record), *storage.hooks_of(record)]
     found = effective_values.secrets_among(choice.version, choice.values, objects)
     service.values, service.secrets = found_secrets.moved(choice.values, choice.secrets, found)
+    archive = backup_selectors.declared_archive(choice.version)
+    if release.owner and archive and not effective_values.is_standby(service):  # its portal had added these values
+        service.values = archives.without_added(archive, service.values)
     service.rendered_secrets = sorted(found_secrets.in_objects(objects))
     run.secrets |= service.secret_texts
     service.binding = binding.read(service, gateways, storage.manifest_of(record), release.revision)
@@ -174,11 +200,29 @@ def _save(
             if refusal := find(cluster, [service.package], [service.name]):
                 raise refusal
         service.save(force_insert=True)
+        former = Service.objects.filter(pk=uuid_of(release.owner), organization=cluster.organization).first()
+        if former and former.package_id == service.package_id and backup_selectors.backups_of(former).exists():
+            backups.take_over(former, service)
+            if not former.applied_generation:  # it only stood for these backups
+                former.delete()
         save_revision(run, service)
         detail = {"cluster": cluster.name, "namespace": release.namespace, "operation": str(run.operation.pk)}
         write_audit(cluster.organization, run.operation.requested_by, "service.adopt", service, detail)
         set_owner(gateways.kubernetes, release, str(service.pk))
     return service
+
+
+def _end_former_schedules(run: Run, gateways: Gateways, service: Service, manifest: Sequence[Object]) -> None:
+    """Delete the backup CronJobs that the release's former owner has made; this portal makes its own."""
+    workloads, has_ended = set(map(name_of, manifest)), False
+    for cron_job in gateways.kubernetes.list(kinds.collection("CronJob"), service.namespace, label_selector=jobs.LABEL):
+        if workloads & {one["name"] for one in mappings_at(cron_job, "metadata", "ownerReferences")}:
+            has_ended = True
+            for kind in ("CronJob", "Secret"):
+                gateways.kubernetes.delete(Ref.named(kind, name_of(cron_job), service.namespace))
+    BackupSchedule.objects.filter(service=service).update(next_sync_at=timezone.now())
+    if has_ended and not service.backup_repositories.exists():
+        run.log(errors.backups_left_behind(service.name), level="warning", step="own")
 
 
 def _log_differences(run: Run, service: Service, gateways: Gateways) -> None:

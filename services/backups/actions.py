@@ -9,6 +9,7 @@ from contextlib import suppress
 from datetime import datetime
 from functools import partial
 from typing import Any
+from uuid import uuid4
 
 from django.db import transaction
 from django.db.models import QuerySet
@@ -23,7 +24,15 @@ from anywhere.operations import actions as operations
 from anywhere.operations.models import ACTIVE, Operation
 from services.approvals import twins
 from services.backups import errors, restore_plans, selectors
-from services.backups.models import BackupHooks, BackupSchedule, PendingRestore, ServiceArchive, Storage, VolumeBackup
+from services.backups.models import (
+    BackupHooks,
+    BackupSchedule,
+    Method,
+    PendingRestore,
+    ServiceArchive,
+    Storage,
+    VolumeBackup,
+)
 from services.backups.rules import hooks
 from services.core.actions import service_requests, succession
 from services.core.errors import service_suspended
@@ -36,7 +45,7 @@ from services.policies.rules import cron
 STORAGE_FIELDS = ("endpoint", "bucket", "access_key_id", "secret_access_key")
 
 
-def _changed_storage(organization: Organization, given: Mapping[str, str], *, is_moved: bool) -> Storage:
+def changed_storage(organization: Organization, given: Mapping[str, str], *, is_moved: bool) -> Storage:
     """Return the storage at its new place, not saved; the organization stays locked until the transaction ends."""
     if missing := next((field for field in STORAGE_FIELDS if not given.get(field)), None):
         raise errors.incomplete_storage(missing)
@@ -47,8 +56,25 @@ def _changed_storage(organization: Organization, given: Mapping[str, str], *, is
     has_backups = backups.exclude(repository__service__cluster__is_practice=True).exists()  # those are in no bucket
     if has_backups and place != (storage.endpoint, storage.bucket) and not is_moved:
         raise errors.storage_in_use(storage.bucket)
+    own_key = (storage.keys or {}).get("recovery_key")
+    scheduled = BackupSchedule.objects.filter(
+        service__organization=organization, enabled=True, service__state=ServiceState.PRESENT
+    )
+    if given.get("recovery_key", own_key) != own_key and (
+        has_backups or scheduled.exclude(service__cluster__is_practice=True).exists()
+    ):
+        raise errors.other_recovery_key()
     storage.endpoint, storage.bucket = place
     return storage
+
+
+def cluster_for_bucket(organization: Organization, chosen: Cluster | None) -> Cluster | None:
+    """Return the real cluster from which to reach a bucket: the chosen one, else the oldest that answers."""
+    if chosen:
+        service_requests.check_cluster(chosen)
+        return None if chosen.is_practice else chosen
+    connected = organization.clusters.filter(state=ClusterState.REGISTERED, is_practice=False, reachable=True)
+    return connected.order_by("created_at").first()
 
 
 @transaction.atomic
@@ -56,13 +82,9 @@ def request_storage(
     organization: Organization, user: User, given: Mapping[str, str], cluster: Cluster | None, *, is_moved: bool
 ) -> Operation:
     """Return the operation that tries a storage from a cluster, by default the oldest that answers, and sets it."""
-    bucket = _changed_storage(organization, given, is_moved=is_moved).bucket
-    if cluster is None:
-        connected = organization.clusters.filter(state=ClusterState.REGISTERED, is_practice=False, reachable=True)
-        cluster = connected.order_by("created_at").first()
-    else:
-        service_requests.check_cluster(cluster)
-    place = str(cluster.pk) if cluster and not cluster.is_practice else None
+    bucket = changed_storage(organization, given, is_moved=is_moved).bucket
+    cluster = cluster_for_bucket(organization, cluster)
+    place = str(cluster.pk) if cluster else None
     return operations.request(
         kind="set_backup_storage", organization=organization, summary="Set the backup storage", requested_by=user,
         subject=("storage", organization.pk, bucket),
@@ -73,16 +95,16 @@ def request_storage(
 
 @transaction.atomic
 def set_storage(organization: Organization, user: User | None, given: Mapping[str, str], *, is_moved: bool) -> Storage:
-    """Save where the organization's backups go. The recovery key is created once, and never changes.
+    """Save where the organization's backups go. The recovery key is created once, or is a lost portal's.
 
     Raise StorageInUse for another bucket than the one that has backups, unless they were copied there (`is_moved`).
     """
-    storage = _changed_storage(organization, given, is_moved=is_moved)
+    storage = changed_storage(organization, given, is_moved=is_moved)
     storage.region = given.get("region", "")
     storage.keys = {
         "access_key_id": given["access_key_id"],
         "secret_access_key": given["secret_access_key"],
-        "recovery_key": (storage.keys or {}).get("recovery_key") or secrets.token_hex(32),
+        "recovery_key": given.get("recovery_key") or (storage.keys or {}).get("recovery_key") or secrets.token_hex(32),
     }
     storage.save()
     schedules = BackupSchedule.objects.filter(service__organization=organization)
@@ -191,7 +213,7 @@ def _automatic(service: Service) -> QuerySet[Operation]:
 
 @transaction.atomic
 def request_drill(service: Service, user: User | None) -> Operation:
-    """Return the operation that restores the newest backups onto temporary volumes and counts what they hold."""
+    """Return the operation that restores the newest backups, counts what they hold, and deletes that copy."""
     service = service_requests.lock_present(service)
     if not selectors.backups_of(service).exists():
         raise errors.no_backup(service.name)
@@ -238,18 +260,44 @@ def request_restore(
     """
     plan = restore_plans.plan(source, cluster, at, as_standby=as_standby)
     service, operation = service_requests.request_install(
-        source.organization, user, cluster=cluster, version=plan.state.version, name=name, namespace=namespace,
+        source.organization, user, cluster=cluster, version=plan.version, name=name, namespace=namespace,
         plan=plan.state.plan or None, values=patched(plan.values, values or {}), labels=source.labels,
         secrets=plan.state.secrets, hook_seconds=source.hook_seconds,
     )  # fmt: skip
     succession.inherit(source, service, Occasion.RESTORE)
-    if plan.archive_folder:
-        ServiceArchive.objects.create(service=service, source=source, source_folder=plan.archive_folder, moment=at)
-    else:
-        PendingRestore.objects.create(service=service, source=source, snapshots=plan.snapshots)
+    start_from(plan, source, service, at)
     twins.note_transfer(source, cluster, f"Send its data to {cluster.name}", [selectors.describe_hooks])
     write_audit(source.organization, user, "service.restore_backup", source, {"name": name})
     return operation
+
+
+def start_from(plan: restore_plans.RestorePlan, source: Service, service: Service, at: datetime | None) -> None:
+    """Make the install of a new service restore the plan's backups."""
+    first = plan.backups[0].repository
+    if first.method == Method.ARCHIVE:
+        ServiceArchive.objects.create(service=service, source=source, source_folder=first.folder, moment=at)
+    else:
+        snapshots = {backup.repository.volume: backup.snapshot for backup in plan.backups}
+        PendingRestore.objects.create(service=service, source=source, snapshots=snapshots)
+
+
+def take_over(former: Service, service: Service) -> None:
+    """Give an adopted release the backups of the service that it was before. They continue in the same folders."""
+    now = timezone.now()
+    for repository in former.backup_repositories.all():
+        repository.former_folder, repository.service = repository.folder, service
+        repository.save()
+        if repository.method == Method.ARCHIVE:
+            ServiceArchive.objects.create(service=service, started_at=former.revisions.earliest("number").created_at)
+    for revision in former.revisions.exclude(status="failed"):  # a restore takes the values of its time
+        kept, revision.pk, revision.service, revision.status = revision.secrets, uuid4(), service, "superseded"
+        revision.secrets = kept
+        revision.save(force_insert=True)
+    inherit_hooks(former, service, Occasion.RESTORE)
+    cron = BackupSchedule.objects.filter(service=former).values_list("cron", flat=True).first()
+    BackupSchedule.objects.create(
+        service=service, enabled=True, cron=cron or selectors.default_cron(service), saved_at=now, next_sync_at=now
+    )
 
 
 def inherit_hooks(original: Service, heir: Service, occasion: Occasion) -> None:

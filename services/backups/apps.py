@@ -13,4 +13,4 @@ class BackupsConfig(AppConfig):
     def ready(self) -> None:
         """Register the alert source and the operations."""
         from services.backups import observations  # noqa: F401
-        from services.backups.operations import back_up, storage  # noqa: F401
+        from services.backups.operations import back_up, drill, storage  # noqa: F401

@@ -59,6 +59,13 @@ def storage_in_use(bucket: str) -> StorageInUse:
     )
 
 
+def other_recovery_key() -> InvalidBackupSettings:
+    """Return the error for a key that would not open the backups that the organization has."""
+    return InvalidBackupSettings.of_field(
+        "recovery_key", "This organization has backups with another key. Recover into a new organization."
+    )
+
+
 class NotBackedUp(ConflictFault):
     """The volumes of this service cannot be backed up; the detail says why."""
 
@@ -117,3 +124,17 @@ def shares_binding(other: str) -> str:
 def repeats_schedule(cron_job: str) -> str:
     """Return the note of a restore whose chart has a CronJob that the portal knows nothing about."""
     return f"Its chart has the CronJob {cron_job}, which runs for the copy too unless you turn it off in the values."
+
+
+class NotDownloaded(ConflictFault):
+    """The data of this service cannot be downloaded; the detail says why."""
+
+    code = "backup.not_downloaded"
+    title = "Its data cannot be downloaded"
+
+
+def no_download(service: str, *, is_practice: bool) -> NotDownloaded:
+    """Return the error for a service without a portable format, or without data."""
+    if is_practice:
+        return NotDownloaded(f"{service} is on a practice cluster, so it has no data.")
+    return NotDownloaded(f"Its package has no portable format. Read it with a client: `anywhere connect {service}`.")

@@ -12,6 +12,14 @@ from anywhere.operations.models import Operation
 from services.core.models import Service
 
 
+class Method(models.TextChoices):
+    """How a repository is filled: see operations/methods."""
+
+    VOLUMES = "volumes"
+    EXPORT = "export"
+    ARCHIVE = "archive"
+
+
 class Storage(Row):
     """The S3 bucket of an organization's backups."""
 
@@ -38,6 +46,8 @@ class BackupSchedule(Row):
     drilled_at = models.DateTimeField(null=True, blank=True)  # when a drill was last requested
     problem = models.CharField(max_length=600, blank=True)  # why the cluster does not have the schedule
     operation = models.ForeignKey(Operation, null=True, on_delete=models.SET_NULL, related_name="+")
+    record_digest = models.CharField(max_length=64, blank=True, default="", db_default="")  # of its recovery record
+    record_problem = models.CharField(max_length=600, blank=True, default="", db_default="")  # why that is outdated
 
     INHERITANCE = Inheritance((Occasion.MOVE_INSTALL, *TAKEOVERS), by="services.backups.actions.inherit_schedule")
 
@@ -66,6 +76,8 @@ class VolumeRepository(Row):
 
     service = models.ForeignKey(Service, on_delete=models.CASCADE, related_name="backup_repositories")
     volume = models.CharField(max_length=253)
+    method = models.CharField(max_length=10, choices=Method.choices, default=Method.VOLUMES, db_default=Method.VOLUMES)
+    former_folder = models.CharField(max_length=500, blank=True, default="", db_default="")  # one that it has inherited
     mount = models.JSONField(default=dict)  # rules.jobs.Mount
     is_mounted = models.BooleanField(default=True)
     reported_at = models.DateTimeField(null=True, blank=True)  # the end of the last job that was read
@@ -85,7 +97,7 @@ class VolumeRepository(Row):
     def folder(self) -> str:
         """Return its folder in the bucket."""
         service = self.service
-        return f"anywhere/{service.namespace}/{service.name}-{service.pk.hex[-12:]}/{self.volume}"
+        return self.former_folder or f"anywhere/{service.namespace}/{service.name}-{service.pk.hex[-12:]}/{self.volume}"
 
 
 class VolumeBackup(Row):
@@ -98,6 +110,10 @@ class VolumeBackup(Row):
     drilled_at = models.DateTimeField(null=True, blank=True)
     counted = models.CharField(max_length=80, blank=True)  # "510 000 keys"
     problem = models.CharField(max_length=600, blank=True)
+    is_verified = models.BooleanField(default=False, db_default=False)  # a server has started on it, and answered
+    # Of an archive: when its log was last seen to be whole since this backup, and whether it breaks off after that.
+    log_until = models.DateTimeField(null=True, blank=True)
+    has_gap = models.BooleanField(default=False, db_default=False)
 
     class Meta:
         constraints = [models.UniqueConstraint(fields=["repository", "snapshot"], name="backup_snapshot_once")]

@@ -9,8 +9,10 @@ from typing import Any
 from django.utils import timezone
 
 from anywhere.clusters.models import Cluster
+from catalog.models import Version
 from services.backups import errors, selectors
-from services.backups.rules import archives, copies, hooks
+from services.backups.models import Method, VolumeBackup
+from services.backups.rules import copies
 from services.core.models import Revision, Service
 from services.core.rules import carry
 from services.core.selectors import bindings, effective_values, service_details
@@ -19,14 +21,14 @@ from services.core.selectors.effective_values import server_version
 
 @dataclass(frozen=True)
 class RestorePlan:
-    """`state` has the version, plan and secrets of the backups' time; `notes` say what the data loses or shares."""
+    """`state` has the plan and secrets of the backups' time; `notes` say what the data loses or shares."""
 
     state: Revision | Service
+    version: Version
     values: dict[str, Any]
     replaced: list[copies.Replacement]
     notes: list[str]
-    snapshots: dict[str, str]
-    archive_folder: str
+    backups: list[VolumeBackup]
 
 
 def plan(source: Service, cluster: Cluster, at: datetime | None, *, as_standby: bool = False) -> RestorePlan:
@@ -36,15 +38,29 @@ def plan(source: Service, cluster: Cluster, at: datetime | None, *, as_standby: 
         raise errors.no_backup(source.name, has_time=at is not None)
     if cluster.is_practice != source.cluster.is_practice:
         raise errors.InvalidBackupSettings.of_field("cluster", "Practice clusters and real ones do not share backups.")
-    snapshots = {backup.repository.volume: backup.snapshot for backup in backups}
-    if hooks.EXPORT in snapshots and not selectors.hooks_of(source):
+    methods = {backup.repository.method for backup in backups}
+    if Method.EXPORT in methods and not selectors.hooks_of(source):
         raise errors.no_import(source.name)
     then = _state_at(source, max(one.taken_at for one in backups))
-    if is_archive := archives.ARCHIVE in snapshots:
+    if Method.ARCHIVE in methods:
         then = _state_in_archive(source, then, at)
     replaced = _replacements(source, then, cluster, as_standby=as_standby)
-    folder = backups[0].repository.folder if is_archive else ""
-    return RestorePlan(then, copies.applied(then.values, replaced), replaced, _notes(source, then), snapshots, folder)
+    values = copies.applied(then.values, replaced)
+    return RestorePlan(then, _reading_version(source, then), values, replaced, _notes(source, then), backups)
+
+
+def _reading_version(source: Service, then: Revision | Service) -> Version:
+    """Return the version of that time, unless the log continues in a format that only a later one reads."""
+    server = server_version(then.version, then.plan, then.values)
+    later = [
+        one.version for one in source.revisions.exclude(status="failed").select_related("version").order_by("number")
+    ]
+    readers = (
+        version for version in later
+        if selectors.archive_format(version) > selectors.archive_format(then.version) > 0
+        and server_version(version, then.plan, then.values).partition(".")[0] == server.partition(".")[0]
+    )  # fmt: skip
+    return next(readers, then.version)
 
 
 def storage_classes(cluster: Cluster) -> list[str]:

@@ -16,12 +16,12 @@ from anywhere.operations.models import Operation, State
 from catalog.models import Version
 from catalog.rules.values import find
 from services.backups import errors
-from services.backups.models import BackupHooks, BackupSchedule, Storage, VolumeBackup, VolumeRepository
+from services.backups.models import BackupHooks, BackupSchedule, Method, Storage, VolumeBackup, VolumeRepository
 from services.backups.rules import archives, hooks, jobs
 from services.builds.selectors import network_variables
 from services.core.models import Service, ServiceState
 from services.core.rules.conditions import in_force
-from services.core.selectors import effective_values
+from services.core.selectors import effective_values, service_details
 from services.policies.rules import cron
 
 LATE_AFTER = timedelta(hours=6)
@@ -46,6 +46,14 @@ class BackupStatus:
 
 
 @dataclass(frozen=True)
+class RestoreWindow:
+    """A span of time to any moment of which an archive can be restored."""
+
+    start: datetime
+    end: datetime
+
+
+@dataclass(frozen=True)
 class VolumeBackups:
     """The status, the backups with the newest first, and the latest backup or drill that was requested."""
 
@@ -53,6 +61,9 @@ class VolumeBackups:
     results: list[VolumeBackup]
     operation: Operation | None
     takes_hooks: bool
+    windows: list[RestoreWindow]
+    is_recorded: bool
+    can_download: bool
 
 
 def storage_of(service: Service) -> Storage:
@@ -96,6 +107,18 @@ def declared_archive(version: Version) -> archives.Declared:
     """Return `backups` of a version that can write an archive to the backup storage; empty for any other."""
     backups: archives.Declared = version.definition.get("backups", {})
     return backups if "archive" in backups else {}
+
+
+def archive_format(version: Version) -> int:
+    """Return the latest format of archive that a version reads, and the one that it writes; 0 without an archive."""
+    declared = declared_archive(version)
+    return int(declared["archive"].get("format", 1)) if declared else 0
+
+
+def declared_download(service: Service) -> Mapping[str, Any] | None:
+    """Return the entry of the package's `download` that applies."""
+    entries = service_details.definition_with(service, "download").get("download")
+    return next(iter(in_force(entries, effective_values.merged_values(service))), None)
 
 
 def is_archived(service: Service) -> bool:
@@ -173,9 +196,9 @@ def newest_of_each_volume(service: Service, at: datetime | None = None) -> list[
     """Return each volume's newest backup up to a time; without one, only of the volumes that were in use last."""
     rows = backups_of(service).filter(taken_at__lte=at) if at else backups_of(service)
     newest = list(rows.order_by("repository", "-taken_at").distinct("repository"))
-    if archive := next((one for one in newest if one.repository.volume == archives.ARCHIVE), None):
+    if archive := next((one for one in newest if one.repository.method == Method.ARCHIVE), None):
         return [archive]
-    if export := next((one for one in newest if one.repository.volume == hooks.EXPORT), None):
+    if export := next((one for one in newest if one.repository.method == Method.EXPORT), None):
         # Hooks were set or removed at some time: the export or the files that it stands for, whichever is newer.
         files = [one for one in newest if hooks.replaces(export.repository.mount, one.repository.volume)]
         older = [export] if any(one.taken_at > export.taken_at for one in files) else files
@@ -219,6 +242,10 @@ def problem(schedule: BackupSchedule, repositories: list[VolumeRepository], now:
         is_past = any(one.reported_at and one.reported_at > (last.finished_at or now) for one in repositories)
         if last.kind == "drill" or not is_past:
             return f"{last.summary}: {(last.error or {}).get('title', 'it failed')}."
+    if schedule.record_problem and not schedule.problem:
+        return (
+            f"Another portal could not find its backups: the recovery record was not written. {schedule.record_problem}"
+        )
     return schedule.problem
 
 
@@ -250,6 +277,16 @@ def status(service: Service, now: datetime) -> BackupStatus:
     return statuses([service], now)[service.pk]
 
 
+def windows(service: Service) -> list[RestoreWindow]:
+    """Return the spans for which the archive was seen to be whole, oldest first."""
+    found, is_continued = list[RestoreWindow](), False
+    for backup in backups_of(service).filter(repository__method=Method.ARCHIVE).reverse():
+        start = found.pop().start if is_continued else backup.taken_at
+        found.append(RestoreWindow(start, max(backup.taken_at, backup.log_until or backup.taken_at)))
+        is_continued = not backup.has_gap
+    return found
+
+
 def volume_backups(service: Service, now: datetime) -> VolumeBackups:
     """Return what the Backups tab shows."""
     schedule = BackupSchedule.objects.filter(service=service).select_related("operation").first()
@@ -258,4 +295,9 @@ def volume_backups(service: Service, now: datetime) -> VolumeBackups:
         list(backups_of(service)[:SHOWN]),
         schedule.operation if schedule else None,
         takes_hooks(service),
+        windows(service),
+        bool(schedule and schedule.record_digest and not schedule.record_problem),
+        service.state == ServiceState.PRESENT
+        and not service.cluster.is_practice
+        and declared_download(service) is not None,
     )

@@ -9,20 +9,22 @@ from anywhere.accounts.models import Organization, User
 from catalog.models import Package, Version
 from catalog.visibility import PUBLIC
 from services.core import errors
-from services.core.models import Service, Stack
+from services.core.models import Service, ServiceState, Stack
 from services.core.rules.binding_names import qualified_names
 from services.core.rules.template_texts import templates_in
 from services.core.selectors import bindings, service_details, stack_details
 
+_SEEN = Service.objects.exclude(state=ServiceState.SCRATCH)
+
 
 def get_service(user: User | None, service_id: Any, *, to: access.To = "view") -> Service:
     """Return the service if the user has the permission `to` in its organization; otherwise treat it as not found."""
-    return access.get_row(service_details.with_related(Service.objects.all()), user, service_id, to=to)
+    return access.get_row(service_details.with_related(_SEEN.all()), user, service_id, to=to)
 
 
 def get_measured_service(user: User | None, service_id: Any) -> Service:
     """Return the service with only the relations that metrics need; planning the full query costs more than they do."""
-    return access.get_row(service_details.with_measured(Service.objects.all()), user, service_id)
+    return access.get_row(service_details.with_measured(_SEEN.all()), user, service_id)
 
 
 def get_stack(user: User | None, stack_id: Any, *, to: access.To = "view") -> Stack:

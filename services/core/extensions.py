@@ -75,7 +75,10 @@ KEPT_VALUES: Point[Callable[[Service, Mapping[str, Any], Mapping[str, Any] | Non
     "services.promotions.guards.with_current_models",
 )
 # Refuses a change, after the guards of the package.
-GUARDS: Point[Callable[[Service, Choice], Iterable[GuardRefusal]]] = Point("services.promotions.guards.refusals")
+GUARDS: Point[Callable[[Service, Choice], Iterable[GuardRefusal]]] = Point(
+    "services.promotions.guards.refusals",
+    "services.standbys.guards.refusals",
+)
 # Says what else a change of the major version means for a service.
 UPGRADE_WARNINGS: Point[Callable[[Service], list[str]]] = Point("services.standbys.selectors.upgrade_warnings")
 # Finds the services that need a given one without being bound to it.
@@ -103,7 +106,7 @@ PREREQUISITES: Point[Callable[[Cluster, Sequence[DesiredRelease]], list[Finding]
 
 # Adds values above a person's, given the service's id, the version and the merged values.
 ADDED_VALUES: Point[Callable[[str, Version, Mapping[str, Any]], dict[str, Any]]] = Point(
-    "services.backups.operations.archiving.added_values",
+    "services.backups.operations.methods.archive.added_values",
 )
 # Writes values of the service before preflight, and returns whether it did.
 VALUE_STEPS: Point[Callable[[Run, Gateways, Service], bool]] = Point(
@@ -114,13 +117,13 @@ BEFORE_APPLY: Point[Callable[[Run, Gateways, Service], None]] = Point(
     "services.promotions.operations.prepare.renew_pull_secret",
     "services.policies.kinds.idle.follow_values",
     "services.runs.operations.handlers.save_before_apply",
-    "services.backups.operations.restore.fill_volumes",
+    "services.backups.operations.methods.volumes.fill_volumes",
     "services.backups.operations.before_changes.before_upgrade",
-    "services.backups.operations.archiving.prepare",
+    "services.backups.operations.methods.archive.prepare",
 )
 # Runs once the service is ready, given its manifest.
 AFTER_SETTLE: Point[Callable[[Run, Gateways, Service, list[Object]], None]] = Point(
-    "services.backups.operations.import_export.import_export",
+    "services.backups.operations.methods.export.import_export",
 )
 
 # An uninstall
@@ -132,7 +135,7 @@ BEFORE_DELETION: Point[Callable[[Run, Service], None]] = Point(
 # Removes what a feature has put into the namespace, once the pods are gone.
 AFTER_UNINSTALL: Point[Callable[[Gateways, Service], None]] = Point(
     "services.builds.operations.images.delete_objects",
-    "services.backups.operations.archiving.delete_secret",
+    "services.backups.operations.methods.archive.delete_secret",
 )
 
 # Policies, for the features above them

@@ -31,11 +31,15 @@ class Verdict(models.TextChoices):
 
 
 class ServiceState(models.TextChoices):
-    """The desired state of a service; a planned service is a stack member that has not passed its checks yet."""
+    """The desired state of a service; a planned service is a stack member that has not passed its checks yet.
+
+    A scratch service exists only for the drill of another one's backups, and nobody sees it.
+    """
 
     PLANNED = "planned"
     PRESENT = "present"
     UNINSTALLED = "uninstalled"
+    SCRATCH = "scratch"
 
 
 WORST_FIRST = (

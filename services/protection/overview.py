@@ -25,6 +25,7 @@ class LastDrill:
     at: datetime
     counted: str
     problem: str
+    is_verified: bool
 
 
 @dataclass(frozen=True)
@@ -75,5 +76,9 @@ def _summary(service: Service, status: volume_backups.BackupStatus, drill: LastD
 
 def _last_drill(newest: Sequence[VolumeBackup]) -> LastDrill | None:
     times = [one.drilled_at for one in newest if one.drilled_at]
-    counted = ", ".join(one.counted for one in newest if one.counted)
-    return LastDrill(min(times), counted, next((one.problem for one in newest if one.problem), "")) if times else None
+    counts = [one.counted for one in newest if one.counted]
+    is_verified = all(one.is_verified for one in newest)  # then they were counted together
+    problem = next((one.problem for one in newest if one.problem), "")
+    return (
+        LastDrill(min(times), ", ".join(counts[:1] if is_verified else counts), problem, is_verified) if times else None
+    )

@@ -357,6 +357,16 @@ class FakeKubernetes:
         errors = "".join(text for stream, text in done.output if stream == simulated.STDERR)
         return ExecResult(done.exit_code, output, errors=errors)
 
+    def stream(
+        self, namespace: str, pod: str, command: Sequence[str], *, container: str | None, seconds: float
+    ) -> Iterator[bytes]:
+        """Yield the standard output of the cluster's `commands`."""
+        ran = self.run(namespace, pod, command, container=container, seconds=seconds)
+        if output := ran.output.replace(ran.errors, ""):
+            yield output.encode()
+        if ran.exit_code:
+            raise GatewayError(ran.errors, code="command.failed")
+
     def ask_service(
         self,
         namespace: str,

@@ -104,7 +104,9 @@ class StrictBucket:
         names = sorted({prefix + rest for rest in rests if prefix + rest > after})
         page = names[: max(3, len(names) // 2) if token else 0]
         text = "".join(
-            _element("Contents", f"<Key>{name}</Key><LastModified>{MODIFIED}</LastModified><Size>{len(objects[name])}</Size>")
+            _element(
+                "Contents", f"<Key>{name}</Key><LastModified>{MODIFIED}</LastModified><Size>{len(objects[name])}</Size>"
+            )
             if name in objects
             else _element("CommonPrefixes", _element("Prefix", name))
             for name in page

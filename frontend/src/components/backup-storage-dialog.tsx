@@ -32,8 +32,8 @@ export function StorageDialog({ org, onClose }: { org: string; onClose: () => vo
     const skipsCheck = form.get('cluster') === NOWHERE
     if (skipsCheck) form.delete('cluster')
     const given = Object.fromEntries([...form].filter(([, value]) => value !== ''))
-    const onSuccess = (cluster: string) => {
-      toast(cluster ? storageTexts.works(cluster) : storageTexts.unchecked)
+    const onSuccess = (sentence: string) => {
+      toast(sentence)
       onClose()
     }
     save.mutate({ ...given, is_moved: 'is_moved' in given, skipsCheck }, { onSuccess })
@@ -58,6 +58,7 @@ export function StorageDialog({ org, onClose }: { org: string; onClose: () => vo
           bucketFields.map((field) => (
             <Field key={field.name} required autoComplete="off" errors={problem?.fields[field.name]} {...field} />
           ))}
+        <Field name="recovery_key" label="Recovery key of a lost portal" type="password" autoComplete="off" help={storageTexts.lostPortal} errors={problem?.fields.recovery_key} />
         {clusters.length > 0 && (
           <div className="field">
             <label htmlFor={`${id}-cluster`}>Try it from</label>

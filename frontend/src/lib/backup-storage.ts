@@ -12,6 +12,9 @@ export const storageTexts = {
   trial: 'A job there writes, reads and deletes one object before the storage is saved.',
   works: (cluster: string) => `The backup storage is set, and works from ${cluster}.`,
   unchecked: 'The backup storage is set. It was not checked from a cluster.',
+  lostPortal: 'Optional. With it, the services of that portal are listed under Backups, and can be restored.',
+  recovered: (count: number, left: number) =>
+    `Services with recovered backups: ${count}.${left ? ' Some are left out: see the operation under Activity.' : ''}`,
   recoveryKey: 'Keep it outside the portal: if the portal is lost, only this key opens the backups.',
 }
 
@@ -32,18 +35,31 @@ export const objectStoresQuery = (org: string) =>
       }),
   })
 
-/** Resolves to the cluster from which the bucket works; to '' when it was set without a check. */
+type Given = TryBackupStorageRequest & { skipsCheck: boolean; recovery_key?: string }
+
+/** Resolves to a sentence about the result. */
 export function useSetBackupStorage(org: string) {
   const queryClient = useQueryClient()
   return useMutation({
-    mutationFn: async ({ skipsCheck, ...body }: TryBackupStorageRequest & { skipsCheck: boolean }) => {
-      if (skipsCheck) return api.post('/organizations/{org}/backup-storage/', { path: { org }, body }).then(() => '')
+    mutationFn: async ({ skipsCheck, recovery_key, ...body }: Given) => {
+      if (recovery_key) {
+        const request = { path: { org }, body: { ...body, recovery_key: recovery_key.trim() } }
+        const started = await api.post('/organizations/{org}/backup-storage/recovery/', request)
+        const { result } = await operationSuccess(started, 'The backups were not recovered')
+        const { recovered, left } = result as { recovered: string[]; left: string[] }
+        return storageTexts.recovered(recovered.length, left.length)
+      }
+      if (skipsCheck) {
+        await api.post('/organizations/{org}/backup-storage/', { path: { org }, body })
+        return storageTexts.unchecked
+      }
       const started = await api.post('/organizations/{org}/backup-storage/trial/', { path: { org }, body })
       const { result } = await operationSuccess(started, 'The backup storage was not set')
-      return (result as { checked_from: string }).checked_from
+      const { checked_from } = result as { checked_from: string }
+      return checked_from ? storageTexts.works(checked_from) : storageTexts.unchecked
     },
     onSuccess: () => {
-      void queryClient.invalidateQueries({ queryKey: backupStorageQuery(org).queryKey })
+      void queryClient.invalidateQueries({ queryKey: ['org', org] })
       void queryClient.invalidateQueries({ queryKey: ['service'] })
     },
   })

@@ -3,7 +3,7 @@
 # Each line has fields between tabs, and is one of:
 #   topic NAME PARTITIONS REPLICAS SETTING=VALUE… | user NAME | acl RESOURCE-TYPE NAME PATTERN PRINCIPAL HOST allow|deny OPERATION
 # It reads the start of what records.py has written too.
-# shellcheck disable=SC2034,SC2154,SC2086  # admin.sh reads SERVERS and sets login; the operations are several words
+# shellcheck disable=SC2034,SC2153,SC2154,SC2086  # HOST is given; admin.sh reads SERVERS and sets login; the operations are several words
 set -euo pipefail
 umask 077
 mkdir -p /tmp/run /tmp/logs

@@ -26,7 +26,10 @@ CLIENT = """confluent-kafka==2.16.2 \\
   --hash=sha256:f369a3ac057506aa93f8699175d74474520a719673927d63427a0de3d0e805e0
 """  # for Python 3.13 on x86-64 and ARM64
 SETTINGS, PACKAGES = Path("/etc/kafka/settings"), Path("/tmp/client")
-RECORD, HEADER = struct.Struct(">qqiii"), struct.Struct(">ii")  # offset, time, lengths and headers; lengths. Null is -1.
+RECORD, HEADER = (
+    struct.Struct(">qqiii"),
+    struct.Struct(">ii"),
+)  # offset, time, lengths and headers; lengths. Null is -1.
 END, SECONDS, LARGEST = RECORD.pack(-1, 0, 0, 0, 0), 120, 100 * 2**20
 # While records are imported, their topic takes each as it is.
 ACCEPTING = {
@@ -41,7 +44,9 @@ def fetch_client(index: str) -> None:
     PACKAGES.mkdir(exist_ok=True)
     (pinned := PACKAGES / "requirements.txt").write_text(CLIENT)
     source = ["--index-url", index, *(["--trusted-host", urlsplit(index).netloc] if index.startswith("http:") else [])]
-    options = "--quiet --no-deps --only-binary :all: --require-hashes --no-compile --no-cache-dir --retries 2 --timeout 15"
+    options = (
+        "--quiet --no-deps --only-binary :all: --require-hashes --no-compile --no-cache-dir --retries 2 --timeout 15"
+    )
     pip = [sys.executable, "-m", "pip", "--disable-pip-version-check", "install", *options.split(), *source]
     if subprocess.run([*pip, "--target", PACKAGES, "-r", pinned], capture_output=True, check=False).returncode:
         sys.exit(
@@ -141,13 +146,24 @@ def export(brokers: Brokers, out: BinaryIO) -> None:
     for name, topic in topics.items():
         own = api.ConfigSource.DYNAMIC_TOPIC_CONFIG.value
         settings = [f"{key}={one.value}" for key, one in sorted(brokers.settings(name).items()) if one.source == own]
-        line("topic", name, len(topic.partitions), min(len(one.replicas) for one in topic.partitions.values()), *settings)
+        line(
+            "topic", name, len(topic.partitions), min(len(one.replicas) for one in topic.partitions.values()), *settings
+        )
     for user in brokers.users():
         line("user", user)
     every = api.AclBindingFilter("any", None, "any", None, None, "any", "any")
     for acl in sorted(brokers.admin.describe_acls(every).result()):
         kind, permission = acl.restype.name.replace("BROKER", "CLUSTER"), acl.permission_type.name.lower()
-        line("acl", kind, acl.name, acl.resource_pattern_type.name, acl.principal, acl.host, permission, acl.operation.name)
+        line(
+            "acl",
+            kind,
+            acl.name,
+            acl.resource_pattern_type.name,
+            acl.principal,
+            acl.host,
+            permission,
+            acl.operation.name,
+        )
     offsets = brokers.group_offsets()
     for name in (name for name in topics if any(fnmatchcase(name, pattern) for pattern in brokers.backup["topics"])):
         for partition in sorted(topics[name].partitions):
@@ -215,22 +231,17 @@ def create_topic(brokers: Brokers, name: str, partitions: int, replicas: int) ->
     """Create a topic, or add what it lacks of its partitions."""
     cluster = brokers.admin.list_topics(timeout=SECONDS)
     if name not in cluster.topics:
-        results(brokers.admin.create_topics([brokers.api.NewTopic(name, partitions, min(replicas, len(cluster.brokers)))]))
+        results(
+            brokers.admin.create_topics([brokers.api.NewTopic(name, partitions, min(replicas, len(cluster.brokers)))])
+        )
     elif len(cluster.topics[name].partitions) < partitions:
         results(brokers.admin.create_partitions([brokers.api.NewPartitions(name, partitions)]))
 
 
 def load(brokers: Brokers, stream: BinaryIO) -> None:
-    """Create what is missing, append the records, and commit each group's offset at the record that it would read next."""
-    api, known, failures = brokers.api, brokers.users(), list[Any]()
-    producer = brokers.kafka.Producer({
-        **brokers.login, "enable.idempotence": True, "compression.type": "lz4", "linger.ms": 20, "batch.size": 500_000,
-        "message.max.bytes": LARGEST, "queue.buffering.max.kbytes": 2 * LARGEST // 1024,
-        "delivery.report.only.error": True, "on_delivery": lambda error, _: failures.append(error),
-    })  # fmt: skip
-    settings: dict[str, dict[str, str]] = {}
-    commits, oldest = defaultdict[str, list[Any]](list), dict[str, int]()
-    offsets, missing = list[tuple[int, str, str]](), list[str]()
+    """Create what is missing, append the records, and commit the offsets of the groups."""
+    writer, known, missing = RecordWriter(brokers), brokers.users(), []
+    settings, offsets = dict[str, dict[str, str]](), list[tuple[int, str, str]]()
     for kind, *fields in lines(stream):
         if kind == "topic":
             settings[fields[0]] = dict(one.split("=", 1) for one in fields[3:])
@@ -239,33 +250,52 @@ def load(brokers: Brokers, stream: BinaryIO) -> None:
         elif kind == "user" and fields[0] not in known:
             missing.append(fields[0])
         elif kind == "acl":
-            resource, name, pattern, principal, host, permission, operation = fields
-            acl = api.AclBinding(resource.replace("CLUSTER", "BROKER"), name, pattern, principal, host, operation, permission)
+            resource, *rule, permission, operation = fields
+            acl = brokers.api.AclBinding(resource.replace("CLUSTER", "BROKER"), *rule, operation, permission)
             results(brokers.admin.create_acls([acl]))
         elif kind == "offset":
             offsets.append((int(fields[1]), unquote(fields[0]), unquote(fields[2])))
         elif kind == "records":
-            topic, partition = fields[0], int(fields[1])
-            _, position = retried(brokers.bounds, topic, partition)
-            offsets.sort(reverse=True)
-            for offset, timestamp, key, value, headers in read_records(stream):
-                while offsets and offsets[-1][0] <= offset:
-                    _, group, metadata = offsets.pop()
-                    commits[group].append(brokers.kafka.TopicPartition(topic, partition, position, metadata))
-                while not send(producer, topic, value, key, partition, timestamp=max(timestamp, 0), headers=headers):
-                    producer.poll(0.1)
-                position, oldest[topic] = position + 1, min(timestamp, oldest.get(topic, timestamp))
-            for _, group, metadata in offsets:
-                commits[group].append(brokers.kafka.TopicPartition(topic, partition, position, metadata))
+            writer.append(fields[0], int(fields[1]), read_records(stream), offsets)
             offsets = []
-            producer.flush()
-            if failures:
-                sys.exit(f"Partition {partition} of {topic} did not take its records: {failures[0].str()}")
-    for group, partitions in commits.items():
+    for group, partitions in writer.commits.items():
         retried(commit, brokers, group, partitions)
     for topic, own in settings.items():
         brokers.configure(topic, {key: own.get(key) for key in ACCEPTING})
-    report(brokers, oldest, missing)
+    report(brokers, writer.oldest, missing)
+
+
+class RecordWriter:
+    """A producer that notes where each group has to go on, and the oldest timestamp of each topic."""
+
+    def __init__(self, brokers: Brokers) -> None:
+        self.brokers, self.failures = brokers, list[Any]()
+        self.commits, self.oldest = defaultdict[str, list[Any]](list), dict[str, int]()
+        self.producer = brokers.kafka.Producer({
+            **brokers.login, "enable.idempotence": True, "compression.type": "lz4", "linger.ms": 20,
+            "batch.size": 500_000, "message.max.bytes": LARGEST, "queue.buffering.max.kbytes": 2 * LARGEST // 1024,
+            "delivery.report.only.error": True, "on_delivery": lambda error, _: self.failures.append(error),
+        })  # fmt: skip
+
+    def append(self, topic: str, partition: int, records: Iterator[Record], groups: list[tuple[int, str, str]]) -> None:
+        """Write a partition. Each of `groups`, as offset, name and metadata, goes on at the same record."""
+        _, position = retried(self.brokers.bounds, topic, partition)
+        groups = sorted(groups, reverse=True)
+
+        def reach(offset: float) -> None:
+            while groups and groups[-1][0] <= offset:
+                _, group, metadata = groups.pop()
+                self.commits[group].append(self.brokers.kafka.TopicPartition(topic, partition, position, metadata))
+
+        for offset, timestamp, key, value, headers in records:
+            reach(offset)
+            while not send(self.producer, topic, value, key, partition, timestamp=max(timestamp, 0), headers=headers):
+                self.producer.poll(0.1)
+            position, self.oldest[topic] = position + 1, min(timestamp, self.oldest.get(topic, timestamp))
+        reach(float("inf"))
+        self.producer.flush()
+        if self.failures:
+            sys.exit(f"Partition {partition} of {topic} did not take its records: {self.failures[0].str()}")
 
 
 def send(producer: Any, *arguments: Any, **options: Any) -> bool:
@@ -296,7 +326,9 @@ def report(brokers: Brokers, oldest: Mapping[str, int], missing: list[str]) -> N
     if expiring := list(filter(is_expiring, oldest)):
         print(f"Kafka deletes records older than retention.ms within minutes. Raise it now for: {' '.join(expiring)}")
     if missing:
-        print(f"Kafka does not give out passwords. Set them again for these users, whose ACLs are restored: {' '.join(missing)}")
+        print(
+            f"Kafka gives out no passwords. Set them again for these users, whose ACLs are restored: {' '.join(missing)}"
+        )
     print(f"Topics, users and ACLs are restored, with the records and consumer offsets of {len(oldest)} of the topics.")
 
 

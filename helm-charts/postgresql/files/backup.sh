@@ -81,6 +81,7 @@ case ${1:-} in
     # For a moment after a start or a switchover the Service has no ready primary.
     for _ in 1 2 3 4 5 6 7 8 9 10; do ! pg_isready -q -d "$login" || break; sleep 3; done
     say "asking the primary for a backup to $BACKUP_PREFIX"
+    # shellcheck disable=SC2094  # it asks until the report has come
     {
       echo "SELECT FROM pg_create_physical_replication_slot('$slot', false, true);"
       until [ -s "$folder/report" ]; do

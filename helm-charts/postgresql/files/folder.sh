@@ -63,7 +63,7 @@ get_wal() {
   if [ $code = 0 ]; then return; fi
   if [ $code != 1 ]; then
     local stanzas why=$answer
-    stanzas=$(patience=5 names archive 2>/dev/null) && ! grep -qx "db-$identity" <<<"$stanzas" || { answer=$why; return $code; }
+    if ! stanzas=$(patience=5 names archive 2>/dev/null) || grep -qx "db-$identity" <<<"$stanzas"; then answer=$why; return $code; fi
   fi
   old_wal "$identity" "$1" "$2"
 }
@@ -112,7 +112,7 @@ expire() {
   keeping=$(kept "$1") identity=$(identifier "$PGDATA")
   ! grep -q ' old$' <<<"$keeping" || return 0  # their WAL continues in the stanza
   remove_old
-  for other in $(cut -d' ' -f3 <<<"$1" | sort -u); do
+  cut -d' ' -f3 <<<"$1" | sort -u | while read -r other; do
     # Until a major upgrade is confirmed, the former database may return to its stanza.
     [[ $keeping = *" $other "* || -n ${UPGRADE_FROM:-} ]] || remove "backup/db-$other" "archive/db-$other"
   done

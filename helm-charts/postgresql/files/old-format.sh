@@ -38,7 +38,7 @@ old_backups() {
     manifest=$(old_object "base/$label/manifest") || stop "the object store did not return the manifest of $label"
     log=$(entry "$manifest" log)
     [[ $log = log-* ]] || log=log-$(first_database) || exit 1
-    [ "$log" != log- ] || log=log-unknown
+    [ "$log" != log- ] || log="log-unknown"
     echo "$(entry "$manifest" finished) $label ${log#log-} $(entry "$manifest" version) $(entry "$manifest" bytes) $(entry "$manifest" start) old"
   done
 }

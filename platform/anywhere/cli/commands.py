@@ -52,7 +52,7 @@ COMMANDS = {
     "runs": ("apps.runs.app", "Run a job now, and read its run history."),
     "models": ("apps.model_versions.app", "Approve and promote the versions of a model, and see their drift."),
     "backups": ("data.backups.app", "Back services up, verify the backups and restore them."),
-    "backups storage": ("data.backups.storage_app", "Where the organization's backups go."),
+    "backups storage": ("data.backup_storage.app", "Where the organization's backups go."),
     "stacks": ("services.stacks.app", "Manage stacks: several services installed as one."),
     "volumes": ("data.volumes.app", "Manage volumes that were kept when their service was uninstalled."),
     "attention": ("observing.attention.app", "List what needs a person: failures, approvals, gaps in protection."),

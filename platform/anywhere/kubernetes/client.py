@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Callable, Iterator, Mapping, Sequence
 from typing import TYPE_CHECKING, Any, Self
 from urllib.parse import quote, urlencode
 
@@ -234,6 +234,13 @@ class KubernetesClient:
         return commands.run(
             self.transport, path, command, self._headers(), container=container, seconds=seconds, on_line=on_line
         )
+
+    def stream(
+        self, namespace: str, pod: str, command: Sequence[str], *, container: str | None, seconds: float
+    ) -> Iterator[bytes]:
+        """Run a command in a container and yield its standard output."""
+        path = self._path(Ref.named("Pod", pod, namespace), "exec")
+        return commands.stream(self.transport, path, command, self._headers(), container=container, seconds=seconds)
 
     def ask_service(
         self,

@@ -1,10 +1,10 @@
-"""Run a command in a container over a WebSocket, and collect the tail of its output and its exit code."""
+"""Run a command in a container over a WebSocket, and collect the tail of its output, or pass all of it on."""
 
 from __future__ import annotations
 
 import time
-from collections.abc import Callable, Mapping, Sequence
-from contextlib import suppress
+from collections.abc import Callable, Generator, Mapping, Sequence
+from contextlib import closing, suppress
 from urllib.parse import urlencode
 
 import websocket
@@ -109,41 +109,78 @@ def run(
     on_line: OnLine | None,
 ) -> ExecResult:
     """Return the result of the command; `path` is the pod's exec subresource."""
+    output = _Output(on_line)
+    try:
+        with closing(_messages(transport, path, command, headers, container, seconds)) as messages:
+            while (message := next(messages))[0] != STATUS:
+                output.add(*message)
+    except _DeadlinePassed as exc:
+        raise CommandTimedOut(f"The command did not end within {seconds:g} seconds.", output=output.text()) from exc
+    return _result(message[1], output)
+
+
+def stream(
+    transport: Transport,
+    path: str,
+    command: Sequence[str],
+    headers: Mapping[str, str],
+    *,
+    container: str | None,
+    seconds: float,
+) -> Generator[bytes]:
+    """Yield the standard output of the command as it arrives."""
+    errors = _Output(None)
+    try:
+        with closing(_messages(transport, path, command, headers, container, seconds)) as messages:
+            while (message := next(messages))[0] != STATUS:
+                if message[0] == STDERR:
+                    errors.add(*message)
+                elif message[1]:
+                    yield message[1]
+    except _DeadlinePassed as exc:
+        raise CommandTimedOut(f"The command did not end within {seconds:g} seconds.", output=errors.text()) from exc
+    if code := exit_code_of(message[1]):
+        raise GatewayError(errors.errors().strip()[-500:] or f"It ended with exit code {code}.", code="command.failed")
+
+
+class _DeadlinePassed(Exception):
+    """The command had started, and has not ended in time."""
+
+
+def _messages(
+    transport: Transport,
+    path: str,
+    command: Sequence[str],
+    headers: Mapping[str, str],
+    container: str | None,
+    seconds: float,
+) -> Generator[tuple[int, bytes]]:
+    """Yield the channel and the data of each message of the output and the status."""
     query = [("command", word) for word in command] + [("stdout", "true"), ("stderr", "true")]
     if container:
         query.append(("container", container))
     call = _ExecCall(seconds, transport.cancelled)
     socket = transport.open_websocket(f"{path}?{urlencode(query)}", headers, PROTOCOLS, call)
-    output = _Output(on_line)
-    with call:
-        call.ping = socket.ping
-        try:
-            return _read(socket, call, output)
-        except TimedOut as exc:
-            raise CommandTimedOut(f"The command did not end within {seconds:g} seconds.", output=output.text()) from exc
-        except websocket.WebSocketProtocolException as exc:
-            raise BadResponse("The server's response is not valid WebSocket.") from exc
-        except (websocket.WebSocketException, OSError) as exc:
-            raise _disconnected(getattr(exc, "strerror", None) or "the server closed it") from exc
-        finally:
-            call.ping = None
-            with suppress(GatewayError, websocket.WebSocketException, OSError):
-                socket.send_close()
-            socket.shutdown()
-
-
-def _read(socket: websocket.WebSocket, call: Call, output: _Output) -> ExecResult:
-    """Read the messages of both output channels until the status comes."""
-    while True:
-        opcode, message = socket.recv_data()
-        call.received = 0  # the limit holds for each message
-        if opcode == websocket.ABNF.OPCODE_CLOSE:
-            raise _disconnected("the server closed it")
-        channel, data = (message[0], message[1:]) if message else (0, b"")
-        if channel in (STDOUT, STDERR):
-            output.add(channel, data)
-        elif channel == STATUS:
-            return _result(data, output)
+    call.ping = socket.ping
+    try:
+        while True:
+            with call:  # the limit of bytes holds for each message
+                opcode, message = socket.recv_data()
+            if opcode == websocket.ABNF.OPCODE_CLOSE:
+                raise _disconnected("the server closed it")
+            if message and message[0] in (STDOUT, STDERR, STATUS):
+                yield message[0], message[1:]
+    except TimedOut as exc:
+        raise _DeadlinePassed from exc
+    except websocket.WebSocketProtocolException as exc:
+        raise BadResponse("The server's response is not valid WebSocket.") from exc
+    except (websocket.WebSocketException, OSError) as exc:
+        raise _disconnected(getattr(exc, "strerror", None) or "the server closed it") from exc
+    finally:
+        call.ping = None
+        with call, suppress(GatewayError, websocket.WebSocketException, OSError):
+            socket.send_close()
+        socket.shutdown()
 
 
 def _disconnected(reason: str) -> Unreachable:

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Callable, Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from typing import Any, Protocol, Self
 
@@ -168,6 +168,12 @@ class KubernetesGateway(Protocol):
         running. Raise `command.not_started` when the container lacks the command, NotFound when the pod is missing, and
         Unreachable with `outcome_unknown` when the connection broke.
         """
+        ...
+
+    def stream(
+        self, namespace: str, pod: str, command: Sequence[str], *, container: str | None, seconds: float
+    ) -> Iterator[bytes]:
+        """Yield a command's standard output, unredacted; raise `command.failed` with its errors, or as `run` does."""
         ...
 
     def ask_service(

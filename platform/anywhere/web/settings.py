@@ -58,6 +58,7 @@ APPS = [  # ours: the routes, tasks and operations of each are found from this l
     "services.sizing",
     "services.builds",
     "services.backups",
+    "services.recovery",
     "services.standbys",
     "services.support",
     "services.timeline",

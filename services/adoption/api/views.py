@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from uuid import UUID
 
-from drf_spectacular.utils import extend_schema
+from drf_spectacular.utils import OpenApiParameter, extend_schema
 from rest_framework import serializers
 from rest_framework.response import Response
 
@@ -16,6 +16,7 @@ from services.adoption import actions
 from services.adoption.live import found_releases
 
 LABEL = r"^[a-z0-9]([-a-z0-9]*[a-z0-9])?$"
+OTHER_PORTALS = OpenApiParameter("other_portals", bool, description="Also those that another portal manages.")
 
 
 class FoundReleaseOut(Out):
@@ -32,6 +33,7 @@ class FoundReleaseOut(Out):
     health = serializers.CharField()
     reason = serializers.CharField(allow_blank=True)
     note = serializers.CharField(allow_blank=True, help_text="Who else manages it, or why it cannot be adopted.")
+    of_other_portal = serializers.BooleanField(required=False, help_text="It has to be taken over.")
 
 
 class FoundReleasesOut(Out):
@@ -45,16 +47,20 @@ class AdoptIn(In):
 
     name = serializers.RegexField(r"^[a-z0-9]([-.a-z0-9]*[a-z0-9])?$", max_length=53)
     namespace = serializers.RegexField(LABEL, max_length=63)
+    take_over = serializers.BooleanField(
+        default=False, help_text="Take it from another portal, which then leaves it alone."
+    )
 
 
 class FoundReleases(ApiView):
     """Helm releases that were installed outside the portal."""
 
-    @extend_schema(operation_id="clusters_releases", responses=FoundReleasesOut)
+    @extend_schema(operation_id="clusters_releases", parameters=[OTHER_PORTALS], responses=FoundReleasesOut)
     def get(self, request: ApiRequest, id: UUID) -> Response:
         """Return the Helm releases that no portal manages, read live from the cluster."""
         cluster = clusters.get_cluster(request.user, id, to="change")
-        return self.show(FoundReleasesOut, {"results": found_releases(cluster)})
+        found = found_releases(cluster, with_other_portals=request.query_params.get("other_portals") == "true")
+        return self.show(FoundReleasesOut, {"results": found})
 
 
 class AdoptRelease(ApiView):

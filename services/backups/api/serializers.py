@@ -6,6 +6,7 @@ from rest_framework import serializers
 
 from anywhere.lib.api.serializers import In, Out
 from anywhere.operations.api.serializers import OperationOut
+from services.backups.models import Method
 from services.core.api.values import ValuesField
 
 NAME = r"^[a-z0-9]([-a-z0-9]*[a-z0-9])?$"
@@ -121,12 +122,23 @@ class VolumeBackupOut(Out):
 
     snapshot = serializers.CharField(help_text="Its ID in restic, or in the archive.")
     volume = serializers.CharField(source="repository.volume", help_text="Or Export, the output of hooks, or Archive.")
+    method = serializers.ChoiceField(Method.choices, source="repository.method", required=False)
     folder = serializers.CharField(source="repository.folder", help_text="Its repository in the bucket.")
     taken_at = serializers.DateTimeField()
     bytes = serializers.IntegerField()
     drilled_at = serializers.DateTimeField(allow_null=True)
     counted = serializers.CharField(allow_blank=True)
     problem = serializers.CharField(allow_blank=True)
+    is_verified = serializers.BooleanField(
+        required=False, help_text="A server started on it and answered. Else a drill has only read it."
+    )
+
+
+class RestoreWindowOut(Out):
+    """A span of time to any moment of which an archive can be restored. The last one ends at its latest check."""
+
+    start = serializers.DateTimeField()
+    end = serializers.DateTimeField()
 
 
 class VolumeBackupsOut(Out):
@@ -136,3 +148,6 @@ class VolumeBackupsOut(Out):
     results = VolumeBackupOut(many=True)
     operation = OperationOut(allow_null=True)
     takes_hooks = serializers.BooleanField(required=False, help_text="Hooks can be set for it.")
+    windows = RestoreWindowOut(many=True, required=False)
+    is_recorded = serializers.BooleanField(required=False, help_text="Another portal can recover its backups.")
+    can_download = serializers.BooleanField(required=False, help_text="Its data has a portable format.")

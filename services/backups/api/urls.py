@@ -11,6 +11,7 @@ urlpatterns = [
     path("services/<uuid:id>/volume-backups/", views.ServiceVolumeBackups.as_view()),
     path("services/<uuid:id>/volume-backups/schedule/", views.ServiceBackupSchedule.as_view()),
     path("services/<uuid:id>/volume-backups/hooks/", views.ServiceBackupHooks.as_view()),
+    path("services/<uuid:id>/volume-backups/download/", views.DownloadData.as_view()),
     path("services/<uuid:id>/volume-backups/drill/", views.Drill.as_view()),
     path("services/<uuid:id>/volume-backups/restore/", views.RestoreBackup.as_view()),
     path("services/<uuid:id>/volume-backups/restore/plan/", views.PlanRestore.as_view()),

@@ -2,20 +2,26 @@
 
 from __future__ import annotations
 
+from collections.abc import Mapping
+from typing import Any
 from uuid import UUID
 
+from django.http import StreamingHttpResponse
 from django.utils import timezone
-from drf_spectacular.utils import extend_schema
+from drf_spectacular.types import OpenApiTypes
+from drf_spectacular.utils import OpenApiParameter, extend_schema
+from rest_framework.request import Request
 from rest_framework.response import Response
 
 from anywhere.accounts.access import get_organization, require
 from anywhere.accounts.models import Organization, User
 from anywhere.clusters.access import get_cluster_by_name
+from anywhere.clusters.models import Cluster
 from anywhere.lib.api.serializers import EmptyIn
 from anywhere.lib.api.views import ApiRequest, ApiView
 from anywhere.operations.api.serializers import OperationOut
 from services.approvals import credentials
-from services.backups import actions, errors, restore_plans, selectors
+from services.backups import actions, errors, live, restore_plans, selectors
 from services.backups.api.serializers import (
     BackupHooksIn,
     BackupHooksOut,
@@ -40,6 +46,18 @@ def _login_of(organization: Organization, user: User, service_id: UUID) -> dict[
     if service.organization_id != organization.pk or "secret-access-key" not in service.binding.get("keys", ()):
         raise errors.not_an_object_store(service.name)
     return {key.replace("-", "_"): value for key, value in connection.reveal(service, user).items()}
+
+
+def storage_and_cluster(
+    organization: Organization, user: User, body: Mapping[str, Any]
+) -> tuple[dict[str, Any], Cluster | None]:
+    """Return the storage that a TryBackupStorageIn describes, and the cluster to try it from if it implies one."""
+    cluster = get_cluster_by_name(organization, str(body["cluster"])) if "cluster" in body else None
+    if "service" not in body:
+        return dict(body), cluster
+    return {**_login_of(organization, user, body["service"]), **body}, cluster or get_service(
+        user, body["service"]
+    ).cluster
 
 
 class BackupStorage(ApiView):
@@ -70,13 +88,8 @@ class BackupStorageTrial(ApiView):
         Its result has the name of that cluster as `checked_from`, which is empty if no cluster could try it.
         """
         organization, body = get_organization(request.user, org, to="own"), self.read(TryBackupStorageIn)
-        given, cluster = {}, get_cluster_by_name(organization, str(body["cluster"])) if "cluster" in body else None
-        if "service" in body:
-            given = _login_of(organization, request.user, body["service"])
-            cluster = cluster or get_service(request.user, body["service"]).cluster
-        operation = actions.request_storage(
-            organization, request.user, given | body, cluster, is_moved=body["is_moved"]
-        )
+        given, cluster = storage_and_cluster(organization, request.user, body)
+        operation = actions.request_storage(organization, request.user, given, cluster, is_moved=body["is_moved"])
         return self.accepted(OperationOut(operation).data)
 
 
@@ -156,7 +169,7 @@ class Drill(ApiView):
 
     @extend_schema(operation_id="backups_drill", request=EmptyIn, responses={202: OperationOut})
     def post(self, request: ApiRequest, id: UUID) -> Response:
-        """Return the operation that restores the newest backup onto a temporary volume, counts and deletes."""
+        """Return the operation that restores the newest backup into a scratch service, counts and deletes."""
         service = get_service(request.user, id, to="operate")
         self.read(EmptyIn)
         return self.accepted(OperationOut(actions.request_drill(service, request.user)).data)
@@ -186,3 +199,30 @@ class RestoreBackup(ApiView):
             cluster=cluster, at=body.get("at"), values=body.get("values"),
         )  # fmt: skip
         return self.accepted(OperationOut(operation).data)
+
+
+class DownloadData(ApiView):
+    """A service's data as a file."""
+
+    def perform_content_negotiation(self, request: Request, force: bool = False) -> Any:
+        """Accept any media type."""
+        return super().perform_content_negotiation(request, force=True)
+
+    @extend_schema(
+        operation_id="backups_download",
+        parameters=[OpenApiParameter("check", bool, description="Only tell whether it may be downloaded, by 204.")],
+        responses={(200, "application/octet-stream"): OpenApiTypes.BINARY, 204: None},
+    )
+    def get(self, request: ApiRequest, id: UUID) -> StreamingHttpResponse | Response:
+        """Return the present data in its engine's own format, and write an audit entry. A failure breaks it off."""
+        service = get_service(request.user, id, to="reveal")
+        if request.query_params.get("check") == "true":
+            live.check_download(service, request.user)
+            return Response(status=204)
+        file = live.download(service, request.user)
+        headers = {
+            "Content-Disposition": f'attachment; filename="{file.name}"',
+            "Cache-Control": "no-store",
+            "X-Accel-Buffering": "no",
+        }
+        return StreamingHttpResponse(file.parts, content_type="application/octet-stream", headers=headers)

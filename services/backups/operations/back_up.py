@@ -1,9 +1,8 @@
-"""A backup on demand, and the drill that proves a backup by restoring it."""
+"""A backup on demand."""
 
 from __future__ import annotations
 
 from collections.abc import Collection, Sequence
-from functools import partial
 
 from django.utils import timezone
 
@@ -14,9 +13,9 @@ from anywhere.operations.models import ACTIVE
 from anywhere.operations.registry import handler
 from anywhere.operations.run import Run
 from services.backups import selectors
-from services.backups.models import VolumeBackup, VolumeRepository
-from services.backups.operations import archiving, before_changes, failures, job_runs, sync
-from services.backups.rules import archives, claims, hooks, jobs, reports
+from services.backups.models import BackupSchedule, Method, VolumeRepository
+from services.backups.operations import before_changes, failures, job_runs, sync
+from services.backups.rules import claims, hooks, jobs
 from services.core.models import Service
 from services.core.operations.release.opened_release import opened_release
 
@@ -54,6 +53,7 @@ def back_up(run: Run) -> None:
             with run.fenced():
                 for repository, outcome in outcomes.items():
                     sync.record(repository, outcome, timezone.now())
+                BackupSchedule.objects.filter(service=service).update(next_sync_at=timezone.now())  # for its record
             problems |= {one.volume: outcome.problem for one, outcome in outcomes.items() if outcome.problem}
             if problems:
                 raise failures.backup_failed(problems)
@@ -75,56 +75,9 @@ def _check_complete(manifest: Sequence[Object], repositories: Collection[VolumeR
         volume: "No pod has it mounted."
         for volume in volumes
         if not any(
-            one.volume == volume or (one.volume == hooks.EXPORT and hooks.replaces(one.mount, volume))
+            one.volume == volume or (one.method == Method.EXPORT and hooks.replaces(one.mount, volume))
             for one in repositories
         )
     }
     if missing:
         raise failures.backup_failed(missing)
-
-
-@handler("drill", steps=(("drill", "Restore, count and delete"),), deadline_seconds=jobs.JOB_SECONDS, verifies=True)
-def drill(run: Run) -> None:
-    """Restore each volume's newest backup onto a temporary volume, one after the other, and record the count."""
-    counts, problems = {}, {}
-    with opened_release(run) as (service, gateways, manifest), run.step("drill"):
-        run.left_behind = "The job that had started runs to its end."
-        for backup in selectors.newest_of_each_volume(service):
-            repository = backup.repository
-            meta = job_runs.metadata(repository, service.namespace, "drill", run.operation.pk)
-            job_runs.stop_drills(gateways.kubernetes, repository, but=meta["name"])
-            pod, unit = _drill_of(selectors.as_applied(service), backup, manifest)
-            ref = job_runs.start(run, gateways.kubernetes, repository, meta, pod)
-            outcome = job_runs.finish(run, gateways.kubernetes, {repository: ref}, "drill")[repository]
-            counted = reports.counted(outcome.lines, unit)
-            problem = outcome.problem or ("" if counted else "The count did not end with a number.")
-            with run.fenced():
-                VolumeBackup.objects.filter(pk=backup.pk).update(
-                    drilled_at=timezone.now(), counted=counted, problem=problem
-                )
-                VolumeRepository.objects.filter(pk=repository.pk).update(drill_problem=problem)
-            if problem:
-                problems[repository.volume] = problem
-            else:
-                counts[repository.volume] = counted
-                run.log(f"{repository.volume}: {counted}", step="drill")
-        if problems:
-            raise failures.drill_failed(problems)
-    run.result = {"counted": counts}
-
-
-def _drill_of(service: Service, backup: VolumeBackup, manifest: Sequence[Object]) -> tuple[sync.PodOf, str]:
-    """Return the pod of a backup's drill, by the name of its Secret, and the unit of its count."""
-    mount, snapshot = backup.repository.mount, backup.snapshot
-    if backup.repository.volume == archives.ARCHIVE:
-        writer = archiving.writer_of(service, manifest)
-        if writer is None:
-            raise failures.drill_failed({service.name: archives.NOT_APPLIED})
-        return lambda _: writer.drill_pod(snapshot), writer.declared["unit"]
-    if backup.repository.volume == hooks.EXPORT:
-        commands = selectors.hooks_of(service)
-        commands = commands if "count" in commands else hooks.COUNT_BYTES
-        return partial(hooks.drill_pod, hooks=commands, mount=mount, snapshot=snapshot), commands["unit"]
-    count = selectors.declared(service).get("count")
-    unit = str((count or jobs.COUNT_FILES)["unit"])
-    return partial(jobs.drill_pod, mount=mount, snapshot=snapshot, count=count), unit

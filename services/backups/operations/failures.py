@@ -57,6 +57,11 @@ def drill_failed(problems: Mapping[str, str]) -> OperationFailed:
     )  # fmt: skip
 
 
+def only_read(why: str) -> str:
+    """Return the warning of a drill without its scratch service."""
+    return f"No server is started on the backup, because its scratch service cannot be installed. {why}"
+
+
 def restore_failed(problems: Mapping[str, str]) -> OperationFailed:
     """Return the failure with the cause for each volume."""
     return OperationFailed(

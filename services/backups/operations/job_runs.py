@@ -14,7 +14,7 @@ from anywhere.lib import redact
 from anywhere.operations.models import Operation
 from anywhere.operations.run import Run
 from services.backups import selectors
-from services.backups.models import VolumeRepository
+from services.backups.models import PendingRestore, VolumeRepository
 from services.backups.rules import jobs, reports
 from services.core.models import Service
 from services.core.operations import cluster_jobs
@@ -68,6 +68,15 @@ def stop_drills(kubernetes: KubernetesGateway, repository: VolumeRepository, but
     )
 
 
+def stop_restore(kubernetes: KubernetesGateway, service: Service) -> None:
+    """Delete the jobs that restore into a service: they keep its volumes attached."""
+    for restore in PendingRestore.objects.filter(service=service):
+        for repository in VolumeRepository.objects.filter(service=restore.source_id):
+            for purpose in ("restore", "import"):
+                name = metadata(repository, service.namespace, purpose, service.pk)["name"]
+                kubernetes.delete(Ref.named("Job", name, service.namespace))
+
+
 def wait_for_superseded(run: Run, kubernetes: KubernetesGateway, repository: VolumeRepository, step: str) -> None:
     """Wait for the job of the backup that this one took over from, and delete it: it may create the repository."""
     service = repository.service
@@ -86,18 +95,12 @@ def finish(
     for repository, ref in started.items():
         if ref.name in outcomes:
             continue
-        wait, shown = waits[ref], None
-        while (ended := outcome(kubernetes, repository, kubernetes.get(ref))) is None:
-            # A quota may be full for minutes, with another backup or a rolling update.
-            why, is_final = wait.obstacle(cluster_jobs.last_pod(kubernetes, ref), cluster_jobs.START_SECONDS)
-            if is_final:
-                ended = JobOutcome([], f"Its job did not start: {why}"[:500])
-                break
-            if why != shown:
-                run.detail(step, f"{repository.volume}: {why}" if why else repository.volume)
-                shown = why
-            wait.pause(1, 10)
-        outcomes[ref.name] = asdict(ended)
+        # A quota may be full for minutes, with another backup or a rolling update.
+        why = waits[ref].until(
+            lambda job, _: cluster_jobs.has_ended(job), step, cluster_jobs.START_SECONDS, repository.volume
+        )
+        ended = None if why else outcome(kubernetes, repository, kubernetes.get(ref))
+        outcomes[ref.name] = asdict(ended or JobOutcome([], f"Its job did not start: {why}"[:500]))
         run.add_to_input(ended_jobs=outcomes)
     for ref in started.values():
         kubernetes.delete(ref)

@@ -2,11 +2,8 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Sequence
 from contextlib import suppress
-from dataclasses import dataclass, field
 from datetime import datetime, timedelta
-from functools import partial
 from uuid import UUID
 
 from django.db import transaction
@@ -18,14 +15,17 @@ from anywhere.clusters.connection import access_of
 from anywhere.clusters.gateways import Gateways, open_cluster
 from anywhere.kubernetes import kinds
 from anywhere.kubernetes.gateway import KubernetesGateway, Object, Ref
-from anywhere.kubernetes.objects import kind_of, mappings_at, name_of, text_at
+from anywhere.kubernetes.objects import kind_of, mappings_at, text_at
 from anywhere.lib import redact
 from anywhere.lib.errors import AppError, ConflictFault
 from anywhere.operations.models import ACTIVE, Operation, State
 from services.backups import actions, selectors
-from services.backups.models import BackupSchedule, ServiceArchive, Storage, VolumeBackup, VolumeRepository
-from services.backups.operations import archiving, job_runs
-from services.backups.rules import archives, claims, hooks, jobs, reports
+from services.backups.models import BackupSchedule, Method, ServiceArchive, Storage, VolumeBackup, VolumeRepository
+from services.backups.operations import job_runs, recording
+from services.backups.operations.methods import archive
+from services.backups.operations.methods.known import METHODS
+from services.backups.operations.methods.protocol import BackupSources, PodOf
+from services.backups.rules import jobs, reports
 from services.core.models import Service, ServiceState, Verdict
 from services.core.operations import cluster_jobs
 from services.core.operations.release import live_objects, ownership
@@ -37,17 +37,6 @@ FIRST_DRILL_AFTER = timedelta(hours=1)
 RETRY_AFTER = timedelta(hours=1)
 BATCH = 100  # new services of one organization
 SYNC_BATCH = 1250  # every 15 seconds, so 50 000 in an interval
-PodOf = Callable[[str], Object]  # by the name of its Secret
-
-
-@dataclass
-class _Sources:
-    """What a service has to back up, by the names of its repositories. `mounts` can be read now."""
-
-    wanted: set[str] = field(default_factory=set)
-    mounts: dict[str, jobs.Mount] = field(default_factory=dict)
-    pods: dict[str, PodOf] = field(default_factory=dict)  # of those that are not volumes
-    problem: str = ""
 
 
 def sync(gateways: Gateways, service: Service) -> dict[VolumeRepository, PodOf]:
@@ -57,31 +46,30 @@ def sync(gateways: Gateways, service: Service) -> dict[VolumeRepository, PodOf]:
     manifest = gateways.helm.manifest(service.name, service.namespace) if has_release else []
     live = live_objects.read_live_objects(kubernetes, manifest, service.namespace, events=False)
     owner = next((obj for obj in live.objects if kind_of(obj) in kinds.ROLLED_OUT), None)
-    archiving.sync_secret(gateways, service, manifest)
-    applied = selectors.as_applied(service)
-    declared, sources = selectors.declared(applied), _Sources()
-    if owner and "unsupported" not in declared:
-        has_archive = selectors.declared_archive(applied.version)
-        sources = _archive(applied, manifest) if has_archive else _volumes(applied, manifest, live)
-    for volume, mount in sources.mounts.items():
-        service.backup_repositories.update_or_create(volume=volume, defaults={"mount": mount, "is_mounted": True})
+    archive.sync_secret(gateways, service, manifest)
+    applied, sources = selectors.as_applied(service), BackupSources()
+    is_unsupported = "unsupported" in selectors.declared(applied)
+    for method in METHODS.values() if owner and not is_unsupported else ():
+        sources = method.sources(applied, manifest, live, sources)
+    readable = {volume: source for volume, source in sources.found.items() if source.mount}
+    for volume, source in readable.items():
+        fields = {"method": source.method, "mount": source.mount, "is_mounted": True}
+        service.backup_repositories.update_or_create(volume=volume, defaults=fields)
     # Without any pod, the volumes that were in use last are those to restore, and to miss a backup of.
-    if sources.mounts or "unsupported" in declared:
-        service.backup_repositories.exclude(volume__in=sources.wanted).update(is_mounted=False)
-    ready = {}
+    if readable or is_unsupported:
+        service.backup_repositories.exclude(volume__in=sources.found).update(is_mounted=False)
+    ready, problem = {}, sources.problem
     for repository in service.backup_repositories.order_by("created_at"):
         _read_jobs(kubernetes, repository)
-        volume, pod = repository.volume, sources.pods.get(repository.volume)
-        if volume not in (hooks.EXPORT, archives.ARCHIVE):
-            paths, links = declared.get("paths", ()), declared.get("hardLinks", False)
-            pod = partial(jobs.backup_pod, mount=repository.mount, volume=volume, paths=paths, links=links)
+        volume = repository.volume
+        pod = sources.found[volume].pod if volume in sources.found else None
         is_scheduled = schedule.enabled and repository.is_mounted and not service.suspension
         if is_scheduled and jobs.is_exclusive(repository.mount):
-            is_scheduled, sources.problem = False, f"{volume} is not backed up. {jobs.EXCLUSIVE}"
+            is_scheduled, problem = False, f"{volume} is not backed up. {jobs.EXCLUSIVE}"
         _sync_cron_job(kubernetes, repository, owner if is_scheduled else None, pod, schedule.cron)
-        if pod and volume in sources.mounts:
+        if pod and volume in readable:
             ready[repository] = pod
-    BackupSchedule.objects.filter(pk=schedule.pk).update(problem=sources.problem if schedule.enabled else "")
+    BackupSchedule.objects.filter(pk=schedule.pk).update(problem=problem if schedule.enabled else "")
     return ready
 
 
@@ -96,33 +84,11 @@ def _sync_cron_job(
             kubernetes.delete(Ref.named(kind, meta["name"], service.namespace))
         return
     meta = cluster_jobs.owned_by(meta, owner)
-    if repository.volume != archives.ARCHIVE:
+    if repository.method != Method.ARCHIVE:
         kubernetes.apply(jobs.secret(meta, selectors.environment(repository)), force=True)
     if pod:  # while its pods are away, an export's CronJob stays
         spec = jobs.mirrored(pod(meta["name"]), repository.mount, selectors.mirror_of(service))
         kubernetes.apply(jobs.cron_job(meta, spec, cron), force=True)
-
-
-def _archive(service: Service, manifest: Sequence[Object]) -> _Sources:
-    writer, name = archiving.writer_of(service, manifest), archives.ARCHIVE
-    if writer is None:
-        return _Sources(problem=archives.NOT_APPLIED)
-    return _Sources({name}, {name: writer.mount}, {name: lambda _: writer.backup_pod()})
-
-
-def _volumes(service: Service, manifest: Sequence[Object], live: live_objects.LiveObjects) -> _Sources:
-    """Return the service's volumes, with its export in place of those that it stands for."""
-    mounts = {name_of(claim): mount for claim in live.claims if (mount := jobs.mount_of(claim, live.pods))}
-    wanted = {*map(name_of, claims.of_release([*claims.plain(manifest), *live.objects])), *mounts}
-    commands = selectors.hooks_of(service)
-    if not commands:
-        return _Sources(wanted, mounts)
-    client = hooks.client_of(commands, manifest, live.pods)
-    if client is None:
-        return _Sources(problem=hooks.NO_CLIENT if live.pods else "")
-    wanted = {hooks.EXPORT, *(volume for volume in wanted if not hooks.replaces(client.mount, volume))}
-    mounts = {volume: mount for volume, mount in mounts.items() if volume in wanted} | {hooks.EXPORT: client.mount}
-    return _Sources(wanted, mounts, {hooks.EXPORT: partial(hooks.export_pod, hooks=commands, client=client)})
 
 
 def _read_jobs(kubernetes: KubernetesGateway, repository: VolumeRepository) -> None:
@@ -198,7 +164,7 @@ def _was_missed_while_suspended(service: Service) -> bool:
 
 def _check_archive(gateways: Gateways, service: Service, repository: VolumeRepository, now: datetime) -> bool:
     """Record whether the archive is written; return whether to take a base backup now."""
-    checked = archiving.check(gateways, service)
+    checked = archive.check(gateways, service)
     if checked:
         VolumeRepository.objects.filter(pk=repository.pk).update(check_problem=checked.problem)
     started_at = ServiceArchive.objects.filter(service=service).values("started_at")
@@ -208,6 +174,9 @@ def _check_archive(gateways: Gateways, service: Service, repository: VolumeRepos
         operation__finished_at__gt=now - RETRY_AFTER,
     )  # fmt: skip
     is_writing = not checked.problem if checked else service.verdict == Verdict.HEALTHY
+    if checked and is_writing:
+        newest = VolumeBackup.objects.filter(pk__in=repository.backups.order_by("-taken_at")[:1], has_gap=False)
+        newest.update(**({"has_gap": True} if checked.needs_backup else {"log_until": now}))
     return is_writing and (not has_backup or bool(checked and checked.needs_backup)) and not has_just_failed.exists()
 
 
@@ -222,13 +191,14 @@ def look_after(service_id: UUID, now: datetime) -> None:
         return
     try:
         with open_cluster(access_of(service.cluster)) as gateways:
-            archive = next((one for one in sync(gateways, service) if one.volume == archives.ARCHIVE), None)
-            needs_backup = archive is not None and _check_archive(gateways, service, archive, now)
+            archived = next((one for one in sync(gateways, service) if one.method == Method.ARCHIVE), None)
+            needs_backup = archived is not None and _check_archive(gateways, service, archived, now)
+            schedule.filter(enabled=False, saved_at__lte=now).update(next_sync_at=None)
+            recording.sync_record(gateways.kubernetes, service)
     except AppError as error:
         if not getattr(error, "retryable", False):  # an outage has its own alert, and makes the backup late
             schedule.update(problem=f"The schedule could not be applied: {redact.text(error.detail, limit=500)}")
         return
-    schedule.filter(enabled=False, saved_at__lte=now).update(next_sync_at=None)
     is_paused = pauses(service.organization_id, service.cluster_id).exists()
     if needs_backup or (not is_paused and _was_missed_while_suspended(service)):  # an archive is useless without it
         with suppress(ConflictFault):

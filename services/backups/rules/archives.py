@@ -6,12 +6,15 @@ import re
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from datetime import UTC, datetime
+from ipaddress import ip_address, ip_network
 from typing import Any
+from urllib.parse import urlsplit
 
 from anywhere.kubernetes.objects import kind_of, mapping_at, mappings_at, name_of
-from catalog.rules.values import put
+from catalog.rules.values import find, put
 from services.backups.rules import jobs
 from services.backups.rules.jobs import Mount, Object
+from services.core.rules.edits import patched
 
 Declared = Mapping[str, Any]  # `backups` of a package
 ARCHIVE = "Archive"  # stands where the name of a volume would; no claim has a capital letter
@@ -92,3 +95,26 @@ def default_region(endpoint: str) -> str:
     """Return the region to sign requests for when the storage names none."""
     match = _AWS.search(endpoint)
     return match[1] if match else "us-east-1"
+
+
+def without_added(declared: Declared, own: Mapping[str, Any]) -> dict[str, Any]:
+    """Return the values of a release without those that `values` has added."""
+    archive, restore = declared["archive"], declared["restore"]
+    paths = [archive["secret"], archive["folder"], archive["restores"]]
+    paths += [restore["folder"], restore["time"]] if find(own, archive["restores"]) else []
+    for path in paths:
+        own = patched(own, put({}, path, None)) if find(own, path) is not None else own
+    return dict(own)
+
+
+def is_proxied(endpoint: str, no_proxy: str) -> bool:
+    """Return whether none of the names, domains and networks of `no_proxy` has the endpoint's host."""
+    host = urlsplit(endpoint).hostname or ""
+
+    def has_host(entry: str) -> bool:
+        try:
+            return ip_address(host) in ip_network(entry, strict=False)
+        except ValueError:
+            return entry == "*" or f".{host}".endswith(f".{entry.lstrip('*.')}")
+
+    return not any(map(has_host, filter(None, no_proxy.lower().split(","))))

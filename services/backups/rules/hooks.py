@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import re
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from importlib.resources import files
@@ -40,7 +39,7 @@ def client_of(hooks: Hooks, manifest: Sequence[Object], pods: Sequence[Object]) 
         for container in mappings_at(pod, "spec", "containers")
         if not named or container["name"] == named
     ]
-    claims = {_without_ordinal(claim) for pod, container in containers for claim in _claims(pod, container)}
+    claims = {jobs.without_ordinal(claim) for pod, container in containers for claim in _claims(pod, container)}
     for service in services:
         for pod, container in containers:
             if mapping_at(service, "spec", "selector").items() <= mapping_at(pod, "metadata", "labels").items():
@@ -53,11 +52,7 @@ def client_of(hooks: Hooks, manifest: Sequence[Object], pods: Sequence[Object]) 
 
 def replaces(export: Mount, volume: str) -> bool:
     """Return whether an export stands for a volume: for those of the hooks' container, else for all."""
-    return volume != EXPORT and ("replaces" not in export or _without_ordinal(volume) in export["replaces"])
-
-
-def _without_ordinal(claim: str) -> str:
-    return re.sub(r"-[0-9]+$", "", claim)
+    return volume != EXPORT and ("replaces" not in export or jobs.without_ordinal(volume) in export["replaces"])
 
 
 def _claims(pod: Object, container: Mapping[str, Any]) -> list[str]:
@@ -104,15 +99,36 @@ def drill_pod(name: str, hooks: Hooks, mount: Mount, snapshot: str) -> Object:
     return _pod(name, hooks, HookClient(mount, {}, []), ("import", hooks["count"]), ("count", snapshot))
 
 
-def _pod(name: str, hooks: Hooks, client: HookClient, hook: Sequence[str], restic: Sequence[str]) -> Object:
-    mount, image = client.mount, hooks.get("image", client.mount["image"])
+def for_count(drill: Mapping[str, Any], hooks: Hooks) -> Hooks:
+    """Return the `count` that asks a running service, with its `unit`: the drill's own, else that of an export."""
+    if "count" in drill:
+        return {"count": drill["count"], "unit": drill["unit"]}
+    counting = hooks if "count" in hooks else COUNT_BYTES
+    command = "{{\n{}\n}} | {{\n{}\n}}".format(
+        hooks.get("export", "echo 'It has no hooks.' >&2; false"), counting["count"]
+    )
+    return {**hooks, "count": command, "unit": counting["unit"]}
+
+
+def count_pod(name: str, hooks: Hooks, client: HookClient) -> Object:
+    """Return the pod that runs such a count."""
+    pod = jobs.pod_of(client.mount, {"emptyDir": {}}, _container(hooks, client, ("ask", hooks["count"])))
+    return {**pod, "volumes": [*pod["volumes"], *client.volumes]}
+
+
+def _container(hooks: Hooks, client: HookClient, hook: Sequence[str]) -> Object:
+    image = hooks.get("image", client.mount["image"])
     own = [{"name": "HOME", "value": "/tmp"}, {"name": "SCRIPT", "value": _verbatim(hooks.get("text", ""))}]  # noqa: S108
-    service = {
-        **jobs.container_of("service", image, ["sh", "-c", *map(_verbatim, (SCRIPT, "hook.sh", *hook))], mount),
+    return {
+        **jobs.container_of("service", image, ["sh", "-c", *map(_verbatim, (SCRIPT, "hook.sh", *hook))], client.mount),
         "volumeMounts": _PIPE,
         **client.container,
         "env": list({one["name"]: one for one in (*client.container.get("env", ()), *own)}.values()),
     }
+
+
+def _pod(name: str, hooks: Hooks, client: HookClient, hook: Sequence[str], restic: Sequence[str]) -> Object:
+    mount, service = client.mount, _container(hooks, client, hook)
     pod = jobs.pod_of(mount, {"emptyDir": {}}, service)
     return {
         **pod,

@@ -66,9 +66,14 @@ def is_exclusive(mount: Mount) -> bool:
     return "ReadWriteOncePod" in mount["claim"].get("accessModes", ())
 
 
+def without_ordinal(claim: str) -> str:
+    """Return what the claims of one StatefulSet's template have in common."""
+    return re.sub(r"-[0-9]+$", "", claim)
+
+
 def group_of(claim: str) -> str:
     """Return a label value that the claims of one StatefulSet's template share."""
-    return hashlib.sha256(re.sub(r"-[0-9]+$", "", claim).encode()).hexdigest()[:16]
+    return hashlib.sha256(without_ordinal(claim).encode()).hexdigest()[:16]
 
 
 def as_mounted_by(mount: Mount, claim: str, manifest: Sequence[Object], namespace: Object | None) -> Mount:

@@ -9,7 +9,7 @@ from dataclasses import dataclass
 from datetime import datetime
 
 _SNAPSHOT = re.compile(
-    r"snapshot ([0-9A-Za-z]{8,64}) (\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d)[.0-9]*(Z|[+-]\d\d:\d\d) ([0-9]{1,18})"
+    r"snapshot ([0-9A-Za-z_-]{8,64}) (\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d)[.0-9]*(Z|[+-]\d\d:\d\d) ([0-9]{1,18})"
 )
 
 

@@ -1,5 +1,5 @@
 #!/bin/sh
-# restic.sh backup PATH… | restore SNAPSHOT | drill SNAPSHOT. The volume is at /data. rules/reports.py reads the output.
+# restic.sh backup PATH… | restore SNAPSHOT | drill SNAPSHOT | list. The volume is at /data. rules/reports.py reads the output.
 # restic.sh export | import SNAPSHOT | count SNAPSHOT do the same with a stream from or to hook.sh.
 # shellcheck disable=SC3040  # BusyBox has pipefail
 set -eu -o pipefail
@@ -52,6 +52,8 @@ case $status:$action in
     restic init >/dev/null ;;
   *) echo "The backup storage could not be opened: $(grep -v '^$' /tmp/open | head -n 2 | tr '\n' ' ')"; exit 1 ;;
 esac
+list() { restic snapshots --no-lock --json | jq -r '.[] | "snapshot \(.id) \(.time) \(.summary.total_bytes_processed // 0)"'; }
+[ "$action" != list ] || { list; exit; }
 restic -q unlock  # those of killed jobs
 
 case $action in
@@ -74,7 +76,7 @@ case $action in
     fi
     [ $status = 0 ] || exit $status
     run forget --group-by host --keep-within 2d --keep-daily 7 --keep-weekly 4 --keep-monthly 6 --prune
-    restic snapshots --no-lock --json | jq -r '.[] | "snapshot \(.id) \(.time) \(.summary.total_bytes_processed // 0)"'
+    list
     ;;
   restore | drill)
     [ "$action" = restore ] || run check

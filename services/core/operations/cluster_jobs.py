@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Mapping
+from collections.abc import Callable, Iterable, Mapping
 from contextlib import suppress
 from typing import Any
 
@@ -84,6 +84,24 @@ class JobWait:
         if now - self._began > START_SECONDS and not any(state.keys() - {"waiting"} for state in containers):
             return message or ("Its pod is pending." if pod else "The cluster has not created its pod."), True
         return message, now - self._refused_since > patience
+
+    def until(
+        self,
+        is_reached: Callable[[Object, Object], bool],
+        step: str,
+        patience: float = REFUSED_SECONDS,
+        label: str = "",
+    ) -> str:
+        """Wait until a condition holds for the Job and its pod, and return ""; or return why the Job does not start."""
+        shown = None
+        while not is_reached(self.kubernetes.get(self.job), pod := last_pod(self.kubernetes, self.job)):
+            why, is_final = self.obstacle(pod, patience)
+            if is_final:
+                return why or "The cluster has not started it."
+            if why != shown:
+                self.run.detail(step, ": ".join(filter(None, (label, shown := why))))
+            self.pause(1, 10)
+        return ""
 
     def pause(self, at_first: float, later: float) -> None:
         """Sleep between two looks: briefly during the first minute, then longer."""

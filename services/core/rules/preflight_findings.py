@@ -2,10 +2,13 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import replace
+from typing import Any
 
 from anywhere.clusters.rules.findings import Finding
+from catalog.rules.values import find
+from services.core.rules.conditions import in_force
 
 _OTHER_CLUSTER = "Check the cluster's page, or choose another cluster."
 _SMALLER = "Choose a smaller plan or another namespace, or ask for a larger quota."
@@ -451,3 +454,15 @@ def subcharts_missing(objects: Sequence[str]) -> Finding:
         f"The change would delete {', '.join(objects)}.",
         "Publish the whole chart under a new version number, and change the service to that version.",
     )  # fmt: skip
+
+
+def downloads(definition: Mapping[str, Any], values: Mapping[str, Any]) -> list[Finding]:
+    """Return what the pods fetch besides their images: a warning where a mirror hints at a cluster without internet."""
+    level = "warning" if find(values, "global.imageRegistry") else "note"
+    return [
+        Finding(
+            level, "preflight.downloads", f"Its pods have to reach {find(values, one['path'])}", one["text"],
+            f"If they cannot, set {one['path']} to a mirror.", one["path"],
+        )
+        for one in in_force(definition.get("requires", {}).get("downloads"), values)
+    ]  # fmt: skip

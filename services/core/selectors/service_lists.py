@@ -53,7 +53,7 @@ def services(organization: Organization, **filters: Sequence[str]) -> QuerySet[S
     """
     rows = Service.objects.filter(organization=organization)
     states = filters.get("state") or [ServiceState.PRESENT]
-    rows = rows.exclude(state=ServiceState.PLANNED) if "all" in states else rows.filter(state__in=states)
+    rows = rows.filter(state__in=(ServiceState.PRESENT, ServiceState.UNINSTALLED) if "all" in states else states)
     for noun in ("cluster", "stack"):
         if given := filters.get(noun):
             ids = [id_ for text in given if (id_ := uuid_of(text))]

@@ -24,6 +24,7 @@ from anywhere.operations.errors import Cancelled, CheckAgain, OperationInProgres
 from anywhere.operations.models import Operation, State
 from anywhere.operations.registry import handler
 from anywhere.operations.run import Run
+from services.backups.operations.methods.volumes import delete_restored
 from services.core.actions import service_requests, succession
 from services.core.models import Service, ServiceState, Suspension
 from services.core.operations import children
@@ -301,4 +302,4 @@ def _discard(member: MovingService) -> None:
     elif member.child("discard"):
         with member.run.connect(access_of(member.target)) as gateways:
             volumes.delete_jobs(gateways.kubernetes, member.source())
-            volumes.delete_restored(gateways.kubernetes, successor)
+            delete_restored(gateways.kubernetes, successor)

@@ -9,13 +9,11 @@ from collections.abc import Callable, Sequence
 from functools import partial
 
 from anywhere.clusters.connection import access_of
-from anywhere.kubernetes import kinds
-from anywhere.kubernetes.gateway import KubernetesGateway, Object, Ref
-from anywhere.kubernetes.objects import name_of, text_at
+from anywhere.kubernetes.gateway import KubernetesGateway, Object
+from anywhere.kubernetes.objects import name_of
 from anywhere.operations.run import Run
 from services.backups.models import VolumeRepository
 from services.backups.operations import job_runs
-from services.backups.operations.restore import RESTORED_FOR
 from services.backups.rules import claims, jobs, reports
 from services.core.models import Service
 from services.core.operations import cluster_jobs
@@ -89,11 +87,3 @@ def delete_jobs(kubernetes: KubernetesGateway, source: Service) -> None:
     """Delete the jobs that copy or restore the source's volumes on a cluster: they keep those attached."""
     for repository in source.backup_repositories.filter(volume__startswith=FOLDER):
         cluster_jobs.delete(kubernetes, source.namespace, f"{jobs.LABEL}={repository.pk}")
-
-
-def delete_restored(kubernetes: KubernetesGateway, successor: Service) -> None:
-    """Delete the claims that were filled for a service; without a release, its uninstall does not know them."""
-    for claim in kubernetes.list(kinds.collection(claims.CLAIM), successor.namespace):
-        if text_at(claim, "metadata", "annotations", RESTORED_FOR) == str(successor.pk):
-            ref = Ref.named(claims.CLAIM, name_of(claim), successor.namespace)
-            kubernetes.delete(ref, uid=claim["metadata"]["uid"])

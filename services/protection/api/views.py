@@ -97,6 +97,7 @@ class DrillOut(Out):
     at = serializers.DateTimeField()
     counted = serializers.CharField(allow_blank=True)
     problem = serializers.CharField(allow_blank=True)
+    is_verified = serializers.BooleanField(required=False, help_text="A server started on the data and answered.")
 
 
 class BackupSummaryOut(Out):

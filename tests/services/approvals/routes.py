@@ -244,6 +244,7 @@ REVEALING: dict[Key, Call] = {
     (f"{SERVICE}connect/reveal/", "post"): Call(),
     (f"{SERVICE}forward/", "get"): Call(),
     (f"{SERVICE}pages/<slug:page>/open/", "post"): Call({}, lambda company: company.names.update(page="web")),
+    (f"{SERVICE}volume-backups/download/", "get"): Call({}),
     (f"{SERVICE}volume-backups/hooks/", "get"): Call({}, _hooks),
     (f"{SERVICE}deploy-on-push/secret/", "post"): Call({"renew": True}),
 }
@@ -283,6 +284,7 @@ OWNERS: set[Key] = {
     (f"{CLUSTER}credential/", "post"),
     (f"{ORG}backup-storage/", "post"),
     (f"{ORG}backup-storage/trial/", "post"),
+    (f"{ORG}backup-storage/recovery/", "post"),
     (f"{ORG}backup-storage/recovery-key/", "post"),
     (f"{ORG}build-settings/", "put"),
     (f"{SHARE}accept/", "post"),

@@ -11,6 +11,8 @@ import { useFollow } from '../../lib/follow'
 import { foundReleasesQuery, useAdoptRelease } from './api/found-releases'
 import { useCluster } from './use-cluster'
 
+const verbFor = (release: FoundRelease) => (release.of_other_portal ? 'Take over' : 'Adopt')
+
 function AdoptDialog({
   release,
   cluster,
@@ -24,21 +26,28 @@ function AdoptDialog({
 }): ReactElement {
   const adopt = useAdoptRelease(cluster.id)
   const follow = useFollow(org)
+  const { name, namespace, of_other_portal } = release
   return (
     <ConfirmDialog
-      title={`Adopt ${release.name}?`}
+      title={`${verbFor(release)} ${name}?`}
       opened
       onClose={onClose}
-      verb="Adopt"
+      verb={verbFor(release)}
       busy={adopt.isPending}
       problem={adopt.error}
-      onConfirm={() => follow(adopt.mutateAsync({ name: release.name, namespace: release.namespace }))}
+      onConfirm={() => follow(adopt.mutateAsync({ name, namespace, ...(of_other_portal && { take_over: true }) }))}
     >
       <p>
         The release in the namespace {release.namespace} becomes a service of your organization, with its current chart
         and values. A chart that your catalogue lacks is added to it. Nothing restarts. Use Anywhere for its next
         changes, not helm.
       </p>
+      {of_other_portal && (
+        <p>
+          The other portal can no longer change it. To keep its backups, first set the backup storage with that
+          portal’s recovery key.
+        </p>
+      )}
     </ConfirmDialog>
   )
 }
@@ -55,6 +64,7 @@ function Rows({ releases, cluster, org }: { releases: FoundRelease[]; cluster: C
             <tr key={`${release.namespace}/${release.name}`}>
               <td className="break">
                 <b>{release.name}</b> <small className="dim">{release.namespace}</small>
+                {release.of_other_portal && <p className="small dim">Another portal manages it.</p>}
                 {release.note && <p className="small dim">{release.note}</p>}
               </td>
               <td data-l="Chart" className="break">
@@ -69,9 +79,9 @@ function Rows({ releases, cluster, org }: { releases: FoundRelease[]; cluster: C
                   disabled={release.status !== 'deployed'}
                   title={release.status === 'deployed' ? undefined : `Helm status: ${release.status}`}
                   onClick={() => setChosen(release)}
-                  aria-label={`Adopt ${release.name}`}
+                  aria-label={`${verbFor(release)} ${release.name}`}
                 >
-                  Adopt
+                  {verbFor(release)}
                 </Button>
               </td>
             </tr>

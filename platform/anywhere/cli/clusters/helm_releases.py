@@ -16,16 +16,23 @@ Cluster = Annotated[str, typer.Option("--cluster", help="The cluster.", autocomp
 
 
 @app.command("list")
-def list_releases(cluster: Cluster) -> None:
+def list_releases(
+    cluster: Cluster,
+    other_portals: Annotated[
+        bool, typer.Option("--other-portals", help="Also those that another portal manages.")
+    ] = False,
+) -> None:
     """List the Helm releases that no portal manages."""
     client = connected()
-    found = client.get(f"clusters/{client.cluster(cluster)['id']}/releases/")["results"]
+    wanted = {"other_portals": "true"} if other_portals else {}
+    found = client.get(f"clusters/{client.cluster(cluster)['id']}/releases/", **wanted)["results"]
     if output.options.json:
         output.document(found)
         return
     rows = [
         (one["name"], one["namespace"], f"{one['chart']} {one['version']}".strip(), one["status"], one["health"],
-         output.age(one["changed_at"]), one.get("note", ""))
+         output.age(one["changed_at"]),
+         ("Another portal manages it. " if one.get("of_other_portal") else "") + one.get("note", ""))
         for one in found
     ]  # fmt: skip
     columns = ("NAME", "NAMESPACE", "CHART", "STATUS", "HEALTH", "CHANGED", "NOTE")
@@ -37,11 +44,14 @@ def adopt(
     name: Annotated[str, typer.Argument(help="The release.")],
     cluster: Cluster,
     namespace: Annotated[str, typer.Option(help="Its namespace.")] = "default",
+    take_over: Annotated[
+        bool, typer.Option("--take-over", help="Take it from another portal, with its recovered backups.")
+    ] = False,
     wait: WaitForEnd = False,
     timeout: Timeout = 300,
 ) -> int:
     """Adopt a Helm release as a service. Nothing restarts."""
     client = connected()
-    body = {"name": name, "namespace": namespace}
+    body = {"name": name, "namespace": namespace} | ({"take_over": True} if take_over else {})
     operation = client.post(f"clusters/{client.cluster(cluster)['id']}/releases/adopt/", body)
     return output.follow(client, operation, wait, timeout, f"{name} is adopted.")

@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+import sys
+from pathlib import Path
 from typing import Annotated, Any
 
 import typer
@@ -16,10 +18,10 @@ from anywhere.cli.lib.waiting import Timeout, Wait
 from anywhere.lib import helm_yaml
 
 app = typer.Typer(no_args_is_help=True)
-storage_app = typer.Typer(no_args_is_help=True)
-HOURS, TRIAL_SECONDS = 4 * 3600, 600
+HOURS = 4 * 3600
 SIMULATED = "On a practice cluster no data is copied, and sizes and counts are made up."
-CONTINUOUS = "Any moment since the oldest backup can be restored: `anywhere backups restore NAME --as NEW --at TIME`."
+MOMENT = "%Y-%m-%dT%H:%M:%S"
+CONTINUOUS = "Any moment from {} (the last check) can be restored: `anywhere backups restore NAME --as NEW --at TIME`."
 STATES = {
     "off": "Scheduled backups are off.",
     "no_storage": "There is no backup storage: `anywhere backups storage set`.",
@@ -46,7 +48,9 @@ def _own_restore(client: Client, service: Any) -> Any:
 def _drill(drill: Any) -> str:
     if not drill or not (at := drill.get("drilled_at") or drill.get("at")):
         return ""
-    verdict = "failed" if drill["problem"] else "verified"
+    verdict = (
+        "failed" if drill["problem"] else "verified" if drill.get("is_verified", True) else "read, without a server,"
+    )
     return f"{verdict} {output.age(at)} ago: {drill['problem'] or drill['counted']}"
 
 
@@ -86,10 +90,13 @@ def list_backups(
         output.table(("TAKEN", "DETAILS"), [(times.local(b["at"]), b["detail"]) for b in listed["results"]], "None.")
     else:
         status = listed["status"]
-        advice = CONTINUOUS if status.get("is_continuous") and listed["results"] else ""
+        spans = [
+            " to ".join(times.local(one[end], MOMENT) for end in ("start", "end")) for one in listed.get("windows", ())
+        ]
+        advice = CONTINUOUS.format(", and from ".join(spans)) if spans else ""
         note = "\n".join(filter(None, (status["detail"] or STATES.get(status["state"], advice), status.get("note"))))
         rows = [
-            (times.local(b["taken_at"], "%Y-%m-%dT%H:%M:%S"), b["volume"], f"{b['bytes'] / 2**20:.1f} MiB", _drill(b))
+            (times.local(b["taken_at"], MOMENT), b["volume"], f"{b['bytes'] / 2**20:.1f} MiB", _drill(b))
             for b in listed["results"]
         ]
         output.table(("TAKEN", "VOLUME", "SIZE", "DRILL"), rows, f"{service['name']} has no backups.")
@@ -165,10 +172,36 @@ def drill(
     wait: Wait = False,
     timeout: Timeout = HOURS,
 ) -> int:
-    """Verify the newest backup now: restore it onto a temporary volume, count what it holds, and delete that."""
+    """Verify the newest backup now: restore it into a scratch service, count what it holds, and delete that."""
     client = connected()
     operation = client.post(f"services/{client.service(name, cluster, namespace)['id']}/volume-backups/drill/")
-    return output.follow(client, operation, wait, timeout, "The backup is verified.")
+    return output.follow(client, operation, wait, timeout, "The backup has passed its drill.")
+
+
+@app.command()
+def download(
+    name: ServiceName,
+    file: Annotated[
+        str, typer.Option("--output", "-o", help="The file; - is standard output. By default, named after the service.")
+    ] = "",
+    cluster: ClusterOfService = "",
+    namespace: Namespace = "",
+) -> None:
+    """Save a service's present data in its engine's own format: a pg_dump archive, or Valkey's RDB."""
+    client = connected()
+    if file == "-" and sys.stdout.isatty():
+        raise errors.CliError("The data is binary", "Redirect it into a file or a pipe.", errors.USAGE)
+    with client.streamed(
+        f"services/{client.service(name, cluster, namespace)['id']}/volume-backups/download/"
+    ) as response:
+        if file == "-":
+            sys.stdout.buffer.writelines(response.iter_bytes())
+            return output.flush()
+        offered = Path(response.headers["Content-Disposition"].rpartition("=")[2].strip('"')).name
+        size = files.save(file or offered, response.iter_bytes())
+    return output.result(
+        {"file": file or offered, "bytes": size}, f"Saved {size / 2**20:.1f} MiB as {file or offered}."
+    )
 
 
 @app.command()
@@ -231,53 +264,3 @@ def _at_moment(own: Any, moment: str) -> Any:
             place = place.setdefault(key, {})
         place[last] = moment
     return own["values"]
-
-
-@storage_app.command("show")
-def show_storage() -> None:
-    """Show the bucket."""
-    client = connected()
-    storage = client.get(f"{client.org}backup-storage/")
-    output.result(storage, f"{storage['endpoint']}/{storage['bucket']}" if storage["bucket"] else STATES["no_storage"])
-
-
-@storage_app.command("set")
-def set_storage(
-    service: Annotated[str, typer.Option(help="An object store service, instead of the other options.")] = "",
-    endpoint: Annotated[str, typer.Option(help="Such as https://s3.eu-central-1.amazonaws.com.")] = "",
-    bucket: Annotated[str, typer.Option(help="The bucket's name.")] = "",
-    region: Annotated[str, typer.Option(help="The bucket's region, if the store needs it.")] = "",
-    access_key_id: Annotated[str, typer.Option(help="Its secret key is read from standard input.")] = "",
-    moved: Annotated[bool, typer.Option("--moved", help="The existing backups were copied to this bucket.")] = False,
-    cluster: Annotated[str, typer.Option(help="The cluster to try it from; by default one that answers.")] = "",
-    skip_check: Annotated[bool, typer.Option("--skip-check", help="Set it without trying it.")] = False,
-) -> None:
-    """Try an S3 bucket and set it. Services with volumes that are installed from now on are backed up to it."""
-    client = connected()
-    body = {
-        "service": client.service(service)["id"] if service else "",
-        "endpoint": endpoint, "bucket": bucket, "region": region, "access_key_id": access_key_id,
-        "secret_access_key": files.read_password() if access_key_id else "", "is_moved": moved,
-    }  # fmt: skip
-    address, body = f"{client.org}backup-storage/", {key: value for key, value in body.items() if value}
-    if skip_check:
-        storage = client.post(address, body) | {"checked_from": ""}
-    else:
-        started = client.post(
-            f"{address}trial/", body | ({"cluster": client.cluster(cluster)["id"]} if cluster else {})
-        )
-        ended = output.watch(client, started, TRIAL_SECONDS)
-        if ended["state"] != "succeeded":
-            raise errors.of_problem(422, ended["error"] or {"title": ended["state"]})
-        storage = client.get(address) | ended["result"]
-    check = f"It works from {storage['checked_from']}." if storage["checked_from"] else "It was not checked."
-    advice = "Keep the output of `anywhere backups storage recovery-key` outside the portal."
-    output.result(storage, f"Backups go to {storage['endpoint']}/{storage['bucket']}. {check} {advice}")
-
-
-@storage_app.command()
-def recovery_key() -> None:
-    """Print the key that opens the backups when the portal is lost."""
-    client = connected()
-    revealed = client.post(f"{client.org}backup-storage/recovery-key/")
-    output.result(revealed, revealed["recovery_key"])

@@ -8,6 +8,7 @@ import ssl
 import time
 import uuid
 from collections.abc import Callable, Iterator, Mapping
+from contextlib import contextmanager
 from typing import Any
 from urllib.parse import quote, urlsplit, urlunsplit
 
@@ -190,14 +191,20 @@ class Client:
             raise errors.server_unreachable(self.config.server, exc, FAILED) from None
 
     def download(self, path: str, **params: Any) -> Iterator[str]:
-        """Yield the text of a GET as it arrives; raise CliError for a problem, or if the response breaks off."""
+        """Yield the text of a GET as it arrives."""
+        with self.streamed(path, **params) as response:
+            yield from response.iter_text()
+
+    @contextmanager
+    def streamed(self, path: str, **params: Any) -> Iterator[httpx.Response]:
+        """Yield a GET whose body is still to be read; raise CliError for a problem, or if the response breaks off."""
         try:
-            with self.http.stream("GET", path, params=params) as response:
+            with self.http.stream("GET", path, params=params, timeout=httpx.Timeout(10, read=90)) as response:
                 if not response.is_success:
                     response.read()
                     self._read(response)
                     raise errors.not_anywhere(response.status_code)
-                yield from response.iter_text()
+                yield response
         except httpx.TransportError as exc:
             raise errors.server_unreachable(self.config.server, exc, FAILED) from None
 

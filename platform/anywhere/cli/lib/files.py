@@ -5,8 +5,10 @@ from __future__ import annotations
 import codecs
 import json
 import sys
+from collections.abc import Iterable
 from contextlib import suppress
 from pathlib import Path
+from tempfile import NamedTemporaryFile
 from typing import Any
 
 from anywhere.cli.lib import errors
@@ -48,3 +50,23 @@ def read_map(name: str, title: str) -> dict[str, Any]:
 def read_password() -> str:
     """Return the first line of standard input, whatever its line ending and encoding."""
     return (read("-", "The password cannot be read").splitlines() or [""])[0]
+
+
+def save(name: str, parts: Iterable[bytes]) -> int:
+    """Write a file that only its owner can read, and return its size. It gets its name once it is whole."""
+    try:
+        path = Path(name).expanduser()
+        if path.exists() and not path.is_file():  # a device or a pipe is not to be replaced
+            with path.open("wb") as other:
+                return sum(map(other.write, parts))
+        with NamedTemporaryFile(dir=path.parent, prefix=".anywhere-", delete=False) as file:
+            try:
+                file.writelines(parts)
+                file.flush()
+                return Path(file.name).replace(path).stat().st_size
+            finally:
+                Path(file.name).unlink(missing_ok=True)
+    except (OSError, RuntimeError) as error:
+        raise errors.CliError(
+            "The file cannot be written", f"{name}: {getattr(error, 'strerror', error)}.", errors.USAGE
+        ) from None

@@ -120,6 +120,7 @@ def findings(
     found += ingress_checks.findings(gateways.kubernetes, objects, wanted.namespace)
     found += _remarks(wanted, objects, upgrade)
     found += [] if upgrade else _refusals(cluster, [wanted])
+    found += preflight_findings.downloads(wanted.version.definition, wanted.merged)
     found += [] if owner else missing_prerequisites(cluster, [wanted])
     return [*found, *binding_copies.findings(cluster, gateways, wanted), *_record_size_findings(wanted, objects)]
 

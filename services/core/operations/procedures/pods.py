@@ -2,10 +2,11 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Collection, Sequence
+from collections.abc import Callable, Collection, Generator, Sequence
 from dataclasses import dataclass
 
 from anywhere.kubernetes import kinds
+from anywhere.kubernetes.errors import GatewayError
 from anywhere.kubernetes.gateway import ExecResult, KubernetesGateway, Object, Ref
 from anywhere.kubernetes.objects import is_condition_true, mappings_at, name_of, ordinal_key, text_at, value_at
 from anywhere.lib import redact
@@ -97,6 +98,15 @@ class CommandTarget:
             self.namespace, name_of(pod), command, container=self._container(pod), seconds=seconds, on_line=on_line
         )
         return CommandResult(ran, self.secrets)
+
+    def stream(self, pod: Object, command: Sequence[str], seconds: float) -> Generator[bytes]:
+        """Yield a command's standard output as it is; raise as `KubernetesGateway.stream` does."""
+        try:
+            yield from self.kubernetes.stream(
+                self.namespace, name_of(pod), command, container=self._container(pod), seconds=seconds
+            )
+        except GatewayError as error:
+            raise GatewayError(redact.text(error.detail, self.secrets), code=error.code) from None
 
     def _container(self, pod: Object) -> str | None:
         return self.container or next((text_at(one, "name") for one in mappings_at(pod, "spec", "containers")), None)

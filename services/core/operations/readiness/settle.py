@@ -15,7 +15,7 @@ from anywhere.lib import redact
 from anywhere.operations import process_heartbeats
 from anywhere.operations.errors import CheckAgain
 from anywhere.operations.run import Run
-from services.core.models import Service
+from services.core.models import Service, ServiceState
 from services.core.operations import failures
 from services.core.operations.readiness.broken_pods import delete_blocking_pods
 from services.core.operations.release.live_objects import LiveObjects, read_live_objects
@@ -84,14 +84,16 @@ def settle(
             missing = [f"{ref.kind} {ref.name}" for ref in seen.missing[:3]]
             raise failures.not_ready_in_time(health.reason, missing, seconds // 60, run.operation.kind)
         if is_wakeable and why is None:
-            _suspend(seen, now, min(end - run.clock.now(), run.seconds_left()))
+            is_watched = service.state == ServiceState.PRESENT
+            pauses = RECHECK_SECONDS if is_watched else RECHECK_SECONDS[:1]
+            _suspend(seen, now, min(end - run.clock.now(), run.seconds_left()), pauses)
         run.sleep(pause)
         pause = min(pause * BACKOFF_FACTOR, MAX_POLL_SECONDS)
     run.end_wait()
     return seen
 
 
-def _suspend(seen: LiveObjects, now: datetime, seconds_left: float) -> None:
+def _suspend(seen: LiveObjects, now: datetime, seconds_left: float, pauses: Sequence[int]) -> None:
     """Raise CheckAgain, so as to be back before time alone fails the wait; return if that is near or nobody watches."""
 
     def cannot_fail_within(pause: int) -> bool:
@@ -99,7 +101,7 @@ def _suspend(seen: LiveObjects, now: datetime, seconds_left: float) -> None:
         then = now + timedelta(seconds=latest)
         return latest < seconds_left and cause(seen.objects, seen.pods, seen.events, seen.claims, then) is None
 
-    if process_heartbeats.is_running("watcher") and (safe := list(takewhile(cannot_fail_within, RECHECK_SECONDS))):
+    if process_heartbeats.is_running("watcher") and (safe := list(takewhile(cannot_fail_within, pauses))):
         raise CheckAgain(safe[-1])
 
 

@@ -93,6 +93,7 @@ const sentences: Record<string, (detail: Detail) => string> = {
   'service.adopt': (d) => `Adopted the Helm release ${it}${on(d)}`,
   'service.deletion_protection': (d) => `Turned deletion protection of ${it} ${d.enabled ? 'on' : 'off'}`,
   'service.back_up': () => `Started a backup of ${it}`,
+  'service.download_data': () => `Downloaded the data of ${it}`,
   'service.drill': () => `Started a drill of the backup of ${it}`,
   'service.start_run': (d) => `Started run${part(' ', d.number)} of ${it}`,
   'service.stop_run': (d) => `Stopped run${part(' ', d.number)} of ${it}`,

@@ -1,4 +1,4 @@
-/** "Verified 3 days ago: 510 000 rows", or that the drill failed or has not run. */
+/** "Verified 3 days ago: 510 000 rows", or that the drill has only read the backup, has failed or has not run. */
 import type { ReactElement } from 'react'
 import { TimeAgo } from '../../../components/time'
 import { Verdict } from '../../../components/verdict'
@@ -7,16 +7,21 @@ export function DrillResult({
   at,
   counted,
   problem,
+  is_verified = true,
 }: {
   at?: string | null
   counted?: string
   problem?: string
+  is_verified?: boolean
 }): ReactElement {
   if (!at) return <span className="dim">Not verified</span>
+  const isOnlyRead = !problem && !is_verified
   return (
     <span>
-      <Verdict verdict={problem ? 'failed' : 'healthy'}>{problem ? 'Failed' : 'Verified'}</Verdict> <TimeAgo at={at} />
+      {isOnlyRead ? 'Read' : <Verdict verdict={problem ? 'failed' : 'healthy'}>{problem ? 'Failed' : 'Verified'}</Verdict>}{' '}
+      <TimeAgo at={at} />
       {!problem && counted && `: ${counted.replace(/(\d) (?=\d)/g, '$1\u00a0')}`}
+      {isOnlyRead && <small className="block-line dim">No server was started on it.</small>}
     </span>
   )
 }

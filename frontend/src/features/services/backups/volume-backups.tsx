@@ -17,6 +17,7 @@ import { isActive } from '../../../lib/operations'
 import { useMayChange, useMayOperate, useRole } from '../../../lib/session'
 import { type BackupAction, useBackupAction, volumeBackupsQuery } from '../api/volume-backups'
 import { useService } from '../use-service'
+import { DownloadCard } from './download-card'
 import { DrillResult } from './drill-result'
 import { HooksDialog } from './hooks-dialog'
 import { RestoreVolumesDialog } from './restore-volumes-dialog'
@@ -61,7 +62,7 @@ function Rows({ rows, isContinuous }: { rows: VolumeBackups['results']; isContin
               )}
               <td data-l="Size">{bytes(row.bytes)}</td>
               <td data-l="Drill" className="break">
-                <DrillResult at={row.drilled_at} counted={row.counted} problem={row.problem} />
+                <DrillResult {...row} at={row.drilled_at} />
               </td>
               <td className="right">
                 {mayChange && (
@@ -87,7 +88,20 @@ function Rows({ rows, isContinuous }: { rows: VolumeBackups['results']; isContin
   )
 }
 
-function Cards({ status, results, operation, takes_hooks }: VolumeBackups): ReactElement {
+function Windows({ windows, isWritten }: { windows: NonNullable<VolumeBackups['windows']>; isWritten: boolean }): ReactElement {
+  return (
+    <div className="pad">
+      {windows.map(({ start, end }) => (
+        <p key={start}>
+          Any moment from <Instant at={start} /> to <Instant at={end} /> can be restored.
+        </p>
+      ))}
+      {isWritten && <p className="dim">{backupTexts.continuous}</p>}
+    </div>
+  )
+}
+
+function Cards({ status, results, operation, takes_hooks, windows = [], can_download }: VolumeBackups): ReactElement {
   const { service, org } = useService()
   const storage = useQuery(backupStorageQuery(org)).data
   const isOwner = useRole() === 'owner'
@@ -127,9 +141,7 @@ function Cards({ status, results, operation, takes_hooks }: VolumeBackups): Reac
         </header>
         {act.error && <ProblemPanel problem={asProblem(act.error)} alert />}
         {status.detail && <p className="pad break">{status.detail}</p>}
-        {isContinuous && status.state === 'on' && !status.detail && results.length > 0 && (
-          <p className="pad">{backupTexts.continuous}</p>
-        )}
+        {windows.length > 0 && <Windows windows={windows} isWritten={status.state === 'on' && !status.detail} />}
         {status.note && <p className="pad">{status.note}</p>}
         {service.cluster.is_practice && results.length > 0 && <p className="pad dim">{backupTexts.simulated}</p>}
         {operation && isActive(operation) && (
@@ -170,7 +182,7 @@ function Cards({ status, results, operation, takes_hooks }: VolumeBackups): Reac
           </header>
           <dl className="pad kv">
             <dt>Schedule</dt>
-            <dd>{status.state === 'on' ? `${scheduleText(status.schedule)}, verified weekly` : 'Off'}</dd>
+            <dd>{status.state === 'on' ? `${scheduleText(status.schedule)}, with a weekly drill` : 'Off'}</dd>
             <dt>Kept</dt>
             <dd>{isContinuous ? backupTexts.continuousRetention : backupTexts.retention}</dd>
             <dt>Storage</dt>
@@ -182,6 +194,7 @@ function Cards({ status, results, operation, takes_hooks }: VolumeBackups): Reac
           </dl>
         </section>
       )}
+      {can_download && <DownloadCard />}
       {dialog === 'storage' && <StorageDialog org={org} onClose={() => setDialog(null)} />}
       {dialog === 'hooks' && <HooksDialog id={service.id} onClose={() => setDialog(null)} />}
       {(dialog === 'turn-on' || dialog === 'turn-off') && (

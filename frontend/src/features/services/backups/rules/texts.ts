@@ -3,11 +3,12 @@ export const backupTexts = {
   otherValues: 'Optional, as YAML. They are merged over the values that it inherits.',
   off: (service: string) => `${service} has no backups`,
   noStore: (cluster: string) => `Backups go to an object store, and ${cluster} has none yet.`,
-  offer: 'Backups are taken each night, encrypted, and verified weekly. No pod restarts.',
+  offer: 'Backups are taken each night, encrypted, and drilled weekly. No pod restarts.',
   retention: 'All of two days, then 7 daily, 4 weekly and 6 monthly',
   continuousOffer:
     'With backups, all writes are archived and encrypted, so any moment can be restored. They are verified weekly.',
-  continuous: 'All writes are archived, so any moment since the oldest backup can be restored.',
+  continuous: 'Later writes are archived too. The end moves with each check of the archive, every ten minutes.',
+  download: 'Its present data, in the format that the tools of its engine read anywhere. The audit trail records it.',
   continuousRetention: 'The newest backups and one for each of the last days, with all writes since',
   restarts: 'Its servers restart once, which closes their connections. Existing backups stay.',
   momentRestored: (service: string) =>

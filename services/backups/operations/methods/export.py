@@ -1,4 +1,4 @@
-"""The step of an install that gives a backed up export to the new service, once that is ready."""
+"""Exports: what hooks write in place of files. A restore gives it to the new service once that is ready."""
 
 from __future__ import annotations
 
@@ -9,14 +9,35 @@ from anywhere.clusters.gateways import Gateways
 from anywhere.kubernetes.gateway import Object
 from anywhere.operations.run import Run
 from services.backups import errors, selectors
-from services.backups.models import PendingRestore
+from services.backups.models import Method, PendingRestore, VolumeBackup
 from services.backups.operations import failures, job_runs
+from services.backups.operations.methods.protocol import BackupSource, BackupSources, PodOf
 from services.backups.rules import hooks, jobs
 from services.core.models import Service
 from services.core.operations.release import live_objects
+from services.core.operations.release.live_objects import LiveObjects
 
 STEP = "import"
 LOGGED_LINES = 10
+
+
+def sources(service: Service, manifest: Sequence[Object], live: LiveObjects, earlier: BackupSources) -> BackupSources:
+    """Return the export in place of the volumes that it stands for."""
+    if not (commands := selectors.hooks_of(service)):
+        return earlier
+    if (client := hooks.client_of(commands, manifest, live.pods)) is None:
+        return BackupSources(problem=hooks.NO_CLIENT if live.pods else "")
+    export = BackupSource(Method.EXPORT, client.mount, partial(hooks.export_pod, hooks=commands, client=client))
+    others = {name: one for name, one in earlier.found.items() if not hooks.replaces(client.mount, name)}
+    return BackupSources(others | {hooks.EXPORT: export})
+
+
+def reader(service: Service, backup: VolumeBackup, manifest: Sequence[Object]) -> tuple[PodOf, str] | None:
+    """Return the pod that gives the export to the count of its hooks."""
+    commands = selectors.hooks_of(service)
+    commands = commands if "count" in commands else hooks.COUNT_BYTES
+    pod = partial(hooks.drill_pod, hooks=commands, mount=backup.repository.mount, snapshot=backup.snapshot)
+    return pod, commands["unit"]
 
 
 def import_export(run: Run, gateways: Gateways, service: Service, manifest: Sequence[Object]) -> None:

@@ -1,4 +1,4 @@
-"""The step of an install that creates the new service's volumes and fills them from backups."""
+"""Copies of volumes. A restore creates the new service's volumes and fills them before it starts."""
 
 from __future__ import annotations
 
@@ -6,19 +6,41 @@ from collections.abc import Sequence
 from functools import partial
 
 from anywhere.clusters.gateways import Gateways
+from anywhere.kubernetes import kinds
 from anywhere.kubernetes.gateway import KubernetesGateway, Object, Ref
 from anywhere.kubernetes.objects import mapping_at, name_of, text_at
 from anywhere.operations.run import Run
-from services.backups.models import PendingRestore
+from services.backups import selectors
+from services.backups.models import Method, PendingRestore, VolumeBackup
 from services.backups.operations import failures, job_runs
+from services.backups.operations.methods.protocol import BackupSource, BackupSources, PodOf
 from services.backups.rules import claims, hooks, jobs, placement
 from services.core.models import Service
 from services.core.operations.checks import namespaces
 from services.core.operations.release import desired_release, live_objects, ownership
+from services.core.operations.release.live_objects import LiveObjects
 from services.core.operations.release.rendering import template
 
 STEP = "restore"
 RESTORED_FOR = "anywhere/restored-for"
+
+
+def sources(service: Service, manifest: Sequence[Object], live: LiveObjects, earlier: BackupSources) -> BackupSources:
+    """Return the service's volumes."""
+    mounts = {name_of(claim): mount for claim in live.claims if (mount := jobs.mount_of(claim, live.pods))}
+    known = dict(service.backup_repositories.values_list("volume", "mount")) | mounts
+    declared = selectors.declared(service)
+    pod = partial(jobs.backup_pod, paths=declared.get("paths", ()), links=declared.get("hardLinks", False))
+    names = [*map(name_of, claims.of_release([*claims.plain(manifest), *live.objects])), *mounts]
+    pods = {name: partial(pod, mount=mount, volume=name) for name, mount in known.items()}
+    return BackupSources({name: BackupSource(Method.VOLUMES, mounts.get(name), pods.get(name)) for name in names})
+
+
+def reader(service: Service, backup: VolumeBackup, manifest: Sequence[Object]) -> tuple[PodOf, str] | None:
+    """Return the pod that restores onto a volume of its own, and counts by the package's command or else the files."""
+    count = selectors.declared(service).get("count")
+    pod = partial(jobs.drill_pod, mount=backup.repository.mount, snapshot=backup.snapshot, count=count)
+    return pod, str((count or jobs.COUNT_FILES)["unit"])
 
 
 def fill_volumes(run: Run, gateways: Gateways, service: Service) -> None:
@@ -95,3 +117,11 @@ def _create_claims(run: Run, kubernetes: KubernetesGateway, service: Service, wa
             metadata = {**claim["metadata"], "namespace": service.namespace, "annotations": annotations}
             kubernetes.create({**claim, "metadata": metadata})
     return refs
+
+
+def delete_restored(kubernetes: KubernetesGateway, service: Service) -> None:
+    """Delete the claims that were filled for a service; without a release, its uninstall does not know them."""
+    for claim in kubernetes.list(kinds.collection(claims.CLAIM), service.namespace):
+        if text_at(claim, "metadata", "annotations", RESTORED_FOR) == str(service.pk):
+            ref = Ref.named(claims.CLAIM, name_of(claim), service.namespace)
+            kubernetes.delete(ref, uid=claim["metadata"]["uid"])

@@ -1,4 +1,4 @@
-"""Gives a service what it needs to write its archive or restore another's, and checks that it does write."""
+"""Archives, which a package writes and restores itself. The portal gives it place and keys, and checks on it."""
 
 from __future__ import annotations
 
@@ -19,14 +19,16 @@ from anywhere.operations.run import Run
 from catalog.models import Version
 from catalog.rules.values import find
 from services.backups import selectors
-from services.backups.models import BackupSchedule, ServiceArchive, Storage, VolumeRepository
+from services.backups.models import BackupSchedule, Method, ServiceArchive, Storage, VolumeBackup, VolumeRepository
 from services.backups.operations import failures
+from services.backups.operations.methods.protocol import BackupSource, BackupSources, PodOf
 from services.backups.rules import archives, claims, jobs, reports
 from services.builds.selectors import network_variables
 from services.core.models import Service, ServiceState
 from services.core.operations.checks import carry_check
 from services.core.operations.procedures.pods import CommandTarget
 from services.core.operations.release import desired_release, ownership
+from services.core.operations.release.live_objects import LiveObjects
 from services.core.operations.release.rendering import template
 from services.core.rules import carry
 from services.core.selectors.effective_values import is_standby, merged_values
@@ -45,11 +47,12 @@ class ArchiveCheck:
 
 
 def _folder(service: Service) -> str:
-    return VolumeRepository(service=service, volume=archives.ARCHIVE).folder
+    fields = {"service": service, "volume": archives.ARCHIVE}
+    return (VolumeRepository.objects.filter(**fields).first() or VolumeRepository(**fields)).folder
 
 
 def _secret(service: Service) -> Ref:
-    return Ref.named("Secret", f"{service.name}-archive-{service.pk.hex[-6:]}", service.namespace)
+    return Ref.named("Secret", f"{service.name}-archive-{_folder(service).split('/')[2][-6:]}", service.namespace)
 
 
 def _writes(service: Service, declared: archives.Declared, values: Mapping[str, Any]) -> bool:
@@ -76,6 +79,23 @@ def added_values(service_id: str, version: Version, values: Mapping[str, Any]) -
 def writer_of(service: Service, manifest: Sequence[Object]) -> archives.ArchiveWriter | None:
     """Return what writes the service's archive in this manifest."""
     return archives.writer_of(selectors.declared_archive(service.version), manifest, _folder(service))
+
+
+def sources(service: Service, manifest: Sequence[Object], live: LiveObjects, earlier: BackupSources) -> BackupSources:
+    """Return the archive in place of all volumes."""
+    if not selectors.declared_archive(service.version):
+        return earlier
+    if (writer := writer_of(service, manifest)) is None:
+        return BackupSources(problem=archives.NOT_APPLIED)
+    return BackupSources({archives.ARCHIVE: BackupSource(Method.ARCHIVE, writer.mount, lambda _: writer.backup_pod())})
+
+
+def reader(service: Service, backup: VolumeBackup, manifest: Sequence[Object]) -> tuple[PodOf, str] | None:
+    """Return the pod of the package's own drill, if it has one."""
+    writer = writer_of(service, manifest)
+    if writer is None or "unit" not in writer.declared:
+        return None
+    return lambda _: writer.drill_pod(backup.snapshot), writer.declared["unit"]
 
 
 def prepare(run: Run, gateways: Gateways, service: Service) -> None:
@@ -120,6 +140,8 @@ def _apply_secret(gateways: Gateways, service: Service, row: ServiceArchive) -> 
     storage, ref = selectors.storage_of(service), _secret(service)
     folders = {"key": _folder(service), "restore-key": row.source_folder}
     network = network_variables(service.organization_id)
+    if not archives.is_proxied(storage.endpoint, network.get("no_proxy", "")):
+        network.pop("https_proxy", None)
     entries = {
         "endpoint": storage.endpoint,
         "bucket": storage.bucket,

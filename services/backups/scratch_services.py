@@ -1,0 +1,84 @@
+"""The services that drills restore into. They are in no list, are not watched, and have no backups or policies."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from contextlib import suppress
+from datetime import datetime, timedelta
+from typing import Any
+
+from django.db import transaction
+from django.db.models import Q
+
+from anywhere.lib.errors import ConflictFault
+from anywhere.lib.inheritance import Occasion
+from anywhere.operations import actions as operations
+from anywhere.operations.models import ACTIVE, Operation
+from services.backups import actions, restore_plans, selectors
+from services.backups.models import BackupSchedule
+from services.core.actions.service_choices import validated_choice
+from services.core.models import Service, ServiceState
+from services.core.rules.conditions import in_force
+from services.core.rules.edits import patched
+from services.core.selectors import effective_values, service_details
+
+DELETE = "delete_scratch"
+RETRY_AFTER = timedelta(hours=1)
+
+
+def declared(service: Service) -> Mapping[str, Any] | None:
+    """Return the entry of the package's `drill` that applies."""
+    entries = service_details.definition_with(service, "drill").get("drill")
+    return next(iter(in_force(entries, effective_values.merged_values(selectors.as_applied(service)))), None)
+
+
+def _name(drill: Operation) -> str:
+    return f"drill-{drill.pk.hex[-8:]}"
+
+
+def of(drill: Operation) -> Service | None:
+    """Return the scratch service of a drill."""
+    rows = Service.objects.filter(organization=drill.organization_id, name=_name(drill), state=ServiceState.SCRATCH)
+    return rows.select_related("cluster", "version").first()
+
+
+def request_install(source: Service, drill: Operation) -> Operation:
+    """Return the restore of the newest backups beside their service."""
+    plan = restore_plans.plan(source, source.cluster, None)
+    values = patched(plan.values, (declared(source) or {}).get("values", {}))
+    choice = validated_choice(plan.version, plan.state.plan or None, values, plan.state.secrets)
+    scratch = Service(
+        organization=source.organization, cluster=source.cluster, package=source.package, version=choice.version,
+        name=_name(drill), namespace=source.namespace, plan=choice.plan, values=choice.values,
+        state=ServiceState.SCRATCH, hook_seconds=source.hook_seconds,
+    )  # fmt: skip
+    scratch.secrets = choice.secrets
+    scratch.save(force_insert=True)
+    BackupSchedule.objects.create(service=scratch, enabled=False, cron="", saved_at=drill.created_at)
+    actions.inherit_hooks(source, scratch, Occasion.RESTORE)
+    actions.start_from(plan, source, scratch, None)
+    return _request(scratch, "install", f"Restore {source.name} for its drill", {})
+
+
+@transaction.atomic
+def request_delete(scratch: Service) -> Operation:
+    """Return the operation that deletes a scratch service."""
+    return _request(scratch, DELETE, "Delete the scratch service of a drill", {"delete_data": True})
+
+
+def _request(scratch: Service, kind: str, summary: str, given: Mapping[str, Any]) -> Operation:
+    operation = operations.request(
+        kind=kind, organization=scratch.organization, summary=summary, subject=("service", scratch.pk, scratch.name),
+        requested_by=None, generation=scratch.generation, input=given, supersede=False, is_first=kind == "install",
+    )  # fmt: skip
+    Service.objects.filter(pk=scratch.pk).update(operation=operation)
+    return operation
+
+
+def delete_abandoned(now: datetime) -> None:
+    """Request the deletion of those whose drill has ended before it deleted them."""
+    is_held = Q(operation__state__in=ACTIVE) | Q(operation__parent__state__in=ACTIVE)
+    has_just_failed = Q(operation__kind=DELETE, operation__finished_at__gt=now - RETRY_AFTER)
+    for scratch in Service.objects.filter(state=ServiceState.SCRATCH).exclude(is_held | has_just_failed):
+        with suppress(ConflictFault):
+            request_delete(scratch)
