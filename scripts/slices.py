@@ -117,6 +117,7 @@ DATA_SAFETY = (
     Slice("backups", path("backups"), BACKUPS + chart("postgresql valkey jupyter"), "restic jupyter"),
     Slice("backup-archive", path("archive"), BACKUPS + POSTGRESQL),
     Slice("backup-bucket", path("strict_bucket"), BACKUPS + POSTGRESQL),
+    Slice("worst-day", path("worst_day"), BACKUPS + app("recovery adoption") + chart("postgresql valkey kafka"), "restic"),
     Slice("backup-hooks", path("backup_hooks"), BACKUPS + chart("object-store valkey"), "restic etcd"),
     Slice("backup-hooks-java", path("backup_hooks.py*cassandra", "backup_hooks.py*kafka"),
           BACKUPS + chart("cassandra kafka"), "restic cassandra"),

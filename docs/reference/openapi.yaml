@@ -3129,6 +3129,11 @@ paths:
           type: string
           format: uuid
         required: true
+      - in: query
+        name: other_portals
+        schema:
+          type: boolean
+        description: Also those that another portal manages.
       tags:
       - services
       security:
@@ -4585,6 +4590,58 @@ paths:
               schema:
                 $ref: '#/components/schemas/Problem'
           description: A refusal, with a stable code.
+  /api/v1/organizations/{org}/backup-storage/recovery/:
+    post:
+      operationId: backups_recover
+      description: |-
+        Return the operation that sets the storage with its key, and lists its services as uninstalled ones.
+
+        Its result has their names as `recovered`, and a sentence for each that was left out as `left`.
+      parameters:
+      - in: header
+        name: Idempotency-Key
+        schema:
+          type: string
+          minLength: 1
+          maxLength: 200
+          pattern: ^[ -~]+$
+        description: The same key with the same body replays the first response, for
+          24 hours.
+      - in: header
+        name: If-Match
+        schema:
+          type: string
+        description: The ETag of this resource or, for an action, of its parent resource.
+          If the ETag has changed, the response is 412.
+      - in: path
+        name: org
+        schema:
+          type: string
+        required: true
+      tags:
+      - backups
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: '#/components/schemas/RecoverBackupsRequest'
+        required: true
+      security:
+      - token: []
+      - cookieAuth: []
+      responses:
+        '202':
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/Operation'
+          description: ''
+        default:
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+          description: A refusal, with a stable code.
   /api/v1/organizations/{org}/backup-storage/recovery-key/:
     post:
       operationId: backups_recovery_key
@@ -5696,6 +5753,7 @@ paths:
           - change
           - change_copies
           - change_stack
+          - delete_scratch
           - delete_volume
           - drill
           - end_share
@@ -5710,6 +5768,7 @@ paths:
           - procedure
           - promote_standby
           - publish
+          - recover_backups
           - refresh
           - refresh_repository
           - register
@@ -5815,6 +5874,7 @@ paths:
           - change
           - change_copies
           - change_stack
+          - delete_scratch
           - delete_volume
           - drill
           - end_share
@@ -5829,6 +5889,7 @@ paths:
           - procedure
           - promote_standby
           - publish
+          - recover_backups
           - refresh
           - refresh_repository
           - register
@@ -6255,6 +6316,7 @@ paths:
             - all
             - planned
             - present
+            - scratch
             - uninstalled
         description: '`present` when left out. May be repeated.'
       - in: query
@@ -6521,6 +6583,7 @@ paths:
             - all
             - planned
             - present
+            - scratch
             - uninstalled
         description: '`present` when left out. May be repeated.'
       - in: query
@@ -14323,11 +14386,49 @@ paths:
               schema:
                 $ref: '#/components/schemas/Problem'
           description: A refusal, with a stable code.
+  /api/v1/services/{id}/volume-backups/download/:
+    get:
+      operationId: backups_download
+      description: Return the present data in its engine's own format, and write an
+        audit entry. A failure breaks it off.
+      parameters:
+      - in: query
+        name: check
+        schema:
+          type: boolean
+        description: Only tell whether it may be downloaded, by 204.
+      - in: path
+        name: id
+        schema:
+          type: string
+          format: uuid
+        required: true
+      tags:
+      - backups
+      security:
+      - token: []
+      - cookieAuth: []
+      responses:
+        '200':
+          content:
+            application/octet-stream:
+              schema:
+                type: string
+                format: binary
+          description: ''
+        '204':
+          description: No response body
+        default:
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+          description: A refusal, with a stable code.
   /api/v1/services/{id}/volume-backups/drill/:
     post:
       operationId: backups_drill
-      description: Return the operation that restores the newest backup onto a temporary
-        volume, counts and deletes.
+      description: Return the operation that restores the newest backup into a scratch
+        service, counts and deletes.
       parameters:
       - in: header
         name: Idempotency-Key
@@ -15354,6 +15455,10 @@ components:
           minLength: 1
           maxLength: 63
           pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?$
+        take_over:
+          type: boolean
+          default: false
+          description: Take it from another portal, which then leaves it alone.
       required:
       - name
       - namespace
@@ -18674,6 +18779,9 @@ components:
           type: string
         problem:
           type: string
+        is_verified:
+          type: boolean
+          description: A server started on the data and answered.
       required:
       - at
       - counted
@@ -19207,6 +19315,9 @@ components:
         note:
           type: string
           description: Who else manages it, or why it cannot be adopted.
+        of_other_portal:
+          type: boolean
+          description: It has to be taken over.
       required:
       - app_version
       - changed_at
@@ -20926,6 +21037,12 @@ components:
       enum:
       - member
       - invited
+      type: string
+    MethodEnum:
+      enum:
+      - volumes
+      - export
+      - archive
       type: string
     MetricCheck:
       type: object
@@ -24751,6 +24868,54 @@ components:
       - AAAA
       - CNAME
       type: string
+    RecoverBackupsRequest:
+      type: object
+      description: The storage of the lost portal, and its recovery key.
+      properties:
+        service:
+          type: string
+          format: uuid
+        endpoint:
+          type: string
+          minLength: 1
+          maxLength: 300
+          pattern: ^https?://[A-Za-z0-9.:\[\]-]+/?$
+        bucket:
+          type: string
+          minLength: 1
+          maxLength: 63
+          pattern: ^[a-z0-9][a-z0-9.-]+$
+        region:
+          type: string
+          minLength: 1
+          maxLength: 40
+          pattern: ^[A-Za-z0-9-]+$
+        access_key_id:
+          type: string
+          minLength: 1
+          maxLength: 256
+          pattern: ^[!-~]+$
+        secret_access_key:
+          type: string
+          minLength: 1
+          maxLength: 256
+          pattern: ^[!-~]+$
+        is_moved:
+          type: boolean
+          default: false
+          description: The existing backups were copied to this bucket.
+        cluster:
+          type: string
+          format: uuid
+          description: By default that of the object store service, else the oldest
+            one that answers.
+        recovery_key:
+          type: string
+          minLength: 1
+          pattern: ^[0-9a-f]{64}$
+      required:
+      - recovery_key
+      additionalProperties: false
     RecoveryKey:
       type: object
       description: The key that opens the backups without the portal.
@@ -25527,6 +25692,20 @@ components:
       required:
       - notes
       - replaced
+    RestoreWindow:
+      type: object
+      description: A span of time to any moment of which an archive can be restored.
+        The last one ends at its latest check.
+      properties:
+        start:
+          type: string
+          format: date-time
+        end:
+          type: string
+          format: date-time
+      required:
+      - end
+      - start
     Retraining:
       type: object
       description: A run that drift has started.
@@ -26692,6 +26871,7 @@ components:
       - planned
       - present
       - uninstalled
+      - scratch
       type: string
     ServiceSummary:
       type: object
@@ -29168,6 +29348,8 @@ components:
         volume:
           type: string
           description: Or Export, the output of hooks, or Archive.
+        method:
+          $ref: '#/components/schemas/MethodEnum'
         folder:
           type: string
           description: Its repository in the bucket.
@@ -29184,6 +29366,10 @@ components:
           type: string
         problem:
           type: string
+        is_verified:
+          type: boolean
+          description: A server started on it and answered. Else a drill has only
+            read it.
       required:
       - bytes
       - counted
@@ -29246,6 +29432,16 @@ components:
         takes_hooks:
           type: boolean
           description: Hooks can be set for it.
+        windows:
+          type: array
+          items:
+            $ref: '#/components/schemas/RestoreWindow'
+        is_recorded:
+          type: boolean
+          description: Another portal can recover its backups.
+        can_download:
+          type: boolean
+          description: Its data has a portable format.
       required:
       - operation
       - results

@@ -1554,6 +1554,27 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/organizations/{org}/backup-storage/recovery/": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * @description Return the operation that sets the storage with its key, and lists its services as uninstalled ones.
+         *
+         *     Its result has their names as `recovered`, and a sentence for each that was left out as `left`.
+         */
+        post: operations["backups_recover"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/organizations/{org}/backup-storage/recovery-key/": {
         parameters: {
             query?: never;
@@ -4486,6 +4507,23 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/services/{id}/volume-backups/download/": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** @description Return the present data in its engine's own format, and write an audit entry. A failure breaks it off. */
+        get: operations["backups_download"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/services/{id}/volume-backups/drill/": {
         parameters: {
             query?: never;
@@ -4495,7 +4533,7 @@ export interface paths {
         };
         get?: never;
         put?: never;
-        /** @description Return the operation that restores the newest backup onto a temporary volume, counts and deletes. */
+        /** @description Return the operation that restores the newest backup into a scratch service, counts and deletes. */
         post: operations["backups_drill"];
         delete?: never;
         options?: never;
@@ -4817,6 +4855,11 @@ export interface components {
         AdoptRequest: {
             name: string;
             namespace: string;
+            /**
+             * @description Take it from another portal, which then leaves it alone.
+             * @default false
+             */
+            take_over?: boolean;
         };
         /** @description The adoption of a package's newest version. */
         Adoption: {
@@ -6105,6 +6148,8 @@ export interface components {
             at: string;
             counted: string;
             problem: string;
+            /** @description A server started on the data and answered. */
+            is_verified?: boolean;
         };
         /** @description One edit of a service: who asked for what, when. */
         Edit: {
@@ -6328,6 +6373,8 @@ export interface components {
             reason: string;
             /** @description Who else manages it, or why it cannot be adopted. */
             note: string;
+            /** @description It has to be taken over. */
+            of_other_portal?: boolean;
         };
         /** @description The Helm releases found on a cluster. */
         FoundReleases: {
@@ -6990,6 +7037,8 @@ export interface components {
         };
         /** @enum {string} */
         MemberStateEnum: "member" | "invited";
+        /** @enum {string} */
+        MethodEnum: "volumes" | "export" | "archive";
         /** @description A comparison of a metric with its threshold or with the live version. */
         MetricCheck: {
             is_passed: boolean;
@@ -8505,6 +8554,27 @@ export interface components {
         };
         /** @enum {string} */
         RecordTypeEnum: "A" | "AAAA" | "CNAME";
+        /** @description The storage of the lost portal, and its recovery key. */
+        RecoverBackupsRequest: {
+            /** Format: uuid */
+            service?: string;
+            endpoint?: string;
+            bucket?: string;
+            region?: string;
+            access_key_id?: string;
+            secret_access_key?: string;
+            /**
+             * @description The existing backups were copied to this bucket.
+             * @default false
+             */
+            is_moved?: boolean;
+            /**
+             * Format: uuid
+             * @description By default that of the object store service, else the oldest one that answers.
+             */
+            cluster?: string;
+            recovery_key: string;
+        };
         /** @description The key that opens the backups without the portal. */
         RecoveryKey: {
             recovery_key: string;
@@ -8846,6 +8916,13 @@ export interface components {
             replaced: components["schemas"]["ReplacedValue"][];
             /** @description What its data lacks, and what both share. */
             notes: string[];
+        };
+        /** @description A span of time to any moment of which an archive can be restored. The last one ends at its latest check. */
+        RestoreWindow: {
+            /** Format: date-time */
+            start: string;
+            /** Format: date-time */
+            end: string;
         };
         /** @description A run that drift has started. */
         Retraining: {
@@ -9292,7 +9369,7 @@ export interface components {
             protocol: string;
         };
         /** @enum {string} */
-        ServiceStateEnum: "planned" | "present" | "uninstalled";
+        ServiceStateEnum: "planned" | "present" | "uninstalled" | "scratch";
         /** @description A service in a list: a subset of the full service's fields, with the same names and meanings. */
         ServiceSummary: {
             /** Format: uuid */
@@ -10287,6 +10364,7 @@ export interface components {
             snapshot: string;
             /** @description Or Export, the output of hooks, or Archive. */
             volume: string;
+            method?: components["schemas"]["MethodEnum"];
             /** @description Its repository in the bucket. */
             folder: string;
             /** Format: date-time */
@@ -10296,6 +10374,8 @@ export interface components {
             drilled_at: string | null;
             counted: string;
             problem: string;
+            /** @description A server started on it and answered. Else a drill has only read it. */
+            is_verified?: boolean;
         };
         /** @description Whether a service's volumes are backed up. */
         VolumeBackupStatus: {
@@ -10320,6 +10400,11 @@ export interface components {
             operation: components["schemas"]["Operation"] | null;
             /** @description Hooks can be set for it. */
             takes_hooks?: boolean;
+            windows?: components["schemas"]["RestoreWindow"][];
+            /** @description Another portal can recover its backups. */
+            is_recorded?: boolean;
+            /** @description Its data has a portable format. */
+            can_download?: boolean;
         };
         /** @description A page of VolumeOut. */
         VolumePage: {
@@ -13354,7 +13439,10 @@ export interface operations {
     };
     clusters_releases: {
         parameters: {
-            query?: never;
+            query?: {
+                /** @description Also those that another portal manages. */
+                other_portals?: boolean;
+            };
             header?: never;
             path: {
                 id: string;
@@ -14597,6 +14685,45 @@ export interface operations {
             };
         };
     };
+    backups_recover: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description The same key with the same body replays the first response, for 24 hours. */
+                "Idempotency-Key"?: string;
+                /** @description The ETag of this resource or, for an action, of its parent resource. If the ETag has changed, the response is 412. */
+                "If-Match"?: string;
+            };
+            path: {
+                org: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["RecoverBackupsRequest"];
+            };
+        };
+        responses: {
+            202: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Operation"];
+                };
+            };
+            /** @description A refusal, with a stable code. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
     backups_recovery_key: {
         parameters: {
             query?: never;
@@ -15532,7 +15659,7 @@ export interface operations {
                 cluster?: string;
                 /** @description `next` or `previous` of a page, or the cursor in it. */
                 cursor?: string;
-                kind?: "accept_share" | "adopt" | "apply_set" | "autoscale" | "back_up" | "build_model" | "change" | "change_copies" | "change_stack" | "delete_volume" | "drill" | "end_share" | "finish" | "freeze_model" | "heal" | "install" | "install_stack" | "move" | "prepare_share" | "probe" | "procedure" | "promote_standby" | "publish" | "refresh" | "refresh_repository" | "register" | "remove" | "reopen_source" | "replace_credential" | "restart" | "resume" | "retry" | "rollback" | "scale" | "set_backup_storage" | "start_run" | "stop_run" | "suspend" | "test" | "undo_copies" | "uninstall" | "uninstall_stack" | "verify_cluster";
+                kind?: "accept_share" | "adopt" | "apply_set" | "autoscale" | "back_up" | "build_model" | "change" | "change_copies" | "change_stack" | "delete_scratch" | "delete_volume" | "drill" | "end_share" | "finish" | "freeze_model" | "heal" | "install" | "install_stack" | "move" | "prepare_share" | "probe" | "procedure" | "promote_standby" | "publish" | "recover_backups" | "refresh" | "refresh_repository" | "register" | "remove" | "reopen_source" | "replace_credential" | "restart" | "resume" | "retry" | "rollback" | "scale" | "set_backup_storage" | "start_run" | "stop_run" | "suspend" | "test" | "undo_copies" | "uninstall" | "uninstall_stack" | "verify_cluster";
                 /** @description Rows per page, 50 by default. More than 200 means 200; `limit` of the page is the value used. */
                 limit?: number;
                 /** @description An id or a name. */
@@ -15576,7 +15703,7 @@ export interface operations {
                 cluster?: string;
                 /** @description `next` or `previous` of a page, or the cursor in it. */
                 cursor?: string;
-                kind?: "accept_share" | "adopt" | "apply_set" | "autoscale" | "back_up" | "build_model" | "change" | "change_copies" | "change_stack" | "delete_volume" | "drill" | "end_share" | "finish" | "freeze_model" | "heal" | "install" | "install_stack" | "move" | "prepare_share" | "probe" | "procedure" | "promote_standby" | "publish" | "refresh" | "refresh_repository" | "register" | "remove" | "reopen_source" | "replace_credential" | "restart" | "resume" | "retry" | "rollback" | "scale" | "set_backup_storage" | "start_run" | "stop_run" | "suspend" | "test" | "undo_copies" | "uninstall" | "uninstall_stack" | "verify_cluster";
+                kind?: "accept_share" | "adopt" | "apply_set" | "autoscale" | "back_up" | "build_model" | "change" | "change_copies" | "change_stack" | "delete_scratch" | "delete_volume" | "drill" | "end_share" | "finish" | "freeze_model" | "heal" | "install" | "install_stack" | "move" | "prepare_share" | "probe" | "procedure" | "promote_standby" | "publish" | "recover_backups" | "refresh" | "refresh_repository" | "register" | "remove" | "reopen_source" | "replace_credential" | "restart" | "resume" | "retry" | "rollback" | "scale" | "set_backup_storage" | "start_run" | "stop_run" | "suspend" | "test" | "undo_copies" | "uninstall" | "uninstall_stack" | "verify_cluster";
                 /** @description Rows per page, 50 by default. More than 200 means 200; `limit` of the page is the value used. */
                 limit?: number;
                 /** @description An id or a name. */
@@ -15852,7 +15979,7 @@ export interface operations {
                 /** @description Name or id. May be repeated. */
                 stack?: string[];
                 /** @description `present` when left out. May be repeated. */
-                state?: ("all" | "planned" | "present" | "uninstalled")[];
+                state?: ("all" | "planned" | "present" | "scratch" | "uninstalled")[];
                 /** @description The health verdict. May be repeated. */
                 verdict?: ("degraded" | "failed" | "healthy" | "progressing" | "suspended" | "unknown")[];
             };
@@ -16015,7 +16142,7 @@ export interface operations {
                 /** @description Name or id. May be repeated. */
                 stack?: string[];
                 /** @description `present` when left out. May be repeated. */
-                state?: ("all" | "planned" | "present" | "uninstalled")[];
+                state?: ("all" | "planned" | "present" | "scratch" | "uninstalled")[];
                 /** @description The health verdict. May be repeated. */
                 verdict?: ("degraded" | "failed" | "healthy" | "progressing" | "suspended" | "unknown")[];
             };
@@ -22599,6 +22726,46 @@ export interface operations {
                 content: {
                     "application/json": components["schemas"]["Operation"];
                 };
+            };
+            /** @description A refusal, with a stable code. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    backups_download: {
+        parameters: {
+            query?: {
+                /** @description Only tell whether it may be downloaded, by 204. */
+                check?: boolean;
+            };
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/octet-stream": string;
+                };
+            };
+            /** @description No response body */
+            204: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
             };
             /** @description A refusal, with a stable code. */
             default: {

@@ -31,7 +31,7 @@ old_log() {
 
 # Prints lines as `backups` does.
 old_backups() {
-  local labels label manifest log
+  local labels label manifest log bytes
   has_old || return 0
   labels=$(names base --recurse | sed -n 's|/manifest$||p') || exit 1
   for label in $labels; do
@@ -39,7 +39,8 @@ old_backups() {
     log=$(entry "$manifest" log)
     [[ $log = log-* ]] || log=log-$(first_database) || exit 1
     [ "$log" != log- ] || log="log-unknown"
-    echo "$(entry "$manifest" finished) $label ${log#log-} $(entry "$manifest" version) $(entry "$manifest" bytes) $(entry "$manifest" start) old"
+    bytes=$(entry "$manifest" bytes)
+    echo "$(entry "$manifest" finished) $label ${log#log-} $(entry "$manifest" version) ${bytes:-0} $(entry "$manifest" start) old"
   done
 }
 

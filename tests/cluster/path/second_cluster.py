@@ -24,13 +24,19 @@ def _tool(*arguments: str) -> str:
     return subprocess.run(command, check=True, timeout=300, capture_output=True, text=True).stdout
 
 
+def second_kubeconfig() -> str:
+    """Start what is missing of the cluster, and return the path of its kubeconfig."""
+    (kubeconfig,) = re.findall(r"KUBECONFIG=(\S+)", _tool("up"))
+    return kubeconfig
+
+
 @pytest.fixture(scope="module")
 def second(aw: CommandLine, kubectl: Kubectl) -> Iterator[Kubectl]:
     """Return kubectl for a cluster that is registered as `second`; what the tests put on it is deleted."""
     if not os.environ.get("ANYWHERE_CLUSTER_TOOL"):
         pytest.skip("ANYWHERE_CLUSTER_TOOL is not set, so no second cluster can be started.")
     try:
-        (kubeconfig,) = re.findall(r"KUBECONFIG=(\S+)", _tool("up"))
+        kubeconfig = second_kubeconfig()
 
         def run(*arguments: str, **options: object) -> str:
             return kubectl("--kubeconfig", kubeconfig, *arguments, **options)

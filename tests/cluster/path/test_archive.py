@@ -2,12 +2,8 @@
 
 from __future__ import annotations
 
-import gzip
-import hashlib
-import subprocess
 import time
 from collections.abc import Callable
-from pathlib import Path
 from typing import Any
 
 import pytest
@@ -21,18 +17,11 @@ from tests.support.command_line import CommandLine
 __all__ = ["second", "shared_store"]
 pytestmark = [pytest.mark.cluster, pytest.mark.slow, pytest.mark.timeout(900)]
 NEXT_SECOND = """SELECT to_char(now() AT TIME ZONE 'UTC' + '1 s', 'YYYY-MM-DD"T"HH24:MI:SS"Z"') FROM pg_sleep(1)"""
-
-
-def decrypted(content: bytes, key: str, home: Path) -> bytes:
-    """Open an object as the manual says for a lost portal."""
-    (home / "key").write_text(key)
-    gpg = ["gpg", "--batch", "--no-autostart", "--homedir", home, "--passphrase-file", home / "key", "--decrypt"]
-    return subprocess.run(gpg, input=content, capture_output=True, check=True, timeout=30).stdout
+ZSTANDARD = bytes.fromhex("28b52ffd")
 
 
 def test_it_is_drilled_and_restored_on_a_second_cluster_to_the_second_before_a_wrong_delete(
     aw: CommandLine, kubectl: Kubectl, shared_store: str, second: Kubectl, name: str, forward: Callable[..., Any],
-    tmp_path: Path,
 ) -> None:  # fmt: skip
     def sql(cluster: Kubectl, *statements: str) -> str:
         psql = 'PGPASSWORD=$(cat) psql -XAtq -v ON_ERROR_STOP=1 -h "$SERVICE" -U app "$@"'
@@ -49,20 +38,22 @@ def test_it_is_drilled_and_restored_on_a_second_cluster_to_the_second_before_a_w
     done(aw, "backups", "create", name)
     assert done(aw, "backups", "drill", name) == {"counted": {"Archive": "500 000 rows"}}
     assert "ago: 500 000 rows" in aw.run("backups", "list", name)
+    (window,) = aw.json("backups", "list", name)["windows"]
+    assert window["start"] < moment < window["end"]
 
     newest, _ = aw.json("backups", "list", name)["results"]
-    recovery_key = aw.json("backups", "storage", "recovery-key")["recovery_key"]
-    key = hashlib.sha256(f"{recovery_key}:{newest['folder']}".encode()).hexdigest()
     login = binding(kubectl, shared_store, f"{shared_store}-binding")
     with forward(shared_store, shared_store, 8333) as port:
         s3 = s3_client.store(f"127.0.0.1:{port}", login, attempts=5)
-        part = {"Bucket": login["bucket"], "Key": f"{newest['folder']}/base/{newest['snapshot']}/part-00000"}
+        stored = s3.list_objects_v2(Bucket=login["bucket"], Prefix=f"{newest['folder']}/backup/")["Contents"]
+        bundle = max((one for one in stored if f"/{newest['snapshot']}/" in one["Key"]), key=lambda one: one["Size"])
+        part = {"Bucket": login["bucket"], "Key": bundle["Key"]}
         content = bytearray(s3.get_object(**part)["Body"].read())
-        assert b"PG_VERSION" in gzip.decompress(decrypted(bytes(content), key, tmp_path))
+        assert (newest["snapshot"][-1], content[:4] == ZSTANDARD) == ("I", False)  # incremental, and encrypted
         content[len(content) // 2] ^= 1
         s3.put_object(**part, Body=bytes(content))
     error = aw.json("backups", "drill", name, "--wait", code=None, seconds=200)["error"]
-    assert (error["code"], "is damaged" in error["detail"]) == ("backup.drill_failed", True), error
+    assert (error["code"], "could not be restored" in error["detail"]) == ("backup.drill_failed", True), error
 
     kubectl("delete", "namespace", name, "--timeout=80s")
     began = time.monotonic()

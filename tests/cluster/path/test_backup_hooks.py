@@ -19,11 +19,11 @@ from tests.cluster.charts import s3_client
 from tests.cluster.charts.cassandra_client import CHEAP
 from tests.cluster.charts.valkey_client import SIX
 from tests.cluster.path.foreign import SHELL
-from tests.cluster.path.test_backups import Kubectl, done, first_backup, store
+from tests.cluster.path.test_backups import Kubectl, done, first_backup, kafka_index, store
 from tests.cluster.path.test_bound_elsewhere import binding
 from tests.support.command_line import CommandLine
 
-__all__ = ["store"]
+__all__ = ["kafka_index", "store"]
 pytestmark = [pytest.mark.cluster, pytest.mark.slow, pytest.mark.timeout(600), pytest.mark.usefixtures("store")]
 OPEN = {"networkPolicy": {"clients": "anywhere"}}
 SHOP = """\
@@ -71,9 +71,9 @@ def shop(folder: Path, name: str) -> Path:
 
 @pytest.fixture
 def install(aw: CommandLine, name: str, tmp_path: Path) -> Callable[..., None]:
-    def run(package: str, values: dict[str, Any], plan: str = "small") -> None:
+    def run(package: str, values: dict[str, Any], plan: str = "small", *more: str) -> None:
         (file := tmp_path / "values.yaml").write_text(json.dumps(values))
-        done(aw, "install", package, name, "--cluster", "real", "--plan", plan, "-f", str(file))
+        done(aw, "install", package, name, "--cluster", "real", "--plan", plan, "-f", str(file), *more)
 
     return run
 
@@ -220,6 +220,7 @@ kafka topics --create --topic by.hand --partitions 5 --config cleanup.policy=com
 kafka configs --alter --entity-type topics --entity-name orders --add-config max.message.bytes=5000
 kafka configs --alter --entity-type users --entity-name eve --add-config 'SCRAM-SHA-512=[password=made-by-hand]'
 kafka acls --add --deny-principal User:eve --operation DescribeConfigs --topic by. --resource-pattern-type prefixed
+seq 100 | kafka console-producer --topic orders
 """
 DESCRIBE = """
 kafka topics --describe | grep PartitionCount | sed 's/TopicId: [^\t]*//'
@@ -227,23 +228,31 @@ kafka acls --list
 """
 
 
+@pytest.mark.parametrize(("has_records", "counted"), [(True, "100 records"), (False, "2 topics")])
 def test_kafka_is_restored_with_its_topics_users_and_acls(
-    aw: CommandLine, kubectl: Kubectl, name: str, install: Callable[..., None]
+    aw: CommandLine,
+    kubectl: Kubectl,
+    name: str,
+    install: Callable[..., None],
+    kafka_index: tuple[str, ...],
+    has_records: bool,
+    counted: str,
 ) -> None:
     def run(service: str, commands: str) -> list[str]:
         script = f". /etc/kafka/settings/admin.sh; {commands}"
         return sorted(kubectl("-n", name, "exec", f"{service}-0", "--", "bash", "-ec", script).splitlines())
 
     users = [{"name": "shop", "topics": ["orders"], "may": ["read", "write"]}]
-    install("kafka", {"resources": {"cpu": "50m"}, "topics": {"declared": [{"name": "orders"}]}, "users": users})
+    values = {"resources": {"cpu": "50m"}, "topics": {"declared": [{"name": "orders"}]}, "users": users}
+    install("kafka", {**values, "backup": {"records": has_records}}, "small", *kafka_index)
     run(name, BY_HAND)
     before = run(name, DESCRIBE)
     assert all(text in str(before) for text in ("compact,delete", "max.message.bytes=5000", "User:eve", "User:shop"))
 
-    assert restored(aw, name) == {"Export": "2 topics"}
+    assert restored(aw, name) == {"Export": counted}
     assert run(f"{name}-again", DESCRIBE) == before
     assert "'shop'" in str(run(f"{name}-again", "kafka configs --describe --entity-type users"))
-    assert "Records and consumer offsets are not" in " ".join(aw.run("backups", "list", name).split())
+    assert ("Records and consumer offsets are not" in " ".join(aw.run("backups", "list", name).split())) != has_records
 
 
 def test_valkey_in_cluster_mode_is_restored_with_its_keys(

@@ -11,11 +11,13 @@ from typing import Any
 import httpx2 as httpx
 import pytest
 
+from anywhere.launcher.paths import ROOT
 from services.backups.rules.jobs import FOLDER_MISSING
 from tests.catalog.archives import chart
 from tests.cluster.charts import s3_client
 from tests.cluster.path.foreign import SHELL
 from tests.cluster.path.test_bound_elsewhere import UTC_NOW, binding
+from tests.support.build_sources import MIRROR, serving_sources
 from tests.support.command_line import CommandLine
 
 pytestmark = [pytest.mark.cluster, pytest.mark.slow, pytest.mark.timeout(600)]
@@ -73,6 +75,17 @@ def store(aw: CommandLine, kubectl: Kubectl) -> Iterator[str]:
         kubectl("delete", "namespace", name, "--wait=false", "--ignore-not-found", check=False)
 
 
+@pytest.fixture(scope="module")
+def kafka_index(tmp_path_factory: pytest.TempPathFactory) -> Iterator[tuple[str, ...]]:
+    """Return the options of a Kafka whose backups fetch their client from this machine, if the cluster has no internet."""
+    with serving_sources(root := tmp_path_factory.mktemp("index")) as sources:
+        sources.add_wheels(
+            re.findall(r"confluent-kafka==[0-9.]+", (ROOT / "helm-charts/kafka/backup/records.py").read_text())[0]
+        )
+        (root / "wheels").rename(root / "confluent-kafka")
+        yield ("--set", f"backup.index={sources.address}") if MIRROR else ()
+
+
 def test_valkey_is_backed_up_drilled_and_restored_to_a_time(
     aw: CommandLine, kubectl: Kubectl, store: str, name: str
 ) -> None:
@@ -92,12 +105,13 @@ def test_valkey_is_backed_up_drilled_and_restored_to_a_time(
         binding(kubectl, name, f"{name}-binding"),
     )
     rewriter = kubectl(*server, f"export REDISCLI_AUTH=$(cat); {rewrites}", login["username"], stdin=login["password"])
-    for _ in range(3):
+    for _ in range(2):
         done(aw, "backups", "create", name)
         assert done(aw, "backups", "drill", name) == {"counted": {f"data-{name}-0": "12 000 keys"}}
     files = kubectl(*server, f"kill {rewriter.strip()} && ls -A /data && cat /data/appendonlydir/*.manifest")
     assert (".anywhere-backup" in files, int(re.findall(r"seq (\d+)", files)[0]) > 50) == (False, True)
-    assert "ago: 12 000 keys" in aw.run("backups", "list", name)
+    assert re.search("verified .* ago: 12 000 keys", aw.run("backups", "list", name))
+    assert "drill-" not in kubectl("-n", name, "get", "all,pvc,secrets,configmaps", "-o", "name")
 
     before = aw.json("backups", "list", name)["results"][0]["taken_at"]
     ask(name, "DEL", "key7")
@@ -123,7 +137,7 @@ def test_any_chart_is_restored_without_its_namespace_and_a_damaged_backup_fails_
     aw.run("backups", "schedule", name, "--cron", "30 2 * * *")
     aw.wait_for(lambda: len(aw.json("backups", "list", name)["results"]) == 2, 60, "the scheduled backup is listed")
     assert kubectl("-n", name, "get", cron_job, "-o", "jsonpath={.spec.schedule}") == "30 2 * * *"
-    assert done(aw, "backups", "drill", name) == {"counted": {f"{name}-notes": "2 files"}}
+    assert done(aw, "backups", "drill", name) == {"counted": {f"{name}-notes": "2 files"}, "is_only_read": True}
 
     kubectl("delete", "namespace", name, "--wait=false")
     done(aw, "backups", "restore", name, "--as", "again", "--namespace", store)

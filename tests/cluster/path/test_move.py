@@ -14,10 +14,10 @@ from tests.cluster.charts import s3_client
 from tests.cluster.charts.cassandra_client import CHEAP
 from tests.cluster.path.second_cluster import second, shared_store
 from tests.cluster.path.test_backup_hooks import address, shop
-from tests.cluster.path.test_backups import SMALL, done
+from tests.cluster.path.test_backups import SMALL, done, kafka_index
 from tests.cluster.path.test_bound_elsewhere import binding
 
-__all__ = ["second", "shared_store"]
+__all__ = ["kafka_index", "second", "shared_store"]
 pytestmark = [pytest.mark.cluster, pytest.mark.slow, pytest.mark.timeout(600), pytest.mark.usefixtures("shared_store")]
 OPEN = ("--set", "networkPolicy.clients=anywhere")
 
@@ -96,16 +96,18 @@ def test_any_chart_moves_and_comes_back_when_it_cannot_start(aw, kubectl, second
     assert psql(second, "SELECT count(*) FROM kept").strip() == "50001"
 
 
-def test_kafka_keeps_its_records(aw, kubectl, second, name):
+def test_kafka_keeps_its_records_and_a_consumer_goes_on(aw, kubectl, second, kafka_index, name):
     def run(cluster, commands):
         return cluster(
             "-n", name, "exec", f"{name}-0", "--", "bash", "-ec", f". /etc/kafka/settings/admin.sh; {commands}"
         )
 
-    done(aw, "install", "kafka", name, *SMALL, "--set", "topics.declared[0].name=orders")
+    done(aw, "install", "kafka", name, *SMALL, "--set", "topics.declared[0].name=orders", *kafka_index)
     run(kubectl, "seq 1000 | kafka console-producer --topic orders")
+    consumer = "kafka console-consumer --topic orders --group shop --from-beginning --timeout-ms 60000 --max-messages"
+    read = run(kubectl, f"{consumer} 400")
     move(aw, name)
-    read = run(second, "kafka console-consumer --topic orders --from-beginning --max-messages 1000 --timeout-ms 60000")
+    read += run(second, f"{consumer} 600")
     assert sorted(int(line) for line in read.splitlines() if line.isdigit()) == list(range(1, 1001))
 
 

@@ -42,4 +42,4 @@ def test_the_drill_of_a_registry_finds_its_images(aw, kubectl, name):
         for file in "ab":
             push(registry, file)
     done(aw, "backups", "create", name)
-    assert done(aw, "backups", "drill", name) == {"counted": {f"data-{name}-0": "2 images"}}
+    assert done(aw, "backups", "drill", name)["counted"] == {f"data-{name}-0": "2 images"}

@@ -225,3 +225,22 @@ def test_it_is_restored_after_its_cluster_was_removed_from_the_portal(world, ser
     assert work(clusters.request_remove(lost, world.owner, forget=True)) == "succeeded"
     body = {"name": "copy", "namespace": "copy", "cluster": str(world.cluster.pk)}
     assert run(world, service, "restore/", body).state == "succeeded"
+
+
+def test_the_windows_end_at_the_last_check_and_leave_out_a_gap(world, service):
+    look_after(service)
+    world.cell.answers["archive.sh"] = SimulatedResult(exit_code=archives.NEEDS_BACKUP)
+    later = timezone.now() + timedelta(days=1)
+    world.cell.output = [*world.cell.output, f"snapshot 20300101-030000F {later:%Y-%m-%dT%H:%M:%SZ} 20"]
+    assert look_after(service) == ["back_up succeeded"]
+    before, after = selectors.windows(service)
+    assert (before.start.year, before.end < timezone.now() < after.start == after.end) == (2026, True)
+
+
+@pytest.mark.parametrize(
+    ("host", "is_proxied"),
+    [("s3.example.com", True), ("files.shop.svc:8333", False), ("10.1.2.3", False), ("11.1.2.3", True),
+     ("own.example.org", False), ("shown.example.org", True)],
+)  # fmt: skip
+def test_the_proxy_is_for_hosts_that_are_no_exception(host, is_proxied):
+    assert archives.is_proxied(f"https://{host}", ".svc,10.0.0.0/8,own.example.org") == is_proxied

@@ -9,7 +9,7 @@ import pytest
 from anywhere.clusters.models import Cluster
 from anywhere.operations.models import Operation
 from services.backups.models import Storage
-from services.backups.rules import trial
+from services.backups.rules import bucket as scripts
 from services.core.operations import cluster_jobs
 from tests.services.backups.test_backups import STORAGE, cell, post
 from tests.services.core.operations.conftest import work
@@ -54,7 +54,21 @@ def test_without_a_job_that_ran_it_is_saved_and_called_not_checked(world, is_pra
     assert (operation.steps[0]["state"], operation.steps[0]["detail"][:11]) == ("skipped", "Not checked")
 
 
-@pytest.mark.skipif(not all(map(shutil.which, ("curl", "xxd"))), reason="needs curl and xxd")
+def run_script(storage, folder, *arguments):
+    if not all(map(shutil.which, ("curl", "xxd"))):
+        pytest.skip("needs curl and xxd")
+    command = [word.replace("/tmp/", f"{folder}/") for word in scripts.command(*arguments)]
+    environment = {"PATH": os.environ["PATH"], **scripts.environment(storage)}
+    return subprocess.run(command, env=environment, capture_output=True, text=True, check=False)
+
+
+def test_the_script_reads_every_page_of_a_folder(tmp_path):
+    with s3_server.strict_bucket() as bucket:
+        bucket.objects = {f"own/{number}": b"%d" % number for number in range(8)} | {"other/9": b"9"}
+        storage = STORAGE | {"endpoint": bucket.endpoint, "access_key_id": s3_server.KEY_ID}
+        assert run_script(storage, tmp_path, "get", "own/").stdout.split() == list("01234567")
+
+
 @pytest.mark.parametrize(
     ("given", "denied", "last_line"),
     [
@@ -71,10 +85,8 @@ def test_the_script_learns_the_region_outlasts_a_503_and_quotes_a_refusal(tmp_pa
     with s3_server.strict_bucket() as bucket:
         bucket.denied, bucket.throttles_every = {denied}, 0 if denied else 4
         storage = STORAGE | {"endpoint": bucket.endpoint, "access_key_id": s3_server.KEY_ID} | given
-        environment = {"PATH": os.environ["PATH"], **trial.environment(storage)}
-        script = trial.SCRIPT.replace("/tmp/", f"{tmp_path}/")
-        ended = subprocess.run(["sh", "-c", script], env=environment, capture_output=True, text=True, check=False)
-    assert ended.stdout.startswith(last_line), ended
+        ended = run_script(storage, tmp_path, "trial")
+    assert (ended.stdout or ended.stderr).startswith(last_line), ended
     if last_line == s3_server.REGION:
         assert (ended.returncode, bucket.objects, bucket.throttled) == (0, {}, 1)
     else:

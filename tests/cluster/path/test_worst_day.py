@@ -1,0 +1,147 @@
+"""A new portal has only the bucket and the recovery key: it restores what is gone, and takes over what still runs."""
+
+from __future__ import annotations
+
+import random
+import subprocess
+import time
+
+import pytest
+from confluent_kafka import Consumer, Producer, TopicPartition
+from confluent_kafka.admin import AdminClient, NewTopic
+
+from tests.cluster.path.second_cluster import second, second_kubeconfig, shared_store
+from tests.cluster.path.test_backups import SMALL, done, first_backup, kafka_index
+from tests.cluster.path.test_bound_elsewhere import binding
+from tests.support.command_line import CommandLine
+
+__all__ = ["kafka_index", "second", "shared_store"]
+pytestmark = [pytest.mark.cluster, pytest.mark.slow, pytest.mark.timeout(1500)]
+ODD = [(None, b"no key", None), (b"", b"", [("a", None), ("a", b"\0\n")]), (b"deleted", None, None)]
+RECORDS = [*ODD, *((b"%d" % number, random.randbytes(300), [("n", b"%d" % number)]) for number in range(3000))]
+
+
+def outside():
+    port = random.randrange(30100, 32600)
+    return port, ("--set", f"external.enabled=true,external.firstNodePort={port}")
+
+
+def login(cluster, namespace, service, port):
+    node = cluster("-n", namespace, "get", "pod", f"{service}-0", "-o", "jsonpath={.status.hostIP}")
+    user = binding(cluster, namespace, f"{service}-binding")
+    return {
+        "bootstrap.servers": f"{node}:{port}", "security.protocol": "SASL_PLAINTEXT", "sasl.mechanism": "PLAIN",
+        "sasl.username": user["username"], "sasl.password": user["password"],
+    }  # fmt: skip
+
+
+def read(kafka, group, count):
+    """Return the next records of a group, and commit its offset."""
+    consumer = Consumer({**kafka, "group.id": group, "auto.offset.reset": "earliest", "enable.auto.commit": False})
+    consumer.assign([TopicPartition("orders", 0)])
+    found = consumer.consume(count, 60)
+    consumer.commit(found[-1], asynchronous=False)
+    consumer.close()
+    return [(one.key(), one.value(), one.headers(), one.timestamp()[1]) for one in found]
+
+
+def fill(kafka):
+    """Write RECORDS after an aborted transaction, so that a restore cannot keep their offsets."""
+    admin = AdminClient(kafka)
+    admin.create_topics([NewTopic("orders", 2, config={"message.timestamp.type": "LogAppendTime"})])["orders"].result()
+    producer = Producer({**kafka, "transactional.id": "shop", "compression.type": "zstd"})
+    producer.init_transactions(60)
+    for records, end in (
+        ([(b"aborted", b"", None)], producer.abort_transaction),
+        (RECORDS, producer.commit_transaction),
+    ):
+        producer.begin_transaction()
+        for key, value, headers in records:
+            producer.produce("orders", value, key, 0, headers=headers or [])
+        producer.flush(60)
+        end(60)
+
+
+def test_three_engines_come_back_and_a_database_is_taken_over(
+    aw, fresh, kubeconfig, kubectl, second, shared_store, kafka_index, name, tmp_path
+):
+    def sql(cluster, statement):
+        psql = ("psql", "-XAtq", "-U", "postgres", "-d", "app", "-c", statement)
+        return cluster("-n", name, "exec", "db-0", "-c", "postgresql", "--", *psql).strip()
+
+    def valkey(cluster, command):
+        pod = ("-n", name, "exec", "-i", "cache-0", "-c", "valkey", "--", "sh", "-c")
+        return cluster(*pod, "REDISCLI_AUTH=$(cat /auth/password) valkey-cli", stdin=command).strip()
+
+    port, exposed = outside()
+    for package, service, more in (
+        ("kafka", "log", (*exposed, *kafka_index)),
+        ("postgresql", "db", ()),
+        ("valkey", "cache", ()),
+    ):
+        done(aw, "install", package, service, "--namespace", name, *SMALL, *more)
+    fill(kafka := login(kubectl, name, "log", port))
+    written, _ = read(kafka, "audit", len(RECORDS)), read(kafka, "billing", 1000)
+    sql(kubectl, "CREATE TABLE orders AS SELECT generate_series(1, 50000)")
+    valkey(kubectl, "SET greeting hello")
+    passwords = {one: binding(kubectl, name, f"{one}-binding")["password"] for one in ("db", "cache", "log")}
+    for service in passwords:
+        first_backup(aw, service)
+        done(aw, "backups", "create", service)
+    aw.wait_for(lambda: all(aw.json("backups", "list", one)["is_recorded"] for one in passwords), 90, "the records")
+
+    for service, magic in (("db", b"PGDMP"), ("cache", b"VALKEY")):
+        aw.run("backups", "download", service, "-o", str(tmp_path / service))
+        assert (tmp_path / service).read_bytes().startswith((magic, b"REDIS"))
+    restore = ["kubectl", "-n", name, "exec", "-i", "db-0", "-c", "postgresql", "--", "pg_restore", "--file=-"]
+    dumped = subprocess.run(restore, input=(tmp_path / "db").read_bytes(), capture_output=True, check=True, timeout=60)
+    assert b"\n50000\n" in dumped.stdout
+
+    store, storage = binding(kubectl, shared_store, f"{shared_store}-binding"), aw.json("backups", "storage", "show")
+    key = aw.json("backups", "storage", "recovery-key")["recovery_key"]
+    kubectl("-n", name, "delete", "statefulset", "log", "cache")
+    new = CommandLine(fresh, tmp_path)
+    new.run("clusters", "add", "second", "--kubeconfig", second_kubeconfig())
+
+    def recover(recovery_key, code):
+        place = (
+            "--endpoint",
+            storage["endpoint"],
+            "--bucket",
+            storage["bucket"],
+            "--access-key-id",
+            store["access-key-id"],
+        )
+        keys = f"{store['secret-access-key']}\r\n{recovery_key}\r\n"
+        return new.json("backups", "storage", "set", *place, "--recovery-key-stdin", stdin=keys, code=code)
+
+    assert recover("0" * 64, 4)["error"]["code"] == "backup.not_recovered"
+    began = time.monotonic()
+    assert recover(key, 0) == {"recovered": ["cache", "db", "log"], "left": []}
+    port, exposed = outside()
+    for service in passwords:
+        done(new, "backups", "restore", service, "--as", service, *(exposed if service == "log" else ()))
+        assert binding(second, name, f"{service}-binding")["password"] == passwords[service]
+    print(f"three services are back after {time.monotonic() - began:.0f} s")
+    assert (sql(second, "SELECT count(*) FROM orders"), valkey(second, "GET greeting")) == ("50000", "hello")
+    kafka = login(second, name, "log", port)
+    assert [record[:3] for record in written] == RECORDS
+    assert (read(kafka, "billing", len(RECORDS) - 1000), read(kafka, "new", len(RECORDS))) == (written[1000:], written)
+    second("delete", "namespace", name, "--wait=false")
+
+    new.run("clusters", "add", "real", "--kubeconfig", kubeconfig)
+    adopt, before = (
+        ("releases", "adopt", "db", "--cluster", "real", "--namespace", name),
+        aw.json("backups", "list", "db"),
+    )
+    started = kubectl("-n", name, "get", "pod", "db-0", "-o", "jsonpath={.metadata.uid}")
+    assert "--take-over" in new.json(*adopt, "--wait", code=None)["error"]["detail"]
+    done(new, *adopt, "--take-over")
+    done(new, "backups", "create", "db", "--cluster", "real")
+    done(new, "services", "change", "db", "--cluster", "real", "--set", "networkPolicy.clients=namespace")
+    after = new.json("backups", "list", "db", "--cluster", "real")["results"]
+    assert [one["folder"] for one in after[1:]] == [one["folder"] for one in before["results"]]
+    assert kubectl("-n", name, "get", "pod", "db-0", "-o", "jsonpath={.metadata.uid}") == started
+    assert len(kubectl("-n", name, "get", "cronjobs", "-o", "name").split()) == 1
+    refused = aw.json("services", "change", "db", "--set", "settings.maxConnections=40", "--wait", code=None)
+    assert refused["error"]["code"] == "release.not_owned"
