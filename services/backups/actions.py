@@ -27,8 +27,8 @@ from services.backups import errors, restore_plans, selectors
 from services.backups.models import (
     BackupHooks,
     BackupSchedule,
-    Method,
     PendingRestore,
+    RepositoryMethod,
     ServiceArchive,
     Storage,
     VolumeBackup,
@@ -274,7 +274,7 @@ def request_restore(
 def start_from(plan: restore_plans.RestorePlan, source: Service, service: Service, at: datetime | None) -> None:
     """Make the install of a new service restore the plan's backups."""
     first = plan.backups[0].repository
-    if first.method == Method.ARCHIVE:
+    if first.method == RepositoryMethod.ARCHIVE:
         ServiceArchive.objects.create(service=service, source=source, source_folder=first.folder, moment=at)
     else:
         snapshots = {backup.repository.volume: backup.snapshot for backup in plan.backups}
@@ -287,7 +287,7 @@ def take_over(former: Service, service: Service) -> None:
     for repository in former.backup_repositories.all():
         repository.former_folder, repository.service = repository.folder, service
         repository.save()
-        if repository.method == Method.ARCHIVE:
+        if repository.method == RepositoryMethod.ARCHIVE:
             ServiceArchive.objects.create(service=service, started_at=former.revisions.earliest("number").created_at)
     for revision in former.revisions.exclude(status="failed"):  # a restore takes the values of its time
         kept, revision.pk, revision.service, revision.status = revision.secrets, uuid4(), service, "superseded"

@@ -12,7 +12,7 @@ from anywhere.operations.models import Operation
 from services.core.models import Service
 
 
-class Method(models.TextChoices):
+class RepositoryMethod(models.TextChoices):
     """How a repository is filled: see operations/methods."""
 
     VOLUMES = "volumes"
@@ -76,7 +76,12 @@ class VolumeRepository(Row):
 
     service = models.ForeignKey(Service, on_delete=models.CASCADE, related_name="backup_repositories")
     volume = models.CharField(max_length=253)
-    method = models.CharField(max_length=10, choices=Method.choices, default=Method.VOLUMES, db_default=Method.VOLUMES)
+    method = models.CharField(
+        max_length=10,
+        choices=RepositoryMethod.choices,
+        default=RepositoryMethod.VOLUMES,
+        db_default=RepositoryMethod.VOLUMES,
+    )
     former_folder = models.CharField(max_length=500, blank=True, default="", db_default="")  # one that it has inherited
     mount = models.JSONField(default=dict)  # rules.jobs.Mount
     is_mounted = models.BooleanField(default=True)

@@ -11,7 +11,7 @@ from django.utils import timezone
 from anywhere.clusters.models import Cluster
 from catalog.models import Version
 from services.backups import errors, selectors
-from services.backups.models import Method, VolumeBackup
+from services.backups.models import RepositoryMethod, VolumeBackup
 from services.backups.rules import copies
 from services.core.models import Revision, Service
 from services.core.rules import carry
@@ -39,10 +39,10 @@ def plan(source: Service, cluster: Cluster, at: datetime | None, *, as_standby: 
     if cluster.is_practice != source.cluster.is_practice:
         raise errors.InvalidBackupSettings.of_field("cluster", "Practice clusters and real ones do not share backups.")
     methods = {backup.repository.method for backup in backups}
-    if Method.EXPORT in methods and not selectors.hooks_of(source):
+    if RepositoryMethod.EXPORT in methods and not selectors.hooks_of(source):
         raise errors.no_import(source.name)
     then = _state_at(source, max(one.taken_at for one in backups))
-    if Method.ARCHIVE in methods:
+    if RepositoryMethod.ARCHIVE in methods:
         then = _state_in_archive(source, then, at)
     replaced = _replacements(source, then, cluster, as_standby=as_standby)
     values = copies.applied(then.values, replaced)

@@ -16,7 +16,14 @@ from anywhere.operations.models import Operation, State
 from catalog.models import Version
 from catalog.rules.values import find
 from services.backups import errors
-from services.backups.models import BackupHooks, BackupSchedule, Method, Storage, VolumeBackup, VolumeRepository
+from services.backups.models import (
+    BackupHooks,
+    BackupSchedule,
+    RepositoryMethod,
+    Storage,
+    VolumeBackup,
+    VolumeRepository,
+)
 from services.backups.rules import archives, hooks, jobs
 from services.builds.selectors import network_variables
 from services.core.models import Service, ServiceState
@@ -196,9 +203,9 @@ def newest_of_each_volume(service: Service, at: datetime | None = None) -> list[
     """Return each volume's newest backup up to a time; without one, only of the volumes that were in use last."""
     rows = backups_of(service).filter(taken_at__lte=at) if at else backups_of(service)
     newest = list(rows.order_by("repository", "-taken_at").distinct("repository"))
-    if archive := next((one for one in newest if one.repository.method == Method.ARCHIVE), None):
+    if archive := next((one for one in newest if one.repository.method == RepositoryMethod.ARCHIVE), None):
         return [archive]
-    if export := next((one for one in newest if one.repository.method == Method.EXPORT), None):
+    if export := next((one for one in newest if one.repository.method == RepositoryMethod.EXPORT), None):
         # Hooks were set or removed at some time: the export or the files that it stands for, whichever is newer.
         files = [one for one in newest if hooks.replaces(export.repository.mount, one.repository.volume)]
         older = [export] if any(one.taken_at > export.taken_at for one in files) else files
@@ -280,7 +287,7 @@ def status(service: Service, now: datetime) -> BackupStatus:
 def windows(service: Service) -> list[RestoreWindow]:
     """Return the spans for which the archive was seen to be whole, oldest first."""
     found, is_continued = list[RestoreWindow](), False
-    for backup in backups_of(service).filter(repository__method=Method.ARCHIVE).reverse():
+    for backup in backups_of(service).filter(repository__method=RepositoryMethod.ARCHIVE).reverse():
         start = found.pop().start if is_continued else backup.taken_at
         found.append(RestoreWindow(start, max(backup.taken_at, backup.log_until or backup.taken_at)))
         is_continued = not backup.has_gap

@@ -17,7 +17,7 @@ from anywhere.lib.errors import AppError
 from anywhere.operations.registry import handler
 from anywhere.operations.run import Run
 from services.backups import actions as backups
-from services.backups.models import Method, VolumeRepository
+from services.backups.models import RepositoryMethod, VolumeRepository
 from services.backups.operations import job_runs, recording, storage, sync
 from services.backups.rules import bucket, jobs, sealed_records
 from services.core.operations import cluster_jobs
@@ -100,7 +100,9 @@ def _save(run: Run, cluster: Cluster, given: Mapping[str, str], contents: Sequen
 
 def _list(run: Run, kubernetes: KubernetesGateway, cluster: Cluster) -> list[str]:
     """Record what restic's repositories hold: jobs may have written to them after the portal was lost."""
-    rows = VolumeRepository.objects.filter(service__in=list(run.checkpoint["recovered"])).exclude(method=Method.ARCHIVE)
+    rows = VolumeRepository.objects.filter(service__in=list(run.checkpoint["recovered"])).exclude(
+        method=RepositoryMethod.ARCHIVE
+    )
     repositories, (name, namespace), problems = (
         list(rows.order_by("pk")),
         storage.namespace_for_jobs(cluster, kubernetes),

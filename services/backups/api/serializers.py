@@ -6,7 +6,7 @@ from rest_framework import serializers
 
 from anywhere.lib.api.serializers import In, Out
 from anywhere.operations.api.serializers import OperationOut
-from services.backups.models import Method
+from services.backups.models import RepositoryMethod
 from services.core.api.values import ValuesField
 
 NAME = r"^[a-z0-9]([-a-z0-9]*[a-z0-9])?$"
@@ -122,7 +122,7 @@ class VolumeBackupOut(Out):
 
     snapshot = serializers.CharField(help_text="Its ID in restic, or in the archive.")
     volume = serializers.CharField(source="repository.volume", help_text="Or Export, the output of hooks, or Archive.")
-    method = serializers.ChoiceField(Method.choices, source="repository.method", required=False)
+    method = serializers.ChoiceField(RepositoryMethod.choices, source="repository.method", required=False)
     folder = serializers.CharField(source="repository.folder", help_text="Its repository in the bucket.")
     taken_at = serializers.DateTimeField()
     bytes = serializers.IntegerField()

@@ -13,7 +13,7 @@ from anywhere.operations.models import ACTIVE
 from anywhere.operations.registry import handler
 from anywhere.operations.run import Run
 from services.backups import selectors
-from services.backups.models import BackupSchedule, Method, VolumeRepository
+from services.backups.models import BackupSchedule, RepositoryMethod, VolumeRepository
 from services.backups.operations import before_changes, failures, job_runs, sync
 from services.backups.rules import claims, hooks, jobs
 from services.core.models import Service
@@ -75,7 +75,7 @@ def _check_complete(manifest: Sequence[Object], repositories: Collection[VolumeR
         volume: "No pod has it mounted."
         for volume in volumes
         if not any(
-            one.volume == volume or (one.method == Method.EXPORT and hooks.replaces(one.mount, volume))
+            one.volume == volume or (one.method == RepositoryMethod.EXPORT and hooks.replaces(one.mount, volume))
             for one in repositories
         )
     }

@@ -17,7 +17,7 @@ from catalog import references
 from catalog.charts import cache
 from catalog.models import Version
 from services.backups import selectors
-from services.backups.models import BackupHooks, BackupSchedule, Method, VolumeRepository
+from services.backups.models import BackupHooks, BackupSchedule, RepositoryMethod, VolumeRepository
 from services.backups.rules import bucket, jobs, reports, sealed_records
 from services.builds.selectors import network_variables
 from services.core.models import Revision, Service
@@ -99,7 +99,7 @@ def _record(service: Service, revisions: list[Revision], repositories: list[Volu
 
 def _listed(repository: VolumeRepository) -> list[list[Any]]:
     """Return the backups that only their package can list. restic's are listed at the recovery."""
-    rows = repository.backups.order_by("taken_at") if repository.method == Method.ARCHIVE else []
+    rows = repository.backups.order_by("taken_at") if repository.method == RepositoryMethod.ARCHIVE else []
     return [[one.snapshot, one.taken_at.isoformat(), one.bytes] for one in rows]
 
 

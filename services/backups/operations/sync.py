@@ -20,7 +20,14 @@ from anywhere.lib import redact
 from anywhere.lib.errors import AppError, ConflictFault
 from anywhere.operations.models import ACTIVE, Operation, State
 from services.backups import actions, selectors
-from services.backups.models import BackupSchedule, Method, ServiceArchive, Storage, VolumeBackup, VolumeRepository
+from services.backups.models import (
+    BackupSchedule,
+    RepositoryMethod,
+    ServiceArchive,
+    Storage,
+    VolumeBackup,
+    VolumeRepository,
+)
 from services.backups.operations import job_runs, recording
 from services.backups.operations.methods import archive
 from services.backups.operations.methods.known import METHODS
@@ -84,7 +91,7 @@ def _sync_cron_job(
             kubernetes.delete(Ref.named(kind, meta["name"], service.namespace))
         return
     meta = cluster_jobs.owned_by(meta, owner)
-    if repository.method != Method.ARCHIVE:
+    if repository.method != RepositoryMethod.ARCHIVE:
         kubernetes.apply(jobs.secret(meta, selectors.environment(repository)), force=True)
     if pod:  # while its pods are away, an export's CronJob stays
         spec = jobs.mirrored(pod(meta["name"]), repository.mount, selectors.mirror_of(service))
@@ -191,7 +198,7 @@ def look_after(service_id: UUID, now: datetime) -> None:
         return
     try:
         with open_cluster(access_of(service.cluster)) as gateways:
-            archived = next((one for one in sync(gateways, service) if one.method == Method.ARCHIVE), None)
+            archived = next((one for one in sync(gateways, service) if one.method == RepositoryMethod.ARCHIVE), None)
             needs_backup = archived is not None and _check_archive(gateways, service, archived, now)
             schedule.filter(enabled=False, saved_at__lte=now).update(next_sync_at=None)
             recording.sync_record(gateways.kubernetes, service)

@@ -6,10 +6,9 @@ import pytest
 
 from anywhere.accounts.models import AuditEntry
 from anywhere.kubernetes.errors import GatewayError
-from practice.commands import STDERR
+from practice.simulated import STDERR, STDOUT, SimulatedResult
 from services.backups import live
 from tests.services.backups.test_backups import cell
-from tests.services.core.operations.procedures.test_guided_scaling import STDOUT, SimulatedResult
 from tests.support import factories
 
 __all__ = ["cell"]

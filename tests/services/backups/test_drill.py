@@ -38,7 +38,9 @@ def finish(drill):
 
 
 def what_is_left(world):
-    names = {key[3] for key in world.cell.objects} | {name for _, name in world.cell.releases}
+    kinds = ("StatefulSet", "PersistentVolumeClaim", "Job")  # a real cluster deletes what these own
+    names = {key[3] for key in world.cell.objects if key[1] in kinds}
+    names |= {name for (_, name), revisions in world.cell.releases.items() if revisions}
     return [name for name in names if "drill" in name], Service.objects.count()
 
 

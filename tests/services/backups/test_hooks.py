@@ -82,7 +82,7 @@ def test_the_schedule_exports_in_place_of_the_copy_until_the_hooks_are_removed(w
     assert "in-a-variable" in json.dumps(scheduled())
     assert "in-a-variable" not in str(list(exported.backup_repositories.values("mount")))
     world.cell.output = ["30"]
-    assert run(world, exported, "drill/").result == {"counted": {hooks.EXPORT: "30 bytes"}}
+    assert run(world, exported, "drill/").result["counted"] == {hooks.EXPORT: "30 bytes"}
 
     factories.client(world.owner).delete(f"/api/v1/services/{exported.pk}/volume-backups/hooks/")
     sync.look_after(exported.pk, timezone.now())

@@ -33,6 +33,7 @@ def write_record(world, service):
 
 def recover(world, key, *contents):
     Cluster.objects.update(reachable=True)
+    world.cell.put({"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": "anywhere-system"}})
     world.cell.answers["sh"] = SimulatedResult(output=[(STDOUT, f"{content}\n") for content in contents])
     world.cell.output = [*LISTING, "us-east-1"]
     response = post(

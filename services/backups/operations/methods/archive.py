@@ -19,7 +19,14 @@ from anywhere.operations.run import Run
 from catalog.models import Version
 from catalog.rules.values import find
 from services.backups import selectors
-from services.backups.models import BackupSchedule, Method, ServiceArchive, Storage, VolumeBackup, VolumeRepository
+from services.backups.models import (
+    BackupSchedule,
+    RepositoryMethod,
+    ServiceArchive,
+    Storage,
+    VolumeBackup,
+    VolumeRepository,
+)
 from services.backups.operations import failures
 from services.backups.operations.methods.protocol import BackupSource, BackupSources, PodOf
 from services.backups.rules import archives, claims, jobs, reports
@@ -87,7 +94,9 @@ def sources(service: Service, manifest: Sequence[Object], live: LiveObjects, ear
         return earlier
     if (writer := writer_of(service, manifest)) is None:
         return BackupSources(problem=archives.NOT_APPLIED)
-    return BackupSources({archives.ARCHIVE: BackupSource(Method.ARCHIVE, writer.mount, lambda _: writer.backup_pod())})
+    return BackupSources(
+        {archives.ARCHIVE: BackupSource(RepositoryMethod.ARCHIVE, writer.mount, lambda _: writer.backup_pod())}
+    )
 
 
 def reader(service: Service, backup: VolumeBackup, manifest: Sequence[Object]) -> tuple[PodOf, str] | None:

@@ -9,7 +9,7 @@ from anywhere.clusters.gateways import Gateways
 from anywhere.kubernetes.gateway import Object
 from anywhere.operations.run import Run
 from services.backups import errors, selectors
-from services.backups.models import Method, PendingRestore, VolumeBackup
+from services.backups.models import PendingRestore, RepositoryMethod, VolumeBackup
 from services.backups.operations import failures, job_runs
 from services.backups.operations.methods.protocol import BackupSource, BackupSources, PodOf
 from services.backups.rules import hooks, jobs
@@ -27,7 +27,9 @@ def sources(service: Service, manifest: Sequence[Object], live: LiveObjects, ear
         return earlier
     if (client := hooks.client_of(commands, manifest, live.pods)) is None:
         return BackupSources(problem=hooks.NO_CLIENT if live.pods else "")
-    export = BackupSource(Method.EXPORT, client.mount, partial(hooks.export_pod, hooks=commands, client=client))
+    export = BackupSource(
+        RepositoryMethod.EXPORT, client.mount, partial(hooks.export_pod, hooks=commands, client=client)
+    )
     others = {name: one for name, one in earlier.found.items() if not hooks.replaces(client.mount, name)}
     return BackupSources(others | {hooks.EXPORT: export})
 

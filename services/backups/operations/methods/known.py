@@ -2,8 +2,12 @@
 
 from __future__ import annotations
 
-from services.backups.models import Method
+from services.backups.models import RepositoryMethod
 from services.backups.operations.methods import archive, export, volumes
 from services.backups.operations.methods.protocol import BackupMethod
 
-METHODS: dict[str, BackupMethod] = {Method.VOLUMES: volumes, Method.EXPORT: export, Method.ARCHIVE: archive}
+METHODS: dict[str, BackupMethod] = {
+    RepositoryMethod.VOLUMES: volumes,
+    RepositoryMethod.EXPORT: export,
+    RepositoryMethod.ARCHIVE: archive,
+}

@@ -7,7 +7,7 @@ from dataclasses import dataclass, field
 from typing import Protocol
 
 from anywhere.kubernetes.gateway import Object
-from services.backups.models import Method, VolumeBackup
+from services.backups.models import RepositoryMethod, VolumeBackup
 from services.backups.rules.jobs import Mount
 from services.core.models import Service
 from services.core.operations.release.live_objects import LiveObjects
@@ -19,7 +19,7 @@ PodOf = Callable[[str], Object]  # by the name of its Secret
 class BackupSource:
     """What one repository is filled from. Without `mount` it cannot be read now; without `pod` its CronJob stays."""
 
-    method: Method
+    method: RepositoryMethod
     mount: Mount | None = None
     pod: PodOf | None = None
 

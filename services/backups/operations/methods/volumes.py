@@ -11,7 +11,7 @@ from anywhere.kubernetes.gateway import KubernetesGateway, Object, Ref
 from anywhere.kubernetes.objects import mapping_at, name_of, text_at
 from anywhere.operations.run import Run
 from services.backups import selectors
-from services.backups.models import Method, PendingRestore, VolumeBackup
+from services.backups.models import PendingRestore, RepositoryMethod, VolumeBackup
 from services.backups.operations import failures, job_runs
 from services.backups.operations.methods.protocol import BackupSource, BackupSources, PodOf
 from services.backups.rules import claims, hooks, jobs, placement
@@ -33,7 +33,9 @@ def sources(service: Service, manifest: Sequence[Object], live: LiveObjects, ear
     pod = partial(jobs.backup_pod, paths=declared.get("paths", ()), links=declared.get("hardLinks", False))
     names = [*map(name_of, claims.of_release([*claims.plain(manifest), *live.objects])), *mounts]
     pods = {name: partial(pod, mount=mount, volume=name) for name, mount in known.items()}
-    return BackupSources({name: BackupSource(Method.VOLUMES, mounts.get(name), pods.get(name)) for name in names})
+    return BackupSources(
+        {name: BackupSource(RepositoryMethod.VOLUMES, mounts.get(name), pods.get(name)) for name in names}
+    )
 
 
 def reader(service: Service, backup: VolumeBackup, manifest: Sequence[Object]) -> tuple[PodOf, str] | None:
