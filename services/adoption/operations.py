@@ -200,9 +200,9 @@ def _save(
             if refusal := find(cluster, [service.package], [service.name]):
                 raise refusal
         service.save(force_insert=True)
-        former = Service.objects.filter(pk=uuid_of(release.owner), organization=cluster.organization).first()
-        if former and former.package_id == service.package_id and backup_selectors.backups_of(former).exists():
-            backups.take_over(former, service)
+        former = cluster.organization.services.filter(pk__in=filter(None, [uuid_of(release.owner)])).first()
+        if former and former.package.name == service.package.name and backup_selectors.backups_of(former).exists():
+            backups.take_over(former, service, choice.values)
             if not former.applied_generation:  # it only stood for these backups
                 former.delete()
         save_revision(run, service)

@@ -33,7 +33,7 @@ from services.backups.models import (
     Storage,
     VolumeBackup,
 )
-from services.backups.rules import hooks
+from services.backups.rules import archives, hooks
 from services.core.actions import service_requests, succession
 from services.core.errors import service_suspended
 from services.core.models import Service, ServiceState
@@ -281,15 +281,19 @@ def start_from(plan: restore_plans.RestorePlan, source: Service, service: Servic
         PendingRestore.objects.create(service=service, source=source, snapshots=snapshots)
 
 
-def take_over(former: Service, service: Service) -> None:
+def take_over(former: Service, service: Service, release_values: Mapping[str, Any]) -> None:
     """Give an adopted release the backups of the service that it was before. They continue in the same folders."""
     now = timezone.now()
     for repository in former.backup_repositories.all():
         repository.former_folder, repository.service = repository.folder, service
         repository.save()
         if repository.method == RepositoryMethod.ARCHIVE:
-            ServiceArchive.objects.create(service=service, started_at=former.revisions.earliest("number").created_at)
-    for revision in former.revisions.exclude(status="failed"):  # a restore takes the values of its time
+            folder, moment = archives.restored_from(selectors.declared_archive(service.version), release_values)
+            since = former.revisions.earliest("number").created_at
+            ServiceArchive.objects.create(service=service, started_at=since, source_folder=folder, moment=moment)
+    for revision in former.revisions.filter(version__package=service.package_id).exclude(
+        status="failed"
+    ):  # for restores
         kept, revision.pk, revision.service, revision.status = revision.secrets, uuid4(), service, "superseded"
         revision.secrets = kept
         revision.save(force_insert=True)

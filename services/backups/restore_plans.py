@@ -52,9 +52,8 @@ def plan(source: Service, cluster: Cluster, at: datetime | None, *, as_standby: 
 def _reading_version(source: Service, then: Revision | Service) -> Version:
     """Return the version of that time, unless the log continues in a format that only a later one reads."""
     server = server_version(then.version, then.plan, then.values)
-    later = [
-        one.version for one in source.revisions.exclude(status="failed").select_related("version").order_by("number")
-    ]
+    applied = source.revisions.select_related("version").order_by("number")  # a failed one may have written too
+    later = [*(one.version for one in applied), source.version]
     readers = (
         version for version in later
         if selectors.archive_format(version) > selectors.archive_format(then.version) > 0

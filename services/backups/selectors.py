@@ -32,6 +32,7 @@ from services.core.selectors import effective_values, service_details
 from services.policies.rules import cron
 
 LATE_AFTER = timedelta(hours=6)
+BETWEEN_CHECKS = timedelta(minutes=20)  # after a longer time, nobody has seen that a log leads to the next backup
 SHOWN = 200
 OWN_ARCHIVE = "It takes backups of its own, once they are turned on in its values and an object store is bound."
 BOUND_ARCHIVE = "Its backups go to a bound object store. Turn those off to use the backup storage."
@@ -286,12 +287,12 @@ def status(service: Service, now: datetime) -> BackupStatus:
 
 def windows(service: Service) -> list[RestoreWindow]:
     """Return the spans for which the archive was seen to be whole, oldest first."""
-    found, is_continued = list[RestoreWindow](), False
+    found, has_gap = list[RestoreWindow](), True
     for backup in backups_of(service).filter(repository__method=RepositoryMethod.ARCHIVE).reverse():
-        start = found.pop().start if is_continued else backup.taken_at
+        is_continued = not has_gap and backup.taken_at - found[-1].end < BETWEEN_CHECKS
+        start, has_gap = found.pop().start if is_continued else backup.taken_at, backup.has_gap
         found.append(RestoreWindow(start, max(backup.taken_at, backup.log_until or backup.taken_at)))
-        is_continued = not backup.has_gap
-    return found
+    return [one for one in found if one.start < one.end]
 
 
 def volume_backups(service: Service, now: datetime) -> VolumeBackups:

@@ -53,8 +53,9 @@ def save_service(record: Record, cluster: Cluster, user: User | None) -> Service
     """
     organization = cluster.organization
     if known := Service.objects.filter(pk=record["id"]).first():
-        is_recovered = known.state == ServiceState.UNINSTALLED and not known.applied_generation
-        if not is_recovered or known.organization_id != organization.pk:
+        if known.organization_id != organization.pk:
+            raise errors.NotRecovered("Another organization of this portal has it.")
+        if known.state != ServiceState.UNINSTALLED or known.applied_generation:
             return None
         known.revisions.all().delete()
     connected = organization.clusters.filter(state=ClusterState.REGISTERED).exclude(identity="")
@@ -109,7 +110,7 @@ def _version(organization: Organization, user: User | None, state: Record, recor
         provider = provider_of(organization, user)
         is_held = provider.packages.filter(name=state["package"]).exists()
         return publish_archive(provider, b64decode(chart), actor=user, is_held=is_held, example=state["values"])
-    return package and package.versions.filter(version=state["version"]).first()
+    return package.versions.filter(version=state["version"]).first() if package else None
 
 
 def _values(state: Record, version: Version) -> Mapping[str, Any]:

@@ -58,7 +58,14 @@ export function StorageDialog({ org, onClose }: { org: string; onClose: () => vo
           bucketFields.map((field) => (
             <Field key={field.name} required autoComplete="off" errors={problem?.fields[field.name]} {...field} />
           ))}
-        <Field name="recovery_key" label="Recovery key of a lost portal" type="password" autoComplete="off" help={storageTexts.lostPortal} errors={problem?.fields.recovery_key} />
+        <Field
+          name="recovery_key"
+          label="Recovery key of a lost portal"
+          type="password"
+          autoComplete="off"
+          help={storageTexts.lostPortal}
+          errors={problem?.fields.recovery_key}
+        />
         {clusters.length > 0 && (
           <div className="field">
             <label htmlFor={`${id}-cluster`}>Try it from</label>

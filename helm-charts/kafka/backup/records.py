@@ -1,7 +1,8 @@
 """records.py export | import | count: topics with their records and the offsets of consumer groups, users and ACLs.
 
-The stream begins with the lines of hooks.sh. Each partition follows as its lines `offset GROUP OFFSET METADATA`, a line
-`records TOPIC PARTITION`, and its committed records in binary. A stream that ends before these is imported too.
+The stream begins with a line `taken MILLISECONDS` and those of hooks.sh. Each partition follows as its lines
+`offset GROUP OFFSET METADATA`, a line `records TOPIC PARTITION`, and its committed records in binary. A stream of
+hooks.sh is imported too.
 """
 
 from __future__ import annotations
@@ -31,11 +32,12 @@ RECORD, HEADER = (
     struct.Struct(">ii"),
 )  # offset, time, lengths and headers; lengths. Null is -1.
 END, SECONDS, LARGEST = RECORD.pack(-1, 0, 0, 0, 0), 120, 100 * 2**20
-# While records are imported, their topic takes each as it is.
+# While records are imported, their topic takes each as it is, and deletes none.
 ACCEPTING = {
-    "message.timestamp.type": "CreateTime", "max.message.bytes": str(LARGEST),
+    "message.timestamp.type": "CreateTime", "retention.ms": "-1", "max.message.bytes": str(LARGEST),
     "message.timestamp.before.max.ms": str(2**63 - 1), "message.timestamp.after.max.ms": str(2**63 - 1),
 }  # fmt: skip
+INTERNAL = ("__consumer_offsets", "__transaction_state", "__share_group_state", "__anywhere_probe")
 Record = tuple[int, int, bytes | None, bytes | None, list[tuple[str, bytes | None]]]
 
 
@@ -86,12 +88,19 @@ class Brokers:
     def topics(self) -> dict[str, Any]:
         """Return the topics by name, without Kafka's own."""
         found = self.admin.list_topics(timeout=SECONDS).topics
-        return {name: found[name] for name in sorted(found) if not name.startswith("__")}
+        return {name: found[name] for name in sorted(found) if name not in INTERNAL}
 
     def settings(self, topic: str) -> dict[str, Any]:
         """Return all settings of a topic."""
         (found,) = results(self.admin.describe_configs([self.api.ConfigResource("topic", topic)])).values()
         return dict(found)
+
+    def default_retention(self) -> int:
+        """Return for how many milliseconds a topic without a setting of its own keeps records; negative for ever."""
+        resource = self.api.ConfigResource("broker", str(min(self.admin.list_topics(timeout=SECONDS).brokers)))
+        (found,) = results(self.admin.describe_configs([resource])).values()
+        units = {"log.retention.ms": 1, "log.retention.minutes": 60_000, "log.retention.hours": 3_600_000}
+        return next(int(found[name].value) * unit for name, unit in units.items() if found[name].value is not None)
 
     def configure(self, topic: str, settings: Mapping[str, str | None]) -> None:
         """Change settings of a topic; None restores the default."""
@@ -142,6 +151,7 @@ def export(brokers: Brokers, out: BinaryIO) -> None:
         out.write("\t".join(map(str, fields)).encode() + b"\n")
 
     line("# Kafka with its records")
+    line("taken", int(time.time() * 1000))
     topics, api = brokers.topics(), brokers.api
     for name, topic in topics.items():
         own = api.ConfigSource.DYNAMIC_TOPIC_CONFIG.value
@@ -240,13 +250,15 @@ def create_topic(brokers: Brokers, name: str, partitions: int, replicas: int) ->
 
 def load(brokers: Brokers, stream: BinaryIO) -> None:
     """Create what is missing, append the records, and commit the offsets of the groups."""
-    writer, known, missing = RecordWriter(brokers), brokers.users(), []
+    writer, known, missing, taken = RecordWriter(brokers), brokers.users(), [], 0
     settings, offsets = dict[str, dict[str, str]](), list[tuple[int, str, str]]()
     for kind, *fields in lines(stream):
         if kind == "topic":
             settings[fields[0]] = dict(one.split("=", 1) for one in fields[3:])
             retried(create_topic, brokers, fields[0], int(fields[1]), int(fields[2]))
             retried(brokers.configure, fields[0], settings[fields[0]] | ACCEPTING)
+        elif kind == "taken":
+            taken = int(fields[0])
         elif kind == "user" and fields[0] not in known:
             missing.append(fields[0])
         elif kind == "acl":
@@ -260,9 +272,8 @@ def load(brokers: Brokers, stream: BinaryIO) -> None:
             offsets = []
     for group, partitions in writer.commits.items():
         retried(commit, brokers, group, partitions)
-    for topic, own in settings.items():
-        brokers.configure(topic, {key: own.get(key) for key in ACCEPTING})
-    report(brokers, writer.oldest, missing)
+    longer = [topic for topic, own in settings.items() if reset(brokers, topic, own, writer.oldest.get(topic), taken)]
+    report(len(writer.oldest), longer, missing)
 
 
 class RecordWriter:
@@ -315,21 +326,22 @@ def commit(brokers: Brokers, group: str, partitions: list[Any]) -> None:
             raise brokers.kafka.KafkaException(one.error)
 
 
-def report(brokers: Brokers, oldest: Mapping[str, int], missing: list[str]) -> None:
-    """Say what the new service lacks, or is about to delete."""
+def reset(brokers: Brokers, topic: str, own: Mapping[str, str], oldest: int | None, taken: int) -> bool:
+    """Give a topic its settings. If its records would expire at once, add the backup's age to its retention."""
+    now, kept = int(time.time() * 1000), int(own.get("retention.ms") or brokers.default_retention())
+    is_expiring = oldest is not None and "delete" in own.get("cleanup.policy", "delete") and 0 <= kept < now - oldest
+    longer = {"retention.ms": str(kept + now - taken)} if is_expiring else {}
+    brokers.configure(topic, {key: own.get(key) for key in ACCEPTING} | longer)
+    return is_expiring
 
-    def is_expiring(topic: str) -> bool:
-        settings = brokers.settings(topic)
-        kept = int(settings["retention.ms"].value)
-        return "delete" in settings["cleanup.policy"].value and 0 <= kept < time.time() * 1000 - oldest[topic]
 
-    if expiring := list(filter(is_expiring, oldest)):
-        print(f"Kafka deletes records older than retention.ms within minutes. Raise it now for: {' '.join(expiring)}")
+def report(topics: int, longer: list[str], missing: list[str]) -> None:
+    """Say how the new service differs."""
+    if longer:
+        print(f"retention.ms is longer by the backup's age, or records would be deleted now: {' '.join(longer)}")
     if missing:
-        print(
-            f"Kafka gives out no passwords. Set them again for these users, whose ACLs are restored: {' '.join(missing)}"
-        )
-    print(f"Topics, users and ACLs are restored, with the records and consumer offsets of {len(oldest)} of the topics.")
+        print(f"Kafka gives out no passwords. Set them again for these users, who have their ACLs: {' '.join(missing)}")
+    print(f"Topics, users and ACLs are restored, with the records and consumer offsets of {topics} of the topics.")
 
 
 def main(action: str) -> None:

@@ -7,6 +7,9 @@ set -u
 umask 007
 trap 'exit 0' TERM INT
 exchange=/exchange
+# No other option is taken: one could name another repository, or a program to run with the keys.
+options='repo1-(path|bundle|block|retention-full)|pg1-(path|user|socket-path)|compress-(type|level)|(io|archive)-timeout|stanza|type|set'
+options+='|process-max|start-fast|no-expire-auto|no-online|recurse|raw|ignore-missing|output'
 
 # The keys are read for each request, so that they can be rotated. They are never an argument.
 configure() {
@@ -40,6 +43,11 @@ serve() {
   mapfile -t request <"$id.doing"
   exec 4<>"$id.done" 5<>"$id.alive" 6<"$id.alive" 5>&-
   echo started >&4
+  if grep -E '^-' "$id.doing" | grep -qvE "^--($options)(=|$)" || [[ ! ${request[0]} =~ ^(key|restore-key)?$ ]]; then
+    echo "the sidecar does not take this request" >"$id.error"
+    echo 125 >&4
+    return
+  fi
   configure "${request[0]}"
   pgbackrest --no-config --log-level-console=off --log-level-stderr=error --log-level-file=off "${request[@]:1}" >"$id.out" 2>"$id.error" 4>&- &
   command=$!

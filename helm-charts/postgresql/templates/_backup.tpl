@@ -38,6 +38,8 @@
 {{- fail "\n\narchive.prefix and archive.restore need archive.secret, the Secret with the bucket and the keys.\n" -}}
 {{- else if and $archive.prefix .Values.backup.enabled -}}
 {{- fail "\n\nThe WAL goes to one place: set either archive.prefix or backup.enabled.\n" -}}
+{{- else if and (include "postgresql.stores" .) (ne (dig "registry" "docker.io" .Values.backup.image) "docker.io") (eq .Values.pgbackrest.image.registry "docker.io") (not .Values.global.imageRegistry) -}}
+{{- fail "\n\nbackup.image names a mirror, but the sidecar is pgBackRest now, and the servers do not start without it. Set pgbackrest.image, or remove backup.image.\n" -}}
 {{- else if and $archive.restore (not .Values.restore.prefix) -}}
 {{- fail "\n\narchive.restore needs restore.prefix, the folder to restore from.\n" -}}
 {{- end -}}

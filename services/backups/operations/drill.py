@@ -125,7 +125,7 @@ def _delete(run: Run) -> None:
 
 def _read(run: Run) -> dict[str, str]:
     """Read each backup onto a temporary volume, one after the other, and return the counts."""
-    counts, problems = {}, {}
+    counts, problems = {}, dict[str, str]()
     with opened_release(run) as (service, gateways, manifest), run.step(COUNT):
         run.left_behind = "The job that had started runs to its end."
         for backup in selectors.newest_of_each_volume(service):

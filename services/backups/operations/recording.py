@@ -8,6 +8,7 @@ from base64 import b64encode
 from datetime import timedelta
 from typing import Any
 
+from django.db.models import OuterRef, Subquery
 from django.utils import timezone
 
 from anywhere.kubernetes.gateway import KubernetesGateway, Ref
@@ -32,12 +33,7 @@ LOOK_AGAIN = timedelta(seconds=5)
 def sync_record(kubernetes: KubernetesGateway, service: Service) -> None:
     """Start the job that writes the record if that has changed, or save how the job has ended."""
     repositories = list(service.backup_repositories.filter(backups__isnull=False).distinct().order_by("created_at"))
-    revisions = service.revisions.exclude(status="failed").select_related("version__package__provider")
-    if (
-        service.cluster.is_practice
-        or not repositories
-        or not (newest := list(revisions.order_by("-number")[:REVISIONS]))
-    ):
+    if service.cluster.is_practice or not repositories or not (newest := _revisions(service)):
         return
     storage, schedule = selectors.storage_of(service), BackupSchedule.objects.filter(service=service)
     record, key = _record(service, newest[::-1], repositories), storage.keys["recovery_key"]
@@ -72,6 +68,17 @@ def sync_record(kubernetes: KubernetesGateway, service: Service) -> None:
     else:
         schedule.update(record_digest=digest, record_problem="")
     kubernetes.delete(ref)
+
+
+def _revisions(service: Service) -> list[Revision]:
+    """Return the latest revisions and those in force at a backup, newest first."""
+    revisions = service.revisions.exclude(status="failed").order_by("-number")
+    in_force = Subquery(revisions.filter(created_at__lte=OuterRef("taken_at")).values("pk")[:1])
+    wanted = {
+        *revisions.values_list("pk", flat=True)[:REVISIONS],
+        *selectors.backups_of(service).values_list(in_force, flat=True),
+    }
+    return list(revisions.filter(pk__in=wanted - {None}).select_related("version__package__provider"))
 
 
 def _record(service: Service, revisions: list[Revision], repositories: list[VolumeRepository]) -> dict[str, Any]:

@@ -97,6 +97,13 @@ def default_region(endpoint: str) -> str:
     return match[1] if match else "us-east-1"
 
 
+def restored_from(declared: Declared, own: Mapping[str, Any]) -> tuple[str, str | None]:
+    """Return the folder and the moment that `values` has given a release to restore; "" and None without them."""
+    if not declared or not find(own, declared["archive"]["restores"]):
+        return "", None
+    return find(own, declared["restore"]["folder"]), find(own, declared["restore"]["time"]) or None
+
+
 def without_added(declared: Declared, own: Mapping[str, Any]) -> dict[str, Any]:
     """Return the values of a release without those that `values` has added."""
     archive, restore = declared["archive"], declared["restore"]

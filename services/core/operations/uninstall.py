@@ -135,9 +135,10 @@ def _save_uninstalled(
     is_restorable: bool = False,
 ) -> None:
     end = timezone.now() + undo.PERIOD
+    state = ServiceState.SCRATCH if service.state == ServiceState.SCRATCH else ServiceState.UNINSTALLED  # still unseen
     with _locked(service), run.fenced():
         Service.objects.filter(pk=service.pk).update(
-            state=ServiceState.UNINSTALLED, data_kept=_volume_rows(kept), verdict=Verdict.UNKNOWN, reason="Uninstalled",
+            state=state, data_kept=_volume_rows(kept), verdict=Verdict.UNKNOWN, reason="Uninstalled",
             objects_seen={}, binding={}, release=release, suspension="", deletion_protection=False,
             restorable_until=end if is_restorable else None,
             delete_data_at=end if run.input.get("delete_data_later") else None,

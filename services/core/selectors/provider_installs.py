@@ -10,7 +10,7 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from datetime import datetime, timedelta
 from typing import Any
 
-from django.db.models import Case, F, Max, QuerySet, When, Window
+from django.db.models import Case, F, Max, Q, QuerySet, When, Window
 from django.db.models.fields.json import KeyTextTransform
 from django.db.models.functions import RowNumber
 from django.utils import timezone
@@ -104,6 +104,7 @@ def applied(provider: Provider, moments: Sequence[datetime]) -> QuerySet[Revisio
         Revision.objects.filter(service__package__provider=provider, created_at__lte=moments[-1])
         .exclude(status="failed")
         .exclude(service__in=gone)
+        .exclude(Q(service__state="scratch") | Q(kind="recover"))
         .annotate(place=Window(RowNumber(), partition_by=[F("service"), week], order_by="-created_at"))
         .filter(place=1)
         .order_by("created_at")

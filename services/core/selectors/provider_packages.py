@@ -83,7 +83,7 @@ def _failed_operations(
     )
     own = Q()
     for kind in kinds:
-        own |= Q(subject_id__in=kind.objects.filter(package__in=shown).values("pk"))
+        own |= Q(subject_id__in=kind.objects.filter(package__in=shown).exclude(state="scratch").values("pk"))
     rows = (
         Operation.objects.filter(
             own,

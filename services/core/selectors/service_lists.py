@@ -51,9 +51,9 @@ def services(organization: Organization, **filters: Sequence[str]) -> QuerySet[S
     or a name alone), and q, whose words are each looked for in the names of service, package, cluster, stack and
     namespace.
     """
-    rows = Service.objects.filter(organization=organization)
+    rows = Service.objects.filter(organization=organization).exclude(state=ServiceState.SCRATCH)
     states = filters.get("state") or [ServiceState.PRESENT]
-    rows = rows.filter(state__in=(ServiceState.PRESENT, ServiceState.UNINSTALLED) if "all" in states else states)
+    rows = rows.exclude(state=ServiceState.PLANNED) if "all" in states else rows.filter(state__in=states)
     for noun in ("cluster", "stack"):
         if given := filters.get(noun):
             ids = [id_ for text in given if (id_ := uuid_of(text))]

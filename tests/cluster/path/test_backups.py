@@ -77,7 +77,7 @@ def store(aw: CommandLine, kubectl: Kubectl) -> Iterator[str]:
 
 @pytest.fixture(scope="module")
 def kafka_index(tmp_path_factory: pytest.TempPathFactory) -> Iterator[tuple[str, ...]]:
-    """Return the options of a Kafka whose backups fetch their client from this machine, if the cluster has no internet."""
+    """Return the options with which Kafka's backups find their client on a cluster without internet."""
     with serving_sources(root := tmp_path_factory.mktemp("index")) as sources:
         sources.add_wheels(
             re.findall(r"confluent-kafka==[0-9.]+", (ROOT / "helm-charts/kafka/backup/records.py").read_text())[0]

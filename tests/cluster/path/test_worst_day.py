@@ -99,7 +99,8 @@ def test_three_engines_come_back_and_a_database_is_taken_over(
 
     store, storage = binding(kubectl, shared_store, f"{shared_store}-binding"), aw.json("backups", "storage", "show")
     key = aw.json("backups", "storage", "recovery-key")["recovery_key"]
-    kubectl("-n", name, "delete", "statefulset", "log", "cache")
+    for service in ("log", "cache"):
+        done(aw, "services", "uninstall", service, "--delete-data", "--confirm", service, "--skip-backup")
     new = CommandLine(fresh, tmp_path)
     new.run("clusters", "add", "second", "--kubeconfig", second_kubeconfig())
 
@@ -119,9 +120,9 @@ def test_three_engines_come_back_and_a_database_is_taken_over(
     began = time.monotonic()
     assert recover(key, 0) == {"recovered": ["cache", "db", "log"], "left": []}
     port, exposed = outside()
-    for service in passwords:
+    for service, password in passwords.items():
         done(new, "backups", "restore", service, "--as", service, *(exposed if service == "log" else ()))
-        assert binding(second, name, f"{service}-binding")["password"] == passwords[service]
+        assert binding(second, name, f"{service}-binding")["password"] == password
     print(f"three services are back after {time.monotonic() - began:.0f} s")
     assert (sql(second, "SELECT count(*) FROM orders"), valkey(second, "GET greeting")) == ("50000", "hello")
     kafka = login(second, name, "log", port)

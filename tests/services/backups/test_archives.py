@@ -11,14 +11,17 @@ from django.utils import timezone
 from anywhere.clusters import actions as clusters
 from anywhere.helm.gateway import ReleaseRequest
 from anywhere.kubernetes.objects import secret_entries
+from anywhere.lib.errors import UserFault
 from anywhere.operations.models import Operation
 from catalog.publishing.actions import publish_archive
-from services.backups import actions, errors, selectors
+from services.backups import actions, errors, restore_plans, selectors
+from services.backups.models import VolumeBackup
 from services.backups.operations import sync
 from services.backups.rules import archives, jobs
 from services.core.actions import service_requests
-from services.core.models import Service
+from services.core.models import Revision, Service
 from services.policies.actions.policies import set_paused
+from services.standbys.models import Standby
 from tests.catalog.archives import chart
 from tests.services.backups.test_backups import STORAGE, JobCell, healthy, listed, post, problems, run
 from tests.services.backups.test_before_changes import DELETE, requested, with_backup
@@ -230,11 +233,18 @@ def test_it_is_restored_after_its_cluster_was_removed_from_the_portal(world, ser
 def test_the_windows_end_at_the_last_check_and_leave_out_a_gap(world, service):
     look_after(service)
     world.cell.answers["archive.sh"] = SimulatedResult(exit_code=archives.NEEDS_BACKUP)
-    later = timezone.now() + timedelta(days=1)
+    later = timezone.now() + timedelta(minutes=1)
     world.cell.output = [*world.cell.output, f"snapshot 20300101-030000F {later:%Y-%m-%dT%H:%M:%SZ} 20"]
     assert look_after(service) == ["back_up succeeded"]
+    del world.cell.answers["archive.sh"]
+    look_after(service, timedelta(minutes=10))
     before, after = selectors.windows(service)
-    assert (before.start.year, before.end < timezone.now() < after.start == after.end) == (2026, True)
+    assert before.start < before.end < timezone.now() < after.start < after.end
+
+    VolumeBackup.objects.update(has_gap=False)
+    assert selectors.windows(service) == [selectors.RestoreWindow(before.start, after.end)]
+    VolumeBackup.objects.filter(snapshot=LABEL).update(log_until=None)
+    assert selectors.windows(service) == [after]
 
 
 @pytest.mark.parametrize(
@@ -244,3 +254,29 @@ def test_the_windows_end_at_the_last_check_and_leave_out_a_gap(world, service):
 )  # fmt: skip
 def test_the_proxy_is_for_hosts_that_are_no_exception(host, is_proxied):
     assert archives.is_proxied(f"https://{host}", ".svc,10.0.0.0/8,own.example.org") == is_proxied
+
+
+@pytest.fixture
+def later(world):
+    """Return a version that writes the next format."""
+    declaration = DECLARATION.replace("unit: rows", "format: 2")
+    files = {
+        "values.yaml": VALUES + ARCHIVE_VALUES, "values.schema.json": SCHEMA, "templates/set.yaml": TEMPLATE,
+        "package.yaml": PACKAGE + declaration, "plans/small.yaml": "replicas: 1\n", "templates/deployment.yaml": "",
+    }  # fmt: skip
+    return publish_archive(world.version.package.provider, chart(files, "store", CHART.replace("1.0.0", "2.0.0")))
+
+
+def test_a_restore_reads_the_format_of_an_upgrade_that_has_not_ended(world, service, later):
+    assert restore_plans.plan(service, world.cluster, None).version == world.version
+    world.change(service, version="2.0.0")
+    assert restore_plans.plan(Service.objects.get(pk=service.pk), world.cluster, None).version == later
+
+
+def test_a_source_gets_a_later_format_only_after_its_standby(world, service, later):
+    standby = world.installed("copy")
+    Standby.objects.create(service=standby, source=service)
+    with pytest.raises(UserFault, match="could not read the archive"):
+        world.change(service, version="2.0.0")
+    Revision.objects.filter(service=standby).update(version=later)
+    assert world.change(service, version="2.0.0").state == "queued"

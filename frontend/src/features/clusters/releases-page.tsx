@@ -44,8 +44,8 @@ function AdoptDialog({
       </p>
       {of_other_portal && (
         <p>
-          The other portal can no longer change it. To keep its backups, first set the backup storage with that
-          portal’s recovery key.
+          The other portal can no longer change it. To keep its backups, first set the backup storage with that portal’s
+          recovery key.
         </p>
       )}
     </ConfirmDialog>

@@ -117,6 +117,7 @@ def mark_removed(cluster: Cluster, reason: str = REMOVED) -> None:
         mark_removed(guest)
     cluster.shares.all().delete()
     Credential.objects.filter(cluster=cluster).delete()
+    cluster.services.filter(state="scratch").delete()
     cluster.services.exclude(state="uninstalled").update(state="uninstalled", verdict="unknown", reason=reason)
     cluster.stacks.filter(state="present").update(state="uninstalled")
     Cluster.objects.filter(pk=cluster.pk).update(state=ClusterState.REMOVED, inventory_due_at=None)

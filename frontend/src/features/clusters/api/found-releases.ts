@@ -6,7 +6,8 @@ import { invalidateSubject } from '../../../lib/subjects'
 export const foundReleasesQuery = (cluster: string) =>
   queryOptions({
     queryKey: ['cluster', cluster, 'releases'],
-    queryFn: ({ signal }) => api.get('/clusters/{id}/releases/', { path: { id: cluster }, query: { other_portals: true }, signal }),
+    queryFn: ({ signal }) =>
+      api.get('/clusters/{id}/releases/', { path: { id: cluster }, query: { other_portals: true }, signal }),
     staleTime: 0,
   })
 

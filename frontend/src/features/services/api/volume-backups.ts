@@ -82,5 +82,8 @@ export function useRestoreBackup(id: string) {
 /** The browser itself fetches the file, so that it is never in memory; a refusal is asked for first. */
 export async function downloadData(id: string): Promise<void> {
   await api.get('/services/{id}/volume-backups/download/', { path: { id }, query: { check: true } })
-  Object.assign(document.createElement('a'), { href: `/api/v1/services/${id}/volume-backups/download/`, download: '' }).click()
+  Object.assign(document.createElement('a'), {
+    href: `/api/v1/services/${id}/volume-backups/download/`,
+    download: '',
+  }).click()
 }

@@ -18,7 +18,11 @@ export function DrillResult({
   const isOnlyRead = !problem && !is_verified
   return (
     <span>
-      {isOnlyRead ? 'Read' : <Verdict verdict={problem ? 'failed' : 'healthy'}>{problem ? 'Failed' : 'Verified'}</Verdict>}{' '}
+      {isOnlyRead ? (
+        'Read'
+      ) : (
+        <Verdict verdict={problem ? 'failed' : 'healthy'}>{problem ? 'Failed' : 'Verified'}</Verdict>
+      )}{' '}
       <TimeAgo at={at} />
       {!problem && counted && `: ${counted.replace(/(\d) (?=\d)/g, '$1\u00a0')}`}
       {isOnlyRead && <small className="block-line dim">No server was started on it.</small>}

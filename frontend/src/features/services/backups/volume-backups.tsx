@@ -88,7 +88,13 @@ function Rows({ rows, isContinuous }: { rows: VolumeBackups['results']; isContin
   )
 }
 
-function Windows({ windows, isWritten }: { windows: NonNullable<VolumeBackups['windows']>; isWritten: boolean }): ReactElement {
+function Windows({
+  windows,
+  isWritten,
+}: {
+  windows: NonNullable<VolumeBackups['windows']>
+  isWritten: boolean
+}): ReactElement {
   return (
     <div className="pad">
       {windows.map(({ start, end }) => (
