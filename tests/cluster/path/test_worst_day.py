@@ -145,4 +145,4 @@ def test_three_engines_come_back_and_a_database_is_taken_over(
     assert kubectl("-n", name, "get", "pod", "db-0", "-o", "jsonpath={.metadata.uid}") == started
     assert len(kubectl("-n", name, "get", "cronjobs", "-o", "name").split()) == 1
     refused = aw.json("services", "change", "db", "--set", "settings.maxConnections=40", "--wait", code=None)
-    assert refused["error"]["code"] == "release.not_owned"
+    assert refused["error"]["code"] == "preflight.name_taken"

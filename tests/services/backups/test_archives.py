@@ -269,7 +269,7 @@ def later(world):
 
 def test_a_restore_reads_the_format_of_an_upgrade_that_has_not_ended(world, service, later):
     assert restore_plans.plan(service, world.cluster, None).version == world.version
-    world.change(service, version="2.0.0")
+    world.change(service, version=later)
     assert restore_plans.plan(Service.objects.get(pk=service.pk), world.cluster, None).version == later
 
 
@@ -277,6 +277,6 @@ def test_a_source_gets_a_later_format_only_after_its_standby(world, service, lat
     standby = world.installed("copy")
     Standby.objects.create(service=standby, source=service)
     with pytest.raises(UserFault, match="could not read the archive"):
-        world.change(service, version="2.0.0")
+        world.change(service, version=later)
     Revision.objects.filter(service=standby).update(version=later)
-    assert world.change(service, version="2.0.0").state == "queued"
+    assert world.change(service, version=later).state == "queued"
