@@ -79,7 +79,7 @@ def test_data_safety_comes_first_and_then_the_latest_change(checkout):
     checkout.record_all()
     for file in (MOVE, KAFKA, WEBAPP):
         checkout.commit(file)
-    assert checkout.owed()[:9] == ["backup-hooks-java", "kafka-failures", *OF_MOVES[:6], "path-deploy"]
+    assert checkout.owed()[:10] == ["worst-day", "backup-hooks-java", "kafka-failures", *OF_MOVES[:6], "path-deploy"]
 
 
 @pytest.mark.parametrize("file", [MOVE, "services/moves/new.py"])

@@ -12,7 +12,7 @@ from django.db.models import QuerySet
 from django.utils import timezone
 
 from anywhere.clusters.connection import access_of
-from anywhere.lib.errors import UserFault
+from anywhere.lib.errors import AppError, UserFault
 from anywhere.operations.errors import OperationFailed
 from anywhere.operations.models import Operation, State
 from anywhere.operations.registry import handler
@@ -66,7 +66,7 @@ def _in_scratch_service(run: Run, service: Service) -> None:
                 run, RESTORE, lambda: scratch_services.request_install(service, run.operation), kind="install"
             )
         except (OperationFailed, UserFault) as error:
-            problem, install = f"{error.title}. {error.detail}"[:500], children.find(run, kind="install")
+            problem, install = _cause(error), children.find(run, kind="install")
             if install and install.state == State.FAILED and not _is_refused(install):
                 raise failures.drill_failed(dict.fromkeys(_record(run, backups, "", problem), problem)) from error
             run.log(failures.only_read(problem), level="warning", step=RESTORE)
@@ -79,6 +79,12 @@ def _in_scratch_service(run: Run, service: Service) -> None:
         if problem:
             raise failures.drill_failed(dict.fromkeys(names, problem))
         run.save_checkpoint(counted=dict.fromkeys(names, counted))
+
+
+def _cause(error: AppError) -> str:
+    """Return why an install has failed, with the end of its container's log: the pod is about to be deleted."""
+    log = (getattr(error, "cause", None) or {}).get("log_tail", ())
+    return f"{error.title}. {reports.cause(log) or error.detail}"[:600]
 
 
 def _is_refused(install: Operation) -> bool:

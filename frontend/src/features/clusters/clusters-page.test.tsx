@@ -456,3 +456,14 @@ test('existing Helm releases are listed and can be adopted', async () => {
   await waitFor(() => expect(path()).toBe('/o/tern/operations/o1'))
   expect(calls[0]?.body).toEqual({ name: 'shop', namespace: 'web' })
 })
+
+test('the release of another portal is taken over', async () => {
+  answer('get', 'clusters/c1/', cluster)
+  const release = { name: 'shop', namespace: 'web', status: 'deployed', health: 'healthy', of_other_portal: true }
+  answer('get', 'clusters/c1/releases/', { results: [release] })
+  const calls = answer('post', 'clusters/c1/releases/adopt/', problem('x', 'Not now', ''), 409)
+  const { user } = renderAt('/o/tern/clusters/c1/releases')
+  await user.click(await screen.findByRole('button', { name: 'Take over shop' }))
+  await user.click(within(await screen.findByRole('dialog')).getByRole('button', { name: 'Take over' }))
+  await waitFor(() => expect(calls[0]?.body).toEqual({ name: 'shop', namespace: 'web', take_over: true }))
+})

@@ -12,7 +12,7 @@ import { Empty, QueryView, SkeletonCard } from '../../../components/states'
 import { TableHead } from '../../../components/table-head'
 import { Instant } from '../../../components/time'
 import { backupStorageQuery, storageTexts } from '../../../lib/backup-storage'
-import { bytes } from '../../../lib/format'
+import { bytes, fullTime } from '../../../lib/format'
 import { isActive } from '../../../lib/operations'
 import { useMayChange, useMayOperate, useRole } from '../../../lib/session'
 import { type BackupAction, useBackupAction, volumeBackupsQuery } from '../api/volume-backups'
@@ -99,7 +99,7 @@ function Windows({
     <div className="pad">
       {windows.map(({ start, end }) => (
         <p key={start}>
-          Any moment from <Instant at={start} /> to <Instant at={end} /> can be restored.
+          Any moment from {fullTime(start)} to {fullTime(end)} can be restored.
         </p>
       ))}
       {isWritten && <p className="dim">{backupTexts.continuous}</p>}
