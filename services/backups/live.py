@@ -24,7 +24,7 @@ from services.core.operations.release import ownership
 from services.core.rules import probes
 from services.core.selectors.effective_values import merged_values
 
-AT_ONCE = 2  # downloads of one organization in a process: each holds a web thread
+AT_ONCE = 2  # downloads of one organization in a process: each holds a thread
 _turns: dict[UUID, threading.Semaphore] = {}
 
 

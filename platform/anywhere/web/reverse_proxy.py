@@ -29,6 +29,7 @@ Header = tuple[bytes, bytes]
 STREAM = re.compile(
     r"^/api/v1/((operations/[0-9a-fA-F-]{36}|organizations/[-\w]+)/events|services/[0-9a-fA-F-]{36}/logs)/?$", re.ASCII
 )
+DOWNLOAD = re.compile(r"^/api/v1/.*/(audit/export|volume-backups/download)/$")
 HOP_BY_HOP = {
     b"connection", b"keep-alive", b"proxy-authenticate", b"proxy-authorization", b"proxy-connection", b"te", b"trailer",
     b"transfer-encoding", b"upgrade",
@@ -184,7 +185,9 @@ class ClientGone(Exception):
 
 
 def is_stream(scope: Scope) -> bool:
-    """Return whether the request asks for an event stream (the same path as JSON is an ordinary request)."""
+    """Return whether the request asks for a file or an event stream (the same path as JSON is an ordinary request)."""
+    if scope["method"] == "GET" and DOWNLOAD.match(scope["path"]):
+        return True
     if scope["method"] != "GET" or not STREAM.match(scope["path"]):
         return False
     accept = b",".join(value for name, value in scope["headers"] if name == b"accept")

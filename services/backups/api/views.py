@@ -10,13 +10,13 @@ from django.http import StreamingHttpResponse
 from django.utils import timezone
 from drf_spectacular.types import OpenApiTypes
 from drf_spectacular.utils import OpenApiParameter, extend_schema
-from rest_framework.request import Request
 from rest_framework.response import Response
 
 from anywhere.accounts.access import get_organization, require
 from anywhere.accounts.models import Organization, User
 from anywhere.clusters.access import get_cluster_by_name
 from anywhere.clusters.models import Cluster
+from anywhere.lib.api.downloads import DownloadView
 from anywhere.lib.api.serializers import EmptyIn
 from anywhere.lib.api.views import ApiRequest, ApiView
 from anywhere.operations.api.serializers import OperationOut
@@ -201,12 +201,8 @@ class RestoreBackup(ApiView):
         return self.accepted(OperationOut(operation).data)
 
 
-class DownloadData(ApiView):
+class DownloadData(DownloadView):
     """A service's data as a file."""
-
-    def perform_content_negotiation(self, request: Request, force: bool = False) -> Any:
-        """Accept any media type."""
-        return super().perform_content_negotiation(request, force=True)
 
     @extend_schema(
         operation_id="backups_download",
@@ -220,9 +216,4 @@ class DownloadData(ApiView):
             live.check_download(service, request.user)
             return Response(status=204)
         file = live.download(service, request.user)
-        headers = {
-            "Content-Disposition": f'attachment; filename="{file.name}"',
-            "Cache-Control": "no-store",
-            "X-Accel-Buffering": "no",
-        }
-        return StreamingHttpResponse(file.parts, content_type="application/octet-stream", headers=headers)
+        return self.file(file.parts, file.name, "application/octet-stream")

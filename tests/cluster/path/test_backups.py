@@ -185,6 +185,31 @@ def test_jupyter_is_restored_and_a_missing_folder_is_started_again_only_by_a_per
     assert notes.json()["content"] == "kept\n"
 
 
+def test_a_download_breaks_off_when_its_command_fails(
+    aw: CommandLine, kubectl: Kubectl, name: str, tmp_path: Path
+) -> None:
+    def sql(statement: str) -> str:
+        return kubectl(
+            "-n", name, "exec", f"{name}-0", "-c", "postgresql", "--", "psql", "-Upostgres", "app", "-Atc", statement
+        )
+
+    done(aw, "install", "postgresql", name, *SMALL)
+    sql("CREATE TABLE noise AS SELECT pg_read_binary_file('/dev/urandom', 0, 100000) FROM generate_series(1, 600)")
+    address = f"/api/v1/services/{aw.json('services', 'show', name)['id']}/volume-backups/download/"
+    with aw.portal.client() as client:
+        for _ in range(3):  # one that a client leaves does not count towards the limit
+            with client.stream("GET", address) as response:
+                assert response.status_code == 200, response.read()
+            time.sleep(1)
+        with client.stream("GET", address) as response:
+            parts = response.iter_bytes()
+            assert next(parts).startswith(b"PGDMP")
+            sql("SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE application_name = 'pg_dump'")
+            with pytest.raises(httpx.RemoteProtocolError):
+                list(parts)
+    assert aw.json("backups", "download", name, "-o", str(tmp_path / "dump"))["bytes"] > 60_000_000
+
+
 def test_postgresql_is_restored_to_the_moment_before_a_wrong_delete(aw: CommandLine, store: str, name: str) -> None:
     def sql(service: str, *statements: str) -> str:
         commands = [word for statement in statements for word in ("-c", statement)]

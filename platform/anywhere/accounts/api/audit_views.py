@@ -3,19 +3,18 @@
 from __future__ import annotations
 
 import json
-from typing import Any
 
 from django.db.models import QuerySet
 from django.http import StreamingHttpResponse
 from drf_spectacular.types import OpenApiTypes
 from drf_spectacular.utils import OpenApiParameter, OpenApiResponse, extend_schema
 from rest_framework import serializers
-from rest_framework.request import Request
 from rest_framework.response import Response
 
 from anywhere.accounts import access, audit_log
 from anywhere.accounts.api.organization_serializers import AuditOut
 from anywhere.accounts.models import AuditEntry, Organization
+from anywhere.lib.api.downloads import DownloadView
 from anywhere.lib.api.serializers import In, page_of
 from anywhere.lib.api.views import ApiRequest, ApiView
 
@@ -70,12 +69,8 @@ class PortalAudit(ApiView):
         return self.page(_entries(request, None), AuditOut)
 
 
-class AuditDownload(ApiView):
+class AuditDownload(DownloadView):
     """An audit trail as a file of JSON Lines."""
-
-    def perform_content_negotiation(self, request: Request, force: bool = False) -> Any:
-        """Accept any media type: JSON Lines has several."""
-        return super().perform_content_negotiation(request, force=True)
 
     def download(self, rows: QuerySet[AuditEntry], name: str) -> StreamingHttpResponse:
         """Return a response that streams the entries."""
@@ -83,8 +78,7 @@ class AuditDownload(ApiView):
             "".join(f"{json.dumps(entry)}\n" for entry in AuditOut(batch, many=True).data).encode()
             for batch in audit_log.oldest_first(rows)
         )
-        headers = {"Content-Disposition": f'attachment; filename="{name}.jsonl"', "Cache-Control": "no-store"}
-        return StreamingHttpResponse(parts, content_type=JSON_LINES, headers=headers)
+        return self.file(parts, f"{name}.jsonl", JSON_LINES)
 
 
 class AuditExport(AuditDownload):
