@@ -64,7 +64,8 @@ def test_what_a_drill_verified_is_restored_across_a_raised_limit_to_before_drop_
     pod = ("-n", name, "exec", f"{name}-0", "-c")
     bucket.key_id = "ROTATED"
     set_storage(bucket.key_id, 0)
-    aw.wait_for(lambda: kubectl(*pod, "store", "--", "cat", "/archive/access-key-id") == "ROTATED", 120, "the new keys")
+    # The portal syncs within 30 seconds, and the kubelet mounts a Secret anew within 90.
+    aw.wait_for(lambda: kubectl(*pod, "store", "--", "cat", "/archive/access-key-id") == "ROTATED", 180, "the new keys")
     done(aw, "backups", "create", name)
     aw.wait_for(lambda: not kubectl(*pod, "store", "--", "cat", "/archive/is-new"), 120, "the Secret is mounted anew")
     bucket.denied = {"LIST"}  # the guard against a lost volume cannot tell
