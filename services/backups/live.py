@@ -62,7 +62,7 @@ def _parts(service: Service) -> Generator[bytes]:
         _turns.setdefault(service.organization_id, threading.Semaphore(AT_ONCE)),
     )
     if not turns.acquire(blocking=False):
-        raise errors.NotDownloaded("Other downloads of your organization are under way. Try again after them.")
+        raise errors.NotDownloaded("Other downloads of your organization are under way. Retry after them.")
     try:
         with open_cluster(access_of(service.cluster)) as gateways:
             ownership.check_owner(gateways.helm, service)

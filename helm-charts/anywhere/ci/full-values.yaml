@@ -13,3 +13,5 @@ nodeSelector: {kubernetes.io/os: linux}
 tolerations: [{key: portal, operator: Exists}]
 podLabels: {team: platform}
 podAnnotations: {example.com/scrape: "true"}
+backup:
+  existingSecret: portal-backup

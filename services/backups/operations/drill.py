@@ -126,7 +126,7 @@ def _delete(run: Run) -> None:
             request = partial(scratch_services.request_delete, scratch) if scratch else lambda: None
             children.delegate(run, DELETE, request, kind=scratch_services.DELETE)
         except OperationFailed as error:
-            run.detail(DELETE, f"Warning: {error.detail} It is tried again in an hour.")
+            run.detail(DELETE, f"Warning: {error.detail} It is retried in an hour.")
 
 
 def _read(run: Run) -> dict[str, str]:
