@@ -103,8 +103,8 @@ case ${1:-} in
     done
     ;;
 
-  # On the primary. In the backup storage a backup has only the blocks that have changed, except for one a week. One that was interrupted
-  # is resumed by the next.
+  # On the primary. In the backup storage a backup has only the blocks that have changed, except for a full one each week. If that is
+  # interrupted, the next resumes it.
   take)
     all=$(backups) type=incr
     last_full=$(awk -v identity="$(identifier "$PGDATA")" '$3 == identity "" && $7 == "full" {end = $1} END {print end}' <<<"$all")

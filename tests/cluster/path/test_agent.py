@@ -113,6 +113,7 @@ def test_valkey_cli_answers_a_pipe_and_a_terminal(aw: CommandLine, name: str, be
     assert person.end()["exit_code"] == 0
 
 
+@pytest.mark.slow  # one more install
 def test_an_install_survives_a_gate_that_is_killed(aw: CommandLine, name: str, behind: Portal):
     operation = aw.json("install", "valkey", name, "--cluster", "hidden", "--namespace", name)
     aw.wait_for(lambda: aw.json("operations", "show", operation["id"])["state"] == "running", 30)

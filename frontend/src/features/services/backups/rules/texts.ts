@@ -9,7 +9,7 @@ export const backupTexts = {
     'With backups, all writes are archived and encrypted, so any moment can be restored. They are verified weekly.',
   continuous: 'Later writes are archived too. The end moves with each check of the archive, every ten minutes.',
   download: 'Its present data, in the format that the tools of its engine read anywhere. The audit trail records it.',
-  continuousRetention: 'The newest backups and one for each of the last days, with all writes since',
+  continuousRetention: 'The backups of the last days, with all writes since',
   restarts: 'Its servers restart once, which closes their connections. Existing backups stay.',
   momentRestored: (service: string) =>
     `A new service gets the data, values and passwords that ${service} had at that moment. ${service} is not changed.`,
