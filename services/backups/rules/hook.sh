@@ -2,7 +2,7 @@
 # shellcheck disable=SC2086  # the options are several words
 # hook.sh export|import|ask COMMAND. Runs in the service's image, with restic.sh at the other end of the pipe, except for ask.
 # The pipe stays open until the status is written, so the other end can tell a whole export from one that broke off.
-shell=$(command -v bash) || shell=sh
+shell=$(command -v bash) || shell="sh"
 options=-e
 ! "$shell" -o pipefail -c : 2>/dev/null || options="-e -o pipefail"
 [ "$1" != ask ] || exec "$shell" $options -c "$2"
