@@ -132,7 +132,7 @@ describe('fields', () => {
     const own = all.reduce<Values>((values, field) => setPath(values, field.path, field.schema.default as Json), {})
     const conditional = ['primary', 'synchronous.replicas', 'restore.prefix', 'restore.time']
     test.each<[string, Values, boolean, string[]]>([
-      ['one new server', { replicas: 1 }, false, ['restore.prefix']],
+      ['one new server', { replicas: 1 }, false, []],
       ['one running server', { replicas: 1 }, true, []],
       ['three running servers', { replicas: 3 }, true, ['primary', 'synchronous.replicas']],
       ['one server with a value that the chart refuses', { replicas: 1, primary: 2 }, true, ['primary']],
