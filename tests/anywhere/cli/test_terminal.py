@@ -81,7 +81,7 @@ def test_commands_print_only_through_the_output_module():
     """The others write what is no text of the portal: a container's terminal, a download, cleaned log lines."""
     writes = re.compile(r"\bConsole\(|typer\.(echo|secho)|(?<![.\w])print\(|sys\.std(out|err)(\.buffer)?\.write")
     found = {path.stem for path in (ROOT / "platform/anywhere/cli").rglob("*.py") if writes.search(path.read_text())}
-    assert found == {"output", "commands", "api", "console", "logs", "reference"}
+    assert found == {"output", "commands", "api", "backups", "console", "logs", "reference"}
 
 
 def test_a_refusal_that_can_be_overruled_names_the_option(capsys):

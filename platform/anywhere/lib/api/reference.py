@@ -38,6 +38,7 @@ MEANINGS = {
     "cluster.node_away": "A node does not respond; its pods are moved to other nodes where possible.",
     "cluster.pod_security": "The pods violate the namespace's Pod Security level.",
     "cluster.unknown_kind": "The cluster does not serve a kind or API version that the chart uses.",
+    "command.failed": "A command in a container has failed; the detail has the end of its errors.",
     "command.not_run": "The cluster failed to run a command in a container; whether it started is unknown.",
     "command.not_started": "The command could not be started, for example because the container lacks it.",
     "helm.hook_failed": "A hook of the chart failed.",
