@@ -282,7 +282,7 @@ def start_from(plan: restore_plans.RestorePlan, source: Service, service: Servic
 
 
 def take_over(former: Service, service: Service, release_values: Mapping[str, Any]) -> None:
-    """Give an adopted release the backups of the service that it was before. They continue in the same folders."""
+    """Move the former service's backups to the adopted one. They continue in the same folders."""
     now = timezone.now()
     for repository in former.backup_repositories.all():
         repository.former_folder, repository.service = repository.folder, service
@@ -291,9 +291,8 @@ def take_over(former: Service, service: Service, release_values: Mapping[str, An
             folder, moment = archives.restored_from(selectors.declared_archive(service.version), release_values)
             since = former.revisions.earliest("number").created_at
             ServiceArchive.objects.create(service=service, started_at=since, source_folder=folder, moment=moment)
-    for revision in former.revisions.filter(version__package=service.package_id).exclude(
-        status="failed"
-    ):  # for restores
+    revisions = former.revisions.filter(version__package=service.package_id).exclude(status="failed")
+    for revision in revisions:  # a restore takes the values of its time
         kept, revision.pk, revision.service, revision.status = revision.secrets, uuid4(), service, "superseded"
         revision.secrets = kept
         revision.save(force_insert=True)

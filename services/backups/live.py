@@ -57,10 +57,8 @@ def download(service: Service, user: User) -> DataDownload:
 
 def _parts(service: Service) -> Generator[bytes]:
     """Yield nothing once the command has begun to write, and then its output."""
-    declared, turns = (
-        selectors.declared_download(service) or {},
-        _turns.setdefault(service.organization_id, threading.Semaphore(AT_ONCE)),
-    )
+    declared = selectors.declared_download(service) or {}
+    turns = _turns.setdefault(service.organization_id, threading.Semaphore(AT_ONCE))
     if not turns.acquire(blocking=False):
         raise errors.NotDownloaded("Other downloads of your organization are under way. Retry after them.")
     try:

@@ -42,11 +42,13 @@ def plan(source: Service, cluster: Cluster, at: datetime | None, *, as_standby: 
     if RepositoryMethod.EXPORT in methods and not selectors.hooks_of(source):
         raise errors.no_import(source.name)
     then = _state_at(source, max(one.taken_at for one in backups))
+    version = then.version
     if RepositoryMethod.ARCHIVE in methods:
         then = _state_in_archive(source, then, at)
+        version = _reading_version(source, then)
     replaced = _replacements(source, then, cluster, as_standby=as_standby)
     values = copies.applied(then.values, replaced)
-    return RestorePlan(then, _reading_version(source, then), values, replaced, _notes(source, then), backups)
+    return RestorePlan(then, version, values, replaced, _notes(source, then), backups)
 
 
 def _reading_version(source: Service, then: Revision | Service) -> Version:

@@ -35,7 +35,7 @@ MALFORMED = (KeyError, IndexError, TypeError, ValueError, ValidationError, DataE
 
 @handler("recover_backups", steps=STEPS, deadline_seconds=4 * READ_SECONDS)
 def recover_backups(run: Run) -> None:
-    """Give each service that has a record a row, with the backups that its folders have now. It may be repeated."""
+    """Create a service for each recovery record, and list the backups that its folders have now; idempotent."""
     given, cluster = run.input["storage"], Cluster.objects.select_related("organization").get(pk=run.input["cluster"])
     run.secrets |= {given["secret_access_key"], given["recovery_key"]}
     with run.connect(access_of(cluster)) as gateways:
@@ -103,11 +103,8 @@ def _list(run: Run, kubernetes: KubernetesGateway, cluster: Cluster) -> list[str
     rows = VolumeRepository.objects.filter(service__in=list(run.checkpoint["recovered"])).exclude(
         method=RepositoryMethod.ARCHIVE
     )
-    repositories, (name, namespace), problems = (
-        list(rows.order_by("pk")),
-        storage.namespace_for_jobs(cluster, kubernetes),
-        [],
-    )
+    repositories, problems = list(rows.order_by("pk")), []
+    name, namespace = storage.namespace_for_jobs(cluster, kubernetes)
     pod = partial(_listing_pod, mount=bucket.mount_in(namespace))
     for first in range(0, len(repositories), AT_ONCE):
         started = {

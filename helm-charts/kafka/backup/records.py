@@ -327,7 +327,7 @@ def commit(brokers: Brokers, group: str, partitions: list[Any]) -> None:
 
 
 def reset(brokers: Brokers, topic: str, own: Mapping[str, str], oldest: int | None, taken: int) -> bool:
-    """Give a topic its settings. If its records would expire at once, add the backup's age to its retention."""
+    """Restore a topic's settings; return whether its retention was extended by the backup's age to keep records."""
     now, kept = int(time.time() * 1000), int(own.get("retention.ms") or brokers.default_retention())
     is_expiring = oldest is not None and "delete" in own.get("cleanup.policy", "delete") and 0 <= kept < now - oldest
     longer = {"retention.ms": str(kept + now - taken)} if is_expiring else {}

@@ -40,10 +40,8 @@ def sync_record(kubernetes: KubernetesGateway, service: Service) -> None:
     digest = hashlib.sha256(json.dumps([record, key, storage.endpoint, storage.bucket]).encode()).hexdigest()
     if schedule.filter(record_digest=digest).update(record_problem=""):
         return
-    ref, network = (
-        Ref.named("Job", f"record-{digest[:16]}", service.namespace),
-        network_variables(service.organization_id),
-    )
+    ref = Ref.named("Job", f"record-{digest[:16]}", service.namespace)
+    network = network_variables(service.organization_id)
     job = kubernetes.find(ref)
     if job is None:
         mount, meta = repositories[0].mount, {"name": ref.name, "namespace": ref.namespace, "labels": {}}
