@@ -149,8 +149,13 @@ def inconsistencies(
     ]
     if (idle := definition.get("idle")) and not has_value(idle["minutes"], values, schema):
         found.append(f"idle names {idle['minutes']}, which the chart's values do not have.")
-    if (standby := definition.get("standby")) and not has_value(standby["enabled"], values, schema):
-        found.append(f"standby names {standby['enabled']}, which the chart's values do not have.")
+    if standby := definition.get("standby"):
+        copied = standby.get("mirror", {}).get("values", {})
+        found += [
+            f"standby names {path}, which the chart's values do not have."
+            for path in (standby["enabled"], *copied, *copied.values())
+            if not has_value(path, values, schema)
+        ]
     if "build" in definition:
         found += _build_problems(definition["build"], values, schema)
     found += _command_problems(definition)

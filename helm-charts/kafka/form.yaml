@@ -196,6 +196,31 @@ properties:
         pattern: ^$|^[a-z0-9]([a-z0-9.-]*[a-z0-9])?$
         words: a host name in lowercase letters, or an IP address, such as kafka.example.org
         form: {group: Network, level: advanced, showIf: {path: external.enabled, equals: true}}
+  standby:
+    type: object
+    title: Standby
+    properties:
+      allowed:
+        type: boolean
+        title: Allow standbys
+        description: A standby on another cluster may mirror it through the advertised host, and a move uses one. Offsets change with a promotion.
+        form: {group: Network, level: advanced, showIf: {path: external.enabled, equals: true}, keepIfSet: true}
+      follow:
+        type: boolean
+        title: Standby
+        description: Stays read-only and mirrors the source.
+      source:
+        type: object
+        title: Source
+        properties:
+          host:
+            type: string
+            title: Host of the source
+            pattern: ^$|^[a-z0-9]([a-z0-9.-]*[a-z0-9])?$
+            words: a host name in lowercase letters, or an IP address, such as kafka.example.org
+          port: {type: integer, title: First port of the source, minimum: 1, maximum: 65533}
+      resources: {use: resources, title: Resources of MirrorMaker, properties: {cpu: {form: null}, memory: {form: null}, cpuLimit: {form: null}}}
+      image: {use: otherImage, title: Python image}
   metrics: {use: jmxMetrics}
   networkPolicy: {use: networkPolicy}
   scaleIn: {use: scaleIn}

@@ -20,6 +20,9 @@ requires:
     - when: {path: backup.records, equals: true}
       path: backup.index
       text: Each backup and each restore fetches Kafka's Python client, and fails without it.
+    - when: {path: standby.follow, equals: true}
+      path: backup.index
+      text: The mirror fetches Kafka's Python client at each start, and is not compared with its source without it.
 creates:
   - 1 StatefulSet of brokers, and one of controllers if they are dedicated
   - 1 volume per pod, which is kept when the service is uninstalled
@@ -40,6 +43,7 @@ nodes:
     container: kafka
     role: {command: [bash, /etc/kafka/settings/role.sh]}
     lag: {command: [bash, /etc/kafka/settings/role.sh, lag], unit: records}
+  - {component: mirror, title: Mirror, workload: "{fullname}-mirror", container: compare}
 scaling:
   - component: server
     title: Brokers
@@ -95,6 +99,10 @@ guards:
     rule: no-skip-major
     reason: Kafka upgrades from one major version to the next.
     way: Upgrade to each major version in turn.
+  - path: standby.follow
+    rule: no-change
+    reason: A standby becomes a primary only once its source has stopped, and never a standby again.
+    way: Promote the standby, or create a new one, on the Backups tab.
   - path: clusterId
     rule: no-change
     reason: The ID is stored on every volume. A broker does not start with a different one.
@@ -134,10 +142,32 @@ procedures:
     summary: Moves as few replicas as possible so that all brokers hold the same number.
     steps:
       - {title: Rebalance partitions across all brokers, pods: one, component: server, container: kafka, command: [bash, /etc/kafka/settings/move.sh, spread, "{replicas}"], timeoutSeconds: 86400}
+standby:
+  enabled: standby.follow
+  component: server
+  command: [bash, /etc/kafka/settings/standby.sh]
+  mirror:
+    when: [{path: standby.allowed, equals: true}, {path: external.enabled, equals: true}]
+    values: {standby.source.host: external.host, standby.source.port: external.firstNodePort}
+    component: mirror
+    command: [python3, /mirror/mirror.py]
 carry:
+  find: {component: server, command: [bash, /etc/kafka/settings/standby.sh, carry]}
+  losses:
+    - name: offset
+      lostBy: [promotion]
+      text: Records get new offsets, and some may be there twice. Consumer groups miss none, but may read some again. Offsets that are stored outside Kafka no longer apply.
+    - name: topic
+      lostBy: [promotion]
+      blocks: [promotion, move]
+      text: MirrorMaker does not copy topics whose names begin with __ or a dot, or end in heartbeats.
+    - name: user
+      lostBy: [promotion]
+      text: The users in the values have new passwords. Other users keep their ACLs, but must be created again.
   values:
     - {path: external, reason: Its node ports and its host belong to the original.}
 volumeBackups:
+  - {when: {path: standby.follow, equals: true}, unsupported: A standby is backed up once it is promoted.}
   - when: {path: backup.records, equals: true}
     note: Partitions are read one after the other, so a backup is not of one moment. Restored records get new offsets, and consumer groups follow them.
     hooks:
@@ -162,6 +192,7 @@ rebuild:
     check:
       - {title: Check that the others lead every partition, pods: one, command: [bash, /etc/kafka/settings/move.sh, check, "{replicas}"]}
 role:
+  - {component: server, when: {path: standby.follow, equals: true}}
   - component: server
     when: {path: controllers, equals: 0}
     spare: 1  # three replicas, and min.insync.replicas 2
@@ -233,7 +264,10 @@ costs:
   - {unit: memory, path: metrics.resources.memory, times: replicas, when: {path: metrics.enabled, equals: true}}
   - {unit: cpu, path: metrics.resources.cpu, times: controllers, when: {path: metrics.enabled, equals: true}}
   - {unit: memory, path: metrics.resources.memory, times: controllers, when: {path: metrics.enabled, equals: true}}
+  - {unit: cpu, path: standby.resources.cpu, when: {path: standby.follow, equals: true}}
+  - {unit: memory, path: standby.resources.memory, when: {path: standby.follow, equals: true}}
 probe:
+  - {when: {path: standby.follow, equals: true}, component: mirror, command: [python3, /mirror/mirror.py, probe]}
   - timeoutSeconds: 120
     command:
       - bash

@@ -58,6 +58,13 @@ external:                      # for clients outside the cluster: one node port 
   firstNodePort: 31090         # broker 0 has this port, broker 1 the next …
   host: ""                     # empty: each node's own address
 
+standby:                       # a copy on another cluster that MirrorMaker 2 keeps up to date
+  allowed: false               # true: the application's user has ACLs for everything in place of being a super user, so it can be fenced
+  follow: false                # true: this is such a copy; the portal sets it, and source
+  source: {host: "", port: 31090}
+  resources: {cpu: 100m, cpuLimit: "", memory: 640Mi}
+  image: {registry: docker.io, repository: library/python, tag: 3.13-slim, digest: ""}
+
 metrics:
   enabled: false               # a JMX exporter sidecar for each broker
   operator: false              # a PodMonitor and the alerts, for the Prometheus Operator

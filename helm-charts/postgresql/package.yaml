@@ -141,6 +141,7 @@ backups:
     restores: archive.restore
     container: postgresql
     format: 2
+    assumesRole: true
     command: [bash, /etc/postgresql/conf/archive.sh]
 standby: {enabled: restore.follow, component: server, command: [bash, /etc/postgresql/conf/standby.sh]}
 carry:

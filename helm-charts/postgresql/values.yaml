@@ -65,7 +65,7 @@ pgbackrest:
     digest: ""
 
 archive:                       # the encrypted archive in the backup storage; the portal sets these
-  secret: ""                   # a Secret with endpoint, bucket, region, access-key-id, secret-access-key, key and restore-key
+  secret: ""                   # a Secret with endpoint, bucket, region, access-key-id and secret-access-key or role, key and restore-key
   prefix: ""                   # folder that the WAL goes to, encrypted with key; empty: none is written
   restore: false               # restore.prefix is in this bucket, encrypted with restore-key
 

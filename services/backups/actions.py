@@ -33,7 +33,7 @@ from services.backups.models import (
     Storage,
     VolumeBackup,
 )
-from services.backups.rules import archives, hooks
+from services.backups.rules import archives, hooks, logins
 from services.core.actions import service_requests, succession
 from services.core.errors import service_suspended
 from services.core.models import Service, ServiceState
@@ -42,13 +42,12 @@ from services.core.rules.edits import patched
 from services.core.selectors.effective_values import is_standby
 from services.policies.rules import cron
 
-STORAGE_FIELDS = ("endpoint", "bucket", "access_key_id", "secret_access_key")
+STORAGE_FIELDS = ("endpoint", "bucket", "region", *logins.FIELDS)
 
 
 def changed_storage(organization: Organization, given: Mapping[str, str], *, is_moved: bool) -> Storage:
     """Return the storage at its new place, not saved; the organization stays locked until the transaction ends."""
-    if missing := next((field for field in STORAGE_FIELDS if not given.get(field)), None):
-        raise errors.incomplete_storage(missing)
+    _check_login(organization, given)
     Organization.objects.select_for_update(no_key=True).get(pk=organization.pk)
     storage = Storage.objects.filter(organization=organization).first() or Storage(organization=organization)
     place = given["endpoint"].rstrip("/"), given["bucket"]
@@ -66,6 +65,21 @@ def changed_storage(organization: Organization, given: Mapping[str, str], *, is_
         raise errors.other_recovery_key()
     storage.endpoint, storage.bucket = place
     return storage
+
+
+def _check_login(organization: Organization, given: Mapping[str, str]) -> None:
+    role = given.get("role")
+    wrong = [field for field in ("endpoint", "bucket") if not given.get(field)]
+    if wrong := wrong or [field for field in logins.KEYS if bool(given.get(field)) == bool(role)]:
+        raise errors.incomplete_storage(wrong[0])
+    services = Service.objects.filter(organization=organization, state=ServiceState.PRESENT)
+    archiving = services.filter(version__definition__backups__has_key="archive") if role else ()
+    if names := [one.name for one in archiving if selectors.needs_access_keys(one.version) and _uses_archive(one)]:
+        raise errors.needs_access_keys(names)
+
+
+def _uses_archive(service: Service) -> bool:
+    return selectors.is_archived(service) or is_standby(service)
 
 
 def cluster_for_bucket(organization: Organization, chosen: Cluster | None) -> Cluster | None:
@@ -88,8 +102,7 @@ def request_storage(
     return operations.request(
         kind="set_backup_storage", organization=organization, summary="Set the backup storage", requested_by=user,
         subject=("storage", organization.pk, bucket),
-        input={"storage": {key: given.get(key, "") for key in (*STORAGE_FIELDS, "region")}, "cluster": place,
-               "is_moved": is_moved},
+        input={"storage": {key: given.get(key, "") for key in STORAGE_FIELDS}, "cluster": place, "is_moved": is_moved},
     )  # fmt: skip
 
 
@@ -102,8 +115,7 @@ def set_storage(organization: Organization, user: User | None, given: Mapping[st
     storage = changed_storage(organization, given, is_moved=is_moved)
     storage.region = given.get("region", "")
     storage.keys = {
-        "access_key_id": given["access_key_id"],
-        "secret_access_key": given["secret_access_key"],
+        **{field: given.get(field, "") for field in logins.FIELDS},
         "recovery_key": given.get("recovery_key") or (storage.keys or {}).get("recovery_key") or secrets.token_hex(32),
     }
     storage.save()
@@ -265,7 +277,8 @@ def request_restore(
         secrets=plan.state.secrets, hook_seconds=source.hook_seconds,
     )  # fmt: skip
     succession.inherit(source, service, Occasion.RESTORE)
-    start_from(plan, source, service, at)
+    if plan.backups:
+        start_from(plan, source, service, at)
     twins.note_transfer(source, cluster, f"Send its data to {cluster.name}", [selectors.describe_hooks])
     write_audit(source.organization, user, "service.restore_backup", source, {"name": name})
     return operation

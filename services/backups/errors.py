@@ -27,7 +27,16 @@ class InvalidBackupSettings(UserFault):
 
 def incomplete_storage(field: str) -> InvalidBackupSettings:
     """Return the error for a missing part of the storage."""
-    return InvalidBackupSettings.of_field(field, "Name an object store service, or the endpoint, bucket and both keys.")
+    needed = "Name an object store service, or the endpoint and bucket with either both keys or a role."
+    return InvalidBackupSettings.of_field(field, needed)
+
+
+def needs_access_keys(services: list[str]) -> InvalidBackupSettings:
+    """Return the error for archives whose version of the package cannot assume a role."""
+    names = ", ".join(sorted(services)[:10])
+    return InvalidBackupSettings.of_field(
+        "role", f"The package's version of {names} cannot assume a role. Use a later version, or access keys."
+    )
 
 
 def not_an_object_store(service: str) -> InvalidBackupSettings:

@@ -27,12 +27,17 @@ class Storage(Row):
     endpoint = models.CharField(max_length=300)
     bucket = models.CharField(max_length=63)
     region = models.CharField(max_length=40, blank=True)
-    keys_blob = SealedField()  # {access_key_id, secret_access_key, recovery_key}
+    keys_blob = SealedField()  # rules.logins.FIELDS and recovery_key
 
     keys = Sealed("keys_blob")
 
     def __str__(self) -> str:
         return self.bucket
+
+    @property
+    def role(self) -> str:
+        """Return the role that is used in place of access keys, or ""."""
+        return str((self.keys or {}).get("role", ""))
 
 
 class BackupSchedule(Row):

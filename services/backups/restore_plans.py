@@ -33,15 +33,16 @@ class RestorePlan:
 
 def plan(source: Service, cluster: Cluster, at: datetime | None, *, as_standby: bool = False) -> RestorePlan:
     """Return what a restore to the cluster would install; raise when there is no backup that it can use."""
-    backups = selectors.newest_of_each_volume(source, at or timezone.now())
-    if not backups:
+    is_mirrored = as_standby and effective_values.declared_mirror(source)
+    backups = [] if is_mirrored else selectors.newest_of_each_volume(source, at or timezone.now())
+    if not backups and not is_mirrored:
         raise errors.no_backup(source.name, has_time=at is not None)
     if cluster.is_practice != source.cluster.is_practice:
         raise errors.InvalidBackupSettings.of_field("cluster", "Practice clusters and real ones do not share backups.")
     methods = {backup.repository.method for backup in backups}
     if RepositoryMethod.EXPORT in methods and not selectors.hooks_of(source):
         raise errors.no_import(source.name)
-    then = _state_at(source, max(one.taken_at for one in backups))
+    then = _state_at(source, max((one.taken_at for one in backups), default=timezone.now()))
     version = then.version
     if RepositoryMethod.ARCHIVE in methods:
         then = _state_in_archive(source, then, at)

@@ -24,7 +24,7 @@ from services.backups.models import (
     VolumeBackup,
     VolumeRepository,
 )
-from services.backups.rules import archives, hooks, jobs
+from services.backups.rules import archives, hooks, jobs, logins
 from services.builds.selectors import network_variables
 from services.core.models import Service, ServiceState
 from services.core.rules.conditions import in_force
@@ -88,8 +88,7 @@ def environment(repository: VolumeRepository) -> dict[str, str]:
     return {
         "RESTIC_REPOSITORY": f"s3:{storage.endpoint}/{storage.bucket}/{repository.folder}",
         "RESTIC_PASSWORD": jobs.password(storage.keys["recovery_key"], repository.folder),
-        "AWS_ACCESS_KEY_ID": storage.keys["access_key_id"],
-        "AWS_SECRET_ACCESS_KEY": storage.keys["secret_access_key"],
+        **logins.variables(storage.keys, storage.region or archives.default_region(storage.endpoint)),
         "AWS_DEFAULT_REGION": storage.region,
         "MAY_CREATE": "" if repository.backups.exists() else "yes",
         **network_variables(repository.service.organization_id),
@@ -121,6 +120,12 @@ def archive_format(version: Version) -> int:
     """Return the latest format of archive that a version reads, and the one that it writes; 0 without an archive."""
     declared = declared_archive(version)
     return int(declared["archive"].get("format", 1)) if declared else 0
+
+
+def needs_access_keys(version: Version) -> bool:
+    """Return whether a version writes an archive and cannot assume a role for it."""
+    declared = declared_archive(version)
+    return bool(declared) and not declared["archive"].get("assumesRole")
 
 
 def declared_download(service: Service) -> Mapping[str, Any] | None:
@@ -170,7 +175,7 @@ def is_storage(service: Service) -> bool:
     if "secret-access-key" not in service.binding.get("keys", ()):
         return False
     storage = Storage.objects.filter(organization=service.organization_id).first()
-    return storage is not None and storage.keys["secret_access_key"] in service.secret_texts
+    return storage is not None and not storage.role and storage.keys["secret_access_key"] in service.secret_texts
 
 
 def why_unsupported(service: Service) -> str:

@@ -68,7 +68,7 @@ def not_stopped(objects: Collection[str]) -> str:
     return f"The portal can neither stop nor copy {', '.join(objects)}."
 
 
-def would_lose(losses: Collection[str], *, by_standby: bool) -> str:
-    """Return the reason for what the package cannot carry over."""
-    other_way = ["Remove that, or turn backups off: a move then copies the volumes."] if by_standby else []
+def would_lose(losses: Collection[str], switch: str) -> str:
+    """Return the reason for what the package cannot carry over; `switch` is what makes the move use a standby."""
+    other_way = [f"Remove that, or turn {switch} off: a move then copies the volumes."] if switch else []
     return " ".join([*losses, *other_way])

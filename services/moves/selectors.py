@@ -18,7 +18,7 @@ from services.backups.rules import copies
 from services.core.models import Service, ServiceState, Volume
 from services.core.rules import carry
 from services.core.selectors import bindings, free_names, major_upgrades
-from services.core.selectors.effective_values import is_standby
+from services.core.selectors.effective_values import declared_mirror, is_standby
 from services.moves import errors, rules
 from services.policies.selectors import operations
 from services.promotions import errors as promotions
@@ -151,20 +151,21 @@ def _refusal(moved: MovedService, cluster: Cluster) -> str:
         return promotions.STAYS
     if service.applied_generation < service.generation or not service.objects_seen:
         return errors.NOT_RUNNING
-    if moved.method != "install" and (refusal := _data_refusal(service, cluster)):
+    if moved.method != "install" and (refusal := _data_refusal(service, moved.method, cluster)):
         return refusal
     taken = free_names.name_conflict(cluster, service.namespace, [service.name])
     return taken.detail if taken else ""
 
 
-def _data_refusal(service: Service, cluster: Cluster) -> str:
+def _data_refusal(service: Service, method: rules.Method, cluster: Cluster) -> str:
     storage = Storage.objects.filter(organization=service.organization_id).first()
-    if storage is None:
-        return errors.NO_STORAGE
+    uses_storage = not (method == "standby" and declared_mirror(service))
+    is_local = storage is not None and rules.is_local(storage.endpoint) and not cluster.is_practice
     kept = Volume.objects.filter(cluster=cluster, namespace=service.namespace, service__name=service.name)
     reasons = {
+        errors.NO_STORAGE: uses_storage and storage is None,
         errors.IS_STORAGE: backups.is_storage(service),
-        errors.LOCAL_STORAGE: rules.is_local(storage.endpoint) and not cluster.is_practice,
+        errors.LOCAL_STORAGE: uses_storage and is_local,
         errors.IS_STANDBY: is_standby(service),
         errors.HAS_STANDBY: standbys.standbys_of(service).exists(),
         errors.KEEPS_WAY_BACK: major_upgrades.of_service(service).rollback is not None,

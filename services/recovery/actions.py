@@ -36,7 +36,7 @@ def request_recovery(
     storage = backups.changed_storage(organization, given, is_moved=False)
     if (cluster := backups.cluster_for_bucket(organization, cluster)) is None:
         raise errors.no_cluster()
-    fields = {key: given.get(key, "") for key in (*backups.STORAGE_FIELDS, "region", "recovery_key")}
+    fields = {key: given.get(key, "") for key in (*backups.STORAGE_FIELDS, "recovery_key")}
     return operations.request(
         kind="recover_backups", organization=organization, summary="Recover the backups of another portal",
         requested_by=user, subject=("storage", organization.pk, storage.bucket),

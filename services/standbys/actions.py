@@ -13,7 +13,6 @@ from anywhere.clusters.models import Cluster
 from anywhere.operations import actions as operations
 from anywhere.operations.errors import operation_in_progress
 from anywhere.operations.models import ACTIVE, Operation
-from catalog.rules.values import put
 from services.approvals import plans, twins
 from services.backups.actions import request_restore
 from services.core.actions import service_requests, undo_requests
@@ -27,11 +26,11 @@ from services.standbys.models import TAKEN_OVER, Stage, Standby
 
 @transaction.atomic
 def request_standby(source: Service, user: User, *, cluster: Cluster, name: str, namespace: str) -> Operation:
-    """Return the install of a service that follows the source's archive, with its passwords; raise NoStandby."""
+    """Return the install of a service that follows the source, with its passwords; raise NoStandby."""
     source = service_requests.lock_present(source)
     if reason := selectors.why_no_standby(source):
         raise errors.NoStandby(reason)
-    values = put({}, source.version.definition["standby"]["enabled"], True)
+    values = selectors.following_values(source)
     install = request_restore(
         source, user, name=name, namespace=namespace, cluster=cluster, at=None, values=values, as_standby=True
     )

@@ -20,6 +20,11 @@ def named(service: Service) -> str:
     return f"{service.name} on {service.cluster.name}"
 
 
+def not_reachable(settings: list[str]) -> str:
+    """Return the reason for a source that a mirror could not read."""
+    return f"A standby reads it over the network. Set {', '.join(settings)} first."
+
+
 class NoStandby(ConflictFault):
     """The service cannot have a standby now."""
 
@@ -60,7 +65,7 @@ def source_unavailable(source: Service) -> SourceUnavailable:
     """Return the error of a planned promotion without a running source."""
     return SourceUnavailable(
         f"{named(source)} is stopped or cannot be reached. Bring it back to lose nothing, or confirm that it is off "
-        "(--source-is-off): what it has not archived is then lost."
+        "(--source-is-off): what the standby lacks is then lost."
     )
 
 

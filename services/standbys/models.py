@@ -23,7 +23,7 @@ TAKEN_OVER = (Stage.PROMOTING, Stage.PROMOTED)
 
 
 class Standby(Row):
-    """A service that replays the archive of another, or did so until its promotion."""
+    """A service that follows another, or did so until its promotion."""
 
     service = models.OneToOneField(Service, on_delete=models.CASCADE, related_name="+")
     source = models.ForeignKey(Service, on_delete=models.CASCADE, related_name="+")

@@ -38,7 +38,7 @@ def _problems(now: datetime) -> Iterator[Observation]:
     for row in rows.filter(selectors.FOLLOWS, behind_since__lte=now - GRACE):
         until = row.complete_until
         has = f"It has the commits up to {until:%Y-%m-%d %H:%M} UTC." if until else "It has replayed no commit yet."
-        title, way = f"The standby {named(row.service)} is behind", "Check that both run and reach the backup storage."
+        title, way = f"The standby {named(row.service)} is behind", "Check that both run, and read its logs."
         yield _observation(row.service, "standby.behind", "warning", title, f"{row.problem} {has}".strip(), way)
     for row in rows.filter(selectors.SOURCE_MAY_RUN, is_source_fenced=False).exclude(operation__state__in=ACTIVE):
         title = f"The former primary {named(row.source)} is not stopped"

@@ -2,13 +2,17 @@
 
 from __future__ import annotations
 
+from typing import Any
+
 from django.db.models import Q, QuerySet
 
 from anywhere.clusters.models import Cluster
 from anywhere.operations.models import ACTIVE
+from catalog.rules.values import find, put
 from services.backups import selectors as backups
 from services.core.models import Service, ServiceState
-from services.core.selectors.effective_values import is_standby
+from services.core.rules.conditions import switched_off
+from services.core.selectors.effective_values import declared_mirror, is_standby, merged_values
 from services.standbys import errors
 from services.standbys.models import TAKEN_OVER, Stage, Standby
 
@@ -40,9 +44,22 @@ def why_no_standby(service: Service) -> str:
         return errors.IS_STANDBY
     if not service.is_installed or service.suspension:
         return errors.NOT_RUNNING
+    if mirror := declared_mirror(service):
+        values = merged_values(service)
+        unmet = switched_off([mirror], values, key="component", condition="when").get(mirror["component"], [])
+        unmet += [path for path in mirror["values"].values() if not find(values, path)]
+        return errors.not_reachable(unmet) if unmet else ""
     if not backups.is_archived(service):
         return errors.NOT_ARCHIVED
     return "" if backups.has_current_backup(service) else errors.NO_BACKUP
+
+
+def following_values(source: Service) -> dict[str, Any]:
+    """Return the values that make a copy of the source its standby."""
+    values = put({}, source.version.definition["standby"]["enabled"], True)
+    for own, theirs in declared_mirror(source).get("values", {}).items():
+        values = put(values, own, find(merged_values(source), theirs))
+    return values
 
 
 def standbys_of(source: Service) -> QuerySet[Standby]:

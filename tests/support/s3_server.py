@@ -2,15 +2,17 @@
 
 It refuses a request signed for another region or key (error responses), a body without a correct Content-MD5
 (Object Lock), and answers every nth request with 503. ListObjectsV2 gives short pages, and an empty one first.
-Signatures themselves are not verified.
+It also answers AssumeRoleWithWebIdentity as STS does, with keys that work only with their session token. Signatures
+themselves are not verified, neither those of requests nor those of tokens.
 """
 
 from __future__ import annotations
 
 import hashlib
 import itertools
+import json
 import re
-from base64 import b64decode, b64encode
+from base64 import b64decode, b64encode, urlsafe_b64decode
 from collections.abc import Iterator
 from contextlib import contextmanager
 from dataclasses import dataclass, field
@@ -21,17 +23,19 @@ from urllib.parse import parse_qsl, unquote, urlsplit
 from tests.support.http_server import listening
 
 NAME, REGION, KEY_ID = "copies", "fr-par", "AKIDEXAMPLE"
+ROLE, ROLE_KEY_ID, SESSION = "arn:aws:iam::123456789012:role/backups", "ASIAEXAMPLE", "Fwo/GZ+XI" * 100 + "="
 MODIFIED = "2030-01-31T08:00:00.000Z"
 
 
 @dataclass
 class StrictBucket:
-    """`denied` are the methods that its policy refuses, with LIST for a listing."""
+    """`denied` are the methods that its policy refuses, with LIST for a listing; its role trusts `namespaces`."""
 
     endpoint: str = ""
     throttles_every: int = 0
     key_id: str = KEY_ID
     denied: set[str] = field(default_factory=set)
+    namespaces: set[str] = field(default_factory=set)
     objects: dict[str, bytes] = field(default_factory=dict)
     throttled: int = 0
     _uploads: dict[str, dict[int, bytes]] = field(default_factory=dict)
@@ -41,6 +45,8 @@ class StrictBucket:
         url = urlsplit(request.path)
         bucket, _, key = unquote(url.path)[1:].partition("/")
         query = dict(parse_qsl(url.query, keep_blank_values=True))
+        if not bucket:
+            return self._assume_role(query | dict(parse_qsl(body.decode())))
         method = "DELETE" if "delete" in query else request.command if key else "LIST"
         if refusal := self._refusal(request, bucket, method):
             return refusal
@@ -64,12 +70,33 @@ class StrictBucket:
             return 206, self.objects[key][int(wanted[1]) : int(wanted[2]) + 1 if wanted[2] else None]
         return 200, self.objects[key]
 
+    def _assume_role(self, given: dict[str, str]) -> tuple[int, bytes]:
+        def response(status: int, name: str, content: str) -> tuple[int, bytes]:
+            return status, f'<{name} xmlns="https://sts.amazonaws.com/doc/2011-06-15/">{content}</{name}>'.encode()
+
+        def refusal(status: int, code: str, message: str) -> tuple[int, bytes]:
+            error = _element("Error", f"<Type>Sender</Type><Code>{code}</Code><Message>{message}</Message>")
+            return response(status, "ErrorResponse", error)
+
+        assert (given["Action"], given["Version"]) == ("AssumeRoleWithWebIdentity", "2011-06-15")
+        assert re.fullmatch(r"[\w+=,.@-]{2,64}", given["RoleSessionName"])
+        claims = json.loads(urlsafe_b64decode(given["WebIdentityToken"].split(".")[1] + "=="))
+        if claims["aud"] != ["anywhere-backups"]:
+            return refusal(400, "InvalidIdentityToken", "Incorrect token audience")
+        if given["RoleArn"] != ROLE or claims["sub"].split(":")[2] not in self.namespaces:
+            return refusal(403, "AccessDenied", "Not authorized to perform sts:AssumeRoleWithWebIdentity")
+        keys = {"AccessKeyId": ROLE_KEY_ID, "SecretAccessKey": "s/+", "SessionToken": SESSION}
+        text = "\n".join(_element(*one) for one in {**keys, "Expiration": "2099-01-01T00:00:00Z"}.items())
+        result = _element("AssumeRoleWithWebIdentityResult", _element("Credentials", text))
+        return response(200, "AssumeRoleWithWebIdentityResponse", result)
+
     def _refusal(self, request: BaseHTTPRequestHandler, bucket: str, method: str) -> tuple[int, bytes] | None:
         credential = request.headers.get("Authorization", "")
         if self.throttles_every and next(self._requests) % self.throttles_every == 0:
             self.throttled += 1
             return _error(503, "SlowDown", "Please reduce your request rate.")
-        if f"Credential={self.key_id}/" not in credential:
+        has_session = request.headers.get("x-amz-security-token") == SESSION and "x-amz-security-token" in credential
+        if f"Credential={ROLE_KEY_ID if has_session else self.key_id}/" not in credential:
             return _error(
                 403, "InvalidAccessKeyId", "The AWS Access Key Id you provided does not exist in our records."
             )

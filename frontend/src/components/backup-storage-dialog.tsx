@@ -14,6 +14,9 @@ const bucketFields = [
   { name: 'endpoint', label: 'Endpoint', type: 'url', help: 'Such as https://s3.eu-central-1.amazonaws.com' },
   { name: 'bucket', label: 'Bucket' },
   { name: 'region', label: 'Region', required: false, help: 'Optional.' },
+]
+const roleFields = [{ name: 'role', label: 'Role ARN', help: storageTexts.role }]
+const keyFields = [
   { name: 'access_key_id', label: 'Access key ID' },
   { name: 'secret_access_key', label: 'Secret access key', type: 'password' },
 ]
@@ -23,6 +26,7 @@ export function StorageDialog({ org, onClose }: { org: string; onClose: () => vo
   const stores = useQuery(objectStoresQuery(org)).data?.results ?? []
   const clusters = useQuery(clustersQuery(org)).data?.results.filter((one) => !one.is_practice) ?? []
   const [service, setService] = useState('')
+  const [usesRole, setUsesRole] = useState(false)
   const save = useSetBackupStorage(org)
   const problem = save.error ? asProblem(save.error) : null
   const submit = (event: FormEvent<HTMLFormElement>) => {
@@ -38,6 +42,9 @@ export function StorageDialog({ org, onClose }: { org: string; onClose: () => vo
     }
     save.mutate({ ...given, is_moved: 'is_moved' in given, skipsCheck }, { onSuccess })
   }
+  const input = (field: { name: string; label: string }) => (
+    <Field key={field.name} required autoComplete="off" errors={problem?.fields[field.name]} {...field} />
+  )
   return (
     <Dialog title="Backup storage" opened onClose={onClose} size="36rem">
       <form className="stack" onSubmit={submit}>
@@ -54,10 +61,16 @@ export function StorageDialog({ org, onClose }: { org: string; onClose: () => vo
           </select>
           {service && <span className="help">{storageTexts.sameCluster}</span>}
         </div>
-        {!service &&
-          bucketFields.map((field) => (
-            <Field key={field.name} required autoComplete="off" errors={problem?.fields[field.name]} {...field} />
-          ))}
+        {!service && (
+          <>
+            {bucketFields.map(input)}
+            <label className="row">
+              <input type="checkbox" checked={usesRole} onChange={({ target }) => setUsesRole(target.checked)} />
+              <span className="grow">Use an AWS role in place of access keys</span>
+            </label>
+            {(usesRole ? roleFields : keyFields).map(input)}
+          </>
+        )}
         <Field
           name="recovery_key"
           label="Recovery key of a lost portal"

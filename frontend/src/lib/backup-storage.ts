@@ -9,6 +9,7 @@ export const storageTexts = {
   purpose: 'The backups of the organization go here. New services with volumes are backed up from the start.',
   ownerSets: 'An owner sets the backup storage once, for the whole organization.',
   sameCluster: 'It serves only its own cluster, and is lost with it.',
+  role: 'It must trust the OIDC provider of each cluster, for the audience anywhere-backups.',
   trial: 'A job there writes, reads and deletes one object before the storage is saved.',
   works: (cluster: string) => `The backup storage is set, and works from ${cluster}.`,
   unchecked: 'The backup storage is set. It was not checked from a cluster.',

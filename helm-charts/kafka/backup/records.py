@@ -38,11 +38,13 @@ ACCEPTING = {
     "message.timestamp.before.max.ms": str(2**63 - 1), "message.timestamp.after.max.ms": str(2**63 - 1),
 }  # fmt: skip
 INTERNAL = ("__consumer_offsets", "__transaction_state", "__share_group_state", "__anywhere_probe")
+FENCED = (("TOPIC", "WRITE"), ("GROUP", "READ"))
 Record = tuple[int, int, bytes | None, bytes | None, list[tuple[str, bytes | None]]]
 
 
-def fetch_client(index: str) -> None:
+def fetch_client() -> None:
     """Install the client, checked against its digest: the image of Kafka has none that can be scripted."""
+    index = json.loads((SETTINGS / "backup.json").read_text())["index"]
     PACKAGES.mkdir(exist_ok=True)
     (pinned := PACKAGES / "requirements.txt").write_text(CLIENT)
     source = ["--index-url", index, *(["--trusted-host", urlsplit(index).netloc] if index.startswith("http:") else [])]
@@ -64,20 +66,20 @@ def results(futures: Mapping[Any, Future[Any]]) -> dict[Any, Any]:
 
 
 class Brokers:
-    """The service, as its application user sees it."""
+    """The service, as its application user sees it. `settings` have its address, and may name another user."""
 
-    def __init__(self) -> None:
+    def __init__(self, settings: Mapping[str, Any]) -> None:
         self.backup = json.loads((SETTINGS / "backup.json").read_text())
-        fetch_client(self.backup["index"])
         self.kafka, self.api = import_module("confluent_kafka"), import_module("confluent_kafka.admin")
         self.login = {
-            "bootstrap.servers": f"{os.environ['HOST']}:9092", "security.protocol": "SASL_PLAINTEXT", "log_level": 2,
+            "security.protocol": "SASL_PLAINTEXT", "log_level": 2,
             "sasl.mechanism": self.backup["mechanism"], "sasl.username": os.environ["APP_USER"],
             "sasl.password": Path("/etc/kafka/auth/password").read_text(),
         }  # fmt: skip
         if (certificate := Path("/etc/kafka/tls/tls.crt")).exists():
             self.login |= {"security.protocol": "SASL_SSL", "ssl.ca.location": str(certificate)}
             self.login["ssl.endpoint.identification.algorithm"] = "none"
+        self.login |= settings
         self.admin = self.api.AdminClient(self.login)
         self.consumer = self.kafka.Consumer({
             **self.login, "group.id": "anywhere-backup", "enable.auto.commit": False, "enable.partition.eof": True,
@@ -116,6 +118,11 @@ class Brokers:
         """Return the users that have a password."""
         return sorted(self.admin.describe_user_scram_credentials().result())
 
+    def acls(self) -> list[Any]:
+        """Return all ACLs."""
+        every = self.api.AclBindingFilter("any", None, "any", None, None, "any", "any")
+        return sorted(self.admin.describe_acls(every).result())
+
     def group_offsets(self) -> dict[tuple[str, int], list[tuple[str, int, str]]]:
         """Return group, offset and metadata of what is committed for each partition."""
         groups, found = self.admin.list_consumer_groups().result(), defaultdict(list)
@@ -132,6 +139,12 @@ class Brokers:
         """Return the first offset of a partition, and the one after its last committed record."""
         first, end = self.consumer.get_watermark_offsets(self.kafka.TopicPartition(topic, partition), timeout=SECONDS)
         return first, end
+
+
+def is_fence(acl: Any) -> bool:
+    """Return whether an ACL is one of those that keep a standby or a former primary from taking writes."""
+    denies_all = (acl.name, acl.principal, acl.host, acl.permission_type.name) == ("*", "User:*", "*", "DENY")
+    return denies_all and (acl.restype.name, acl.operation.name) in FENCED
 
 
 def retried(call: Any, *arguments: Any) -> Any:
@@ -161,8 +174,7 @@ def export(brokers: Brokers, out: BinaryIO) -> None:
         )
     for user in brokers.users():
         line("user", user)
-    every = api.AclBindingFilter("any", None, "any", None, None, "any", "any")
-    for acl in sorted(brokers.admin.describe_acls(every).result()):
+    for acl in (one for one in brokers.acls() if not is_fence(one)):
         kind, permission = acl.restype.name.replace("BROKER", "CLUSTER"), acl.permission_type.name.lower()
         line(
             "acl",
@@ -350,7 +362,8 @@ def main(action: str) -> None:
         if action == "count":
             print(sum(1 for kind, *_ in lines(stream) if kind == "records" for _ in read_records(stream)))
             return
-        brokers = Brokers()
+        fetch_client()
+        brokers = Brokers({"bootstrap.servers": f"{os.environ['HOST']}:9092"})
         try:
             export(brokers, out) if action == "export" else load(brokers, stream)
         except brokers.kafka.KafkaException as error:

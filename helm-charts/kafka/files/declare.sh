@@ -1,7 +1,8 @@
 #!/bin/bash
 # Applies what is declared: users with their passwords and ACLs, topics with their settings. Idempotent; removes nothing.
 # Each line of DECLARATIONS is one of:
-#   cluster-wide NAME VALUE | user NAME SECRET | allow USER topic|group NAME OPERATIONS | topic NAME PARTITIONS REPLICAS | setting TOPIC NAME=VALUE
+#   cluster-wide NAME VALUE | owner USER | user NAME SECRET | allow USER topic|group NAME OPERATIONS | topic NAME PARTITIONS REPLICAS | setting TOPIC NAME=VALUE
+# shellcheck disable=SC2086,SC2154  # admin.sh sets login and servers, which are several words
 set -euo pipefail
 umask 077
 mkdir -p /tmp/run /tmp/logs
@@ -28,6 +29,9 @@ while read -r what name first second; do
       say "every broker: $name=$first"
       # The first command, so it waits for the nodes to respond.
       until kafka configs --alter --entity-type brokers --entity-default --add-config "$name=$first" >/dev/null; do sleep 3; done ;;
+    owner)  # in place of a super user, whom the fence of a promotion would not stop
+      say "$name may do everything"
+      kafka acls --add --allow-principal "User:$name" --operation All --cluster --topic '*' --group '*' --transactional-id '*' >/dev/null ;;
     user)
       say "user $name"
       # Read from a file to keep the password off the command line; it is also redacted from the command's output.

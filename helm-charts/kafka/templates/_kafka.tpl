@@ -81,7 +81,7 @@
   "sasl.enabled.mechanisms" "PLAIN"
   "sasl.mechanism.controller.protocol" "PLAIN"
   "authorizer.class.name" "org.apache.kafka.metadata.authorizer.StandardAuthorizer"
-  "super.users" (printf "User:node;User:%s" $values.auth.username)
+  "super.users" (ternary "User:node" (printf "User:node;User:%s" $values.auth.username) $values.standby.allowed)
   "log.dirs" "/var/lib/kafka/data/log"
   "socket.connection.setup.timeout.ms" 500
   "socket.connection.setup.timeout.max.ms" 500

@@ -43,6 +43,9 @@
 {{- if and .Values.external.enabled (gt (add (int .Values.external.firstNodePort) $wanted -1) 65535) -}}
 {{- fail (printf "\n\nexternal.firstNodePort is %d: with %d brokers the last port would be above 65535.\n" (int .Values.external.firstNodePort) $wanted) -}}
 {{- end -}}
+{{- if and .Values.standby.follow (not (and .Values.standby.allowed .Values.standby.source.host)) -}}
+{{- fail "\n\nstandby.follow needs standby.allowed, and the external.host of the source as standby.source.host.\n" -}}
+{{- end -}}
 {{- include "common.refuseResize" . -}}
 {{- if $controllers -}}
 {{- include "common.refuseResize" (dict "context" . "component" "controller" "values" .Values.controller "path" "controller") -}}

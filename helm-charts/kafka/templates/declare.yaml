@@ -1,5 +1,8 @@
 {{- define "kafka.declarations" -}}
 cluster-wide min.insync.replicas {{ ternary 2 1 (ge (int .Values.replicas) 3) }}
+{{- if .Values.standby.allowed }}
+owner {{ .Values.auth.username }}
+{{- end }}
 {{- if eq .Values.auth.mechanism "SCRAM-SHA-512" }}
 user {{ .Values.auth.username }} password
 {{- end }}

@@ -13,15 +13,21 @@ options+='|process-max|start-fast|no-expire-auto|no-online|recurse|raw|ignore-mi
 
 # The keys are read for each request, so that they can be rotated. They are never an argument.
 configure() {
-  local login=/bindings/object-store endpoint host
+  local login=/bindings/object-store endpoint host sts=
   if [ -n "$1" ]; then
     login=/archive
     export PGBACKREST_REPO1_CIPHER_TYPE=aes-256-cbc PGBACKREST_REPO1_CIPHER_PASS=$(<"$login/$1")
   fi
   endpoint=$(<$login/endpoint) endpoint=${endpoint%/} host=${endpoint#*://}
   export PGBACKREST_REPO1_TYPE=s3 PGBACKREST_REPO1_S3_ENDPOINT=$endpoint PGBACKREST_REPO1_S3_BUCKET=$(<$login/bucket) \
-    PGBACKREST_REPO1_S3_REGION=$(<$login/region) PGBACKREST_REPO1_S3_KEY=$(<$login/access-key-id) \
-    PGBACKREST_REPO1_S3_KEY_SECRET=$(<$login/secret-access-key)
+    PGBACKREST_REPO1_S3_REGION=$(<$login/region)
+  if [ -s $login/role ]; then
+    sts=sts.$PGBACKREST_REPO1_S3_REGION.amazonaws.com
+    [[ $sts != sts.cn-* ]] || sts+=.cn
+    export PGBACKREST_REPO1_S3_KEY_TYPE=web-id PGBACKREST_REPO1_S3_STS_HOST=$sts AWS_ROLE_ARN=$(<$login/role) AWS_WEB_IDENTITY_TOKEN_FILE=/identity/token
+  else
+    export PGBACKREST_REPO1_S3_KEY=$(<$login/access-key-id) PGBACKREST_REPO1_S3_KEY_SECRET=$(<$login/secret-access-key)
+  fi
   grep -qsx false $login/path-style || export PGBACKREST_REPO1_S3_URI_STYLE=path
   if [ -s $login/ca.crt ]; then
     cat /etc/pki/tls/certs/ca-bundle.crt $login/ca.crt >"$id.ca"
@@ -30,9 +36,10 @@ configure() {
   # pgBackRest cannot use a proxy, so the bucket's name leads to tunnel.pl. TLS still ends at the bucket.
   if [[ -s $login/proxy && $endpoint = https://* ]]; then
     [[ $host = *:* ]] || host+=:443
-    printf '%s\n' "$host" "$(<$login/proxy)" >"$id.tunnel"
+    printf '%s\n' "$(<$login/proxy)" "$host" "$sts:443" >"$id.tunnel"
     mv "$id.tunnel" $exchange/tunnel
-    echo "127.0.0.1 ${host%:*}" >"$id.hosts"
+    echo "127.0.0.1 ${host%:*} $sts" >"$id.hosts"
+    [ -z "$sts" ] || PGBACKREST_REPO1_S3_STS_HOST=$sts:3129
     export LD_PRELOAD=libnss_wrapper.so NSS_WRAPPER_HOSTS=$id.hosts PGBACKREST_REPO1_STORAGE_PORT=3128
   fi
 }

@@ -60,6 +60,7 @@
     - {name: socket, mountPath: /var/run/postgresql}
     {{- if or .Values.archive.prefix .Values.archive.restore }}
     - {name: archive, mountPath: /archive, readOnly: true}
+    - {name: identity, mountPath: /identity, readOnly: true}
     {{- end }}
     {{- include "common.bindingMounts" (dict "context" . "only" (list "objectStore")) | nindent 4 }}
 {{- end }}
@@ -70,6 +71,8 @@
 {{- if or .Values.archive.prefix .Values.archive.restore }}
 - name: archive
   secret: {secretName: {{ .Values.archive.secret | quote }}, defaultMode: 0440}
+- name: identity
+  projected: {sources: [{serviceAccountToken: {audience: anywhere-backups, path: token}}]}
 - name: archive-keys
   secret:
     secretName: {{ .Values.archive.secret | quote }}

@@ -23,6 +23,11 @@ class BackupStorageIn(In):
     region = serializers.RegexField(r"^[A-Za-z0-9-]+$", max_length=40, required=False)
     access_key_id = serializers.RegexField(KEY, max_length=256, required=False)
     secret_access_key = serializers.RegexField(KEY, max_length=256, required=False)
+    role = serializers.RegexField(
+        r"^arn:aws[a-z-]*:iam::[0-9]{12}:role/[A-Za-z0-9+=,.@_/-]+$", max_length=600, required=False,
+        help_text="In place of the keys: the ARN of an AWS role that pods assume with a token of their cluster.",
+        error_messages={"invalid": "This has to be the ARN of a role, such as arn:aws:iam::123456789012:role/backups."},
+    )  # fmt: skip
     is_moved = serializers.BooleanField(default=False, help_text="The existing backups were copied to this bucket.")
 
 
@@ -40,6 +45,7 @@ class BackupStorageOut(Out):
     endpoint = serializers.CharField(allow_blank=True)
     bucket = serializers.CharField(allow_blank=True)
     region = serializers.CharField(allow_blank=True)
+    role = serializers.CharField(allow_blank=True, required=False, help_text="Empty with access keys.")
 
 
 class RecoveryKeyOut(Out):

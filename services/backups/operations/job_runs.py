@@ -121,9 +121,7 @@ def outcome(kubernetes: KubernetesGateway, repository: VolumeRepository, job: Ob
     if not is_condition_true(job, "Failed"):
         return JobOutcome(lines)
     environment = selectors.environment(repository)
-    secrets = {
-        environment[key] for key in ("RESTIC_PASSWORD", "AWS_SECRET_ACCESS_KEY")
-    } | repository.service.secret_texts
-    secrets |= redact.secrets_in(environment.get("https_proxy", ""))
+    secrets = {environment.get(key, "") for key in ("RESTIC_PASSWORD", "AWS_SECRET_ACCESS_KEY")}
+    secrets |= repository.service.secret_texts | redact.secrets_in(environment.get("https_proxy", ""))
     cause = reports.cause([redact.text(line, secrets) for line in lines])
     return JobOutcome([], cause or text_at(condition(job, "Failed"), "message")[:500] or "Its job failed.")

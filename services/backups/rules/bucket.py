@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 from importlib.resources import files
 
-from services.backups.rules import archives, jobs
+from services.backups.rules import archives, jobs, logins
 from services.backups.rules.jobs import Mount, Object
 
 IMAGE, CONTAINER = "docker.io/curlimages/curl:8.22.0", "bucket"
@@ -16,8 +16,8 @@ SECONDS = 300
 def environment(given: Mapping[str, str]) -> dict[str, str]:
     """Return the variables of the script for a storage."""
     endpoint = given["endpoint"].rstrip("/")
-    names = {name.upper(): given[name] for name in ("bucket", "access_key_id", "secret_access_key")}
-    return {**names, "ENDPOINT": endpoint, "REGION": given.get("region") or archives.default_region(endpoint)}
+    region = given.get("region") or archives.default_region(endpoint)
+    return {"ENDPOINT": endpoint, "BUCKET": given["bucket"], "REGION": region, **logins.variables(given, region)}
 
 
 def command(*arguments: str) -> list[str]:
@@ -39,6 +39,7 @@ def content_name(name: str) -> str:
 def pod(name: str, mount: Mount, *arguments: str) -> Object:
     """Return the pod that runs the script with the variables of the Secret of this name."""
     container = jobs.container_of(CONTAINER, IMAGE, command(*arguments), mount)
+    container["volumeMounts"].append(logins.MOUNT)
     data: Object = {"secret": {"secretName": content_name(name)}} if arguments[0] == "put" else {"emptyDir": {}}
     return jobs.pod_of(mount, data, {**container, "envFrom": [{"secretRef": {"name": name}}]})
 

@@ -10,23 +10,40 @@ if [ -n "${CA_CERTIFICATES:-}" ]; then
   export CURL_CA_BUNDLE=/tmp/authorities
 fi
 
-element() { tr -d '\n' </tmp/body | sed -n "s|.*<$1>\([^<]*\)</$1>.*|\1|p" | cut -c-200; }
-fail() { echo "Could not $1: $2" >&2; exit 1; }
+element() { tr -d '\n' </tmp/body | sed -n "s|.*<$1>\([^<]*\)</$1>.*|\1|p"; }
+fail() { echo "Could not $1: $2" | cut -c-450 >&2; exit 1; }
+refusal() { echo "status $code$(element Code | sed 's/^/, /')$(element Message | sed 's/^/: /')"; }
+send() { curl --silent --show-error --connect-timeout 10 --speed-time 10 --retry 3 --write-out '%{http_code}' --output /tmp/body "$@" 2>/tmp/error; }
+unanswered() { fail "$what" "$(grep '^curl: ' /tmp/error | tail -n 1)"; }
+
+assume_role() {
+  what="assume the role" sts=https://sts.$REGION.amazonaws.com
+  case $REGION in cn-*) sts=$sts.cn ;; esac
+  code=$(send --data "Action=AssumeRoleWithWebIdentity&Version=2011-06-15&RoleSessionName=anywhere" --data-urlencode "RoleArn=$AWS_ROLE_ARN" \
+    --data-urlencode "WebIdentityToken@$AWS_WEB_IDENTITY_TOKEN_FILE" "$sts/") || unanswered
+  [ "$code" = 200 ] || fail "$what" "$(refusal)"
+  AWS_ACCESS_KEY_ID=$(element AccessKeyId) AWS_SECRET_ACCESS_KEY=$(element SecretAccessKey) session=$(element SessionToken)
+}
+
+# Prints options of curl.
+login() {
+  printf '%s:%s\n' "$AWS_ACCESS_KEY_ID" "$AWS_SECRET_ACCESS_KEY" | sed 's/[\\"]/\\&/g; s/.*/user = "&"/'
+  [ -z "${session:-}" ] || echo "header = \"x-amz-security-token: $session\""
+}
 
 # Takes what it does in words, the path in the bucket, and curl's options. The keys are never an argument.
 request() {
+  [ -n "${AWS_ACCESS_KEY_ID:-}" ] || assume_role
   what=$1 path=$2
   shift 2
   : >/tmp/body
-  code=$(printf '%s:%s\n' "$ACCESS_KEY_ID" "$SECRET_ACCESS_KEY" | sed 's/[\\"]/\\&/g; s/.*/user = "&"/' |
-    curl -K - --aws-sigv4 "aws:amz:$REGION:s3" --silent --show-error --connect-timeout 10 --speed-time 10 --retry 3 --write-out '%{http_code}' \
-      --output /tmp/body "$@" "$ENDPOINT/$BUCKET$path" 2>/tmp/error) || fail "$what" "$(grep '^curl: ' /tmp/error | tail -n 1)"
+  code=$(login | send -K - --aws-sigv4 "aws:amz:$REGION:s3" "$@" "$ENDPOINT/$BUCKET$path") || unanswered
   case $code in 2??) return ;; esac
   if [ -z "${has_learnt:-}" ] && element Region | grep -qxE '[A-Za-z0-9-]{1,40}'; then
     REGION=$(element Region) has_learnt=yes
     request "$what" "$path" "$@"
   else
-    fail "$what" "status $code$(element Code | sed 's/^/, /')$(element Message | sed 's/^/: /')"
+    fail "$what" "$(refusal)"
   fi
 }
 

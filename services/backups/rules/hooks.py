@@ -8,7 +8,7 @@ from importlib.resources import files
 from typing import Any
 
 from anywhere.kubernetes.objects import kind_of, mapping_at, mappings_at, name_of, text_at
-from services.backups.rules import jobs
+from services.backups.rules import jobs, logins
 from services.backups.rules.jobs import Mount, Object
 
 Hooks = Mapping[str, str]  # `hooks` of a package's `volumeBackups`
@@ -129,12 +129,12 @@ def _container(hooks: Hooks, client: HookClient, hook: Sequence[str]) -> Object:
 
 def _pod(name: str, hooks: Hooks, client: HookClient, hook: Sequence[str], restic: Sequence[str]) -> Object:
     mount, service = client.mount, _container(hooks, client, hook)
-    pod = jobs.pod_of(mount, {"emptyDir": {}}, service)
+    pod, mounts = jobs.pod_of(mount, {"emptyDir": {}}, service), [*_PIPE, logins.MOUNT]
     return {
         **pod,
         # In the hook's image: if that cannot start, restic does not wait for it at the pipe.
         "initContainers": [{**service, "name": "pipe", "command": ["sh", "-c", "mkfifo -m 666 /pipe/stream"]}],
-        "containers": [service, {**jobs.restic_container(name, mount, *restic), "volumeMounts": _PIPE}],
+        "containers": [service, {**jobs.restic_container(name, mount, *restic), "volumeMounts": mounts}],
         "volumes": [*pod["volumes"], *client.volumes],
     }
 

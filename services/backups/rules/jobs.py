@@ -10,7 +10,7 @@ from importlib.resources import files
 from typing import Any, NotRequired, TypedDict
 
 from anywhere.kubernetes.objects import mapping_at, mappings_at, name_of, text_at
-from services.backups.rules import placement
+from services.backups.rules import logins, placement
 from services.builds.rules import runtimes
 from services.core.rules.meshes import NATIVE_SIDECAR
 
@@ -201,13 +201,14 @@ def pod_of(mount: Mount, data: Object, container: Object) -> Object:
         "automountServiceAccountToken": False,
         "enableServiceLinks": False,
         "containers": [container],
-        "volumes": [{"name": "data", **data}, {"name": "tmp", "emptyDir": {}}],
+        "volumes": [{"name": "data", **data}, {"name": "tmp", "emptyDir": {}}, logins.VOLUME],
     }
 
 
 def restic_container(secret_name: str, mount: Mount, *arguments: str) -> Object:
     """Return the container that runs restic.sh."""
     container = container_of("restic", IMAGE, ["sh", "-c", SCRIPT, "restic.sh", *arguments], mount)
+    container["volumeMounts"].append(logins.MOUNT)
     settings = {"RESTIC_CACHE_DIR": "/tmp/cache", "GOMEMLIMIT": "800MiB"}  # noqa: S108
     environment = [{"name": key, "value": value} for key, value in settings.items()]
     return {**container, "env": environment, "envFrom": [{"secretRef": {"name": secret_name}}]}

@@ -50,7 +50,11 @@ case $status:$action in
   10:backup)  # only a repository that is missing may be created, and none that had backups
     [ -n "${MAY_CREATE:-}" ] || { echo "The folder with its earlier backups is missing. Put it back, or back up by hand to start again."; exit 1; }
     restic init >/dev/null ;;
-  *) echo "The backup storage could not be opened: $(grep -v '^$' /tmp/open | head -n 2 | tr '\n' ' ')"; exit 1 ;;
+  *)
+    if [ -n "${AWS_ROLE_ARN:-}" ] && grep -q 'no credentials found' /tmp/open; then  # restic does not pass the cause on
+      echo "The role $AWS_ROLE_ARN could not be assumed. Its trust policy must admit this cluster and namespace."; exit 1
+    fi
+    echo "The backup storage could not be opened: $(grep -v '^$' /tmp/open | head -n 2 | tr '\n' ' ')"; exit 1 ;;
 esac
 list() { restic snapshots --no-lock --json | jq -r '.[] | "snapshot \(.id) \(.time) \(.summary.total_bytes_processed // 0)"'; }
 [ "$action" != list ] || { list; exit; }

@@ -36,6 +36,11 @@ def is_standby(service: Service) -> bool:
     return bool(declared and find(merged_values(service), declared["enabled"], False))
 
 
+def declared_mirror(service: Service) -> dict[str, Any]:
+    """Return how the package's standbys read their source over the network; empty if they have no mirror."""
+    return dict(service.version.definition.get("standby", {}).get("mirror", {}))
+
+
 def applied_values(service: Service) -> dict[str, Any]:
     """Return the merged values that were last passed to Helm, {} if there were none.
 

@@ -10,13 +10,14 @@ from anywhere.kubernetes.gateway import Ref
 from anywhere.kubernetes.objects import name_of
 from anywhere.operations.errors import OperationFailed
 from anywhere.operations.run import Run
+from catalog.rules.values import conditions
 from services.backups.rules import claims
 from services.core.models import Service
 from services.core.operations import failures
 from services.core.operations.checks import carry_check, preflight
 from services.core.operations.release import desired_release, live_objects, ownership
 from services.core.rules.binding_names import qualified
-from services.core.selectors import bindings
+from services.core.selectors import bindings, effective_values
 from services.moves import errors, rules, selectors
 from services.standbys.operations.servers import servers_of
 
@@ -31,7 +32,9 @@ def check_volumes(run: Run, service: Service, method: rules.Method, target: Clus
         if objects := rules.unmovable(manifest):
             raise errors.refused(service.name, errors.not_stopped(objects))
         if lost := carry_check.name_losses(run, gateways.kubernetes, service, rules.transfer(method), "check", "move"):
-            raise errors.refused(service.name, errors.would_lose(lost, by_standby=method == "standby"))
+            needed = conditions(effective_values.declared_mirror(service).get("when"))
+            switch = needed[0]["path"] if needed else "backups"
+            raise errors.refused(service.name, errors.would_lose(lost, switch if method == "standby" else ""))
     if method == "standby":
         try:
             with servers_of(service, run.connect, needs_all=True) as servers:

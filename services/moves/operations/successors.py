@@ -11,7 +11,6 @@ from anywhere.clusters.models import Cluster
 from anywhere.kubernetes.gateway import Object
 from anywhere.lib.inheritance import Occasion
 from anywhere.operations.models import Operation
-from catalog.rules.values import put
 from services.backups.models import PendingRestore
 from services.backups.rules import copies
 from services.core.actions import service_requests, succession
@@ -20,6 +19,7 @@ from services.core.rules import undo
 from services.core.rules.edits import patched
 from services.moves import selectors
 from services.standbys import actions as standbys
+from services.standbys.selectors import following_values
 
 ADDRESS_VALUES = ("service", "fullnameOverride")  # a package may name them in `backups.restore.without`
 
@@ -45,11 +45,10 @@ def request_standby(source: Service, user: User, target: Cluster) -> Operation:
     """Return the install of a standby with the source's name."""
     operation = standbys.request_standby(source, user, cluster=target, name=source.name, namespace=source.namespace)
     successor = Service.objects.get(pk=str(operation.subject_id))
-    declared = successor.version.definition
-    follows = put({}, declared["standby"]["enabled"], True)
+    backups = successor.version.definition.get("backups", {})
     # A restore leaves out the addresses, since it may run beside its source. A move keeps them.
-    kept = copies.applied(selectors.values_on(source, target), copies.of_backups(declared["backups"], source.values))
-    successor.values = patched(kept, follows) | {
+    kept = copies.applied(selectors.values_on(source, target), copies.of_backups(backups, source.values))
+    successor.values = patched(kept, following_values(source)) | {
         key: source.values[key] for key in ADDRESS_VALUES if key in source.values
     }
     successor.save(update_fields=["values"])

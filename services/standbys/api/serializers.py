@@ -26,7 +26,7 @@ class PromoteStandbyIn(In):
     """How a standby is promoted."""
 
     source_is_off = serializers.BooleanField(
-        default=False, help_text="Confirms that the source takes no writes. What it has not archived is lost."
+        default=False, help_text="Confirms that the source takes no writes. What the standby lacks is lost."
     )
 
 

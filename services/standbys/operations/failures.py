@@ -44,7 +44,7 @@ def behind(seconds: int) -> OperationFailed:
     """Return the failure of a standby that does not get the source's last commit."""
     detail = (
         f"It still lacks the source's last commit after {seconds} seconds. "
-        "Check in their logs that both reach the backup storage."
+        "Its logs say why. An archive needs the backup storage, and a mirror waits for open transactions."
     )
     return OperationFailed(detail, code="standby.behind", title="The standby does not catch up")
 

@@ -158,9 +158,9 @@ def _catch_up(run: Run, source: Servers, target: Servers) -> None:
         position, seen = source.position("flush"), None
         began = advanced = run.clock.now()
         while not (replay := target.replay(position)).has_reached:
-            if replay.last_commit_at and replay.last_commit_at != seen:
-                seen, advanced = replay.last_commit_at, run.clock.now()
-                run.detail("catch-up", f"It has the commits up to {format_time(seen)}")
+            if (replay.progress or replay.last_commit_at) and replay != seen:
+                seen, advanced, last = replay, run.clock.now(), replay.last_commit_at
+                run.detail("catch-up", f"It has the commits up to {format_time(last)}" if last else replay.progress)
             if run.clock.now() - advanced > STALLED_SECONDS:
                 raise failures.behind(STALLED_SECONDS)
             run.sleep(2)

@@ -24,6 +24,7 @@ from services.standbys.operations import failures
 BEHIND, PRIMARY = 3, 4  # exit codes of `replayed`
 SECONDS = 20
 EPOCH_SECONDS = re.compile(r"\d{1,10}(\.\d+)?")
+PROGRESS = re.compile(r"\d+ [a-z]+ left")
 
 
 @dataclass(frozen=True)
@@ -32,6 +33,7 @@ class ReplayState:
 
     has_reached: bool
     last_commit_at: datetime | None
+    progress: str = ""
 
 
 @dataclass(frozen=True)
@@ -47,6 +49,8 @@ class Servers:
         service = self.service
         if not (declared := service.version.definition.get("standby")):
             raise failures.unavailable(service, errors.VERSION_TOO_OLD)
+        if arguments[0] == "replayed" and arguments[1] != "unknown":  # without the source, a mirror need not run
+            declared = declared.get("mirror", declared)
         target = CommandTarget.of(self.kubernetes, service, declared["component"])
         with reported(service):
             wanted, pods = target.replicas() or 1, target.ready()
@@ -70,9 +74,11 @@ class Servers:
 
     def replay(self, position: str) -> ReplayState:
         """Return how far the servers are; none reaches the position "unknown"."""
-        behind = [result.answer for result in self.run("replayed", position) if result.exit_code]
-        times = [datetime.fromtimestamp(float(text), UTC) for text in behind if EPOCH_SECONDS.fullmatch(text)]
-        return ReplayState(not behind, min(times, default=None))
+        behind = [result for result in self.run("replayed", position) if result.exit_code]
+        lines = [line for result in behind for line in result.answer.splitlines()]
+        times = [datetime.fromtimestamp(float(text), UTC) for text in lines if EPOCH_SECONDS.fullmatch(text)]
+        progress = next((text[:100] for text in lines if PROGRESS.fullmatch(text)), "")
+        return ReplayState(not behind, min(times, default=None), progress)
 
 
 @contextmanager

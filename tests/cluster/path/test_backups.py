@@ -5,6 +5,7 @@ from __future__ import annotations
 import re
 import time
 from collections.abc import Callable, Iterator
+from contextlib import contextmanager
 from pathlib import Path
 from typing import Any
 
@@ -78,12 +79,19 @@ def store(aw: CommandLine, kubectl: Kubectl) -> Iterator[str]:
 @pytest.fixture(scope="module")
 def kafka_index(tmp_path_factory: pytest.TempPathFactory) -> Iterator[tuple[str, ...]]:
     """Return the options with which Kafka's backups find their client on a cluster without internet."""
-    with serving_sources(root := tmp_path_factory.mktemp("index")) as sources:
+    with serving_client(tmp_path_factory.mktemp("index")) as index:
+        yield "--set", f"backup.index={index}"
+
+
+@contextmanager
+def serving_client(root: Path) -> Iterator[str]:
+    """Yield the address of a package index that has Kafka's Python client."""
+    with serving_sources(root) as sources:
         sources.add_wheels(
             re.findall(r"confluent-kafka==[0-9.]+", (ROOT / "helm-charts/kafka/backup/records.py").read_text())[0]
         )
         (root / "wheels").rename(root / "confluent-kafka")
-        yield ("--set", f"backup.index={sources.address}") if MIRROR else ()
+        yield sources.address if MIRROR else "https://pypi.org/simple"
 
 
 def test_valkey_is_backed_up_drilled_and_restored_to_a_time(

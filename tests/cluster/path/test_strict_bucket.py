@@ -11,6 +11,7 @@ from tests.cluster.path.test_archive import NEXT_SECOND
 from tests.cluster.path.test_backups import SMALL, done, first_backup
 from tests.support import s3_server
 from tests.support.build_sources import address_for_pods
+from tests.support.company_proxy import company_proxy
 
 pytestmark = [pytest.mark.cluster, pytest.mark.slow, pytest.mark.timeout(900)]
 SCHEMA = (
@@ -18,19 +19,26 @@ SCHEMA = (
     "CREATE TABLE orders (id serial PRIMARY KEY, note oid)",
     "INSERT INTO orders (note) SELECT lo_from_bytea(0, gen_random_bytes(100)) FROM generate_series(1, 500)",
 )
+BEHIND_PROXY = ("s3.example.test", "sts.us-east-1.amazonaws.com", f"sts.{s3_server.REGION}.amazonaws.com")
 CHECKSUM = "SELECT md5(string_agg(lo_get(note)::text, '' ORDER BY id)), (SELECT last_value FROM orders_id_seq) >= 500"
 
 
 @pytest.fixture
-def bucket(aw, tmp_path):
-    authority, host, certificate = Authority(), address_for_pods(), tmp_path / "server.pem"
-    signed = authority.secret_data([], [host])
-    certificate.write_bytes(b64decode(signed["tls.crt"]) + b64decode(signed["tls.key"]))
+def certificate(aw, tmp_path):
+    """Return the file with a server's certificate and key; ca.pem beside it has the authority."""
+    authority = Authority()
+    signed = authority.secret_data(BEHIND_PROXY, [address_for_pods()])
+    (tmp_path / "server.pem").write_bytes(b64decode(signed["tls.crt"]) + b64decode(signed["tls.key"]))
     (tmp_path / "ca.pem").write_text(authority.certificate)
-    with s3_server.strict_bucket(host, certificate) as served:
+    yield tmp_path / "server.pem"
+    aw.run("deployments", "settings", "--ca", "", "--proxy", "")
+
+
+@pytest.fixture
+def bucket(certificate):
+    with s3_server.strict_bucket(address_for_pods(), certificate) as served:
         served.throttles_every = 10
         yield served
-    aw.run("deployments", "settings", "--ca", "")
 
 
 def test_what_a_drill_verified_is_restored_across_a_raised_limit_to_before_drop_database(
@@ -72,3 +80,29 @@ def test_what_a_drill_verified_is_restored_across_a_raised_limit_to_before_drop_
     unused = "bash /etc/postgresql/conf/backup.sh unused 2>&1; echo $?"
     refusal = kubectl(*pod, "postgresql", "--", "bash", "-c", unused)
     assert ("AccessDenied" in refusal, refusal.split()[-1]) == (True, "1")
+
+
+def test_a_role_is_assumed_through_a_proxy_by_the_namespaces_that_it_trusts(aw, kubectl, certificate, name, tmp_path):
+    with s3_server.strict_bucket() as bucket:
+        ports = {f"{host}:443": int(bucket.endpoint.rpartition(":")[2]) for host in BEHIND_PROXY}
+        with company_proxy(address_for_pods(), ports, certificate) as proxy:
+            aw.run("deployments", "settings", "--ca", str(tmp_path / "ca.pem"), "--proxy", "-", stdin=proxy)
+            place = ("--endpoint", f"https://{BEHIND_PROXY[0]}", "--bucket", s3_server.NAME, "--moved")
+            setting = ("backups", "storage", "set", *place, "--role", s3_server.ROLE)
+            assert "assume the role: status 403, AccessDenied" in aw.json(*setting, code=4)["error"]["detail"]
+            bucket.namespaces = {"anywhere-system"}
+            assert aw.json(*setting)["checked_from"] == "real"
+
+            done(aw, "install", "valkey", name, *SMALL)
+            assert "trust policy" in aw.json("backups", "create", name, "--wait", code=None)["error"]["detail"]
+            bucket.namespaces.add(name)
+            done(aw, "backups", "create", name)
+            aw.wait_for(lambda: aw.json("backups", "list", name)["is_recorded"], 90, "its recovery record")
+
+            done(aw, "install", "postgresql", "db", "--namespace", name, *SMALL)
+            first_backup(aw, "db")
+            kubectl(
+                "-n", name, "exec", "db-0", "--", "psql", "-Upostgres", "-dapp", "-c", "CREATE TABLE one AS SELECT 1"
+            )
+            done(aw, "backups", "create", "db")
+            assert done(aw, "backups", "drill", "db") == {"counted": {"Archive": "1 row"}}

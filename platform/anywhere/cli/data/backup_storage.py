@@ -31,6 +31,7 @@ def set_storage(
     bucket: Annotated[str, typer.Option(help="The bucket's name.")] = "",
     region: Annotated[str, typer.Option(help="The bucket's region, if the store needs it.")] = "",
     access_key_id: Annotated[str, typer.Option(help="Its secret key is read from standard input.")] = "",
+    role: Annotated[str, typer.Option(help="In place of keys: the ARN of an AWS role that the pods assume.")] = "",
     moved: Annotated[bool, typer.Option("--moved", help="The existing backups were copied to this bucket.")] = False,
     cluster: Annotated[str, typer.Option(help="The cluster to try it from; by default one that answers.")] = "",
     skip_check: Annotated[bool, typer.Option("--skip-check", help="Set it without trying it.")] = False,
@@ -47,7 +48,7 @@ def set_storage(
     wanted = {"secret_access_key": access_key_id, "recovery_key": recovery_key_stdin}
     body = {
         "service": client.service(service)["id"] if service else "",
-        "endpoint": endpoint, "bucket": bucket, "region": region, "access_key_id": access_key_id,
+        "endpoint": endpoint, "bucket": bucket, "region": region, "access_key_id": access_key_id, "role": role,
         "is_moved": moved, **_read_keys([name for name, is_read in wanted.items() if is_read]),
     }  # fmt: skip
     address, body = f"{client.org}backup-storage/", {key: value for key, value in body.items() if value}

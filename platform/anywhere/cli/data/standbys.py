@@ -73,7 +73,7 @@ def create(
     wait: Wait = False,
     timeout: Timeout = 3600,
 ) -> int:
-    """Install a read-only standby that follows a service through the backup storage."""
+    """Install a read-only standby that follows a service."""
     client = connected()
     given = {"cluster": cluster, "name": new_name, "namespace": new_namespace}
     address = f"services/{client.service(name, source, namespace)['id']}/standbys/"
@@ -98,7 +98,7 @@ def promote(
     client = connected()
     standby = _side(client, "standby", name, cluster, namespace)
     if not yes:
-        lost = "What the source has not archived is lost. If it still runs, both take writes."
+        lost = "What the standby cannot get from the source is lost. If it still runs, both take writes."
         planned = "The source is suspended, and clients must connect to the standby. No acknowledged write is lost."
         pairs = client.get(f"services/{standby['id']}/standbys/")["results"]
         notes = [note for pair in pairs if pair["standby"]["id"] == standby["id"] for note in pair.get("notes", ())]

@@ -18,7 +18,7 @@ from anywhere.lib.errors import AppError
 from anywhere.operations.run import Run
 from catalog.models import Version
 from catalog.rules.values import find
-from services.backups import selectors
+from services.backups import errors, selectors
 from services.backups.models import (
     BackupSchedule,
     RepositoryMethod,
@@ -115,7 +115,10 @@ def prepare(run: Run, gateways: Gateways, service: Service) -> None:
     if row is None and not writes:
         return
     row = row or ServiceArchive(service=service)
-    if row.source_folder and not service.applied_generation and not service.restorable_until:
+    restores = row.source_folder and not service.applied_generation
+    if (writes or restores) and selectors.needs_access_keys(service.version) and selectors.storage_of(service).role:
+        raise errors.needs_access_keys([service.name])
+    if restores and not service.restorable_until:
         _before_restore(run, gateways, service, row.source)
     with desired_release.locked(service), run.fenced():
         row.started_at = (row.started_at or now) if writes else None
@@ -157,6 +160,7 @@ def _apply_secret(gateways: Gateways, service: Service, row: ServiceArchive) -> 
         "region": storage.region or archives.default_region(storage.endpoint),
         "access-key-id": storage.keys["access_key_id"],
         "secret-access-key": storage.keys["secret_access_key"],
+        "role": storage.role,
         "is-new": "" if selectors.backups_of(service).exists() else "yes",
         **{name: network[variable] for name, variable in NETWORK_ENTRIES.items() if variable in network},
         **{name: jobs.password(storage.keys["recovery_key"], folder) for name, folder in folders.items() if folder},

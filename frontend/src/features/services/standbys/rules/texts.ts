@@ -12,10 +12,10 @@ export const standbyStates = {
 } as const
 
 export const standbyTexts = {
-  purpose: 'A standby on another cluster follows this service through the backup storage, and can take over from it.',
+  purpose: 'A standby on another cluster follows this service, and can take over from it.',
   created: 'It has the same size and passwords, and is read-only until you promote it.',
   planned: 'Writes pause, usually for less than a minute. No acknowledged write is lost.',
-  forced: 'What the source has not archived is lost. If it still runs, both take writes.',
+  forced: 'What the standby cannot get from the source is lost. If it still runs, both take writes.',
   held: 'The source stays stopped, so that only one of them takes writes.',
   released: 'It starts with the data that it had and takes writes again. They never reach its successor.',
 }

@@ -1,0 +1,39 @@
+#!/bin/bash
+# Hands the writes over from a source to its standby. Each verb runs on every broker; mirror.py has the verb `replayed`.
+#   on the source:  standby.sh carry | position | flush | fence | unfence
+#   on the standby: standby.sh replayed unknown | promote
+# The fence is an ACL that denies all writes. It holds for every user but the brokers' own.
+set -euo pipefail
+# shellcheck source=admin.sh
+. /etc/kafka/settings/admin.sh
+fence=(--deny-principal 'User:*' --topic '*' --operation Write)
+exec 9>/tmp/run/probe.lock  # the broker's memory has room for one command
+
+case ${1:-} in
+  carry)
+    flock 9
+    topics=$(kafka topics --list --exclude-internal)
+    grep -xEf /etc/kafka/settings/not-mirrored <<<"$topics" | grep -vx __anywhere_probe | sed 's/^/topic /' || true
+    kafka configs --describe --entity-type users | sed -nE "s/^SCRAM credential configs for user-principal '(.*)' are .*/user \1/p" |
+      { grep -vxF "user $APP_USER" || true; } ;;
+
+  position | flush) echo now ;;  # the mirror asks the source itself
+
+  fence)
+    ! grep -q '^super.users=.*;' /tmp/run/server.properties || { say "No fence stops $APP_USER unless standby.allowed is on."; exit 1; }
+    flock 9
+    kafka acls --add "${fence[@]}" >/dev/null
+    sleep 1 ;;  # for writes that were admitted before
+
+  unfence) flock 9; kafka acls --remove --force "${fence[@]}" >/dev/null ;;
+
+  replayed) exit 3 ;;
+
+  promote)
+    flock 9
+    kafka acls --remove --force --deny-principal 'User:*' --group '*' --operation Read >/dev/null
+    kafka acls --remove --force "${fence[@]}" >/dev/null
+    kafka topics --delete --if-exists --topic '__mirror-.*|mm2-offset-syncs\.anywhere\.internal|anywhere\.checkpoints\.internal' || true ;;
+
+  *) say "standby.sh carry | position | flush | fence | unfence | replayed unknown | promote"; exit 1 ;;
+esac

@@ -1,0 +1,293 @@
+"""mirror.py follow | replayed now | probe: configures MirrorMaker 2 for a standby, and compares that with its source.
+
+MirrorMaker copies topics, records and the offsets of groups. `follow` adds what it leaves out: ACLs, a safe offset for
+each group whose own cannot be translated, and the proof that the standby has all records of a moment.
+"""
+
+from __future__ import annotations
+
+import json
+import os
+import re
+import signal
+import sys
+import time
+from collections import defaultdict
+from collections.abc import Collection
+from dataclasses import asdict, dataclass
+from pathlib import Path
+from typing import Any
+from urllib.request import Request, urlopen
+
+import records
+from records import SETTINGS, Brokers, results
+
+STATE, ASKED, AUTHORITY = Path("/tmp/state"), Path("/tmp/asked"), Path("/etc/kafka/tls/ca.crt")
+IDENTITIES = "__mirror-topics"  # a group whose offsets have the ID of each of the source's topics as their metadata
+PAUSE_SECONDS, ANSWER_SECONDS, PATIENCE_SECONDS, TRANSLATION_SECONDS = 15, 13, 45, 4
+BEHIND = 3
+Partition = tuple[str, int]
+
+
+class MirrorFault(Exception):
+    """The standby does not follow."""
+
+
+@dataclass
+class MirrorState:
+    """The standby has all that the source had at `complete`, and lacks `left` offsets of a later moment."""
+
+    complete: float = 0
+    left: int | None = None
+    problem: str = ""
+    failing_since: float = 0
+
+    @classmethod
+    def load(cls) -> MirrorState:
+        """Return what `follow` has saved."""
+        return cls(**json.loads(STATE.read_text())) if STATE.exists() else cls()
+
+    def save(self) -> None:
+        """Save it for the other commands."""
+        (new := STATE.with_suffix(".new")).write_text(json.dumps(asdict(self)))
+        new.replace(STATE)
+
+
+def connect(method: str, path: str, body: object = None) -> Any:
+    """Return the response of Kafka Connect, which runs in this pod."""
+    data, headers = json.dumps(body).encode() if body else None, {"Content-Type": "application/json"}
+    with urlopen(Request(f"http://127.0.0.1:8083/connectors{path}", data, headers, method=method), timeout=60) as sent:
+        return json.loads(sent.read() or "null")
+
+
+def connectors(source: dict[str, Any], target: dict[str, Any]) -> dict[str, dict[str, Any]]:
+    """Return the settings of each connector. Connect reads the passwords from their files, and does not store them."""
+
+    def client(side: str, login: dict[str, Any], secret: str) -> dict[str, str]:
+        module = "plain.Plain" if login["sasl.mechanism"] == "PLAIN" else "scram.Scram"
+        user = f'username="{login["sasl.username"]}" password="${{dir:/etc/kafka/auth:{secret}}}"'
+        settings = {key: login[key] for key in ("bootstrap.servers", "security.protocol", "sasl.mechanism")}
+        settings["sasl.jaas.config"] = f"org.apache.kafka.common.security.{module}LoginModule required {user};"
+        if AUTHORITY.exists():
+            settings |= {"ssl.truststore.type": "PEM", "ssl.truststore.location": str(AUTHORITY)}
+        return {f"{side}.cluster.{key}": value for key, value in settings.items()}
+
+    both = {
+        **client("source", source, "password"), **client("target", target, "internal-password"),
+        "source.cluster.alias": "anywhere", "target.cluster.alias": "standby", "offset-syncs.topic.location": "target",
+        "replication.policy.class": "org.apache.kafka.connect.mirror.IdentityReplicationPolicy",
+        "topics.exclude": (SETTINGS / "not-mirrored").read_text().strip(),
+    }  # fmt: skip
+    return {
+        "MirrorSourceConnector": {
+            **both, "source.consumer.isolation.level": "read_committed", "sync.topic.acls.enabled": False,
+            "heartbeats.replication.enabled": False, "replication.factor": -1,
+            "offset-syncs.topic.replication.factor": -1, "refresh.topics.interval.seconds": 5,
+            "sync.topic.configs.interval.seconds": 30,
+        },
+        "MirrorCheckpointConnector": {
+            **both, "groups.exclude": "__.*", "checkpoints.topic.replication.factor": -1,
+            "sync.group.offsets.enabled": True, "refresh.groups.interval.seconds": 5,
+            "emit.checkpoints.interval.seconds": 1, "sync.group.offsets.interval.seconds": 1,
+        },
+    }  # fmt: skip
+
+
+class Mirror:
+    """The source as its application user, and the standby as the brokers' own user, whom no fence stops."""
+
+    def __init__(self) -> None:
+        self.state, self.refusal, self.is_configured = MirrorState.load(), "", False
+        self.source = Brokers({
+            "bootstrap.servers": os.environ["SOURCE"], "error_cb": self._note,
+            "ssl.ca.location": str(AUTHORITY) if AUTHORITY.exists() else "probe",
+            "ssl.endpoint.identification.algorithm": "https",
+        })  # fmt: skip
+        self.target = Brokers({
+            "bootstrap.servers": os.environ["SERVERS"], "security.protocol": "SASL_PLAINTEXT",
+            "sasl.mechanism": "PLAIN", "sasl.username": "node",
+            "sasl.password": Path("/etc/kafka/auth/internal-password").read_text(),
+        })  # fmt: skip
+        self.kafka, self.api = self.source.kafka, self.source.api
+        self.hidden = re.compile((SETTINGS / "not-mirrored").read_text().strip())
+        self.identities, self.passed = dict[str, str](), dict[Partition, int]()
+
+    def _note(self, error: Any) -> None:
+        if error.code() != self.kafka.KafkaError._ALL_BROKERS_DOWN:
+            self.refusal = error.str()
+
+    def configure(self) -> None:
+        """Make the standby read-only, and then start the connectors."""
+        fence = [
+            self.api.AclBinding(kind, "*", "literal", "User:*", "*", what, "deny") for kind, what in records.FENCED
+        ]
+        results(self.target.admin.create_acls(fence))
+        known = self.target.group_offsets().items()
+        self.identities = {
+            topic: text for (topic, _), groups in known for name, _, text in groups if name == IDENTITIES
+        }
+        self.topics()
+        for name, settings in connectors(self.source.login, self.target.login).items():
+            connect(
+                "PUT", f"/{name}/config", {"connector.class": f"org.apache.kafka.connect.mirror.{name}", **settings}
+            )
+        self.is_configured = True
+
+    def topics(self) -> dict[str, Any]:
+        """Return the source's topics that are mirrored."""
+        try:
+            found = self.source.admin.list_topics(timeout=10).topics
+        except self.kafka.KafkaException as error:
+            self.source.admin.poll(0)
+            raise MirrorFault(f"The source does not answer: {self.refusal or error.args[0].str()}") from error
+        return {name: topic for name, topic in found.items() if not self.hidden.fullmatch(name)}
+
+    def compare(self, began: float) -> None:
+        """Return when the standby has all that the source has now."""
+        if not self.is_configured:
+            self.configure()
+        is_fenced, topics = any(map(records.is_fence, self.source.acls())), self.topics()
+        ends = self.offsets(self.source, partitions_of(topics), self.api.OffsetSpec.latest())
+        while ends := self.missing(ends):
+            if (left := sum(end - self.passed.get(one, 0) for one, end in ends.items())) != self.state.left:
+                self.state = MirrorState(self.state.complete, left)
+                self.state.save()
+            time.sleep(0.5)
+        self.copy_acls()
+        self.place_groups(topics)
+        time.sleep(TRANSLATION_SECONDS if is_fenced else 0)  # for the last commits of the groups
+        self.state = MirrorState(began, 0)
+
+    def offsets(self, brokers: Brokers, partitions: Collection[Partition], which: Any) -> dict[Partition, int]:
+        """Return the first or the last offsets; the last ones include open transactions."""
+        asked = {self.kafka.TopicPartition(*one): which for one in partitions}
+        found = results(brokers.admin.list_offsets(asked)) if asked else {}
+        return {(one.topic, one.partition): result.offset for one, result in found.items()}
+
+    def missing(self, ends: dict[Partition, int]) -> dict[Partition, int]:
+        """Return those of the ends that the standby has not reached."""
+        topics, copies = self.topics(), self.target.topics()
+        self.check_identities(topics.keys() & copies.keys())
+        restart_failed()
+        before = dict(self.passed)
+        for one in connect("GET", "/MirrorSourceConnector/offsets")["offsets"]:  # of what the standby has acknowledged
+            partition = one["partition"]["topic"], one["partition"]["partition"]
+            self.passed[partition] = max(one["offset"]["offset"] + 1, self.passed.get(partition, 0))
+        behind = [one for one, end in ends.items() if self.passed.get(one, 0) < end and one[0] in topics]
+        self.pass_gaps([one for one in behind if self.passed.get(one) == before.get(one)])
+        existing = partitions_of(copies)
+        return {
+            one: end
+            for one, end in ends.items()
+            if one[0] in topics and (one not in existing or self.passed.get(one, 0) < end)
+        }
+
+    def pass_gaps(self, partitions: Collection[Partition]) -> None:
+        """Count as mirrored the offsets before the next committed record: markers, and aborted or deleted records."""
+        consumer, waiting, end = self.source.consumer, set(partitions), time.monotonic() + 5
+        consumer.assign([self.kafka.TopicPartition(*one, self.passed.get(one, 0)) for one in waiting])
+        while waiting and time.monotonic() < end:
+            if (message := consumer.poll(0.2)) and (one := (message.topic(), message.partition())) in waiting:
+                if message.error() and message.error().code() != self.kafka.KafkaError._PARTITION_EOF:
+                    raise self.kafka.KafkaException(message.error())
+                waiting.remove(one)
+                consumer.incremental_unassign([self.kafka.TopicPartition(*one)])
+                self.passed[one] = message.offset()
+        consumer.unassign()
+
+    def check_identities(self, topics: Collection[str]) -> None:
+        """Refuse a topic that was created anew: MirrorMaker would go on at the offset of the former one."""
+        found = results(self.source.admin.describe_topics(self.kafka.TopicCollection(list(topics)))) if topics else {}
+        now = {name: str(one.topic_id) for name, one in found.items()}
+        if replaced := [name for name in now if self.identities.get(name, now[name]) != now[name]]:
+            raise MirrorFault(f"The topic {replaced[0]} was created anew on the source. Create the standby again.")
+        if now.keys() - self.identities.keys():
+            records.commit(self.target, IDENTITIES, [self.kafka.TopicPartition(name, 0, 0, now[name]) for name in now])
+            self.identities |= now
+
+    def copy_acls(self) -> None:
+        """Make the standby's ACLs those of the source, apart from the fences."""
+        wanted, present = (
+            {one for one in side.acls() if not records.is_fence(one)} for side in (self.source, self.target)
+        )
+        if wanted - present:
+            results(self.target.admin.create_acls(list(wanted - present)))
+        if present - wanted:
+            results(
+                self.target.admin.delete_acls([self.api.AclBindingFilter(**vars_of(one)) for one in present - wanted])
+            )
+
+    def place_groups(self, topics: dict[str, Any]) -> None:
+        """Let groups without a translated offset begin at the first record. MirrorMaker moves them on if it can."""
+        placed, lacking = self.target.group_offsets(), defaultdict(list)
+        for partition, groups in self.source.group_offsets().items():
+            for group in {name for name, *_ in groups} - {name for name, *_ in placed[partition]}:
+                if partition[0] in topics and not group.startswith("__"):
+                    lacking[group].append(partition)
+        for group, partitions in lacking.items():
+            first = self.offsets(self.target, partitions, self.api.OffsetSpec.earliest())
+            records.commit(self.target, group, [self.kafka.TopicPartition(*one, first[one]) for one in first])
+
+
+def vars_of(acl: Any) -> dict[str, Any]:
+    """Return the fields of an ACL."""
+    names = ("restype", "name", "resource_pattern_type", "principal", "host", "operation", "permission_type")
+    return {name: getattr(acl, name) for name in names}
+
+
+def partitions_of(topics: dict[str, Any]) -> set[Partition]:
+    """Return all partitions of these topics."""
+    return {(name, number) for name, topic in topics.items() for number in topic.partitions}
+
+
+def restart_failed() -> None:
+    """Restart a connector that has failed, and raise its cause."""
+    for name, found in connect("GET", "?expand=status").items():
+        for part in (found["status"]["connector"], *found["status"]["tasks"]):
+            if part["state"] == "FAILED":
+                connect("POST", f"/{name}/restart?includeTasks=true&onlyFailed=true")
+                raise MirrorFault(f"MirrorMaker has failed: {part['trace'].split('Caused by: ')[-1].splitlines()[0]}")
+
+
+def follow() -> None:
+    """Compare again and again; at once when `replayed` asks."""
+    signal.signal(signal.SIGTERM, lambda *_: os._exit(0))
+    records.fetch_client()
+    mirror = Mirror()
+    while True:
+        began, pause = time.time(), PAUSE_SECONDS
+        try:
+            mirror.compare(began)
+        except (MirrorFault, OSError, mirror.kafka.KafkaException) as error:
+            state, pause = mirror.state, 2
+            problem = f"Kafka Connect does not answer: {error}" if isinstance(error, OSError) else str(error)
+            if problem != state.problem:
+                print(problem, flush=True)
+            state.problem, state.failing_since = problem, state.failing_since or time.time()
+        mirror.state.save()
+        end = time.time() + pause
+        while time.time() < end and not (ASKED.exists() and ASKED.stat().st_mtime > began):
+            time.sleep(0.1)
+
+
+def replayed() -> None:
+    """Exit with 0 if the standby soon has all that the source has now; else print how far it is."""
+    ASKED.touch()
+    asked = ASKED.stat().st_mtime
+    while (state := MirrorState.load()).complete < asked:
+        if state.problem and time.time() > state.failing_since + PATIENCE_SECONDS:
+            sys.exit(state.problem)
+        if time.time() > asked + ANSWER_SECONDS:
+            print(*([f"{state.complete:.0f}"] if state.complete else []), f"{state.left or 0} records left", sep="\n")
+            sys.exit(BEHIND)
+        time.sleep(0.1)
+
+
+def probe() -> None:
+    """Fail unless the source answers and MirrorMaker runs."""
+    if (state := MirrorState.load()).problem or state.left is None:
+        sys.exit(state.problem or "The mirror has not reached the source yet.")
+
+
+if __name__ == "__main__":
+    {"follow": follow, "replayed": replayed, "probe": probe}[sys.argv[1]]()
