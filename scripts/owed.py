@@ -21,7 +21,7 @@ from functools import cache
 from pathlib import Path
 
 from scripts import checks
-from scripts.slices import DATA_SAFETY, MINUTES, SLICES, Slice
+from scripts.slices import COMMON_IMAGES, DATA_SAFETY, MINUTES, SLICES, Slice
 
 RECORD = "scripts/passed.txt"
 FAILED = "failed"  # in the place of a commit
@@ -114,8 +114,8 @@ def run_tests(one: Slice, ends: float) -> checks.Outcome | None:
         return min(limit, (ends - time.monotonic()) / 60)
 
     outcome = None
-    if one.images:
-        command = [*shlex.split(os.environ["ANYWHERE_CLUSTER_TOOL"]), "images", *one.images.split()]
+    if one.needs_cluster:
+        command = [*shlex.split(os.environ["ANYWHERE_CLUSTER_TOOL"]), "images", COMMON_IMAGES, *one.images.split()]
         outcome = checks.run(checks.Check(f"Images of {one.name}", command, "tests", minutes=minutes(60)))
     if not (outcome and outcome.code):
         outcome = checks.run(checks.slice_tests(one, minutes(MINUTES)))

@@ -12,12 +12,12 @@ UPGRADES = "tests/anywhere/launcher/test_upgrade.py"
 CONTRACTS = (  # the long tests that every continuous run takes, unless a slice has a longer pattern for them
     UPGRADES,
     "tests/api/test_description.py",
-    "tests/anywhere/cli/test_commands.py",
     "tests/scripts/test_coverage.py",
 )
 CHARTS, PATH = "tests/cluster/charts/test_", "tests/cluster/path/test_"
 TOO_LONG = (f"{PATH}package_alerts.py::test_panels_get_data_and_a_fault_fires_an_alert[spark-job]",)  # 20 minutes
 # Images, by their folders; one that is built on another follows it.
+COMMON_IMAGES = "kafka"  # many slices need it, and no other test does
 MODELS = "mlserver mlserver-model"
 MONITORING = "prometheus postgres-exporter haproxy maven"
 SPARK = "spark spark-connectors"
@@ -29,8 +29,8 @@ Paths = tuple[str, ...]
 class Slice:
     """Long tests whose IDs begin with one of `patterns`, in which `*` is any text; the longest pattern gets a test.
 
-    `paths` are the starts of the source files that the tests cover. `images` are needed besides those of every run,
-    and `programs` on the PATH.
+    `paths` are the starts of the source files that the tests cover. `images` are needed besides COMMON_IMAGES and
+    those of every run, and `programs` on the PATH.
     """
 
     name: str

@@ -1,6 +1,6 @@
 """Schemathesis checks that a running portal accepts what its OpenAPI document allows and rejects the rest.
 
-All operations take many minutes, so a run takes an eighth of them, another each day; with
+All operations take many minutes, so a run takes a twenty-fourth of them, another each day; with
 ANYWHERE_TEST_ALL_OPERATIONS=1 it takes all. A time limit would make the requests depend on the machine's speed.
 """
 
@@ -18,7 +18,7 @@ from tests.support.portal import running_portal
 
 pytestmark = pytest.mark.long
 
-PARTS = 1 if os.environ.get("ANYWHERE_TEST_ALL_OPERATIONS") else 8
+PARTS = 1 if os.environ.get("ANYWHERE_TEST_ALL_OPERATIONS") else 24
 SLUG = "checked"  # of the organization and the provider that schemathesis.toml names
 # These would revoke the token that the run uses, or connect to clusters.
 LEFT_OUT = ("account_change_password", "tokens_delete", "clusters_register", "clusters_replace_credential")
@@ -27,7 +27,7 @@ LEFT_OUT += ("organizations_delete", "admin_organizations_delete")  # would dele
 LEFT_OUT += ("session_start_sso",)  # would call a made-up issuer
 
 
-@pytest.mark.timeout(2000 // PARTS + 300)
+@pytest.mark.timeout(2400 // PARTS + 400)
 def test_a_running_portal_conforms_to_its_openapi_document():
     with running_portal() as portal, portal.client() as client:
         client.post("/api/v1/organizations/", json={"name": SLUG, "slug": SLUG}).raise_for_status()

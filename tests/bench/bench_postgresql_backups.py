@@ -54,11 +54,12 @@ def measure() -> Iterator[Result]:
             return time.monotonic() - began
 
         store = install(client, "object-store", "store", space, plan="small", values=VALUES)
-        address = f"/api/v1/services/{install(client, 'postgresql', 'db', space, plan='small', values=VALUES)}/volume-backups/"
+        database = install(client, "postgresql", "db", space, plan="small", values=VALUES)
+        address = f"/api/v1/services/{database}/volume-backups/"
         run("pgbench", "-U", "postgres", "--initialize", "--init-steps=dtGvp", f"--scale={SCALE}", "app")
         sql("CHECKPOINT"), run("sync")
         client.post("/api/v1/organizations/home/backup-storage/", json={"service": store}).raise_for_status()
-        client.put(f"{address}schedule/", json={"enabled": True}).raise_for_status()
+        client.post(f"{address}schedule/", json={"enabled": True}).raise_for_status()
         first = waiting.wait_for(lambda: client.get(address).json()["operation"], "the first backup", 300)
         backup = wait_for(client, client.get(f"/api/v1/operations/{first['id']}/"), PATIENCE, PAUSE)
         data = run("printenv", "PGDATA")

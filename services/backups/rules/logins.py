@@ -1,4 +1,4 @@
-"""How pods sign in to the bucket: with access keys, or as an AWS role for which they exchange a token of the cluster."""
+"""How pods sign in to the bucket: with access keys, or as an AWS role that they assume with a token of the cluster."""
 
 from __future__ import annotations
 

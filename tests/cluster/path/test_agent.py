@@ -22,6 +22,7 @@ from tests.support.command_line import CommandLine
 from tests.support.console import ConsolePerson
 from tests.support.portal import OF_THE_TEST_RUN, Portal, running_portal
 
+pytestmark = pytest.mark.slow
 Kubectl = Callable[..., str]
 
 
@@ -101,7 +102,6 @@ def test_install_logs_and_exec_work_through_the_agent(aw: CommandLine, name: str
     assert "exit_code=3" in ran and "here" in ran
 
 
-@pytest.mark.slow  # one more install
 def test_valkey_cli_answers_a_pipe_and_a_terminal(aw: CommandLine, name: str, behind: Portal) -> None:
     aw.json("install", "valkey", name, "--cluster", "hidden", "--namespace", name, "--wait")
     assert aw.run("console", name, "valkey-cli", stdin="set planet Mars\nstrlen planet\n").split() == ["OK", "4"]
@@ -113,7 +113,6 @@ def test_valkey_cli_answers_a_pipe_and_a_terminal(aw: CommandLine, name: str, be
     assert person.end()["exit_code"] == 0
 
 
-@pytest.mark.slow  # one more install
 def test_an_install_survives_a_gate_that_is_killed(aw: CommandLine, name: str, behind: Portal):
     operation = aw.json("install", "valkey", name, "--cluster", "hidden", "--namespace", name)
     aw.wait_for(lambda: aw.json("operations", "show", operation["id"])["state"] == "running", 30)

@@ -14,7 +14,7 @@ from tests.support.console import ConsolePerson
 from tests.support.portal import Portal
 from tests.support.waiting import PATIENCE, wait_for
 
-pytestmark = pytest.mark.cluster
+pytestmark = [pytest.mark.cluster, pytest.mark.slow]
 LEFT = "for each in /proc/[0-9]*; do tr '\\0' ' ' <$each/cmdline; echo; done 2>/dev/null | grep -c 'sleep 4[01]99'; :"
 
 
@@ -64,7 +64,6 @@ def test_psql_reads_data_and_nothing_is_left_running(
     wait_for(portal.is_ready, "the killed process is back", 120)
 
 
-@pytest.mark.slow  # each command starts a JVM
 def test_the_commands_of_kafka_are_signed_in(portal: Portal, aw: CommandLine, name: str, viewer: str) -> None:
     aw.run("install", "kafka", name, "--cluster", "real", "--namespace", name, "--wait")
     written = (
@@ -76,7 +75,6 @@ def test_the_commands_of_kafka_are_signed_in(portal: Portal, aw: CommandLine, na
     assert_closed(portal, viewer, aw.json("services", "show", name)["id"], "kafka")
 
 
-@pytest.mark.slow  # not every test cluster has the Cassandra image
 def test_cqlsh_is_signed_in(portal: Portal, aw: CommandLine, name: str, viewer: str) -> None:
     aw.run("install", "cassandra", name, "--cluster", "real", "--namespace", name, "--wait", seconds=420)
     made = """\

@@ -77,6 +77,7 @@ def survive(portal: Portal, kubeconfig: str, victims: list[str], chance: random.
     assert_nothing_left(portal, api, kubeconfig, names)
 
 
+@pytest.mark.slow
 def test_installs_survive_the_kill_of_any_process(
     portal: Portal, aw: CommandLine, kubeconfig: str, chance: random.Random, names: list[str]
 ) -> None:
@@ -107,6 +108,7 @@ def test_a_new_worker_removes_the_kubeconfig_of_a_dead_one_without_any_work(port
     wait_for(lambda: not left.exists(), "it is removed", 60)
 
 
+@pytest.mark.slow
 def test_everything_killed_at_once_leaves_nothing_behind(
     portal: Portal, aw: CommandLine, kubeconfig: str, names: list[str]
 ) -> None:

@@ -22,7 +22,7 @@ from tests.support.command_line import CommandLine
 from tests.support.portal import Portal
 from tests.support.waiting import PATIENCE
 
-pytestmark = pytest.mark.cluster
+pytestmark = [pytest.mark.cluster, pytest.mark.slow]
 SIZE = 30_000_000
 
 
@@ -129,7 +129,6 @@ def write_and_read(aw: CommandLine, name: str) -> None:
         consumer.close()
 
 
-@pytest.mark.slow  # three nodes take minutes to start
 def test_kafka_advertises_the_forwarded_local_ports(aw: CommandLine, name: str) -> None:
     small = (
         "--set",
@@ -145,7 +144,6 @@ def test_kafka_advertises_the_forwarded_local_ports(aw: CommandLine, name: str) 
     write_and_read(aw, name)
 
 
-@pytest.mark.slow  # not every test cluster has the Cassandra image
 def test_the_shown_cassandra_snippet_works_through_the_forward(
     aw: CommandLine, portal: Portal, name: str, tmp_path: Path
 ) -> None:
