@@ -16367,6 +16367,9 @@ components:
           type: string
         region:
           type: string
+        role:
+          type: string
+          description: Empty with access keys.
       required:
       - bucket
       - endpoint
@@ -16404,6 +16407,13 @@ components:
           minLength: 1
           maxLength: 256
           pattern: ^[!-~]+$
+        role:
+          type: string
+          minLength: 1
+          description: 'In place of the keys: the ARN of an AWS role that pods assume
+            with a token of their cluster.'
+          maxLength: 600
+          pattern: ^arn:aws[a-z-]*:iam::[0-9]{12}:role/[A-Za-z0-9+=,.@_/-]+$
         is_moved:
           type: boolean
           default: false
@@ -24219,8 +24229,8 @@ components:
         source_is_off:
           type: boolean
           default: false
-          description: Confirms that the source takes no writes. What it has not archived
-            is lost.
+          description: Confirms that the source takes no writes. What the standby
+            lacks is lost.
       additionalProperties: false
     Protection:
       type: object
@@ -24900,6 +24910,13 @@ components:
           minLength: 1
           maxLength: 256
           pattern: ^[!-~]+$
+        role:
+          type: string
+          minLength: 1
+          description: 'In place of the keys: the ARN of an AWS role that pods assume
+            with a token of their cluster.'
+          maxLength: 600
+          pattern: ^arn:aws[a-z-]*:iam::[0-9]{12}:role/[A-Za-z0-9+=,.@_/-]+$
         is_moved:
           type: boolean
           default: false
@@ -28862,6 +28879,13 @@ components:
           minLength: 1
           maxLength: 256
           pattern: ^[!-~]+$
+        role:
+          type: string
+          minLength: 1
+          description: 'In place of the keys: the ARN of an AWS role that pods assume
+            with a token of their cluster.'
+          maxLength: 600
+          pattern: ^arn:aws[a-z-]*:iam::[0-9]{12}:role/[A-Za-z0-9+=,.@_/-]+$
         is_moved:
           type: boolean
           default: false

@@ -43,7 +43,7 @@ from services.core import extensions
 from services.core.actions import service_choices
 from services.core.actions.service_choices import Choice
 from services.core.errors import InvalidValues
-from services.core.models import ReleaseState, Service, ServiceState
+from services.core.models import NEVER_APPLIED, ReleaseState, Service, ServiceState
 from services.core.operations.apply.apply_desired_state import save_revision
 from services.core.operations.checks import plan
 from services.core.operations.release import binding, desired_release, ownership, recovery, rendering
@@ -99,10 +99,7 @@ def _find(gateways: Gateways, cluster: Cluster, given: Mapping[str, Any]) -> Fou
 def of_other_portals(owners: Collection[str], cluster: Cluster) -> set[str]:
     """Return the release owners that this portal does not know, or only from the organization's recovered backups."""
     known = Service.objects.filter(pk__in=filter(None, map(uuid_of, owners))).exclude(
-        organization=cluster.organization_id,
-        state=ServiceState.UNINSTALLED,
-        applied_generation=0,
-        release=ReleaseState.NONE,
+        NEVER_APPLIED, organization=cluster.organization_id, state=ServiceState.UNINSTALLED
     )
     return set(owners) - {"", *map(str, known.values_list("pk", flat=True))}
 
@@ -203,7 +200,7 @@ def _save(
         former = cluster.organization.services.filter(pk__in=filter(None, [uuid_of(release.owner)])).first()
         if former and former.package.name == service.package.name and backup_selectors.backups_of(former).exists():
             backups.take_over(former, service, choice.values)
-            if not former.applied_generation:  # it only stood for these backups
+            if not former.was_ever_applied:  # it only stood for these backups
                 former.delete()
         save_revision(run, service)
         detail = {"cluster": cluster.name, "namespace": release.namespace, "operation": str(run.operation.pk)}

@@ -109,6 +109,11 @@ class VolumeRepository(Row):
         service = self.service
         return self.former_folder or f"anywhere/{service.namespace}/{service.name}-{service.pk.hex[-12:]}/{self.volume}"
 
+    @property
+    def owner_name(self) -> str:
+        """Return the part of its folder that names the service which created it."""
+        return self.folder.split("/")[2]
+
 
 class VolumeBackup(Row):
     """A snapshot in a repository. After a drill, either `counted` or `problem` says how that ended."""

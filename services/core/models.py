@@ -71,6 +71,9 @@ def is_installed(state: str, release: str, applied_generation: int) -> bool:
     return state != ServiceState.UNINSTALLED and (release != ReleaseState.NONE or applied_generation > 0)
 
 
+NEVER_APPLIED = models.Q(release=ReleaseState.NONE, applied_generation=0)  # see Service.was_ever_applied
+
+
 class StackState(models.TextChoices):
     """The desired state of a stack."""
 
@@ -211,6 +214,11 @@ class Service(Row):
     def is_installed(self) -> bool:
         """Return whether Helm was ever asked to install it and it was not uninstalled since."""
         return is_installed(self.state, self.release, self.applied_generation)
+
+    @property
+    def was_ever_applied(self) -> bool:
+        """Return whether this portal has ever asked Helm to install it, unlike one from another portal's backups."""
+        return self.release != ReleaseState.NONE or self.applied_generation > 0
 
     @property
     def describing_set(self) -> dict[str, Any] | None:

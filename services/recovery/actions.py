@@ -55,7 +55,7 @@ def save_service(record: Record, cluster: Cluster, user: User | None) -> Service
     if known := Service.objects.filter(pk=record["id"]).first():
         if known.organization_id != organization.pk:
             raise errors.NotRecovered("Another organization of this portal has it.")
-        if known.state != ServiceState.UNINSTALLED or known.applied_generation:
+        if known.state != ServiceState.UNINSTALLED or known.was_ever_applied:
             return None
         known.revisions.all().delete()
     connected = organization.clusters.filter(state=ClusterState.REGISTERED).exclude(identity="")

@@ -5234,6 +5234,8 @@ export interface components {
             endpoint: string;
             bucket: string;
             region: string;
+            /** @description Empty with access keys. */
+            role?: string;
         };
         /** @description Either an object store service, whose present credentials are read, or any S3 bucket. */
         BackupStorageRequest: {
@@ -5244,6 +5246,8 @@ export interface components {
             region?: string;
             access_key_id?: string;
             secret_access_key?: string;
+            /** @description In place of the keys: the ARN of an AWS role that pods assume with a token of their cluster. */
+            role?: string;
             /**
              * @description The existing backups were copied to this bucket.
              * @default false
@@ -8282,7 +8286,7 @@ export interface components {
         /** @description How a standby is promoted. */
         PromoteStandbyRequest: {
             /**
-             * @description Confirms that the source takes no writes. What it has not archived is lost.
+             * @description Confirms that the source takes no writes. What the standby lacks is lost.
              * @default false
              */
             source_is_off?: boolean;
@@ -8563,6 +8567,8 @@ export interface components {
             region?: string;
             access_key_id?: string;
             secret_access_key?: string;
+            /** @description In place of the keys: the ARN of an AWS role that pods assume with a token of their cluster. */
+            role?: string;
             /**
              * @description The existing backups were copied to this bucket.
              * @default false
@@ -10149,6 +10155,8 @@ export interface components {
             region?: string;
             access_key_id?: string;
             secret_access_key?: string;
+            /** @description In place of the keys: the ARN of an AWS role that pods assume with a token of their cluster. */
+            role?: string;
             /**
              * @description The existing backups were copied to this bucket.
              * @default false

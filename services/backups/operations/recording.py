@@ -45,7 +45,7 @@ def sync_record(kubernetes: KubernetesGateway, service: Service) -> None:
     job = kubernetes.find(ref)
     if job is None:
         mount, meta = repositories[0].mount, {"name": ref.name, "namespace": ref.namespace, "labels": {}}
-        name = sealed_records.folder(key) + repositories[0].folder.split("/")[2]
+        name = sealed_records.folder(key) + repositories[0].owner_name
         pod = jobs.mirrored(bucket.pod(ref.name, mount, "put", name), mount, selectors.mirror_of(service))
         login = bucket.environment(
             {"endpoint": storage.endpoint, "bucket": storage.bucket, "region": storage.region, **storage.keys}

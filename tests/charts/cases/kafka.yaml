@@ -9,6 +9,7 @@ restarts:
 quiet:
   - {networkPolicy: {clients: anywhere}}
 refused:
+  - {case: a standby without a source, values: {standby: {follow: true, allowed: true}}, words: standby.follow needs}
   - {case: two nodes that are controllers too, values: {replicas: 2}, words: "replicas must be 1 or 3, not 2"}
   - {case: five nodes that are controllers too, values: {replicas: 5}, words: Set controllers to 3 or 5}
   - {case: no node, values: {replicas: 0}, words: "minimum: got 0, want 1"}

@@ -54,6 +54,17 @@ def test_without_a_job_that_ran_it_is_saved_and_called_not_checked(world, is_pra
     assert (operation.steps[0]["state"], operation.steps[0]["detail"][:11]) == ("skipped", "Not checked")
 
 
+@with_database
+def test_a_role_replaces_the_keys_and_is_refused_beside_them(world):
+    address, role = f"organizations/{world.organization.slug}/backup-storage/", {"role": s3_server.ROLE}
+    assert post(world, address, STORAGE | role).json()["fields"].keys() == {"access_key_id"}
+    place = {"endpoint": "https://s3.eu-west-1.amazonaws.com", "bucket": "copies"}
+    assert "ARN of a role" in str(post(world, address, place | {"role": "backups"}).json())
+    assert post(world, address, place | role).json()["role"] == s3_server.ROLE
+    variables = scripts.environment(place | Storage.objects.get().keys)
+    assert (variables["AWS_REGION"], "AWS_ACCESS_KEY_ID" in variables) == ("eu-west-1", False)
+
+
 def run_script(storage, folder, *arguments):
     if not all(map(shutil.which, ("curl", "xxd"))):
         pytest.skip("needs curl and xxd")

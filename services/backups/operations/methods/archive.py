@@ -53,13 +53,17 @@ class ArchiveCheck:
     needs_backup: bool = False
 
 
-def _folder(service: Service) -> str:
+def _repository(service: Service) -> VolumeRepository:
     fields = {"service": service, "volume": archives.ARCHIVE}
-    return (VolumeRepository.objects.filter(**fields).first() or VolumeRepository(**fields)).folder
+    return VolumeRepository.objects.filter(**fields).first() or VolumeRepository(**fields)
+
+
+def _folder(service: Service) -> str:
+    return _repository(service).folder
 
 
 def _secret(service: Service) -> Ref:
-    return Ref.named("Secret", f"{service.name}-archive-{_folder(service).split('/')[2][-6:]}", service.namespace)
+    return Ref.named("Secret", f"{service.name}-archive-{_repository(service).owner_name[-6:]}", service.namespace)
 
 
 def _writes(service: Service, declared: archives.Declared, values: Mapping[str, Any]) -> bool:

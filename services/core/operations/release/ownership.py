@@ -13,7 +13,7 @@ from anywhere.kubernetes.objects import mapping_at
 from anywhere.lib.ids import uuid_of
 from anywhere.operations.models import Operation
 from services.core import errors
-from services.core.models import ReleaseState, Service, ServiceState
+from services.core.models import NEVER_APPLIED, ReleaseState, Service, ServiceState
 from services.core.operations import failures
 from services.core.operations.release.uninstall_scope import RELEASE_NAME_ANNOTATION
 from services.core.selectors import free_names
@@ -69,7 +69,7 @@ def may_install(helm: HelmGateway, service: Service, owner: str | None = None) -
     return (
         before is not None
         and before.state == ServiceState.UNINSTALLED
-        and (before.applied_generation > 0 or before.release != ReleaseState.NONE)  # not only recovered from a record
+        and before.was_ever_applied
         and before.organization_id == service.organization_id
         and before.package_id == service.package_id
     )
@@ -79,7 +79,7 @@ def unmanaged_owners(owners: Collection[str], organization_id: UUID) -> set[str]
     """Return the release owners that are services which the organization removed from its list and left running."""
     ids = [id_ for owner in owners if (id_ := uuid_of(owner))]
     gone = Service.objects.filter(pk__in=ids, organization=organization_id, state=ServiceState.UNINSTALLED)
-    gone = gone.exclude(applied_generation=0, release=ReleaseState.NONE)  # known from another portal's backups
+    gone = gone.exclude(NEVER_APPLIED)
     return {str(id_) for id_ in gone.values_list("pk", flat=True)}
 
 

@@ -1,0 +1,1 @@
+standby: {allowed: true, follow: true, source: {host: kafka.example.org}}
