@@ -175,7 +175,7 @@ images:
     license: MIT
   - image: docker.io/library/python
     tags: ["3.13-slim"]
-    used_by: [builds, agent, Dockerfile, job, postgresql, backups, model-server, registry, webapp, table-store]
+    used_by: [builds, agent, Dockerfile, job, postgresql, kafka, backups, model-server, registry, webapp, table-store]
     published: https://github.com/docker-library/official-images/blob/master/library/python
     dockerfile: https://github.com/docker-library/python/blob/master/Dockerfile-linux.template
     architectures: [amd64, arm64]

@@ -220,7 +220,12 @@ properties:
             words: a host name in lowercase letters, or an IP address, such as kafka.example.org
           port: {type: integer, title: First port of the source, minimum: 1, maximum: 65533}
       resources: {use: resources, title: Resources of MirrorMaker, properties: {cpu: {form: null}, memory: {form: null}, cpuLimit: {form: null}}}
-      image: {use: otherImage, title: Python image}
+      compare:
+        type: object
+        title: Comparison with the source
+        properties:
+          resources: {use: resources, title: Resources of the comparison, properties: {cpu: {form: null}, memory: {form: null}, cpuLimit: {form: null}}}
+          image: {use: otherImage, title: Python image}
   metrics: {use: jmxMetrics}
   networkPolicy: {use: networkPolicy}
   scaleIn: {use: scaleIn}

@@ -266,6 +266,8 @@ costs:
   - {unit: memory, path: metrics.resources.memory, times: controllers, when: {path: metrics.enabled, equals: true}}
   - {unit: cpu, path: standby.resources.cpu, when: {path: standby.follow, equals: true}}
   - {unit: memory, path: standby.resources.memory, when: {path: standby.follow, equals: true}}
+  - {unit: cpu, path: standby.compare.resources.cpu, when: {path: standby.follow, equals: true}}
+  - {unit: memory, path: standby.compare.resources.memory, when: {path: standby.follow, equals: true}}
 probe:
   - {when: {path: standby.follow, equals: true}, component: mirror, command: [python3, /mirror/mirror.py, probe]}
   - timeoutSeconds: 120

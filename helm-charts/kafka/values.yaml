@@ -63,7 +63,9 @@ standby:                       # a copy on another cluster that MirrorMaker 2 ke
   follow: false                # true: this is such a copy; the portal sets it, and source
   source: {host: "", port: 31090}
   resources: {cpu: 100m, cpuLimit: "", memory: 640Mi}
-  image: {registry: docker.io, repository: library/python, tag: 3.13-slim, digest: ""}
+  compare:                     # the sidecar that compares it with its source
+    resources: {cpu: 20m, cpuLimit: "", memory: 192Mi}
+    image: {registry: docker.io, repository: library/python, tag: 3.13-slim, digest: ""}
 
 metrics:
   enabled: false               # a JMX exporter sidecar for each broker

@@ -13,7 +13,7 @@ from tests.charts.chart import ROOT
 
 def probe(folder: Path, package: str, client: str, stub: str) -> subprocess.CompletedProcess[str]:
     """Run a package's probe with its files in a folder, and a shell script in place of its client."""
-    shell, flag, script, *arguments = yaml.safe_load((ROOT / package / "package.yaml").read_text())["probe"][0][
+    shell, flag, script, *arguments = yaml.safe_load((ROOT / package / "package.yaml").read_text())["probe"][-1][
         "command"
     ]
     script = re.sub(r"/etc/(postgresql|kafka)/\w+/|/auth/|/tmp/run/", f"{folder}/", script)

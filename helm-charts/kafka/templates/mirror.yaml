@@ -1,8 +1,3 @@
-{{- if .Values.standby.follow }}
-{{- $mirror := dict "context" . "component" "mirror" "values" .Values.standby -}}
-{{- $source := list -}}
-{{- range until (int .Values.replicas) }}{{ $source = append $source (printf "%s:%d" $.Values.standby.source.host (add $.Values.standby.source.port .)) }}{{ end -}}
-{{- $servers := include "kafka.nodes" (dict "context" . "port" 9094) -}}
 {{- define "kafka.mirrorMounts" -}}
 - {name: mirror, mountPath: /mirror, readOnly: true}
 - {name: settings, mountPath: /etc/kafka/settings, readOnly: true}
@@ -12,6 +7,11 @@
 {{- end }}
 - {name: tmp, mountPath: /tmp}
 {{- end }}
+{{- if .Values.standby.follow }}
+{{- $mirror := dict "context" . "component" "mirror" "values" .Values.standby -}}
+{{- $source := list -}}
+{{- range until (int .Values.replicas) }}{{ $source = append $source (printf "%s:%d" $.Values.standby.source.host (add $.Values.standby.source.port .)) }}{{ end -}}
+{{- $servers := include "kafka.nodes" (dict "context" . "port" 9094) }}
 apiVersion: v1
 kind: ConfigMap
 metadata:
@@ -67,7 +67,8 @@ spec:
         checksum/passwords: {{ include "common.checksum" (include "kafka.password" .) }}
     spec:
       {{- include "common.pod" (dict "context" . "uid" 1000) | nindent 6 }}
-      terminationGracePeriodSeconds: 5
+      {{- include "common.spread" $mirror | nindent 6 }}
+      terminationGracePeriodSeconds: 10
       containers:
         - name: connect
           {{- include "common.containerImage" (dict "context" .) | nindent 10 }}
@@ -83,7 +84,7 @@ spec:
           volumeMounts:
             {{- include "kafka.mirrorMounts" . | nindent 12 }}
         - name: compare
-          {{- include "common.containerImage" (dict "context" . "image" .Values.standby.image) | nindent 10 }}
+          {{- include "common.containerImage" (dict "context" . "image" .Values.standby.compare.image) | nindent 10 }}
           {{- include "common.containerSecurity" . | nindent 10 }}
           terminationMessagePolicy: FallbackToLogsOnError
           command: [python3, /mirror/mirror.py, follow]
@@ -91,9 +92,7 @@ spec:
             - {name: SOURCE, value: {{ join "," $source | quote }}}
             - {name: SERVERS, value: {{ $servers | quote }}}
             - {name: APP_USER, value: {{ .Values.auth.username | quote }}}
-          resources:
-            requests: {cpu: 20m, memory: 192Mi}
-            limits: {memory: 192Mi}
+          {{- include "common.resources" (dict "context" . "values" .Values.standby.compare) | nindent 10 }}
           volumeMounts:
             {{- include "kafka.mirrorMounts" . | nindent 12 }}
       volumes:
@@ -115,4 +114,8 @@ spec:
         {{- end }}
         - name: tmp
           emptyDir: {sizeLimit: 256Mi}
+{{- if .Values.networkPolicy.enabled }}
+---
+{{ include "common.networkPolicy" $mirror }}
+{{- end }}
 {{- end }}

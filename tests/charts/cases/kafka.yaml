@@ -2,6 +2,8 @@
 # refused: values that are refused, and words of the refusal.
 # stops: words of what a server does before it stops, by workload. since: examples that need a later Kubernetes than the oldest.
 stops: {shop: before-stop.sh, shop-controller: sleep}
+alike: [mirror]
+unprobed: [shop-mirror]  # it takes no connections, and has to run while its source is away
 fixed: {auth: {password: The-same-every-time, internalPassword: Also-the-same}, clusterId: MkU3OEVBNTcwNTJENDM2Qg}
 restarts:
   - {settings: {extra: {queued.max.requests: 500}}}
