@@ -156,7 +156,7 @@ carry:
   losses:
     - name: offset
       lostBy: [promotion]
-      text: Records get new offsets, and some may be there twice. Consumer groups miss none, but may read some again. Offsets that are stored outside Kafka no longer apply.
+      text: Records get new offsets, and some may be there twice. Consumer groups may read some again; one that was reset to an earlier offset keeps the later one. Offsets that are stored outside Kafka no longer apply.
     - name: topic
       lostBy: [promotion]
       blocks: [promotion, move]

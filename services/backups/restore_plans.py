@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterable, Iterator
 from dataclasses import dataclass
 from datetime import datetime
 from typing import Any
@@ -53,16 +54,21 @@ def plan(source: Service, cluster: Cluster, at: datetime | None, *, as_standby: 
 
 
 def _reading_version(source: Service, then: Revision | Service) -> Version:
-    """Return the version of that time, unless the log continues in a format that only a later one reads."""
+    """Return the version of that time, unless only a later one reads the rest of the log, or can reach the storage."""
     server = server_version(then.version, then.plan, then.values)
     applied = source.revisions.select_related("version").order_by("number")  # a failed one may have written too
-    later = [*(one.version for one in applied), source.version]
-    readers = (
-        version for version in later
-        if selectors.archive_format(version) > selectors.archive_format(then.version) > 0
-        and server_version(version, then.plan, then.values).partition(".")[0] == server.partition(".")[0]
-    )  # fmt: skip
-    return next(readers, then.version)
+
+    def fitting(versions: Iterable[Version | None]) -> Iterator[Version]:
+        for one in filter(None, versions):
+            if server_version(one, then.plan, then.values).partition(".")[0] == server.partition(".")[0]:
+                yield one
+
+    used, written = [*(one.version for one in applied), source.version], selectors.archive_format(then.version)
+    version = next(fitting(one for one in used if selectors.archive_format(one) > written > 0), then.version)
+    if selectors.needs_access_keys(version) and selectors.storage_of(source).role:
+        able = (one for one in fitting([source.version, source.package.latest]) if not selectors.needs_access_keys(one))
+        return next(able, version)
+    return version
 
 
 def storage_classes(cluster: Cluster) -> list[str]:

@@ -48,7 +48,7 @@ if [ "$1" = export ]; then
     elif [[ $line =~ principal=(.*),\ host=(.*),\ operation=([A-Z_]+),\ permissionType=([A-Z]+) ]]; then
       printf 'acl\t%s\t%s\t%s\t%s\t%s\t%s\t%s\n' "${resource[@]}" "${BASH_REMATCH[@]:1:2}" "${BASH_REMATCH[4],,}" "${BASH_REMATCH[3]}"
     fi
-  done | sort
+  done | sed -E '/^acl\tTOPIC\t\*\tLITERAL\tUser:\*\t\*\tdeny\tWRITE$/d' | sort  # without the fence of a promotion
   exit
 fi
 

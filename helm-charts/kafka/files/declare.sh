@@ -30,6 +30,11 @@ while read -r what name first second; do
       # The first command, so it waits for the nodes to respond.
       until kafka configs --alter --entity-type brokers --entity-default --add-config "$name=$first" >/dev/null; do sleep 3; done ;;
     owner)  # in place of a super user, whom the fence of a promotion would not stop
+      if [ -e /etc/kafka/settings/follows ]; then  # no declaration, so that a promotion does not repeat this job
+        say "a standby admits neither producers nor consumer groups"
+        kafka acls --add --deny-principal 'User:*' --topic '*' --operation Write >/dev/null
+        kafka acls --add --deny-principal 'User:*' --group '*' --operation Read >/dev/null
+      fi
       say "$name may do everything"
       kafka acls --add --allow-principal "User:$name" --operation All --cluster --topic '*' --group '*' --transactional-id '*' >/dev/null ;;
     user)

@@ -17,7 +17,9 @@ case ${1:-} in
     kafka configs --describe --entity-type users | sed -nE "s/^SCRAM credential configs for user-principal '(.*)' are .*/user \1/p" |
       { grep -vxF "user $APP_USER" || true; } ;;
 
-  position | flush) echo now ;;  # the mirror asks the source itself
+  # The mirror asks the source itself how far it is.
+  position) cat /etc/kafka/auth/cluster-id ;;
+  flush) [ "${HOSTNAME##*-}" != 0 ] || echo "$(cat /etc/kafka/auth/cluster-id),$EPOCHSECONDS$RANDOM" ;;
 
   fence)
     ! grep -q '^super.users=.*;' /tmp/run/server.properties || { say "No fence stops $APP_USER unless standby.allowed is on."; exit 1; }

@@ -1,4 +1,4 @@
-"""mirror.py follow | replayed now | probe: configures MirrorMaker 2 for a standby, and compares that with its source.
+"""mirror.py follow | replayed POSITION | probe: runs MirrorMaker 2 for a standby, and compares that with its source.
 
 MirrorMaker copies topics, records and the offsets of groups. `follow` adds what it leaves out: ACLs, a safe offset for
 each group whose own cannot be translated, and the proof that the standby has all records of a moment.
@@ -13,7 +13,7 @@ import signal
 import sys
 import time
 from collections import defaultdict
-from collections.abc import Collection
+from collections.abc import Callable, Collection
 from dataclasses import asdict, dataclass
 from pathlib import Path
 from typing import Any
@@ -26,6 +26,7 @@ STATE, ASKED, AUTHORITY = Path("/tmp/state"), Path("/tmp/asked"), Path("/etc/kaf
 IDENTITIES = "__mirror-topics"  # a group whose offsets have the ID of each of the source's topics as their metadata
 PAUSE_SECONDS, ANSWER_SECONDS, PATIENCE_SECONDS, TRANSLATION_SECONDS = 15, 13, 45, 4
 BEHIND = 3
+WRONG_ADDRESS = "The address of the source leads to another Kafka. Correct external.host of the source."
 Partition = tuple[str, int]
 
 
@@ -35,9 +36,10 @@ class MirrorFault(Exception):
 
 @dataclass
 class MirrorState:
-    """The standby has all that the source had at `complete`, and lacks `left` offsets of a later moment."""
+    """The standby has all that the cluster `source` had at `complete`, and lacks `left` offsets of a later moment."""
 
     complete: float = 0
+    source: str = ""
     left: int | None = None
     problem: str = ""
     failing_since: float = 0
@@ -97,7 +99,7 @@ class Mirror:
     """The source as its application user, and the standby as the brokers' own user, whom no fence stops."""
 
     def __init__(self) -> None:
-        self.state, self.refusal, self.is_configured = MirrorState.load(), "", False
+        self.state, self.source_id, self.refusal, self.is_configured = MirrorState.load(), "", "", False
         self.source = Brokers({
             "bootstrap.servers": os.environ["SOURCE"], "error_cb": self._note,
             "ssl.ca.location": str(AUTHORITY) if AUTHORITY.exists() else "probe",
@@ -117,46 +119,58 @@ class Mirror:
             self.refusal = error.str()
 
     def configure(self) -> None:
-        """Make the standby read-only, and then start the connectors."""
-        fence = [
-            self.api.AclBinding(kind, "*", "literal", "User:*", "*", what, "deny") for kind, what in records.FENCED
-        ]
-        results(self.target.admin.create_acls(fence))
+        """Start the connectors."""
         known = self.target.group_offsets().items()
-        self.identities = {
-            topic: text for (topic, _), groups in known for name, _, text in groups if name == IDENTITIES
-        }
-        self.topics()
+        self.identities = {topic: text for (topic, _), all_ in known for name, _, text in all_ if name == IDENTITIES}
         for name, settings in connectors(self.source.login, self.target.login).items():
-            connect(
-                "PUT", f"/{name}/config", {"connector.class": f"org.apache.kafka.connect.mirror.{name}", **settings}
-            )
+            kind = {"connector.class": f"org.apache.kafka.connect.mirror.{name}"}
+            connect("PUT", f"/{name}/config", kind | settings)
         self.is_configured = True
 
     def topics(self) -> dict[str, Any]:
         """Return the source's topics that are mirrored."""
         try:
-            found = self.source.admin.list_topics(timeout=10).topics
+            found = self.source.admin.list_topics(timeout=10)
         except self.kafka.KafkaException as error:
             self.source.admin.poll(0)
             raise MirrorFault(f"The source does not answer: {self.refusal or error.args[0].str()}") from error
-        return {name: topic for name, topic in found.items() if not self.hidden.fullmatch(name)}
+        self.source_id = found.cluster_id
+        return {name: topic for name, topic in found.topics.items() if not self.hidden.fullmatch(name)}
+
+    def check_sides(self, acls: list[Any]) -> None:
+        """Refuse a pair in which the standby would not end up with the records of the source, whose ACLs are given."""
+        if sum(map(records.is_fence, self.target.acls())) < len(records.FENCED):
+            raise MirrorFault("The standby lacks the ACLs that keep it read-only.")
+        if any(records.is_fence(one) and one.restype.name == "GROUP" for one in acls):
+            raise MirrorFault(WRONG_ADDRESS)  # only a standby has that one
+        for one in acls:
+            is_own = one.principal in ("User:*", f"User:{self.source.login['sasl.username']}")
+            if is_own and one.permission_type.name == "DENY" and one.operation.name in ("DESCRIBE", "ALL"):
+                raise MirrorFault(
+                    f"An ACL of the source hides {one.name} from {one.principal}, and so from the mirror."
+                )
+        theirs, own = (side.default_retention() for side in (self.source, self.target))
+        if own >= 0 and not 0 <= theirs <= own:
+            raise MirrorFault("The standby deletes records sooner than the source. Raise its topics.retentionHours.")
 
     def compare(self, began: float) -> None:
         """Return when the standby has all that the source has now."""
+        topics, acls, placed_at = self.topics(), self.source.acls(), time.monotonic()
+        self.check_sides(acls)
         if not self.is_configured:
             self.configure()
-        is_fenced, topics = any(map(records.is_fence, self.source.acls())), self.topics()
         ends = self.offsets(self.source, partitions_of(topics), self.api.OffsetSpec.latest())
         while ends := self.missing(ends):
             if (left := sum(end - self.passed.get(one, 0) for one, end in ends.items())) != self.state.left:
-                self.state = MirrorState(self.state.complete, left)
+                self.state = MirrorState(self.state.complete, self.state.source, left)
                 self.state.save()
+            if time.monotonic() > placed_at + PATIENCE_SECONDS:  # the source may be lost before a long copy ends
+                self.copy_acls_and_groups()
+                placed_at = time.monotonic()
             time.sleep(0.5)
-        self.copy_acls()
-        self.place_groups(topics)
-        time.sleep(TRANSLATION_SECONDS if is_fenced else 0)  # for the last commits of the groups
-        self.state = MirrorState(began, 0)
+        self.copy_acls_and_groups()
+        time.sleep(TRANSLATION_SECONDS if any(map(records.is_fence, acls)) else 0)  # for the groups' last commits
+        self.state = MirrorState(began, self.source_id, 0)
 
     def offsets(self, brokers: Brokers, partitions: Collection[Partition], which: Any) -> dict[Partition, int]:
         """Return the first or the last offsets; the last ones include open transactions."""
@@ -187,7 +201,8 @@ class Mirror:
         consumer, waiting, end = self.source.consumer, set(partitions), time.monotonic() + 5
         consumer.assign([self.kafka.TopicPartition(*one, self.passed.get(one, 0)) for one in waiting])
         while waiting and time.monotonic() < end:
-            if (message := consumer.poll(0.2)) and (one := (message.topic(), message.partition())) in waiting:
+            message = consumer.poll(0.2)  # one without a value is false
+            if message is not None and (one := (message.topic(), message.partition())) in waiting:
                 if message.error() and message.error().code() != self.kafka.KafkaError._PARTITION_EOF:
                     raise self.kafka.KafkaException(message.error())
                 waiting.remove(one)
@@ -201,35 +216,29 @@ class Mirror:
         now = {name: str(one.topic_id) for name, one in found.items()}
         if replaced := [name for name in now if self.identities.get(name, now[name]) != now[name]]:
             raise MirrorFault(f"The topic {replaced[0]} was created anew on the source. Create the standby again.")
-        if now.keys() - self.identities.keys():
+        if now:  # each time, or the offsets would expire
             records.commit(self.target, IDENTITIES, [self.kafka.TopicPartition(name, 0, 0, now[name]) for name in now])
             self.identities |= now
 
-    def copy_acls(self) -> None:
-        """Make the standby's ACLs those of the source, apart from the fences."""
-        wanted, present = (
-            {one for one in side.acls() if not records.is_fence(one)} for side in (self.source, self.target)
-        )
+    def copy_acls_and_groups(self) -> None:
+        """Copy the ACLs but the fences. Let groups without an offset begin at the first record; MirrorMaker moves them."""
+        sides = self.source, self.target
+        wanted, present = ({one for one in side.acls() if not records.is_fence(one)} for side in sides)
         if wanted - present:
             results(self.target.admin.create_acls(list(wanted - present)))
-        if present - wanted:
-            results(
-                self.target.admin.delete_acls([self.api.AclBindingFilter(**vars_of(one)) for one in present - wanted])
-            )
-
-    def place_groups(self, topics: dict[str, Any]) -> None:
-        """Let groups without a translated offset begin at the first record. MirrorMaker moves them on if it can."""
-        placed, lacking = self.target.group_offsets(), defaultdict(list)
+        if revoked := [self.api.AclBindingFilter(**fields_of(one)) for one in present - wanted]:
+            results(self.target.admin.delete_acls(revoked))
+        placed, existing, lacking = self.target.group_offsets(), partitions_of(self.target.topics()), defaultdict(list)
         for partition, groups in self.source.group_offsets().items():
             for group in {name for name, *_ in groups} - {name for name, *_ in placed[partition]}:
-                if partition[0] in topics and not group.startswith("__"):
+                if partition in existing and not group.startswith("__"):
                     lacking[group].append(partition)
         for group, partitions in lacking.items():
             first = self.offsets(self.target, partitions, self.api.OffsetSpec.earliest())
             records.commit(self.target, group, [self.kafka.TopicPartition(*one, first[one]) for one in first])
 
 
-def vars_of(acl: Any) -> dict[str, Any]:
+def fields_of(acl: Any) -> dict[str, Any]:
     """Return the fields of an ACL."""
     names = ("restype", "name", "resource_pattern_type", "principal", "host", "operation", "permission_type")
     return {name: getattr(acl, name) for name in names}
@@ -270,17 +279,26 @@ def follow() -> None:
             time.sleep(0.1)
 
 
-def replayed() -> None:
-    """Exit with 0 if the standby soon has all that the source has now; else print how far it is."""
-    ASKED.touch()
-    asked = ASKED.stat().st_mtime
+def replayed(position: str) -> None:
+    """Exit with 0 if the standby soon reaches a position; else print how far it is.
+
+    A position is the source's cluster ID, which stands for now, or that and a token, for when this was first asked.
+    """
+    (source, _, token), end = position.partition(","), time.time() + ANSWER_SECONDS
+    first = ASKED.with_suffix(f".{token}") if token else ASKED
+    if not (token and first.exists()):
+        first.touch()
+        ASKED.touch()
+    asked = first.stat().st_mtime
     while (state := MirrorState.load()).complete < asked:
         if state.problem and time.time() > state.failing_since + PATIENCE_SECONDS:
             sys.exit(state.problem)
-        if time.time() > asked + ANSWER_SECONDS:
+        if time.time() > end:
             print(*([f"{state.complete:.0f}"] if state.complete else []), f"{state.left or 0} records left", sep="\n")
             sys.exit(BEHIND)
         time.sleep(0.1)
+    if state.source != source:
+        sys.exit(WRONG_ADDRESS)
 
 
 def probe() -> None:
@@ -290,4 +308,5 @@ def probe() -> None:
 
 
 if __name__ == "__main__":
-    {"follow": follow, "replayed": replayed, "probe": probe}[sys.argv[1]]()
+    verbs: dict[str, Callable[..., None]] = {"follow": follow, "replayed": replayed, "probe": probe}
+    verbs[sys.argv[1]](*sys.argv[2:])

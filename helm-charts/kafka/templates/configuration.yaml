@@ -5,6 +5,9 @@ metadata:
   {{- include "common.metadata" . | nindent 2 }}
 data:
   backup.json: {{ dict "topics" .Values.backup.topics "index" .Values.backup.index "mechanism" .Values.auth.mechanism | toJson | quote }}
+  {{- if .Values.standby.follow }}
+  follows: ""
+  {{- end }}
   {{- range $roles }}
   {{ . }}.properties: |
     {{- include "kafka.configuration" (dict "context" $ "role" .) | nindent 4 }}

@@ -7,13 +7,14 @@ import subprocess
 import time
 
 import pytest
-from confluent_kafka import Consumer, Producer, TopicPartition
+from confluent_kafka import Consumer, ConsumerGroupTopicPartitions, Producer, TopicPartition
 from confluent_kafka.admin import AdminClient, NewTopic
 
 from tests.cluster.path.second_cluster import second, second_kubeconfig, shared_store
 from tests.cluster.path.test_backups import SMALL, done, first_backup, kafka_index
 from tests.cluster.path.test_bound_elsewhere import binding
 from tests.support.command_line import CommandLine
+from tests.support.waiting import wait_for
 
 __all__ = ["kafka_index", "second", "shared_store"]
 pytestmark = [pytest.mark.cluster, pytest.mark.slow, pytest.mark.timeout(1500)]
@@ -49,6 +50,8 @@ def fill(kafka):
     """Write RECORDS after an aborted transaction, so that a restore cannot keep their offsets."""
     admin = AdminClient(kafka)
     admin.create_topics([NewTopic("orders", 2, config={"message.timestamp.type": "LogAppendTime"})])["orders"].result()
+    asked = [ConsumerGroupTopicPartitions("any", [TopicPartition("orders", 0)])]
+    wait_for(lambda: not admin.list_consumer_group_offsets(asked)["any"].exception(), "groups have a coordinator", 60)
     producer = Producer({**kafka, "transactional.id": "shop", "compression.type": "zstd"})
     producer.init_transactions(60)
     for records, end in (
