@@ -9,7 +9,16 @@ from scripts import checks, owed
 from scripts.slices import DATA_SAFETY, SLICES
 
 MOVE, WEBAPP, KAFKA = "services/moves/move.py", "helm-charts/webapp/values.yaml", "helm-charts/kafka/values.yaml"
-OF_MOVES = ["moves", "path-standby", "path-killed-operations", "practice-kills", "upgrades", "portal", "sets"]
+OF_MOVES = [
+    "moves",
+    "path-standby",
+    "kafka-standby",
+    "path-killed-operations",
+    "practice-kills",
+    "upgrades",
+    "portal",
+    "sets",
+]
 
 
 class Checkout:
@@ -79,7 +88,8 @@ def test_data_safety_comes_first_and_then_the_latest_change(checkout):
     checkout.record_all()
     for file in (MOVE, KAFKA, WEBAPP):
         checkout.commit(file)
-    assert checkout.owed()[:10] == ["worst-day", "backup-hooks-java", "kafka-failures", *OF_MOVES[:6], "path-deploy"]
+    of_kafka = ["worst-day", "backup-hooks-java", "kafka-standby", "kafka-failures"]
+    assert checkout.owed()[:11] == [*of_kafka, *OF_MOVES[:2], *OF_MOVES[3:7], "path-deploy"]
 
 
 @pytest.mark.parametrize("file", [MOVE, "services/moves/new.py"])
@@ -119,7 +129,7 @@ def test_nothing_starts_without_time_and_cluster_slices_need_the_tool(checkout, 
     assert checkout.take(minutes=1) == []
     monkeypatch.delenv("ANYWHERE_CLUSTER_TOOL")
     assert checkout.take(minutes=2) == ["practice-kills", "upgrades", "portal", "sets"]
-    assert checkout.owed() == OF_MOVES[:3]
+    assert checkout.owed() == OF_MOVES[:4]
 
 
 def test_images_that_fail_fail_the_slice(monkeypatch):

@@ -221,7 +221,7 @@ class Mirror:
             self.identities |= now
 
     def copy_acls_and_groups(self) -> None:
-        """Copy the ACLs but the fences. Let groups without an offset begin at the first record; MirrorMaker moves them."""
+        """Copy the ACLs but the fences. Put groups without an offset at the first record; MirrorMaker moves them on."""
         sides = self.source, self.target
         wanted, present = ({one for one in side.acls() if not records.is_fence(one)} for side in sides)
         if wanted - present:

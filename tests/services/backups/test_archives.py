@@ -259,7 +259,7 @@ def test_the_proxy_is_for_hosts_that_are_no_exception(host, is_proxied):
 @pytest.fixture
 def later(world):
     """Return a version that writes the next format."""
-    declaration = DECLARATION.replace("unit: rows", "format: 2")
+    declaration = DECLARATION.replace("unit: rows", "format: 2, assumesRole: true")
     files = {
         "values.yaml": VALUES + ARCHIVE_VALUES, "values.schema.json": SCHEMA, "templates/set.yaml": TEMPLATE,
         "package.yaml": PACKAGE + declaration, "plans/small.yaml": "replicas: 1\n", "templates/deployment.yaml": "",
@@ -270,6 +270,15 @@ def later(world):
 def test_a_restore_reads_the_format_of_an_upgrade_that_has_not_ended(world, service, later):
     assert restore_plans.plan(service, world.cluster, None).version == world.version
     world.change(service, version=later)
+    assert restore_plans.plan(Service.objects.get(pk=service.pk), world.cluster, None).version == later
+
+
+def test_with_a_role_a_restore_takes_a_version_that_can_assume_it(world, service, later):
+    given = {"endpoint": "https://s3.example.org", "bucket": "copies", "role": "arn:aws:iam::123456789012:role/backups"}
+    with pytest.raises(UserFault, match="cannot assume a role"):
+        actions.set_storage(world.organization, None, given, is_moved=True)
+    Service.objects.update(state="uninstalled")
+    actions.set_storage(world.organization, None, given, is_moved=True)
     assert restore_plans.plan(Service.objects.get(pk=service.pk), world.cluster, None).version == later
 
 
