@@ -5,9 +5,10 @@ from __future__ import annotations
 import random
 import subprocess
 import time
+from contextlib import closing, suppress
 
 import pytest
-from confluent_kafka import Consumer, ConsumerGroupTopicPartitions, Producer, TopicPartition
+from confluent_kafka import Consumer, KafkaException, Producer, TopicPartition
 from confluent_kafka.admin import AdminClient, NewTopic
 
 from tests.cluster.path.second_cluster import second, second_kubeconfig, shared_store
@@ -46,12 +47,18 @@ def read(kafka, group, count):
     return [(one.key(), one.value(), one.headers(), one.timestamp()[1]) for one in found]
 
 
+def has_coordinator(kafka):
+    """Return whether a group gets an answer. The first request creates the topic of the offsets, and may fail."""
+    with closing(Consumer({**kafka, "group.id": "any"})) as consumer, suppress(KafkaException):
+        return bool(consumer.committed([TopicPartition("orders", 0)], 20))
+    return False
+
+
 def fill(kafka):
     """Write RECORDS after an aborted transaction, so that a restore cannot keep their offsets."""
     admin = AdminClient(kafka)
     admin.create_topics([NewTopic("orders", 2, config={"message.timestamp.type": "LogAppendTime"})])["orders"].result()
-    asked = [ConsumerGroupTopicPartitions("any", [TopicPartition("orders", 0)])]
-    wait_for(lambda: not admin.list_consumer_group_offsets(asked)["any"].exception(), "groups have a coordinator", 60)
+    wait_for(lambda: has_coordinator(kafka), "groups have a coordinator", 60)
     producer = Producer({**kafka, "transactional.id": "shop", "compression.type": "zstd"})
     producer.init_transactions(60)
     for records, end in (
