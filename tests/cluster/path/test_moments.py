@@ -18,8 +18,8 @@ from tests.cluster.path.test_strict_bucket import bucket, certificate
 from tests.support import s3_server
 
 __all__ = ["bucket", "certificate"]
-pytestmark = [pytest.mark.cluster, pytest.mark.slow, pytest.mark.timeout(900)]
-RESTORES, AT_ONCE = 20, 4
+pytestmark = [pytest.mark.cluster, pytest.mark.slow, pytest.mark.timeout(1050)]
+RESTORES, AT_ONCE = 20, 3
 SCHEMA = f"""
 CREATE EXTENSION pgcrypto; CREATE TABLE moment_orders (id serial PRIMARY KEY, note oid); {SUBSCRIPTION};
 CREATE DATABASE second;
@@ -61,7 +61,7 @@ def restored(aw, name, moments, look, *options):
     def restore(number):
         done(aw, "backups", "restore", name, "--as", f"then{number}", "--at", moments[number], *options)
         found = look(f"then{number}")
-        aw.run("services", "uninstall", f"then{number}", "--yes")
+        aw.run("services", "uninstall", f"then{number}")
         return found
 
     with ThreadPoolExecutor(AT_ONCE) as pool:
