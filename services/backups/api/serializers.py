@@ -26,7 +26,7 @@ class BackupStorageIn(In):
     role = serializers.RegexField(
         r"^arn:aws[a-z-]*:iam::[0-9]{12}:role/[A-Za-z0-9+=,.@_/-]+$", max_length=600, required=False,
         help_text="In place of the keys: the ARN of an AWS role that pods assume with a token of their cluster.",
-        error_messages={"invalid": "This has to be the ARN of a role, such as arn:aws:iam::123456789012:role/backups."},
+        error_messages={"invalid": "This has to be the ARN of a role, which begins with arn:aws:iam."},
     )  # fmt: skip
     is_moved = serializers.BooleanField(default=False, help_text="The existing backups were copied to this bucket.")
 

@@ -60,5 +60,6 @@ def _lines(plan: dict[str, Any], cluster: str) -> list[str]:
     lines += [f"{name} stays, with its data: the {name} on {cluster} is bound instead." for name in plan["rebound"]]
     seconds = plan["interruption_seconds"]
     length = f"{seconds} seconds" if seconds < 120 else f"{ceil(seconds / 60)} minutes"
-    if_full = "" if all(one["is_measured"] for one in plan["services"]) else " if the volumes are full"
+    is_guess = any(one["moved_by"] == "volumes" and not one["is_measured"] for one in plan["services"])
+    if_full = " if the volumes are full" if is_guess else ""
     return [*lines, f"Expected interruption: about {length}{if_full}."]

@@ -71,7 +71,7 @@ export function StoragePage(): ReactElement {
     <>
       <SectionHead title="Backup storage" lead={storageTexts.purpose} />
       <QueryView query={query} what="the backup storage" isEmpty={({ bucket }) => !bucket} empty={empty}>
-        {({ endpoint, bucket, region }) => (
+        {({ endpoint, bucket, region, role }) => (
           <>
             <section className="card" aria-labelledby="bucket">
               <header>
@@ -87,6 +87,8 @@ export function StoragePage(): ReactElement {
                 <dd className="break">{endpoint}</dd>
                 <dt>Name</dt>
                 <dd className="break">{region ? `${bucket} (${region})` : bucket}</dd>
+                <dt>Signs in with</dt>
+                <dd className="break">{role || 'Access keys'}</dd>
                 <dt>Kept</dt>
                 <dd>{backupTexts.retention}</dd>
               </dl>
