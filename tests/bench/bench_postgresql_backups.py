@@ -71,14 +71,14 @@ def measure() -> Iterator[Result]:
         peer = bare("restore", "--type=none", "--process-max=2", f"--pg1-path={data}-bare")
         run("rm", "-r", f"{data}-bare"), run("sync")
         began = time.monotonic()
-        wait_for(client, client.post(f"{address}restore/", json={"name": "again"}), PATIENCE, PAUSE)
+        again = wait_for(client, client.post(f"{address}restore/", json={"name": "again"}), PATIENCE, PAUSE)
         whole = time.monotonic() - began
         assert sql("SELECT count(*) FROM pgbench_accounts", "again") == str(SCALE * 100_000)
         log = kubectl("-n", space, "logs", "again-0", "--all-containers", "--timestamps")
         start, end = (re.findall(rf"^(\S+) .*{text}", log, re.MULTILINE)[0] for text in ("restoring from", "LOG: "))
         ours = (parse_time(end) - parse_time(start)).total_seconds()
         yield _result("Restore", ours, peer, f"until the server starts; the whole install took {whole:.0f} s")
-        kubectl("-n", space, "delete", "statefulset,job", "-l", "app.kubernetes.io/instance=again")
+        wait_for(client, client.post(f"/api/v1/services/{again['subject']['id']}/uninstall/", json={}))
 
         sql(f"UPDATE pgbench_accounts SET abalance = 1 WHERE aid <= {SCALE * 1000}")
         wait_for(client, client.post(address, json={}), PATIENCE, PAUSE)

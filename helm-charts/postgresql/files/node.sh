@@ -15,7 +15,9 @@ case ${1:-} in
     ;;
 
   # A primary has started once it has its passwords, a replica once it streams, a standby once it answers: a rollout waits for that.
-  started) [ -e /tmp/prepared ] || [ -n "$(own "SELECT latest_end_lsn FROM pg_stat_wal_receiver")" ] || { is_standby && own SELECT; } ;;
+  started)
+    [ -s "$PGDATA/PG_VERSION" ] || exit 1  # a psql each second would slow a restore down
+    [ -e /tmp/prepared ] || [ -n "$(own "SELECT latest_end_lsn FROM pg_stat_wal_receiver")" ] || { is_standby && own SELECT; } ;;
 
   test-failover | promote)
     ! is_standby || { echo "Nothing was changed: a standby has no primary. Promote the standby as a whole." >&2; exit 1; }
