@@ -39,6 +39,9 @@ git_to_url:
   Git to URL: {noise: 0.25, ratio: 1.24}
 install_throughput:
   install throughput: {noise: 0.15, ratio: 0.839}
+kafka_backups:
+  Backup of 2000 MB: {noise: 0.25, ratio: 0.15}
+  Peak memory of the reader: {noise: 0.25, ratio: 1.0}
 kubernetes_client:
   list of 2 000 pods, CPU, beside the dynamic client: {noise: 0.25, ratio: 0.26}
   list of 2 000 pods, CPU, beside the official client: {noise: 0.25, ratio: 0.96}
@@ -55,6 +58,11 @@ model_drift:
   drift counting, 1000 rows a request: {noise: 0.15, ratio: 0.95}
 pgbench:
   pgbench through the Service: {noise: 0.5, ratio: 1.25}
+postgresql_backups:
+  Backup of 2000 MB: {noise: 0.25, ratio: 0.691}
+  Restore of 2000 MB: {noise: 0.25, ratio: 0.667}
+  Stored after 1 % of the rows changed: {noise: 0.5, ratio: 0.0204}
+  WAL archived: {noise: 0.25, ratio: 1.0}
 probe:
   Probe of PostgreSQL: {noise: 0.5, ratio: 0.778}
 reverse_proxy:

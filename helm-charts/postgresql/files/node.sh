@@ -1,6 +1,7 @@
 #!/bin/bash
 # Operations on a running server: node.sh role | lag | started | test-failover | promote
 set -uo pipefail
+# shellcheck source=servers.sh
 . /etc/postgresql/conf/servers.sh
 
 case ${1:-} in
