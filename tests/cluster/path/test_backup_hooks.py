@@ -223,7 +223,7 @@ kafka acls --add --deny-principal User:eve --operation DescribeConfigs --topic b
 seq 100 | kafka console-producer --topic orders
 """
 DESCRIBE = """
-kafka topics --describe | grep PartitionCount | sed 's/TopicId: [^\t]*//'
+kafka topics --describe --exclude-internal | grep PartitionCount | sed 's/TopicId: [^\t]*//'
 kafka acls --list
 """
 
