@@ -6,8 +6,6 @@ import time
 from datetime import UTC, datetime
 from typing import Any
 
-from django.db.models import Q
-
 from anywhere.clusters import selectors as clusters
 from anywhere.clusters.connection import access_of
 from anywhere.clusters.gateways import Gateways, open_cluster
@@ -19,7 +17,7 @@ from anywhere.kubernetes.release_health import service_health
 from anywhere.lib.log_context import ContextPool
 from services.adoption import errors, rules
 from services.adoption.operations import of_other_portals, refusal_of
-from services.core.models import Service, ServiceState
+from services.core.models import NEVER_APPLIED, Service, ServiceState
 from services.core.operations.release import ownership
 from services.core.operations.release.live_objects import read_live_objects
 from services.core.rules import names
@@ -37,7 +35,7 @@ def found_releases(cluster: Cluster, *, with_other_portals: bool = False) -> lis
     """
     known = set(
         Service.objects.filter(cluster__in=clusters.registrations(cluster), state=ServiceState.PRESENT)
-        .exclude(Q(release="none") & Q(applied_generation=0))
+        .exclude(NEVER_APPLIED)
         .values_list("namespace", "name")
     )
     guests = clusters.guest_namespaces(cluster)

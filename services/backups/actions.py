@@ -69,11 +69,15 @@ def changed_storage(organization: Organization, given: Mapping[str, str], *, is_
 
 def _check_login(organization: Organization, given: Mapping[str, str]) -> None:
     role = given.get("role")
-    wrong = [field for field in ("endpoint", "bucket") if not given.get(field)]
-    if wrong := wrong or [field for field in logins.KEYS if bool(given.get(field)) == bool(role)]:
-        raise errors.incomplete_storage(wrong[0])
-    services = Service.objects.filter(organization=organization, state=ServiceState.PRESENT)
-    archiving = services.filter(version__definition__backups__has_key="archive") if role else ()
+    is_needed = {"endpoint": True, "bucket": True, **dict.fromkeys(logins.KEYS, not role)}
+    for field, needed in is_needed.items():
+        if bool(given.get(field)) != needed:
+            raise errors.incomplete_storage(field)
+    if not role:
+        return
+    archiving = Service.objects.filter(
+        organization=organization, state=ServiceState.PRESENT, version__definition__backups__has_key="archive"
+    )
     if names := [one.name for one in archiving if selectors.needs_access_keys(one.version) and _uses_archive(one)]:
         raise errors.needs_access_keys(names)
 
