@@ -88,7 +88,7 @@ def environment(repository: VolumeRepository) -> dict[str, str]:
     return {
         "RESTIC_REPOSITORY": f"s3:{storage.endpoint}/{storage.bucket}/{repository.folder}",
         "RESTIC_PASSWORD": jobs.password(storage.keys["recovery_key"], repository.folder),
-        **logins.variables(storage.keys, storage.region or archives.default_region(storage.endpoint)),
+        **logins.variables(storage.keys, archives.signing_region(storage.endpoint, storage.region)),
         "AWS_DEFAULT_REGION": storage.region,
         "MAY_CREATE": "" if repository.backups.exists() else "yes",
         **network_variables(repository.service.organization_id),

@@ -16,6 +16,5 @@ def test_a_script_exits_only_where_that_is_certain(script: str, code: int) -> No
 
 @pytest.mark.parametrize("package", ["postgresql", "valkey", "kafka", "cassandra", "object-store"])
 def test_the_probe_of_a_bundled_package_passes_at_once(package: str) -> None:
-    (probe,) = yaml.safe_load((ROOT / "helm-charts" / package / "package.yaml").read_text())["probe"]
-    done = simulate(probe["command"])
-    assert (done.exit_code, done.seconds) == (0, 0)
+    probes = yaml.safe_load((ROOT / "helm-charts" / package / "package.yaml").read_text())["probe"]
+    assert {(done.exit_code, done.seconds) for done in (simulate(one["command"]) for one in probes)} == {(0, 0)}

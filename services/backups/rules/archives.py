@@ -91,10 +91,10 @@ def values(declared: Declared, secret: str, folder: str, source: str, moment: da
     return layer
 
 
-def default_region(endpoint: str) -> str:
-    """Return the region to sign requests for when the storage names none."""
+def signing_region(endpoint: str, named: str = "") -> str:
+    """Return the region to sign requests for: the one that the storage names, else that of its endpoint."""
     match = _AWS.search(endpoint)
-    return match[1] if match else "us-east-1"
+    return named or (match[1] if match else "us-east-1")
 
 
 def restored_from(declared: Declared, own: Mapping[str, Any]) -> tuple[str, str | None]:

@@ -16,7 +16,7 @@ SECONDS = 300
 def environment(given: Mapping[str, str]) -> dict[str, str]:
     """Return the variables of the script for a storage."""
     endpoint = given["endpoint"].rstrip("/")
-    region = given.get("region") or archives.default_region(endpoint)
+    region = archives.signing_region(endpoint, given.get("region", ""))
     return {"ENDPOINT": endpoint, "BUCKET": given["bucket"], "REGION": region, **logins.variables(given, region)}
 
 

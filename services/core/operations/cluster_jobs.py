@@ -100,7 +100,7 @@ class JobWait:
                 return why or "The cluster has not started it."
             if why != shown:
                 self.run.detail(step, ": ".join(filter(None, (label, shown := why))))
-            self.pause(1, 10)
+            self.pause(1, 3)
         return ""
 
     def pause(self, at_first: float, later: float) -> None:

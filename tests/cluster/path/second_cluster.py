@@ -30,6 +30,15 @@ def second_kubeconfig() -> str:
     return kubeconfig
 
 
+def stop_second(kubectl: Kubectl) -> None:
+    """Delete what the tests have put on the cluster, with its volumes, and stop it."""
+    try:
+        made = ("namespaces", "-l", "app.kubernetes.io/managed-by=anywhere")
+        kubectl("--kubeconfig", second_kubeconfig(), "delete", *made, "--timeout=60s", check=False)
+    finally:
+        _tool("down")
+
+
 @pytest.fixture(scope="module")
 def second(aw: CommandLine, kubectl: Kubectl) -> Iterator[Kubectl]:
     """Return kubectl for a cluster that is registered as `second`; what the tests put on it is deleted."""
@@ -44,11 +53,8 @@ def second(aw: CommandLine, kubectl: Kubectl) -> Iterator[Kubectl]:
         if "second" not in [cluster["name"] for cluster in aw.json("clusters", "list")]:
             aw.run("clusters", "add", "second", "--kubeconfig", kubeconfig)
         yield run
-        made = run("get", "namespaces", "-l", "app.kubernetes.io/managed-by=anywhere", "-o", "name").split()
-        if made:
-            run("delete", *made, "--timeout=60s", check=False)
     finally:
-        _tool("down")
+        stop_second(kubectl)
 
 
 @pytest.fixture(scope="module")

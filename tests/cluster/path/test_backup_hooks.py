@@ -244,7 +244,8 @@ def test_kafka_is_restored_with_its_topics_users_and_acls(
 
     users = [{"name": "shop", "topics": ["orders"], "may": ["read", "write"]}]
     values = {"resources": {"cpu": "50m"}, "topics": {"declared": [{"name": "orders"}]}, "users": users}
-    install("kafka", {**values, "backup": {"records": has_records}}, "small", *kafka_index)
+    values |= {"backup": {"records": has_records}, "standby": {"allowed": has_records}}  # then ACLs bind its own user
+    install("kafka", values, "small", *kafka_index)
     run(name, BY_HAND)
     before = run(name, DESCRIBE)
     assert all(text in str(before) for text in ("compact,delete", "max.message.bytes=5000", "User:eve", "User:shop"))

@@ -11,7 +11,7 @@ import pytest
 from confluent_kafka import Consumer, KafkaException, Producer, TopicPartition
 from confluent_kafka.admin import AdminClient, NewTopic
 
-from tests.cluster.path.second_cluster import second, second_kubeconfig, shared_store
+from tests.cluster.path.second_cluster import second, shared_store, stop_second
 from tests.cluster.path.test_backups import SMALL, done, first_backup, kafka_index
 from tests.cluster.path.test_bound_elsewhere import binding
 from tests.support.command_line import CommandLine
@@ -84,35 +84,38 @@ def test_three_engines_come_back_and_a_database_is_taken_over(
         return cluster(*pod, "REDISCLI_AUTH=$(cat /auth/password) valkey-cli", stdin=command).strip()
 
     port, exposed = outside()
+    lost = ("--cluster", "second")
     for package, service, more in (
-        ("kafka", "log", (*exposed, *kafka_index)),
-        ("postgresql", "db", ()),
-        ("valkey", "cache", ()),
+        ("kafka", "log", (*lost, *exposed, *kafka_index)),
+        ("postgresql", "db", lost),
+        ("valkey", "cache", lost),
+        ("postgresql", "books", ()),
     ):
         done(aw, "install", package, service, "--namespace", name, *SMALL, *more)
-    fill(kafka := login(kubectl, name, "log", port))
+    fill(kafka := login(second, name, "log", port))
     written, _ = read(kafka, "audit", len(RECORDS)), read(kafka, "billing", 1000)
-    sql(kubectl, "CREATE TABLE orders AS SELECT generate_series(1, 50000)")
-    valkey(kubectl, "SET greeting hello")
-    passwords = {one: binding(kubectl, name, f"{one}-binding")["password"] for one in ("db", "cache", "log")}
+    sql(second, "CREATE TABLE orders AS SELECT generate_series(1, 50000)")
+    valkey(second, "SET greeting hello")
+    passwords = {one: binding(second, name, f"{one}-binding")["password"] for one in ("db", "cache", "log")}
     for service in passwords:
         first_backup(aw, service)
         done(aw, "backups", "create", service)
-    aw.wait_for(lambda: all(aw.json("backups", "list", one)["is_recorded"] for one in passwords), 90, "the records")
+    first_backup(aw, "books")
+    services = ["books", *sorted(passwords)]
+    aw.wait_for(lambda: all(aw.json("backups", "list", one)["is_recorded"] for one in services), 90, "the records")
 
     for service, magic in (("db", b"PGDMP"), ("cache", b"VALKEY")):
         aw.run("backups", "download", service, "-o", str(tmp_path / service))
         assert (tmp_path / service).read_bytes().startswith((magic, b"REDIS"))
-    restore = ["kubectl", "-n", name, "exec", "-i", "db-0", "-c", "postgresql", "--", "pg_restore", "--file=-"]
+    restore = ["kubectl", "-n", name, "exec", "-i", "books-0", "-c", "postgresql", "--", "pg_restore", "--file=-"]
     dumped = subprocess.run(restore, input=(tmp_path / "db").read_bytes(), capture_output=True, check=True, timeout=60)
     assert b"\n50000\n" in dumped.stdout
 
     store, storage = binding(kubectl, shared_store, f"{shared_store}-binding"), aw.json("backups", "storage", "show")
     key = aw.json("backups", "storage", "recovery-key")["recovery_key"]
-    for service in ("log", "cache"):
-        done(aw, "services", "uninstall", service, "--delete-data", "--confirm", service, "--skip-backup")
+    stop_second(kubectl)
     new = CommandLine(fresh, tmp_path)
-    new.run("clusters", "add", "second", "--kubeconfig", second_kubeconfig())
+    new.run("clusters", "add", "real", "--kubeconfig", kubeconfig)
 
     def recover(recovery_key, code):
         place = (
@@ -128,31 +131,26 @@ def test_three_engines_come_back_and_a_database_is_taken_over(
 
     assert recover("0" * 64, 4)["error"]["code"] == "backup.not_recovered"
     began = time.monotonic()
-    assert recover(key, 0) == {"recovered": ["cache", "db", "log"], "left": []}
+    assert recover(key, 0) == {"recovered": services, "left": []}
     port, exposed = outside()
     for service, password in passwords.items():
         done(new, "backups", "restore", service, "--as", service, *(exposed if service == "log" else ()))
-        assert binding(second, name, f"{service}-binding")["password"] == password
+        assert binding(kubectl, name, f"{service}-binding")["password"] == password
     print(f"three services are back after {time.monotonic() - began:.0f} s")
-    assert (sql(second, "SELECT count(*) FROM orders"), valkey(second, "GET greeting")) == ("50000", "hello")
-    kafka = login(second, name, "log", port)
+    assert (sql(kubectl, "SELECT count(*) FROM orders"), valkey(kubectl, "GET greeting")) == ("50000", "hello")
+    kafka = login(kubectl, name, "log", port)
     assert [record[:3] for record in written] == RECORDS
     assert (read(kafka, "billing", len(RECORDS) - 1000), read(kafka, "new", len(RECORDS))) == (written[1000:], written)
-    second("delete", "namespace", name, "--wait=false")
 
-    new.run("clusters", "add", "real", "--kubeconfig", kubeconfig)
-    adopt, before = (
-        ("releases", "adopt", "db", "--cluster", "real", "--namespace", name),
-        aw.json("backups", "list", "db"),
-    )
-    started = kubectl("-n", name, "get", "pod", "db-0", "-o", "jsonpath={.metadata.uid}")
-    assert "--take-over" in new.json(*adopt, "--wait", code=None)["error"]["detail"]
-    done(new, *adopt, "--take-over")
-    done(new, "backups", "create", "db", "--cluster", "real")
-    done(new, "services", "change", "db", "--cluster", "real", "--set", "networkPolicy.clients=namespace")
-    after = new.json("backups", "list", "db", "--cluster", "real")["results"]
+    adopt, before = ("releases", "adopt", "books", "--namespace", name), aw.json("backups", "list", "books")
+    started = kubectl("-n", name, "get", "pod", "books-0", "-o", "jsonpath={.metadata.uid}")
+    assert "--take-over" in new.json(*adopt, "--cluster", "real", "--wait", code=None)["error"]["detail"]
+    done(new, *adopt, "--cluster", "real", "--take-over")
+    done(new, "backups", "create", "books")
+    done(new, "services", "change", "books", "--set", "networkPolicy.clients=namespace")
+    after = new.json("backups", "list", "books")["results"]
     assert [one["folder"] for one in after[1:]] == [one["folder"] for one in before["results"]]
-    assert kubectl("-n", name, "get", "pod", "db-0", "-o", "jsonpath={.metadata.uid}") == started
-    assert len(kubectl("-n", name, "get", "cronjobs", "-o", "name").split()) == 1
-    refused = aw.json("services", "change", "db", "--set", "settings.maxConnections=40", "--wait", code=None)
+    assert kubectl("-n", name, "get", "pod", "books-0", "-o", "jsonpath={.metadata.uid}") == started
+    assert len(kubectl("-n", name, "get", "cronjobs", "-o", "name").split()) == len(services)
+    refused = aw.json("services", "change", "books", "--set", "settings.maxConnections=40", "--wait", code=None)
     assert refused["error"]["code"] == "preflight.name_taken"

@@ -219,7 +219,7 @@ def test_moments_that_the_archive_cannot_have_are_refused(world, service):
     [("s3.eu-central-1.amazonaws.com", "eu-central-1"), ("s3.amazonaws.com", "us-east-1"), ("files:8333", "us-east-1")],
 )
 def test_the_region_follows_from_the_endpoint(host, region):
-    assert archives.default_region(f"https://{host}") == region
+    assert archives.signing_region(f"https://{host}") == region
 
 
 def test_it_is_restored_after_its_cluster_was_removed_from_the_portal(world, service):

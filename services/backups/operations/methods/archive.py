@@ -161,7 +161,7 @@ def _apply_secret(gateways: Gateways, service: Service, row: ServiceArchive) -> 
     entries = {
         "endpoint": storage.endpoint,
         "bucket": storage.bucket,
-        "region": storage.region or archives.default_region(storage.endpoint),
+        "region": archives.signing_region(storage.endpoint, storage.region),
         "access-key-id": storage.keys["access_key_id"],
         "secret-access-key": storage.keys["secret_access_key"],
         "role": storage.role,
