@@ -96,10 +96,8 @@ def finish(
         if ref.name in outcomes:
             continue
         # A quota may be full for minutes, with another backup or a rolling update.
-        why = waits[ref].until(
-            lambda job, _: cluster_jobs.has_ended(job), step, cluster_jobs.START_SECONDS, repository.volume
-        )
-        ended = None if why else outcome(kubernetes, repository, kubernetes.get(ref))
+        why = waits[ref].until(cluster_jobs.is_done, step, cluster_jobs.START_SECONDS, repository.volume)
+        ended = None if why else _outcome(kubernetes, repository, kubernetes.get(ref))
         outcomes[ref.name] = asdict(ended or JobOutcome([], f"Its job did not start: {why}"[:500]))
         run.add_to_input(ended_jobs=outcomes)
     for ref in started.values():
@@ -109,9 +107,12 @@ def finish(
 
 
 def outcome(kubernetes: KubernetesGateway, repository: VolumeRepository, job: Object) -> JobOutcome | None:
-    """Return how a job ended, by the log of the container that failed, else of the last one; None while it runs."""
-    if not cluster_jobs.has_ended(job):
-        return None
+    """Return how a job ended; None while it runs."""
+    return _outcome(kubernetes, repository, job) if cluster_jobs.has_ended(job) else None
+
+
+def _outcome(kubernetes: KubernetesGateway, repository: VolumeRepository, job: Object) -> JobOutcome:
+    """Read the log of the container that failed, else of the last one."""
     lines = []
     if pod := cluster_jobs.last_pod(kubernetes, Ref.named("Job", name_of(job), job["metadata"]["namespace"])):
         failed = (

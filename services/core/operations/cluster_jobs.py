@@ -41,6 +41,12 @@ def has_ended(job: Object) -> bool:
     return is_condition_true(job, "Complete") or is_condition_true(job, "Failed")
 
 
+def is_done(job: Object, pod: Object) -> bool:
+    """Return whether a Job has ended or all containers of its pod have succeeded, which the Job shows seconds later."""
+    codes = {mapping_at(state, "terminated").get("exitCode") for state in states(pod).values()}
+    return has_ended(job) or (codes == {0} and bool(mappings_at(pod, "status", "containerStatuses")))
+
+
 def last_pod(kubernetes: KubernetesGateway, job: Ref) -> Object:
     """Return the newest pod of a Job; empty while it has none."""
     selector = f"batch.kubernetes.io/job-name={job.name}"
