@@ -189,6 +189,23 @@ drill:
 download:
   - extension: dump
     command: [bash, -c, 'PGDATABASE=$APP_DATABASE exec pg_dump --format=custom --host=/var/run/postgresql --username=postgres']
+import:
+  - schemes: [postgresql, postgres]
+    takesFiles: true
+    files: [import/import.sh, import/sessions.sh, import/check.sh, import/check.sql, import/portable.awk]
+    command: bash /import/import.sh
+    lag:
+      - bash
+      - -c
+      - |
+        PGPASSWORD=$(cat /etc/postgresql/auth/admin-password) psql -XAtqw -v ON_ERROR_STOP=1 -v VERBOSITY=terse -h "$SERVICE" -U postgres -d postgres <<'SQL'
+        SELECT subconninfo AS login, subslotname AS slot, EXISTS (SELECT FROM pg_stat_subscription WHERE subid = s.oid AND pid > 0) AS applies
+          FROM pg_subscription s WHERE subname LIKE 'anywhere\_import\_%' \gset
+        \connect -reuse-previous=off :login
+        SELECT coalesce((SELECT CASE WHEN :'applies' THEN greatest(pg_current_wal_lsn() - confirmed_flush_lsn, 0)::text
+          ELSE 'It applies no changes. Its logs say why; after a change of the schema, start the import again.' END
+          FROM pg_replication_slots WHERE slot_name = :'slot'), 'The source has lost the replication slot. Start the import again.')
+        SQL
 rebuild:
   - component: server
     when: {path: replicas, above: 1}
