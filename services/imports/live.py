@@ -53,6 +53,6 @@ def measure(row: ServiceImport, now: datetime) -> None:
                 problem = " ".join(ran.error_lines) if lag is None else ""
     except AppError as error:
         problem = f"{error.title}. {error.detail}"
-    ServiceImport.objects.filter(selectors.FOLLOWING, pk=row.pk).update(
-        lag_bytes=lag, measured_at=now, problem=problem[:600], failing_since=(row.failing_since or now) if problem else None
-    )  # fmt: skip
+    since = (row.failing_since or now) if problem else None
+    following = ServiceImport.objects.filter(selectors.FOLLOWING, pk=row.pk)
+    following.update(lag_bytes=lag, measured_at=now, problem=problem[:600], failing_since=since)

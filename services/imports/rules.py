@@ -13,10 +13,9 @@ from services.backups.rules.jobs import Object
 Declared = Mapping[str, Any]  # an entry of a package's `import`
 LABEL, FOLDER, FILE = "anywhere/import", "/import", "/pipe/dump"
 LEVELS = {"blocker": "error", "warning": "warning", "note": "note"}
-SILENT_SECONDS = 900
-RECEIVE = f"""touch $FILE
+RECEIVE = """touch $FILE
 while [ "$(wc -c <$FILE)" -lt "$FILE_BYTES" ]; do
-  [ -n "$(find $FILE -mmin -{SILENT_SECONDS // 60})" ] || {{ echo "The rest of the file has not arrived." >&2; exit 1; }}
+  [ -n "$(find $FILE -mmin -15)" ] || { echo "The rest of the file has not arrived." >&2; exit 1; }
   sleep 1
 done
 """
@@ -34,7 +33,11 @@ def source_of(uri: str, schemes: Sequence[str]) -> dict[str, str]:
         host, port, query = parts.hostname or "", parts.port, dict(parse_qsl(parts.query))
     except ValueError:
         parts = None
-    if parts is None or "@" in parts.path + parts.fragment or ("@" in parts.query and not (parts.username or parts.path)):
+    if (
+        parts is None
+        or "@" in parts.path + parts.fragment
+        or ("@" in parts.query and not (parts.username or parts.path))
+    ):
         raise ValueError(f"The URI cannot be read. {example} Write / ? # [ ] in a password as %2F %3F %23 %5B %5D.")
     if parts.scheme not in schemes or not _HOST.fullmatch(host):
         raise ValueError(f"This is not the URI of one server that this service imports from. {example}")

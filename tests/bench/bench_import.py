@@ -26,7 +26,11 @@ def measure() -> Iterator[Result]:
     if not (os.environ.get("KUBECONFIG") and PROGRAMS.exists()):
         print("  import: left out, it needs the cluster of $KUBECONFIG and Debian's postgresql", flush=True)
         return
-    with portal_on_cluster() as (_, client), some_namespace() as space, outside_server("shop", address_for_pods()) as source:
+    with (
+        portal_on_cluster() as (_, client),
+        some_namespace() as space,
+        outside_server("shop", address_for_pods()) as source,
+    ):
         fill = [PROGRAMS / "pgbench", "--initialize", "--init-steps=dtGvp", f"--scale={MEGABYTES // 15}", source.uri()]
         subprocess.run(fill, check=True, capture_output=True, timeout=PATIENCE)
         database = install(client, "postgresql", "db", space, plan="small", values={"resources": {"memory": "1Gi"}})

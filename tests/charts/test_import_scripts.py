@@ -55,7 +55,7 @@ class Importer:
 
     def __call__(self, verb, code=0, **variables):
         with self.start(verb, **variables) as process:
-            output = process.communicate(timeout=120)[0]
+            output = process.communicate(timeout=60)[0]
         assert (process.returncode, "secret" in output) == (code, False), output
         return output
 
@@ -134,7 +134,11 @@ def test_a_finish_that_is_refused_or_fails_leaves_the_source_writable_and_cancel
     assert "violates check constraint" in run("finish", code=1)
     assert (source.sql(READ_ONLY), len(source.sql(LEFT))) == ([("off",)], 2)
     run("cancel")
-    assert (source.sql(LEFT), run.target.sql(RIGHTS), run.target.sql("TABLE counter")) == ([], [(False, False, 0)], [(0,)])
+    assert (source.sql(LEFT), run.target.sql(RIGHTS), run.target.sql("TABLE counter")) == (
+        [],
+        [(False, False, 0)],
+        [(0,)],
+    )
 
 
 def test_a_row_that_differs_is_reported(run):

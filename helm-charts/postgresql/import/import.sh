@@ -11,7 +11,7 @@ here=$(dirname "$0") work=$(mktemp -d)
 . "$here/check.sh"
 dump=(theirs pg_dump --no-owner --no-acl --no-tablespaces --encoding=UTF8) begin="BEGIN ISOLATION LEVEL REPEATABLE READ READ ONLY;"
 undo=:
-trap '[ $? = 0 ] || { $undo; exit 1; }' EXIT
+trap 'code=$?; rm -rf "$work"; [ $code = 0 ] || { $undo; exit 1; }' EXIT
 
 portable() { LC_ALL=C awk -f "$here/portable.awk"; }
 schema_digest() { "${dump[@]}" --schema-only "$@" | portable | grep -avE '^(--|$)' | md5sum; }

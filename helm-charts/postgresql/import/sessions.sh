@@ -1,4 +1,4 @@
-# shellcheck shell=bash disable=SC2034  # the scripts that source it use its variables
+# shellcheck shell=bash disable=SC2034,SC2154  # import.sh sources it
 # The three logins of an import: at the source, and here as the superuser and as the application's user.
 name=anywhere_import_$IMPORT_ID auth=${AUTH_FOLDER:-/etc/postgresql/auth}
 export PGAPPNAME=$name PGCONNECT_TIMEOUT=15 PGCLIENTENCODING=UTF8
@@ -26,7 +26,7 @@ sql() { psql -XAtqw -v ON_ERROR_STOP=1 -v VERBOSITY=terse -v "name=$name" -v "ap
 # Takes statements and a command. Keeps its session open until this script ends, and sets $held to the first line of its answer.
 hold() {
   local answer
-  exec {answer}< <("${@:2}" < <(echo "$1"; while kill -0 $$ 2>/dev/null; do sleep 1; done))
+  exec {answer}< <("${@:2}" < <(echo "$1"; while [ -d "$work" ]; do sleep 0.2; done))
   read -r -u "$answer" held
 }
 

@@ -34,7 +34,10 @@ class ImportOfService(ApiView):
     def get(self, request: ApiRequest, id: UUID) -> Response:
         """Return its latest import, with the findings of the check and the lag."""
         service = get_service(request.user, id)
-        found = {"refusal": selectors.why_no_import(service), "latest": selectors.rows().filter(service=service).first()}
+        found = {
+            "refusal": selectors.why_no_import(service),
+            "latest": selectors.rows().filter(service=service).first(),
+        }
         return self.show(serializers.ServiceImportOut, found | selectors.sources_of(selectors.declared(service)))
 
     @extend_schema(operation_id="imports_start", request=serializers.StartImportIn, responses={202: OperationOut})

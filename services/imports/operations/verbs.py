@@ -123,7 +123,10 @@ class VerbOutput:
     def _take(self, kind: str, text: str) -> None:
         run = self.run
         if kind in rules.LEVELS:
-            findings, finding = load(run).findings, {"level": rules.LEVELS[kind], "text": redact.text(text, run.secrets)}
+            findings, finding = (
+                load(run).findings,
+                {"level": rules.LEVELS[kind], "text": redact.text(text, run.secrets)},
+            )
             if finding not in findings and len(findings) < MOST_FINDINGS:
                 save(run, findings=[*findings, finding])
                 run.log(text, level="warning" if kind == "warning" else "info", step=self.step)
@@ -135,6 +138,8 @@ class VerbOutput:
             save(run, pause_seconds=rules.seconds(text))
         elif kind == "cut-over":
             save(run, pause_seconds=rules.seconds(text))
-            run.log(f"Writes paused for {text} s. Point your apps at this service now.", level="warning", step=self.step)
+            run.log(
+                f"Writes paused for {text} s. Point your apps at this service now.", level="warning", step=self.step
+            )
         elif kind == "finished":
             save(run, **FINISHED)

@@ -20,6 +20,7 @@ from tests.support.build_sources import address_for_pods
 from tests.support.import_sources import AWKWARD, LEFT, PROGRAMS, needs_postgresql, outside_server, writing
 
 pytestmark = [pytest.mark.cluster, pytest.mark.slow, pytest.mark.timeout(900), needs_postgresql]
+KINDS = "RPUSH l a b\nSADD s a b\nHSET h a b\nZADD z 0.1 a\nXADD x * a b\nXGROUP CREATE x g 0\nSELECT 3\nSET t a EX 9000"
 NOISE = "CREATE TABLE noise AS SELECT n, md5(random()::text) FROM generate_series(1, 600000) n; ALTER TABLE noise ADD PRIMARY KEY (n)"  # noqa: E501
 
 
@@ -62,8 +63,10 @@ def test_postgresql_is_imported_under_writes_although_its_pods_are_killed(aw, ku
         kubectl("-n", name, "delete", "pods", "-l", "anywhere/import")
         aw.run("operations", "watch", started["id"])
         kubectl("-n", name, "delete", "pod", f"{name}-0")
-        back = time.time() + 10
-        aw.wait_for(lambda: (now := latest())["lag_bytes"] is not None and parse_time(now["measured_at"]).timestamp() > back, 120)  # fmt: skip # noqa: E501
+        written = len(writer.ids)
+        kubectl("-n", name, "rollout", "status", f"statefulset/{name}")
+        aw.wait_for(lambda: int(sql("SELECT count(*) FROM writes")[0]) > written, 60, "it follows again")
+        aw.wait_for(lambda: latest()["lag_bytes"] is not None, 60, "the lag is measured")
         assert re.search(r"follows postgres://shop@.* behind", aw.run("import", "show", name))
         assert aw.json("services", "uninstall", name, code=None)["error"]["code"] == "import.unfinished"
 
@@ -95,11 +98,12 @@ def test_valkey_is_imported_from_a_running_server(aw, kubectl, name):
     def ask(service, commands):
         login = binding(kubectl, name, f"{service}-binding")
         lines = f"AUTH {login['username']} {login['password']}\n{commands}\n"
-        return kubectl("-n", name, "exec", "-i", f"{service}-0", "-c", "valkey", "--", "valkey-cli", stdin=lines).split()
+        return kubectl(
+            "-n", name, "exec", "-i", f"{service}-0", "-c", "valkey", "--", "valkey-cli", stdin=lines
+        ).split()
 
     done(aw, "install", "valkey", "old", "--namespace", name, *SMALL)
-    kinds = "RPUSH l a b\nSADD s a b\nHSET h a b\nZADD z 0.1 a\nXADD x * a b\nXGROUP CREATE x g 0\nSELECT 3\nSET t a EX 9000"
-    ask("old", f"MSET {' '.join(f'key{number} {number}' for number in range(3000))}\n{kinds}")
+    ask("old", f"MSET {' '.join(f'key{number} {number}' for number in range(3000))}\n{KINDS}")
     assert "trial copy" in aw.run("import", name, "--from-stdin", stdin=binding(kubectl, name, "old-binding")["uri"])
     ask("old", "DEL key7\nSET key8 later")
     assert "3005 keys are equal" in aw.run("import", "finish", name, "--yes")

@@ -40,8 +40,12 @@ app = typer.Typer(cls=StartByDefault, no_args_is_help=True)
 @app.command("start")
 def start(
     name: Annotated[str, typer.Argument(help="An empty service, or the name of a new one.")],
-    cluster: Annotated[str, typer.Option(help="Needed when there are several.", autocompletion=completion.clusters)] = "",
-    from_stdin: Annotated[bool, typer.Option("--from-stdin", help="Read the source's URI from standard input.")] = False,
+    cluster: Annotated[
+        str, typer.Option(help="Needed when there are several.", autocompletion=completion.clusters)
+    ] = "",
+    from_stdin: Annotated[
+        bool, typer.Option("--from-stdin", help="Read the source's URI from standard input.")
+    ] = False,
     file: Annotated[Path | None, typer.Option(help="A dump file.", exists=True, dir_okay=False)] = None,
     check: Annotated[bool, typer.Option("--check", help="Only check the source.")] = False,
     package: Annotated[str, typer.Option(help="Of a new service; by default the one for the source.")] = "",
@@ -52,7 +56,9 @@ def start(
 ) -> int:
     """Check a database and copy it into a service. The word start may be left out."""
     if file and (from_stdin or check or not file.stat().st_size):
-        raise errors.unreadable("The file cannot be imported", str(file), "It is empty, or --from-stdin or --check is set.")
+        raise errors.unreadable(
+            "The file cannot be imported", str(file), "It is empty, or --from-stdin or --check is set."
+        )
     client, uri = connected(), files.read("-", "The URI cannot be read").strip() if from_stdin else ""
     try:
         service = client.service(name, cluster, namespace)
@@ -77,7 +83,9 @@ def start(
 def _package_for(client: Client, uri: str) -> str:
     """Return the portal's own package for a source: no other gets its password unless it is named."""
     scheme = uri.strip("'\"").partition("://")[0].lower()
-    found = [one for one in client.get(f"{client.org}import-packages/")["results"] if one["package"].startswith("anywhere/")]
+    found = [
+        one for one in client.get(f"{client.org}import-packages/")["results"] if one["package"].startswith("anywhere/")
+    ]
     for one in found:
         if scheme in one["schemes"] if uri else one["takes_files"]:
             return str(one["package"])
@@ -171,7 +179,11 @@ def finish(
 
 @app.command("cancel")
 def cancel(
-    name: ServiceName, cluster: ClusterOfService = "", namespace: Namespace = "", wait: Waits = True, timeout: Timeout = 900
+    name: ServiceName,
+    cluster: ClusterOfService = "",
+    namespace: Namespace = "",
+    wait: Waits = True,
+    timeout: Timeout = 900,
 ) -> int:
     """End an import, and remove what it has put at the source. A complete copy stays."""
     client = connected()
