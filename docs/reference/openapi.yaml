@@ -19387,7 +19387,7 @@ components:
       description: An error, warning or note reported before an action.
       properties:
         level:
-          $ref: '#/components/schemas/LevelDbbEnum'
+          $ref: '#/components/schemas/FindingLevelEnum'
         code:
           type: string
         title:
@@ -19407,6 +19407,12 @@ components:
       - fix
       - level
       - title
+    FindingLevelEnum:
+      enum:
+      - error
+      - warning
+      - note
+      type: string
     FollowChannelRequest:
       type: object
       description: The channel to follow; empty for none.
@@ -19917,7 +19923,8 @@ components:
         findings:
           type: array
           items:
-            $ref: '#/components/schemas/ImportFinding'
+            $ref: '#/components/schemas/Finding'
+          description: An error keeps the copy from starting.
         follows:
           type: boolean
           description: Whether changes are replicated. If not, the finish copies all
@@ -19953,17 +19960,6 @@ components:
       - received_bytes
       - source
       - stage
-    ImportFinding:
-      type: object
-      description: What the import has found out. An error keeps it from starting.
-      properties:
-        level:
-          $ref: '#/components/schemas/LevelDbbEnum'
-        text:
-          type: string
-      required:
-      - level
-      - text
     ImportPartRequest:
       type: object
       description: A part of a dump file, of at most 16 MB.
@@ -20693,12 +20689,6 @@ components:
       - key
       - path
       - secret
-    LevelDbbEnum:
-      enum:
-      - error
-      - warning
-      - note
-      type: string
     Link:
       type: object
       description: A link of a package.

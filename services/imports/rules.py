@@ -83,6 +83,11 @@ def read(line: str) -> tuple[str, str]:
     return (match[1], match[2][:1000]) if match else ("", line[:1000])
 
 
+def finding(kind: str, text: str) -> dict[str, str]:
+    """Return a line as a finding."""
+    return {"level": LEVELS[kind], "code": "import", "title": text, "detail": "", "fix": ""}
+
+
 def seconds(text: str) -> float | None:
     """Return a number of seconds that a verb has printed."""
     return float(text) if re.fullmatch(r"[0-9]{1,9}(\.[0-9]+)?", text) else None

@@ -6386,7 +6386,7 @@ export interface components {
         };
         /** @description An error, warning or note reported before an action. */
         Finding: {
-            level: components["schemas"]["LevelDbbEnum"];
+            level: components["schemas"]["FindingLevelEnum"];
             code: string;
             title: string;
             detail: string;
@@ -6395,6 +6395,8 @@ export interface components {
             /** @description Kubernetes objects that fix it when they are applied. */
             manifest?: string;
         };
+        /** @enum {string} */
+        FindingLevelEnum: "error" | "warning" | "note";
         /** @description The channel to follow; empty for none. */
         FollowChannelRequest: {
             channel: string;
@@ -6599,7 +6601,8 @@ export interface components {
             file_bytes: number;
             /** @description Null until the file may be sent. */
             received_bytes: number | null;
-            findings: components["schemas"]["ImportFinding"][];
+            /** @description An error keeps the copy from starting. */
+            findings: components["schemas"]["Finding"][];
             /** @description Whether changes are replicated. If not, the finish copies all again. */
             follows: boolean;
             /**
@@ -6613,11 +6616,6 @@ export interface components {
             /** @description Why it does not follow. */
             problem: string;
             operation: components["schemas"]["OperationLine"] | null;
-        };
-        /** @description What the import has found out. An error keeps it from starting. */
-        ImportFinding: {
-            level: components["schemas"]["LevelDbbEnum"];
-            text: string;
         };
         /** @description A part of a dump file, of at most 16 MB. */
         ImportPartRequest: {
@@ -6906,8 +6904,6 @@ export interface components {
             secret: string;
             key: string;
         };
-        /** @enum {string} */
-        LevelDbbEnum: "error" | "warning" | "note";
         /** @description A link of a package. */
         Link: {
             title: string;

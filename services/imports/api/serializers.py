@@ -4,9 +4,9 @@ from __future__ import annotations
 
 from rest_framework import serializers
 
+from anywhere.clusters.api.serializers import FindingOut
 from anywhere.lib.api.serializers import In, Out
 from anywhere.operations.api.serializers import OperationLineOut
-from services.imports import rules
 from services.imports.models import ImportStage
 
 
@@ -27,13 +27,6 @@ class ImportPartIn(In):
     part = serializers.FileField()
 
 
-class ImportFindingOut(Out):
-    """What the import has found out. An error keeps it from starting."""
-
-    level = serializers.ChoiceField(choices=[*rules.LEVELS.values()])
-    text = serializers.CharField()
-
-
 class ImportOut(Out):
     """An import."""
 
@@ -41,7 +34,7 @@ class ImportOut(Out):
     source = serializers.CharField(allow_blank=True, help_text="Its URI without the password; empty for a file.")  # type: ignore[assignment]
     file_bytes = serializers.IntegerField()
     received_bytes = serializers.IntegerField(allow_null=True, help_text="Null until the file may be sent.")
-    findings = ImportFindingOut(many=True)
+    findings = FindingOut(many=True, help_text="An error keeps the copy from starting.")
     follows = serializers.BooleanField(help_text="Whether changes are replicated. If not, the finish copies all again.")
     pause_seconds = serializers.FloatField(allow_null=True, help_text="Estimated; measured once it is finished.")
     lag_bytes = serializers.IntegerField(allow_null=True)

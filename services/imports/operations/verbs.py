@@ -123,10 +123,7 @@ class VerbOutput:
     def _take(self, kind: str, text: str) -> None:
         run = self.run
         if kind in rules.LEVELS:
-            findings, finding = (
-                load(run).findings,
-                {"level": rules.LEVELS[kind], "text": redact.text(text, run.secrets)},
-            )
+            findings, finding = load(run).findings, rules.finding(kind, redact.text(text, run.secrets))
             if finding not in findings and len(findings) < MOST_FINDINGS:
                 save(run, findings=[*findings, finding])
                 run.log(text, level="warning" if kind == "warning" else "info", step=self.step)

@@ -8,7 +8,6 @@ from __future__ import annotations
 import os
 import re
 import subprocess
-import time
 from pathlib import Path
 
 import pytest
@@ -20,7 +19,7 @@ from tests.support.build_sources import address_for_pods
 from tests.support.import_sources import AWKWARD, LEFT, PROGRAMS, needs_postgresql, outside_server, writing
 
 pytestmark = [pytest.mark.cluster, pytest.mark.slow, pytest.mark.timeout(900), needs_postgresql]
-KINDS = "RPUSH l a b\nSADD s a b\nHSET h a b\nZADD z 0.1 a\nXADD x * a b\nXGROUP CREATE x g 0\nSELECT 3\nSET t a EX 9000"
+KINDS = "RPUSH l a b\nSADD s a b\nHSET h a b\nZADD z 0.1 a\nXADD x * a b\nXGROUP CREATE x g 0\nSELECT 3\nSET t a EX 900"
 NOISE = "CREATE TABLE noise AS SELECT n, md5(random()::text) FROM generate_series(1, 600000) n; ALTER TABLE noise ADD PRIMARY KEY (n)"  # noqa: E501
 
 
@@ -108,4 +107,4 @@ def test_valkey_is_imported_from_a_running_server(aw, kubectl, name):
     ask("old", "DEL key7\nSET key8 later")
     assert "3005 keys are equal" in aw.run("import", "finish", name, "--yes")
     found = ask(name, "GET key8\nEXISTS key7\nXGROUP DESTROY x g\nSELECT 3\nTTL t")
-    assert (found[1:4], 8000 < int(found[5]) < 9000) == (["later", "0", "1"], True)
+    assert (found[1:4], 600 < int(found[5]) < 900) == (["later", "0", "1"], True)

@@ -84,7 +84,7 @@ def test_a_source_is_checked_copied_and_replaced_and_its_password_is_gone(world,
     assert run(world, service, uri=URI, check_only=True).state == "succeeded"
     shown = latest(world, service)
     assert (shown["stage"], shown["source"]) == ("checked", "sql://shop@db.example.com:5433/shop")
-    assert shown["findings"] == [{"level": "note", "text": "It is small."}]
+    assert [(one["level"], one["title"]) for one in shown["findings"]] == [("note", "It is small.")]
     assert (run(world, service).state, world.cell.variables["FOLLOWS"]) == ("succeeded", "yes")
     assert (world.cell.variables["SOURCE_PASSWORD"], uninstalling(world, service)) == ("hun/ter2", "import.unfinished")
     assert "ter2" not in json.dumps(world.cell.jobs)
@@ -144,7 +144,7 @@ def test_a_service_can_be_uninstalled_once_cancelling_was_tried(world, service):
 def test_the_lag_is_measured_and_a_lasting_problem_alerts(world, service):
     run(world, service, uri=URI)
     for printed, lag, alerts in (("2048", 2048, 0), ("It applies no changes.", None, 1)):
-        world.cell.answers["lag"] = SimulatedResult(0, [(STDOUT, printed)])
+        world.cell.answers["lag"] = SimulatedResult(output=((STDOUT, printed),))
         tasks.measure_import(str(ServiceImport.objects.get().pk))
         later = list(observations.stalled_imports([], timezone.now() + timedelta(minutes=3)))
         assert (latest(world, service)["lag_bytes"], len(later)) == (lag, alerts)

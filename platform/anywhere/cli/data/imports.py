@@ -123,7 +123,7 @@ def _follow(client: Client, service: Any, operation: Any, wait: bool, timeout: f
 def _print(name: str, latest: dict[str, Any], levels: tuple[str, ...] = (*STYLES,)) -> None:
     for finding in latest["findings"]:
         if finding["level"] in levels:
-            output.out.print(Text(finding["text"], STYLES[finding["level"]]), soft_wrap=True)
+            output.out.print(Text(finding["title"], STYLES[finding["level"]]), soft_wrap=True)
     output.out.print(Text(_state(name, latest)), soft_wrap=True)
 
 

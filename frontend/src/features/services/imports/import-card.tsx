@@ -124,8 +124,8 @@ export function ImportCard({ service, org }: ServiceProps): ReactElement | null 
       </p>
       {findings.length > 0 && (
         <ul className="ticks pad">
-          {findings.map(({ level, text }) => (
-            <FindingItem key={text} finding={{ level, title: text, code: '', detail: '', fix: '' }} />
+          {findings.map((finding) => (
+            <FindingItem key={finding.title} finding={finding} />
           ))}
         </ul>
       )}
