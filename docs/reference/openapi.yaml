@@ -11925,7 +11925,7 @@ paths:
     post:
       operationId: imports_cancel
       description: Return the operation that removes what the import has put at the
-        source. A complete copy stays.
+        source. The copy stays.
       parameters:
       - in: header
         name: Idempotency-Key
@@ -11950,6 +11950,11 @@ paths:
         required: true
       tags:
       - imports
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: '#/components/schemas/CancelImportRequest'
       security:
       - token: []
       - cookieAuth: []
@@ -16995,6 +17000,15 @@ components:
       - package
       - rules
       type: string
+    CancelImportRequest:
+      type: object
+      description: How an import is cancelled.
+      properties:
+        source_is_gone:
+          type: boolean
+          default: false
+          description: 'After a failed attempt: leave the source alone.'
+      additionalProperties: false
     CardMember:
       type: object
       description: One service of a stack, on its card.

@@ -60,21 +60,31 @@ def request_finish(service: Service, user: User) -> Operation:
 
 
 @transaction.atomic
-def request_cancel(service: Service, user: User) -> Operation:
-    """Return the operation that ends an import and cleans the source up. A complete copy stays."""
+def request_cancel(service: Service, user: User, *, source_is_gone: bool = False) -> Operation:
+    """Return the operation that ends an import and cleans the source up, unless that is gone. The copy stays."""
     service = service_requests.lock_present(service)
     if not (row := selectors.rows().filter(service=service).exclude(stage__in=ENDED).first()):
         raise errors.NoImport(f"{service.name} has no import under way.")
+    if source_is_gone:
+        if not _has_failed_to_cancel(row):
+            raise errors.NoImport("Cancel with the source first: it may have to be cleaned up.")
+        ServiceImport.objects.filter(pk=row.pk).update(login_blob=None)
     return _request(row, user, "cancel_import", "Cancel the import", supersede=True)
 
 
 def check_operation(service: Service, kind: str, parent: Operation | None) -> None:
-    """Refuse to stop a service during its import, unless cancelling has been tried."""
-    if kind not in ("suspend", "uninstall"):
+    """Refuse to disturb a finish, and to stop a service during its import unless cancelling has been tried."""
+    if kind == "install":
         return
     for row in ServiceImport.objects.filter(service=service, stage__in=BEGUN).select_related("operation"):
-        if not row.operation or (row.operation.kind, row.operation.state) != ("cancel_import", State.FAILED):
+        if row.operation and row.operation.kind == "finish_import" and row.is_busy:
+            raise operation_in_progress(row.operation.kind, row.operation.pk)
+        if kind in ("suspend", "uninstall") and not _has_failed_to_cancel(row):
             raise errors.unfinished(service.name)
+
+
+def _has_failed_to_cancel(row: ServiceImport) -> bool:
+    return row.operation is not None and (row.operation.kind, row.operation.state) == ("cancel_import", State.FAILED)
 
 
 def _request(row: ServiceImport, user: User, kind: str, summary: str, **options: Any) -> Operation:

@@ -16,10 +16,13 @@ NO_FILES = "It is imported from a running server only."
 NO_SOURCE = "Give either the URI of the source or the size of a dump file."
 NO_POD = "No server of the service runs. Its Overview tab says why."
 UNCHANGED = "The source and the service are as they were."
-DISCARDED = "The source is as it was, and the service is empty."
-REOPENED = "The source is not read-only, and the import is not finished."
+DISCARDED = "The source is as it was, and nothing of the copy is left."
+REOPENED = "The source takes writes as it did before. The import is not finished."
 CUT_OVER = "The service takes writes. The source is as it was at the cut-over."
-NOT_CLEANED = "The source may still be read-only, or keep a replication slot. Cancel the import to clean up: {}"
+NOT_CLEANED = (
+    "The source may still be read-only, or keep a replication slot that fills its disk. Cancel the import once both "
+    "answer, or clean up by hand as the manual's page on imports says."
+)
 
 
 class NoImport(ConflictFault):

@@ -41,6 +41,8 @@ def source_of(uri: str, schemes: Sequence[str]) -> dict[str, str]:
         raise ValueError(f"The URI cannot be read. {example} Write / ? # [ ] in a password as %2F %3F %23 %5B %5D.")
     if parts.scheme not in schemes or not _HOST.fullmatch(host):
         raise ValueError(f"This is not the URI of one server that this service imports from. {example}")
+    if parts.username and parts.password is None and "password" not in query:  # some clients take it for the password
+        raise ValueError("The URI needs a colon before its @: USER:PASSWORD@, or :PASSWORD@ without a user.")
     found = {
         "scheme": parts.scheme, "host": host, "port": str(port or ""), "database": unquote(parts.path[1:]),
         "user": unquote(parts.username or "") or query.get("user", ""), "sslmode": query.get("sslmode", ""),

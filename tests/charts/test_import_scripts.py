@@ -80,7 +80,8 @@ def run(servers, tmp_path):
         server.reset()
     servers[0].sql(AWKWARD)
     yield (importer := Importer(*servers, tmp_path))
-    importer("discard")
+    importer("cancel")
+    servers[1].sql("ALTER ROLE postgres IN DATABASE postgres RESET ALL", "postgres")
 
 
 def test_an_import_that_is_killed_at_each_step_ends_with_every_acknowledged_write(run):
@@ -88,7 +89,7 @@ def test_an_import_that_is_killed_at_each_step_ends_with_every_acknowledged_writ
     with writing(source) as writer:
         checked = run("check")
         assert ("follows: yes" in checked, "blocker" in checked, source.sql(LEFT)) == (True, False, [])
-        assert """keyless, public.counter, "Odd ""one"."a.b* 'c", public.whole\n""" in checked
+        assert """keyless, public.counter, "Odd ""one"."a.b* 'c", public.whole, public.loose\n""" in checked
         for step in ("Copying", "Comparing"):
             run.kill("copy", step)
             wait_for(lambda: not source.sql("SELECT FROM pg_replication_slots"), "the slot ends with the script")
@@ -96,14 +97,14 @@ def test_an_import_that_is_killed_at_each_step_ends_with_every_acknowledged_writ
         source.sql("SELECT lo_from_bytea(0, 'later'); INSERT INTO whole VALUES (1); UPDATE whole SET n = 2")
         run.kill("finish", "Writes pause")
         finished = run("finish")
-    assert all(text in finished for text in ("cut-over: ", "finished: yes", "7 tables with")), finished
+    assert all(text in finished for text in ("cut-over: ", "finished: yes", "8 tables with")), finished
     assert set(writer.ids) <= {row[0] for row in target.sql("SELECT id FROM keyless")}
     rows = source.sql("SELECT count(*) FROM writes")
     assert target.sql("TABLE total") == target.sql("TABLE counter") == target.sql("SELECT count(*) FROM events") == rows
     assert target.sql("INSERT INTO writes DEFAULT VALUES RETURNING id")[0][0] > max(writer.ids)
     assert (source.sql(LEFT), source.sql(READ_ONLY), target.sql(RIGHTS)) == ([], [("on",)], [(False, False, 0)])
 
-    assert ("finished: yes" in run("finish"), "finished already" in run("copy", code=1)) == (True, True)
+    assert ("finished: yes" in run("finish"), "cut over already" in run("copy", code=1)) == (True, True)
     run("discard")
     assert (target.sql("SELECT count(*) - 1 FROM writes"), source.sql(READ_ONLY)) == (rows, [("on",)])
 
@@ -131,9 +132,16 @@ def test_a_finish_that_is_refused_or_fails_leaves_the_source_writable_and_cancel
     assert "schema of the source has changed" in run("finish", code=1)
     source.sql("ALTER TABLE counter DROP more; INSERT INTO whole VALUES (5)")
     run.target.sql("ALTER TABLE whole ADD CHECK (n < 5)")
-    assert "violates check constraint" in run("finish", code=1)
+    with run.start("finish") as finishing:
+        wait_for(lambda: source.sql(READ_ONLY) == [("on",)], "the source is read-only")
+        pooled = psycopg2.connect(source.uri())
+        assert "violates check constraint" in finishing.communicate(timeout=60)[0]
+    with pytest.raises(psycopg2.OperationalError):  # or it would stay read-only
+        pooled.cursor().execute("SELECT")
     assert (source.sql(READ_ONLY), len(source.sql(LEFT))) == ([("off",)], 2)
-    run("cancel")
+    source.sql("ALTER DATABASE shop SET default_transaction_read_only = on")
+    assert ("incomplete" in run("cancel"), source.sql(READ_ONLY)) == (True, [("on",)])
+    source.sql("ALTER DATABASE shop RESET ALL", "postgres", "postgres")
     assert (source.sql(LEFT), run.target.sql(RIGHTS), run.target.sql("TABLE counter")) == (
         [],
         [(False, False, 0)],
@@ -152,9 +160,17 @@ def test_the_check_names_what_is_in_the_way(run):
     run.source.sql("CREATE TABLE hidden (); CREATE EXTENSION postgres_fdw", "postgres")
     run.source.sql("CREATE SERVER far FOREIGN DATA WRAPPER postgres_fdw", "postgres")
     run.target.sql("CREATE TABLE own ()")
-    blockers = rules.cause(run("check", DISK_BYTES="1000").splitlines())
+    blockers = rules.cause(run("check", code=1, DISK_BYTES="1000").splitlines())
     assert all(text in blockers for text in ("not empty", "too small", "public.hidden", "foreign server far")), blockers
-    assert "password authentication failed" in run("check", SOURCE_PASSWORD="wrong")
+    assert "password authentication failed" in run("check", code=1, SOURCE_PASSWORD="wrong")
+
+
+def test_data_that_the_import_has_not_written_is_never_deleted(run):
+    run.target.sql("CREATE TABLE own AS SELECT 1")
+    (file := run.folder / "dump").write_text("CREATE TABLE a ();")
+    assert all("not empty" in output for output in (run("copy", code=1), run("file", code=1, FILE=str(file))))
+    run("discard")
+    assert (run.target.sql("TABLE own"), run.source.sql(LEFT)) == ([(1,)], [])
 
 
 @pytest.mark.parametrize(
@@ -162,12 +178,14 @@ def test_the_check_names_what_is_in_the_way(run):
     [
         (["--format=custom"], bytes),
         (["--clean", "--create"], gzip.compress),
+        (["--column-inserts"], bytes),
         ([], lambda dump: b"\xef\xbb\xbf" + dump.replace(b"\n", b"\r\n")),
     ],
-    ids=["custom", "compressed", "windows"],
+    ids=["custom", "compressed", "inserts", "windows"],
 )
 def test_a_dump_is_loaded_without_its_owners_and_privileges(run, options, saved):
     odd = '''TABLE "Odd ""one"."a.b* 'c"'''
+    run.source.sql(f"UPDATE {odd[6:]} SET text = E'a\\r\\nb'" if "--column-inserts" in options else "SELECT")
     dump = subprocess.run([PROGRAMS / "pg_dump", *options, run.source.uri()], capture_output=True, check=True).stdout
     (file := run.folder / "dump").write_bytes(saved(dump))
     assert "finished: yes" in run("file", FILE=str(file))

@@ -3706,7 +3706,7 @@ export interface paths {
         };
         get?: never;
         put?: never;
-        /** @description Return the operation that removes what the import has put at the source. A complete copy stays. */
+        /** @description Return the operation that removes what the import has put at the source. The copy stays. */
         post: operations["imports_cancel"];
         delete?: never;
         options?: never;
@@ -5472,6 +5472,14 @@ export interface components {
         };
         /** @enum {string} */
         ByEnum: "publisher" | "package" | "rules";
+        /** @description How an import is cancelled. */
+        CancelImportRequest: {
+            /**
+             * @description After a failed attempt: leave the source alone.
+             * @default false
+             */
+            source_is_gone?: boolean;
+        };
         /** @description One service of a stack, on its card. */
         CardMember: {
             name: string;
@@ -20872,7 +20880,11 @@ export interface operations {
             };
             cookie?: never;
         };
-        requestBody?: never;
+        requestBody?: {
+            content: {
+                "application/json": components["schemas"]["CancelImportRequest"];
+            };
+        };
         responses: {
             202: {
                 headers: {

@@ -1,11 +1,20 @@
 # shellcheck shell=bash disable=SC2154  # import.sh sources it
 # The checks before an import. They change nothing on either side.
 
+# Prints a blocker if the database has anything that this import has not put there.
 check_target() {
-  [ "$REPLACE" = yes ] || admin sql <<<"SELECT 'blocker: The database of this service is not empty. Import into a new service.'
+  local copy
+  copy=$(marked copy)
+  [[ $copy = partial || $copy = whole ]] || admin sql <<<"SELECT 'blocker: The database of this service is not empty. Import into a new service.'
     WHERE EXISTS (SELECT FROM pg_class WHERE oid >= 16384 AND relpersistence <> 't' AND relkind IN ('r', 'p', 'v', 'm', 'S')
       AND oid NOT IN (SELECT objid FROM pg_depend WHERE deptype = 'e'))
     OR EXISTS (SELECT FROM pg_largeobject_metadata)"
+}
+
+# Runs a check, and ends the script after a blocker.
+require() {
+  "$1" | tee "$work/check"
+  ! grep -q '^blocker' "$work/check" || exit 1
 }
 
 available() { admin sql <<<"SELECT array_agg(name) FROM pg_available_extensions"; }

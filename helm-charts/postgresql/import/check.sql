@@ -1,16 +1,16 @@
 -- What the source says about an import, without a change to it. check.sh gives the variables.
 SELECT current_setting('server_version_num')::int / 10000 AS major, pg_database_size(current_database()) AS size \gset
-SELECT format('note: The source is PostgreSQL %s, and its database has %s.', :major, pg_size_pretty(:size::bigint));
-SELECT :major < 12 OR :major > :own_major AS is_unfit \gset
+SELECT format('note: The source is PostgreSQL %s, and its database has %s.', :'major'::int, pg_size_pretty(:'size'::bigint));
+SELECT :'major'::int < 12 OR :'major'::int > :own_major AS is_unfit \gset
 \if :is_unfit
-  SELECT 'blocker: ' || CASE WHEN :major < 12 THEN 'A source before PostgreSQL 12 is imported from a dump file only.'
+  SELECT 'blocker: ' || CASE WHEN :'major'::int < 12 THEN 'A source before PostgreSQL 12 is imported from a dump file only.'
     ELSE format('This service runs PostgreSQL %s. Install one that is not older than the source.', :own_major) END;
   \quit
 \endif
 
 SELECT 'blocker: The source is a replica. Use the address of its primary.' WHERE pg_is_in_recovery();
 SELECT format('blocker: The volume of %s is too small for the data and its WAL. Raise persistence.size.', pg_size_pretty(:disk::bigint))
-  WHERE :disk > 0 AND :size * 1.1 + least(:size, 2 ^ 30) > :disk;
+  WHERE :disk > 0 AND :'size'::bigint * 1.1 + least(:'size'::bigint, 2 ^ 30) > :disk;
 :tables SELECT 'blocker: This user cannot read all rows of these tables. Use their owner, or a user with BYPASSRLS: ' || string_agg(title, ', ')
   FROM tables WHERE NOT has_table_privilege(oid, 'SELECT') OR row_security_active(oid) HAVING count(*) > 0;
 SELECT 'blocker: The schema uses extensions that this service lacks: ' || string_agg(extname, ', ') FROM pg_extension e
@@ -58,11 +58,12 @@ SELECT :'obstacle' = '' AS follows \gset
 \if :follows
   \echo follows: yes
   :tables SELECT 'warning: These tables are copied again while writes pause, because they have no key, are unlogged or belong to another user. '
-      || 'With a primary key or REPLICA IDENTITY FULL a table can be followed: ' || string_agg(title, ', ')
+      || 'With a primary key a table can be followed: ' || string_agg(title, ', ')
     FROM tables WHERE NOT is_followed HAVING count(*) > 0;
 \else
   SELECT 'warning: The source cannot be followed, so writes pause for a whole copy. ' || :'obstacle';
 \endif
--- At 20 MB per second.
+-- At 20 MB per second, and a request for each sequence.
 :tables SELECT 'pause: ' || 3 + ((coalesce(sum(pg_total_relation_size(oid)), 0) + pg_table_size('pg_largeobject')) / 2e7)::int
+    + (SELECT count(*) / 50 FROM pg_sequence)
   FROM tables WHERE NOT (:'follows' AND is_followed);

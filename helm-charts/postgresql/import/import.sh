@@ -16,19 +16,13 @@ trap 'code=$?; rm -rf "$work"; [ $code = 0 ] || { $undo; exit 1; }' EXIT
 portable() { LC_ALL=C awk -f "$here/portable.awk"; }
 schema_digest() { "${dump[@]}" --schema-only "$@" | portable | grep -avE '^(--|$)' | md5sum; }
 # Runs SQL as the application's user. It may not use the commands of psql, which could read the superuser's password.
-restore() { { echo "\\restrict $(od -An -N16 -tx1 /dev/urandom | tr -d ' ')"; portable; } | owner psql -Xqw -v ON_ERROR_STOP=1 -v VERBOSITY=terse >/dev/null; }
-# From the moment of this mark the service may have newer data than the source, and nothing is copied any more.
-is_cut_over() {
-  local marks
-  marks=$(admin sql -d postgres <<<"SELECT count(*) FROM pg_shdescription WHERE description = :'name'") || exit 1
-  [ "$marks" != 0 ]
-}
+restore() { { printf '\\restrict %s\n' "$(od -An -N16 -tx1 /dev/urandom | tr -d ' ')"; portable; } | owner psql -Xqw -v ON_ERROR_STOP=1 -v VERBOSITY=terse >/dev/null; }
 
 unsubscribe() {
   admin sql <<<"SELECT format(statement, subname) FROM pg_subscription, unnest(ARRAY['ALTER SUBSCRIPTION %I DISABLE',
     'ALTER SUBSCRIPTION %I SET (slot_name = NONE)', 'DROP SUBSCRIPTION %I']) statement WHERE subname = :'name' \\gexec"
 }
-take_rights_back() { admin sql -d postgres <<<"ALTER ROLE :\"app\" NOBYPASSRLS; REVOKE SET ON PARAMETER session_replication_role FROM :\"app\""; }
+rights_taken="ALTER ROLE :\"app\" NOBYPASSRLS; REVOKE SET ON PARAMETER session_replication_role FROM :\"app\"; DROP ROLE IF EXISTS :name;"
 
 clean_source() {
   [ -n "${SOURCE_HOST:-}" ] || return 0
@@ -43,7 +37,8 @@ clean_source() {
 }
 
 empty() {
-  admin sql -d postgres <<<"DROP DATABASE IF EXISTS :\"db\" WITH (FORCE); CREATE DATABASE :\"db\" OWNER :\"app\";
+  require check_target
+  admin sql -d postgres <<<"$(marking copy partial) DROP DATABASE IF EXISTS :\"db\" WITH (FORCE); CREATE DATABASE :\"db\" OWNER :\"app\";
     ALTER ROLE :\"app\" BYPASSRLS; GRANT SET ON PARAMETER session_replication_role TO :\"app\""
 }
 
@@ -73,9 +68,12 @@ SQL
   done
 }
 
-# Prints options of pg_dump that leave out the rows of the tables with these IDs.
-without_rows() { theirs sql -0 <<<"$tables SELECT '--exclude-table-data=' || format('\"%s\".\"%s\"', replace(nspname, '\"', '\"\"'), replace(relname, '\"', '\"\"'))
-  FROM pg_class c JOIN pg_namespace n ON n.oid = relnamespace WHERE c.oid IN ($1)"; }
+# Prints options of pg_dump that leave out the rows of the tables with these IDs. Each option costs it requests, so one has many names.
+without_rows() {
+  theirs sql -0 <<<"SELECT format('--exclude-table-data=\"%s\".(%s)', replace(nspname, '\"', '\"\"'), string_agg('\"' || replace(relname, '\"', '\"\"') || '\"', '|'))
+    FROM (SELECT relname, relnamespace, row_number() OVER () / 200 AS batch FROM pg_class WHERE oid IN ($1)) c
+    JOIN pg_namespace n ON n.oid = relnamespace GROUP BY nspname, batch"
+}
 
 # Replaces the database with the source as of a snapshot.
 load() {
@@ -89,32 +87,38 @@ load() {
 
 # Prints a line for each table and for the large objects, with a checksum that does not depend on the order of the rows.
 checksums() {
-  local sum="count(*), sum((''x'' || left(md5(%s), 16))::bit(64)::bigint)"
-  "$1" sql <<<"$begin ${2:+SET TRANSACTION SNAPSHOT '$2';}
+  local sum="count(*), sum((''x'' || left(md5(%s), 16))::bit(64)::bigint)" as_of="SET TRANSACTION SNAPSHOT '$2';"
+  "$1" sql <<<"$begin ${2:+$as_of}
     $tables SELECT format('SELECT $sum, %L FROM ONLY %s', format('convert_to(ROW(%s)::text, ''UTF8'')', (
       SELECT string_agg(quote_ident(attname), ',' ORDER BY attname) FROM pg_attribute WHERE attrelid = tables.oid AND attnum > 0 AND NOT attisdropped
     )), to_json(title), title) FROM tables \\gexec
     SELECT format('SELECT $sum, ''\"large objects\"'' FROM pg_largeobject_metadata', 'oid || md5(lo_get(oid))') \\gexec" | LC_ALL=C sort
 }
 
-# Takes the snapshots of the source and of this service; an empty one is the present.
+# Takes the moment in words, and the snapshots of the source and of this service; an empty one is the present. Reading a table may run
+# functions of the source, so it is read by a user who is no superuser, and from whom no policy hides a row.
 compare() {
   local different
   echo "step: Comparing all rows by checksum"
-  checksums theirs "$1" >"$work/theirs" &
-  checksums admin "$2" >"$work/own"
+  LOGIN=$(<"$auth/password") admin sql <<<"\\getenv password LOGIN
+    DROP ROLE IF EXISTS :name; CREATE ROLE :name LOGIN BYPASSRLS PASSWORD :'password' IN ROLE :\"app\""
+  checksums theirs "$2" >"$work/theirs" &
+  login=$name options="-c search_path=pg_catalog" checksums owner "$3" >"$work/own"
   wait $!
+  admin sql <<<"DROP ROLE :name"
   different=$(LC_ALL=C comm -3 "$work/theirs" "$work/own" | cut -d'|' -f3- | sort -u | sed 's/^"//; s/"$//' | paste -sd, | cut -c-300)
-  [ -z "$different" ] || stop "The copy differs from the source in $different.${3:-}"
-  awk -F'|' '!/"large objects"$/ {rows += $1} END {printf "note: %d tables with %.0f rows, and the large objects, are equal by checksum.\n", NR - 1, rows}' "$work/own"
+  [ -z "$different" ] || stop "blocker: At the $1, this service differs from the source in $different. Has a client written to the wrong one?"
+  awk -F'|' -v at="$1" '!/"large objects"$/ {rows += $1}
+    END {printf "note: At the %s, %d tables with %.0f rows and the large objects are equal by checksum.\n", at, NR - 1, rows}' "$work/own"
 }
 
 analyze() { owner sql <<<"SET client_min_messages = error; ANALYZE"; }
 
 copy() {
   local slot=${name}_$RANDOM began snapshot
-  ! is_cut_over || stop "This import was finished already."
+  require check_target
   unsubscribe 2>/dev/null || true  # a killed run may have left no database
+  reopen
   clean_source
   if [ "$FOLLOWS" = yes ]; then
     theirs sql <<<"$tables SELECT format('CREATE PUBLICATION %I %s', :'name', 'FOR TABLE ' || string_agg('ONLY ' || title, ', ')) FROM tables WHERE is_followed \\gexec"
@@ -131,20 +135,21 @@ copy() {
   load "$snapshot"
   echo "note: The copy took $((SECONDS - began)) s."
   [ "$FOLLOWS" = yes ] || echo "pause: $((SECONDS - began + 3))"
-  compare "$snapshot" ""
+  compare copy "$snapshot" ""
   analyze
   [ "$FOLLOWS" != yes ] || subscribe "$slot" "$(schema_digest "--snapshot=$snapshot")"
+  mark copy whole
 }
 
 # With synchronous replicas the source must keep each change until they have it too.
 subscribe() {
-  local login='' setting
+  local connection='' setting
   for setting in "host=$SOURCE_HOST" "port=${SOURCE_PORT:-5432}" "user=$SOURCE_USER" "password=$SOURCE_PASSWORD" \
     "dbname=${SOURCE_DATABASE:-$SOURCE_USER}" "sslmode=${SOURCE_SSLMODE:-prefer}" connect_timeout=10; do
-    setting=${setting//\\/\\\\} setting=${setting//\'/\\\'} login+="${setting%%=*}='${setting#*=}' "
+    setting=${setting//\\/\\\\} setting=${setting//\'/\\\'} connection+="${setting%%=*}='${setting#*=}' "
   done
   theirs sql >/dev/null <<<"SELECT pg_copy_logical_replication_slot('$1', :'name', false)"
-  LOGIN=$login admin sql -v "digest=$2" <<<"\\getenv login LOGIN
+  LOGIN=$connection admin sql -v "digest=$2" <<<"\\getenv login LOGIN
     SELECT CASE current_setting('synchronous_standby_names') WHEN '' THEN 'off' ELSE 'on' END AS durability \\gset
     CREATE SUBSCRIPTION :name CONNECTION :'login' PUBLICATION :name WITH (create_slot = false, copy_data = false, synchronous_commit = :'durability');
     COMMENT ON SUBSCRIPTION :name IS :'digest'"
@@ -164,21 +169,31 @@ catch_up() {
   return 1
 }
 
-# The spelling "yes" tells this setting from one that the database had before.
-fence() {
-  theirs sql >/dev/null <<<"SELECT format('ALTER DATABASE %I SET default_transaction_read_only = yes', datname)
-      FROM pg_database WHERE datname = current_database() AND pg_has_role(datdba, 'USAGE') \\gexec
+# A session keeps the setting that it began with, so after a change all are ended.
+set_read_only() {
+  theirs sql >/dev/null <<<"SELECT format('ALTER DATABASE %I $1', datname) FROM pg_database WHERE datname = current_database() AND pg_has_role(datdba, 'USAGE') \\gexec
     SELECT pg_sleep(0.2);  -- for sessions that were starting
     $others SELECT coalesce(array_agg(pid), '{}') AS ended, count(pg_terminate_backend(pid)) FROM others WHERE can_end \\gset
     SELECT format('DO \$\$BEGIN WHILE EXISTS (SELECT FROM pg_stat_activity WHERE pid = ANY (%L)) LOOP
       PERFORM pg_sleep(0.02), pg_stat_clear_snapshot(); END LOOP; END\$\$', :'ended') \\gexec"
 }
 
+# A source that somebody else has made read-only stays so.
+fence() {
+  local is_open
+  is_open=$(theirs sql <<<"SELECT count(*) = 0 FROM pg_db_role_setting JOIN pg_database d ON d.oid = setdatabase, unnest(setconfig) setting
+    WHERE datname = current_database() AND setrole = 0 AND setting ~* '^default_transaction_read_only=(on|t|y|1)'")
+  [ "$is_open" = f ] || mark fence up
+  [ "$(marked fence)" != up ] || undo=unfence
+  set_read_only "SET default_transaction_read_only = on"
+}
+unfence() { set_read_only "RESET default_transaction_read_only"; mark fence down; }
+
 reopen() {
-  ! is_cut_over || return 0
-  [ -n "${SOURCE_HOST:-}" ] || return 0
-  theirs sql <<<"SELECT format('ALTER DATABASE %I RESET default_transaction_read_only', datname) FROM pg_database d JOIN pg_db_role_setting ON setdatabase = d.oid
-    WHERE datname = current_database() AND setrole = 0 AND 'default_transaction_read_only=yes' = ANY (setconfig) \\gexec"
+  local fence copy
+  fence=$(marked fence)
+  copy=$(marked copy)
+  [[ $fence != up || $copy = live || -z ${SOURCE_HOST:-} ]] || unfence
 }
 
 refuse_other_writers() {
@@ -191,37 +206,38 @@ refuse_other_writers() {
 # What replication does not carry: sequences, large objects, and the tables that are not published.
 copy_the_rest() {
   local published="SELECT prrelid FROM pg_publication_rel JOIN pg_publication p ON p.oid = prpubid WHERE pubname = :'name'" left_out
+  local options="-c session_replication_role=replica -c synchronous_commit=off"
   without_rows "$published UNION SELECT unnest(extconfig) FROM pg_extension" >"$work/left-out"
   mapfile -d '' left_out <"$work/left-out"
-  {
-    theirs sql <<<"$tables SELECT format('DELETE FROM ONLY %s;', title) FROM tables WHERE oid NOT IN ($published)"
-    echo "SELECT format('SELECT lo_unlink(%s)', oid) FROM pg_catalog.pg_largeobject_metadata \\gexec"
-  } | options="-c session_replication_role=replica -c synchronous_commit=off" owner sql >/dev/null
-  "${dump[@]}" --data-only "${left_out[@]}" 2> >(grep -vE 'circular|^pg_dump: (detail|hint): ' >&2) |
-    options="-c session_replication_role=replica -c synchronous_commit=off" restore
+  mark copy partial
+  theirs sql <<<"$tables SELECT format('DELETE FROM ONLY %s;', title) FROM tables WHERE oid NOT IN ($published)" | restore
+  owner sql >/dev/null <<<"SELECT format('SELECT pg_catalog.lo_unlink(%s)', oid) FROM pg_catalog.pg_largeobject_metadata \\gexec"
+  "${dump[@]}" --data-only "${left_out[@]}" 2> >(grep -vE 'circular|^pg_dump: (detail|hint): ' >&2) | restore
+}
+
+cut_over() {
+  admin sql -1 -f - <<<"SELECT format('ALTER SUBSCRIPTION %I DISABLE', subname) FROM pg_subscription WHERE subname = :'name' \\gexec
+    $rights_taken $(marking copy live)"
 }
 
 end_import() {
   unsubscribe
-  take_rights_back
+  admin sql <<<"$rights_taken"
   clean_source
-  [ "$FOLLOWS" != yes ] || owner sql <<<"SELECT format('REFRESH MATERIALIZED VIEW %s', oid::regclass) FROM pg_class
-    WHERE relkind = 'm' AND relispopulated AND pg_has_role(relowner, 'USAGE') ORDER BY oid \\gexec"
-  [ "$FOLLOWS" = yes ] || analyze
+  if [ "$FOLLOWS" = yes ]; then
+    options="-c row_security=on" owner sql <<<"SELECT format('REFRESH MATERIALIZED VIEW %s', oid::regclass) FROM pg_class
+      WHERE relkind = 'm' AND relispopulated AND pg_has_role(relowner, 'USAGE') ORDER BY oid \\gexec" || echo "warning: Not all materialized views could be refreshed."
+  else analyze; fi
   echo "finished: yes"
 }
 
 finish() {
-  local began
-  if is_cut_over; then
-    end_import
-    echo "warning: The end was interrupted after the cut-over, so the rows were not compared again."
-    return
-  fi
+  local began digest
   undo=reopen
   refuse_other_writers
   if [ "$FOLLOWS" = yes ]; then
-    [ "$(admin sql <<<"SELECT obj_description(oid, 'pg_subscription') FROM pg_subscription WHERE subname = :'name'")" = "$(schema_digest)" ] ||
+    digest=$(schema_digest)
+    [ "$(admin sql <<<"SELECT obj_description(oid, 'pg_subscription') FROM pg_subscription WHERE subname = :'name'")" = "$digest" ] ||
       stop "The schema of the source has changed since the copy. Start the import again."
     echo "step: Catching up"
     for _ in 1 2 3 4 5; do began=$SECONDS; catch_up 120; [ $((SECONDS - began)) -gt 2 ] || break; done
@@ -231,34 +247,41 @@ finish() {
   fence
   refuse_other_writers
   if [ "$FOLLOWS" = yes ]; then catch_up 20; copy_the_rest; else hold "$begin SELECT pg_export_snapshot();" theirs sql; load "$held"; fi
-  # The commit waits for all that was written before it. The snapshot lets clients write during the comparison.
-  hold "$begin SELECT pg_export_snapshot();" admin sql
-  admin sql <<<"SELECT format('ALTER SUBSCRIPTION %I DISABLE', subname) FROM pg_subscription WHERE subname = :'name' \\gexec
-    COMMENT ON DATABASE :\"db\" IS :'name'"
+  hold "$begin SELECT pg_export_snapshot();" admin sql  # so that clients may write during the comparison
+  undo=reopen  # its commit may succeed unheard
+  cut_over
   began=$(((${EPOCHREALTIME/[.,]/} - began) / 100000))
   echo "cut-over: $((began / 10)).$((began % 10))"
   end_import
-  compare "" "$held" " A client has written to the source after it became read-only, or to this service before the cut-over."
+  compare cut-over "" "$held"
 }
 
-case $1 in
-  check) check_source ;;
-  copy | finish) "$1" ;;
-  reopen) if is_cut_over; then end_import; else reopen; fi ;;
-  cancel | discard)
-    (unsubscribe) || true  # the source comes first, also while this service is down
-    clean_source
-    if is_cut_over; then end_import; exit; fi
+if [[ $1 = cancel || $1 = discard ]]; then
+  unsubscribe 2>/dev/null || true  # the source comes first, also while this service is down
+  clean_source
+fi
+state=$(marked copy)
+case $1:$state in
+  check:*) require check_source ;;
+  copy:live) stop "This import has cut over already. Finish it." ;;
+  *:live)
+    echo "warning: The import had cut over when it was interrupted. The source stays read-only, and the rows were not compared again."
+    end_import ;;
+  copy:* | finish:* | reopen:*) "$1" ;;
+  cancel:* | discard:*)
     reopen
-    [ "$1" = cancel ] || empty
+    case $1:$state in
+      discard:partial) empty ;;
+      cancel:partial) echo "warning: The copy in this service is incomplete." ;;
+    esac
     unsubscribe
-    take_rights_back ;;
-  file)
-    check_file | tee "$work/check"
-    ! grep -q '^blocker' "$work/check" || exit 1
+    admin sql <<<"$rights_taken $(marking copy none)" ;;
+  file:*)
+    require check_file
     echo "step: Loading the file"
     empty
     unpacked --schema-only | create_extensions_and_roles
     unpacked | restore
+    cut_over
     FOLLOWS=no end_import ;;
 esac

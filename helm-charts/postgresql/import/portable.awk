@@ -1,7 +1,7 @@
 # Passes on a dump in SQL without what needs a superuser or names roles of the source. pg_dump begins each object with a comment that has its type.
 in_copy { print; if ($0 == "\\." || $0 == "\\.\r") in_copy = 0; next }
-NR == 1 { sub(/^\357\273\277/, "") }
-{ sub(/\r$/, "") }
+NR == 1 { sub(/^\357\273\277/, ""); is_from_windows = /\r$/ }
+is_from_windows { sub(/\r$/, "") }
 /^-- PostgreSQL database dump$/ { type = "start" }
 /^-- (Data for )?Name: .*; Type: [A-Z ]+; Schema: / {
   type = $0; sub(/^.*; Type: /, "", type); sub(/;.*/, "", type)

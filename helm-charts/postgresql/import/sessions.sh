@@ -18,7 +18,7 @@ admin() {
     PGOPTIONS="$common $unlogged -c search_path=pg_catalog" "$@"
 }
 # Whatever the source has defined runs with these rights only.
-owner() { PGHOST=$HOST PGUSER=$APP_USER PGPASSWORD=$(<"$auth/password") PGDATABASE=$APP_DATABASE PGOPTIONS="$common ${options:-}" "$@"; }
+owner() { PGHOST=$HOST PGUSER=${login:-$APP_USER} PGPASSWORD=$(<"$auth/password") PGDATABASE=$APP_DATABASE PGOPTIONS="$common ${options:-}" "$@"; }
 
 # Runs the statements of standard input. Terse errors quote no row.
 sql() { psql -XAtqw -v ON_ERROR_STOP=1 -v VERBOSITY=terse -v "name=$name" -v "app=$APP_USER" -v "db=$APP_DATABASE" "$@"; }
@@ -30,9 +30,18 @@ hold() {
   read -r -u "$answer" held
 }
 
-# The tables that hold the users' rows. One can be followed if publishing it is allowed, and cannot make the source refuse an UPDATE.
+# What the import knows of itself is kept where only the superuser can change it, and where it outlasts the database.
+#   copy: partial, whole, or live from the cut-over on, after which nothing is copied any more.   fence: up while it has made the source read-only.
+mark() { admin sql -d postgres <<<"$(marking "$@")"; }
+marking() { echo "ALTER ROLE postgres IN DATABASE postgres SET anywhere.$1 = '$name $2';"; }
+marked() { admin sql -d postgres <<<"SELECT substring(current_setting('anywhere.$1', true) FROM '^$name (.*)')"; }
+
+# The tables that hold the users' rows. One is followed if it may be published, the source still takes its UPDATEs then, and the
+# subscriber can find their rows: by a key, or by columns that can be compared.
 tables="WITH tables AS (SELECT c.*, c.oid::regclass::text AS title, relpersistence = 'p' AND pg_has_role(relowner, 'USAGE') AND coalesce((
-    SELECT bool_and(attgenerated = '') FROM pg_attribute WHERE attrelid = c.oid AND attnum > 0 AND (relreplident = 'f' OR EXISTS (
+    SELECT bool_and(attgenerated = '' AND (relreplident <> 'f' OR typcategory IN ('B', 'D', 'E', 'I', 'N', 'R', 'S', 'T', 'V')
+      OR typname IN ('uuid', 'bytea', 'jsonb', '_text', '_int4', '_int8') OR EXISTS (SELECT FROM pg_index WHERE indrelid = c.oid AND indisprimary AND indimmediate)))
+    FROM pg_attribute JOIN pg_type t ON t.oid = atttypid WHERE attrelid = c.oid AND attnum > 0 AND (relreplident = 'f' OR EXISTS (
       SELECT FROM pg_index WHERE indrelid = c.oid AND attnum = ANY (indkey) AND indimmediate AND indisvalid
         AND (relreplident = 'd' AND indisprimary OR relreplident = 'i' AND indisreplident)))), false) AS is_followed
   FROM pg_class c WHERE relkind = 'r' AND relpersistence <> 't' AND relnamespace::regnamespace::text NOT IN ('pg_catalog', 'information_schema')

@@ -58,25 +58,23 @@ def batches(server: ValkeyConnection, other: ValkeyConnection) -> Iterator[list[
 
 
 def check(own: ValkeyConnection) -> None:
-    """Print the findings."""
+    """Print the findings; exit at a blocker."""
     if os.environ["REPLACE"] != "yes" and any(batches(own, own)):
-        print("blocker: This service has keys. Import into a new service.")
+        sys.exit("blocker: This service has keys. Import into a new service.")
     try:
         theirs = facts(SourceConnection())
     except ssl.SSLCertVerificationError as error:
-        print(f"blocker: Its certificate is not trusted: {error.verify_message}. Add ?sslmode=require to accept it.")
-        return
+        sys.exit(f"blocker: Its certificate is not trusted: {error.verify_message}. Add ?sslmode=require to accept it.")
     except (OSError, SystemExit) as error:
-        print(f"blocker: The source does not admit this cluster: {error}")
-        return
+        sys.exit(f"blocker: The source does not admit this cluster: {error}")
     keys = sum(int(re.split("[=,]", text)[1]) for name, text in theirs.items() if re.fullmatch(r"db\d+", name))
     engine = next(name for name in ("valkey", "redis") if f"{name}_version" in theirs)
     size = int(theirs.get("used_memory_dataset", 0))
     print(f"note: The source is {engine.title()} {theirs[f'{engine}_version']}, with {keys} keys in {size >> 20} MB.")
     if theirs.get("cluster_enabled") == "1":
-        print("blocker: The source runs in cluster mode, which cannot be imported.")
+        sys.exit("blocker: The source runs in cluster mode, which cannot be imported.")
     if 0 < int(facts(own)["maxmemory"]) < size:
-        print("blocker: The keys do not fit into the memory of this service. Raise resources.memory.")
+        sys.exit("blocker: The keys do not fit into the memory of this service. Raise resources.memory.")
     print("warning: The source cannot be followed or made read-only. Stop its writers before you finish.")
     print("note: All its numbered databases are imported. Users and functions are not.")
     print(f"pause: {3 + keys // 5000}")

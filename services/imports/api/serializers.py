@@ -20,6 +20,14 @@ class StartImportIn(In):
     check_only = serializers.BooleanField(default=False, help_text="Only check the running server.")
 
 
+class CancelImportIn(In):
+    """How an import is cancelled."""
+
+    source_is_gone = serializers.BooleanField(
+        default=False, help_text="After a failed attempt: leave the source alone."
+    )
+
+
 class ImportPartIn(In):
     """A part of a dump file, of at most 16 MB."""
 

@@ -78,8 +78,9 @@ class FinishImport(ApiView):
 class CancelImport(ApiView):
     """Giving an import up."""
 
-    @extend_schema(operation_id="imports_cancel", request=None, responses={202: OperationOut})
+    @extend_schema(operation_id="imports_cancel", request=serializers.CancelImportIn, responses={202: OperationOut})
     def post(self, request: ApiRequest, id: UUID) -> Response:
-        """Return the operation that removes what the import has put at the source. A complete copy stays."""
+        """Return the operation that removes what the import has put at the source. The copy stays."""
         service = get_service(request.user, id, to="change")
-        return self.accepted(OperationOut(actions.request_cancel(service, request.user)).data)
+        operation = actions.request_cancel(service, request.user, **self.read(serializers.CancelImportIn))
+        return self.accepted(OperationOut(operation).data)

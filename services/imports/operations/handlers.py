@@ -41,7 +41,7 @@ def finish_import(run: Run) -> None:
 @handler("cancel_import", steps=(CLEAN,), deadline_seconds=SECONDS, stops_itself=True)
 def cancel_import(run: Run) -> None:
     """Remove what the import has put at the source."""
-    _with_clean_up(run, _cancel, lambda _: "")
+    _with_clean_up(run, _cancel, lambda _: errors.NOT_CLEANED)
 
 
 def _with_clean_up(run: Run, work: Callable[[Run], None], clean_up: Callable[[Run], str]) -> None:
@@ -60,7 +60,7 @@ def _with_clean_up(run: Run, work: Callable[[Run], None], clean_up: Callable[[Ru
         try:
             run.left_behind = clean_up(run)
         except OperationFailed as failure:
-            run.left_behind = errors.NOT_CLEANED.format(failure.detail)
+            run.left_behind = f"{errors.NOT_CLEANED} {failure.detail}"
     with suppress(GatewayError):
         delete_jobs(run)
     if failed := run.checkpoint.get("error"):
@@ -123,8 +123,8 @@ def _reopen(run: Run) -> str:
 
 def _cancel(run: Run) -> None:
     with run.step("clean"):
-        if (stage := load(run).stage) in BEGUN:
-            run_verb(run, "cancel" if stage == ImportStage.COPIED else "discard", "clean")
+        if load(run).stage in BEGUN:
+            run_verb(run, "cancel", "clean")
         if load(run).stage not in ENDED:
             save(run, stage=ImportStage.CANCELLED, login_blob=None)
 

@@ -51,6 +51,7 @@ def run_verb(run: Run, verb: str, step: str) -> None:
         kubernetes, ref = gateways.kubernetes, job_of(service, run.operation, verb)
         if kubernetes.find(ref) is None:
             _stop_jobs(run, kubernetes, service)
+        if kubernetes.find(ref) is None or not kubernetes.find(Ref.named("Secret", f"{ref.name}-files", ref.namespace)):
             _start(kubernetes, row, manifest, ref, verb)
         output = VerbOutput(run, kubernetes, step)
 
@@ -63,8 +64,10 @@ def run_verb(run: Run, verb: str, step: str) -> None:
         if why := cluster_jobs.JobWait(run, kubernetes, ref).until(has_ended, step):
             raise errors.failed(verb, f"Its job did not start: {why}")
         job = kubernetes.get(ref)
-    if is_condition_true(job, "Failed") or any(rules.read(line)[0] == "blocker" for line in output.lines):
+    if is_condition_true(job, "Failed"):
         raise errors.failed(verb, rules.cause(output.lines) or text_at(condition(job, "Failed"), "message"))
+    if verb in ("finish", "file"):  # its log may be lost
+        save(run, **FINISHED)
 
 
 def delete_jobs(run: Run) -> None:

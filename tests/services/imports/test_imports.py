@@ -97,7 +97,7 @@ def test_a_source_is_checked_copied_and_replaced_and_its_password_is_gone(world,
 
 
 def test_a_blocker_keeps_the_copy_from_starting(world, service):
-    world.cell.printed["check"] = (0, ["blocker: It refuses hun/ter2."])
+    world.cell.printed["check"] = (1, ["blocker: It refuses hun/ter2."])
     error = run(world, service, uri=URI).error
     assert (error["code"], "ter2" in str([error, latest(world, service)])) == ("import.refused", False)
     assert (world.cell.ran_verbs, latest(world, service)["stage"]) == (["check"], "new")
@@ -133,18 +133,21 @@ def test_a_job_does_not_run_again_after_its_worker_was_killed(world, service, mo
     assert (latest(world, service)["follows"], len(latest(world, service)["findings"])) == (True, 1)
 
 
-def test_a_service_can_be_uninstalled_once_cancelling_was_tried(world, service):
+def test_a_source_is_left_alone_only_once_cancelling_was_tried(world, service):
     world.cell.printed["cancel"] = (1, ["The source does not answer."])
     run(world, service, uri=URI)
+    assert post(world, f"services/{service.pk}/import/cancel/", {"source_is_gone": True}).status_code == 409
     other = post(world, f"services/{service.pk}/import/", {"uri": URI.replace("db.", "other.")})
     assert (other.json()["code"], run(world, service, "cancel/").state) == ("import.unfinished", "failed")
-    assert uninstalling(world, service) is None
+    world.cell.printed["cancel"] = (0, [])
+    assert run(world, service, "cancel/", source_is_gone=True).state == "succeeded"
+    assert ("SOURCE_HOST" in world.cell.variables, uninstalling(world, service)) == (False, None)
 
 
 def test_the_lag_is_measured_and_a_lasting_problem_alerts(world, service):
     run(world, service, uri=URI)
     for printed, lag, alerts in (("2048", 2048, 0), ("It applies no changes.", None, 1)):
-        world.cell.answers["lag"] = SimulatedResult(output=((STDOUT, printed),))
+        world.cell.answers["lag"] = SimulatedResult(output=[(STDOUT, printed)])
         tasks.measure_import(str(ServiceImport.objects.get().pk))
         later = list(observations.stalled_imports([], timezone.now() + timedelta(minutes=3)))
         assert (latest(world, service)["lag_bytes"], len(later)) == (lag, alerts)
@@ -153,6 +156,7 @@ def test_the_lag_is_measured_and_a_lasting_problem_alerts(world, service):
 @pytest.mark.parametrize(
     "uri",
     ["sql://a:hun/ter2@db/x", "sql://a:12#ter2@db/x", "sql://a:12?ter2@db/x", "sql://a:[ter2@db", "ter2", "sql:///ter2",
+     "sql://ter2@db",
      "http://a:ter2@db", "sql://a:ter2@one,two/x", "sql://a:ter2@%2Fvar%2Frun/x", "sql://a:ter2%00@db/x"],
 )  # fmt: skip
 def test_a_uri_that_cannot_be_used_is_refused_without_being_quoted(uri):

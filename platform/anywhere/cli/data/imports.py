@@ -51,6 +51,7 @@ def start(
     package: Annotated[str, typer.Option(help="Of a new service; by default the one for the source.")] = "",
     plan: Annotated[str, typer.Option(help="Of a new service; by default the recommended one.")] = "",
     namespace: Namespace = "",
+    yes: Yes = False,
     wait: Waits = True,
     timeout: Timeout = DAY,
 ) -> int:
@@ -73,6 +74,9 @@ def start(
         if wait and (ended := output.watch(client, install, timeout))["state"] != "succeeded":
             return output.follow(client, ended, wait, timeout)
     address = f"services/{service['id']}/import/"
+    latest = client.get(address)["latest"]
+    if latest and latest["stage"] in ("copying", "copied") and latest["operation"]["state"] in errors.FINAL and not yes:
+        output.confirm("Start the import again", f"The data of {name} is replaced with a new copy.")
     if file:
         operation = _send(client, address, file, timeout)
     else:
@@ -125,6 +129,8 @@ def _print(name: str, latest: dict[str, Any], levels: tuple[str, ...] = (*STYLES
         if finding["level"] in levels:
             output.out.print(Text(finding["title"], STYLES[finding["level"]]), soft_wrap=True)
     output.out.print(Text(_state(name, latest)), soft_wrap=True)
+    if (operation := latest["operation"]) and operation["state"] == "failed":
+        output.out.print(Text(f"Its last step failed: anywhere operations watch {operation['id']}", "red"))
 
 
 def _state(name: str, latest: dict[str, Any]) -> str:
@@ -182,10 +188,12 @@ def cancel(
     name: ServiceName,
     cluster: ClusterOfService = "",
     namespace: Namespace = "",
+    source_is_gone: Annotated[bool, typer.Option("--source-is-gone", help="After a failed attempt: skip it.")] = False,
     wait: Waits = True,
     timeout: Timeout = 900,
 ) -> int:
-    """End an import, and remove what it has put at the source. A complete copy stays."""
+    """End an import, and remove what it has put at the source. The copy stays."""
     client = connected()
-    operation = client.post(f"services/{client.service(name, cluster, namespace)['id']}/import/cancel/")
-    return output.follow(client, operation, wait, timeout, "The import has ended, and nothing of it is at the source.")
+    service = client.service(name, cluster, namespace)
+    operation = client.post(f"services/{service['id']}/import/cancel/", {"source_is_gone": source_is_gone})
+    return _follow(client, service, operation, wait, timeout)

@@ -67,4 +67,6 @@ export const useFinishImport = (id: string) =>
   useRequest(() => api.post('/services/{id}/import/finish/', { path: { id } }))
 
 export const useCancelImport = (id: string) =>
-  useRequest(() => api.post('/services/{id}/import/cancel/', { path: { id } }))
+  useRequest((source_is_gone: boolean) =>
+    api.post('/services/{id}/import/cancel/', { path: { id }, body: { source_is_gone } }),
+  )

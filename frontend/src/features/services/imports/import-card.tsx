@@ -32,7 +32,7 @@ function stateOf({ stage, operation, follows, problem, lag_bytes, pause_seconds 
 
 function Steps({ service, org, latest }: ServiceProps & { latest: Import }): ReactElement {
   const { open } = useDialog()
-  const [asked, setAsked] = useState<'finish' | 'cancel' | 'again' | null>(null)
+  const [asked, setAsked] = useState<'finish' | 'cancel' | 'again' | 'abandon' | null>(null)
   const [start, finish, cancel] = [useStartImport(service.id), useFinishImport(service.id), useCancelImport(service.id)]
   const follow = useFollow(org)
   const close = () => setAsked(null)
@@ -58,9 +58,16 @@ function Steps({ service, org, latest }: ServiceProps & { latest: Import }): Rea
     cancel: {
       title: 'Cancel the import',
       verb: 'Cancel the import',
-      text: 'What the import has put at the source is removed. A complete copy stays, and a partial one is deleted.',
+      text: 'What the import has put at the source is removed. The copy stays, unless it is still being made.',
       request: cancel,
-      run: () => cancel.mutate(undefined, { onSuccess: close }),
+      run: () => cancel.mutate(false, { onSuccess: close }),
+    },
+    abandon: {
+      title: 'End the import without its source',
+      verb: 'End the import',
+      text: 'Do this only if the source is gone, or you have cleaned it up yourself.',
+      request: cancel,
+      run: () => cancel.mutate(true, { onSuccess: close }),
     },
   }
   const question = asked && questions[asked]
@@ -82,6 +89,9 @@ function Steps({ service, org, latest }: ServiceProps & { latest: Import }): Rea
           <Button onClick={() => open({ do: 'import' })}>{isIdle ? 'Choose a source' : 'Send the file'}</Button>
         )}
         <Button onClick={() => setAsked('cancel')}>Cancel</Button>
+        {latest.operation?.kind === 'cancel_import' && latest.operation.state === 'failed' && (
+          <Button onClick={() => setAsked('abandon')}>The source is gone</Button>
+        )}
       </div>
       {start.error && !asked && <ProblemPanel problem={start.error} alert />}
       {question && (
