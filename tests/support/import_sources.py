@@ -61,7 +61,7 @@ class OutsideServer:
         with closing(psycopg2.connect(self.uri(user), dbname=database or self.user)) as connection:
             connection.autocommit = True
             (cursor := connection.cursor()).execute(statements)
-            return cursor.fetchall() if cursor.description else []
+            return [] if cursor.description is None else cursor.fetchall()
 
     def reset(self) -> None:
         """Give the user an empty database."""

@@ -100,7 +100,7 @@ def load(own: ValkeyConnection, source: SourceConnection) -> None:
             if value is None or left in (0, -2):
                 continue
             if value[0] > LAST_SHARED_TYPE and not is_valkey:
-                sys.exit(f"The key {key[:100]!r} has an encoding that only Redis has, such as fields that expire.")
+                sys.exit(f"The key {key[:100]!r} has an encoding that only Redis has.")
             value = value if value[0] > LAST_SHARED_TYPE else restamped(value)  # noqa: PLW2901
             commands.append(("RESTORE", key, max(left, 0), value, "REPLACE"))
         own.ask_all(commands)

@@ -34,13 +34,13 @@ def job_of(service: Service, operation: Operation, verb: str) -> Ref:
 
 def load(run: Run) -> ServiceImport:
     """Return the operation's import as it is now."""
-    return selectors.rows().get(service=str(run.operation.subject_id))
+    return selectors.rows().get(service__pk=str(run.operation.subject_id))
 
 
 def save(run: Run, **fields: Any) -> None:
     """Change the operation's import."""
     with run.fenced():
-        ServiceImport.objects.filter(service=str(run.operation.subject_id)).update(**fields)
+        ServiceImport.objects.filter(service__pk=str(run.operation.subject_id)).update(**fields)
 
 
 def run_verb(run: Run, verb: str, step: str) -> None:

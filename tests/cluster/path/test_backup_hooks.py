@@ -160,8 +160,8 @@ def test_cassandra_is_restored_with_its_schema_roles_and_rows(
     with connected(name) as session:
         for statement in CQL.split(";"):
             session.execute(statement)
-        for write in [session.execute_async("INSERT INTO numbers (id) VALUES (%s)", [one]) for one in range(1200)]:
-            write.result()
+        for number in range(1200):  # all at once, they would time out on a server that has just started
+            session.execute("INSERT INTO numbers (id) VALUES (%s)", [number])
         before = everything(session)
     with connected(name, "admin") as session:
         session.execute("CREATE ROLE reader WITH LOGIN = true AND PASSWORD = 'made-by-hand'")

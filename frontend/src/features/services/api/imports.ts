@@ -36,7 +36,9 @@ export const useInstallForImport = (org: string) =>
 
 /** Without a URI, the source that the import has is used. */
 export const useStartImport = (id: string) =>
-  useRequest((body: { uri?: string; check_only: boolean }) => api.post('/services/{id}/import/', { path: { id }, body }))
+  useRequest((body: { uri?: string; check_only: boolean }) =>
+    api.post('/services/{id}/import/', { path: { id }, body }),
+  )
 
 /** Sends a file, or the rest of one that is awaited. `onSent` gets the share that has arrived. */
 export const useSendFile = (id: string, onSent: (share: number) => void) =>
@@ -48,7 +50,11 @@ export const useSendFile = (id: string, onSent: (share: number) => void) =>
     const started = awaited
       ? await api.get('/operations/{id}/', { path: { id: awaited.id } })
       : await api.post('/services/{id}/import/', { path, body: { file_bytes: file.size, check_only: false } })
-    for (let now = await read(); now && isActive(now.operation) && now.received_bytes !== file.size; now = await read()) {
+    for (
+      let now = await read();
+      now && isActive(now.operation) && now.received_bytes !== file.size;
+      now = await read()
+    ) {
       const offset = now.received_bytes
       if (offset === null) {
         await new Promise((resolve) => setTimeout(resolve, 1000))

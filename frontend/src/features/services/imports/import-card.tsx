@@ -124,9 +124,11 @@ export function ImportCard({ service, org }: ServiceProps): ReactElement | null 
           Import from {latest.source || 'a dump file'}
         </h2>
         {operation && (
-          <ButtonLink small className="end" to="/o/$org/operations/$id" params={{ org, id: operation.id }}>
-            {operation.state === 'failed' ? 'See why it failed' : 'View operation'}
-          </ButtonLink>
+          <span className="end">
+            <ButtonLink small to="/o/$org/operations/$id" params={{ org, id: operation.id }}>
+              {operation.state === 'failed' ? 'See why it failed' : 'View operation'}
+            </ButtonLink>
+          </span>
         )}
       </header>
       <p className="pad break" role="status">

@@ -4,7 +4,7 @@ import { useNavigate } from '@tanstack/react-router'
 import { type FormEvent, type ReactElement, useId, useState } from 'react'
 import { Button, ButtonLink } from '../../../components/button'
 import { Field } from '../../../components/field'
-import { fieldErrors, FormProblem } from '../../../components/form-problem'
+import { FormProblem, fieldErrors } from '../../../components/form-problem'
 import { PageHead } from '../../../components/page'
 import { Empty, QueryView } from '../../../components/states'
 import { packageQuery } from '../../../lib/packages'
@@ -43,7 +43,11 @@ function InstallForm({ org, packages, clusters }: { org: string; packages: Optio
       { package: chosen, name: text('name'), cluster: text('cluster'), plan: text('plan') || undefined },
       {
         onSuccess: ({ subject }) =>
-          void navigate({ to: '/o/$org/services/$id', params: { org, id: subject.id ?? '' }, search: { do: 'import' } }),
+          void navigate({
+            to: '/o/$org/services/$id',
+            params: { org, id: subject.id ?? '' },
+            search: { do: 'import' },
+          }),
       },
     )
   }

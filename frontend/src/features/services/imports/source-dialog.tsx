@@ -3,7 +3,7 @@ import { useQuery } from '@tanstack/react-query'
 import { type ReactElement, useState } from 'react'
 import { ConfirmDialog } from '../../../components/dialog'
 import { Field } from '../../../components/field'
-import { fieldErrors, FormProblem } from '../../../components/form-problem'
+import { FormProblem, fieldErrors } from '../../../components/form-problem'
 import { QueryView, Skeleton } from '../../../components/states'
 import { useFollow } from '../../../lib/follow'
 import { importQuery, useSendFile, useStartImport } from '../api/imports'
@@ -37,7 +37,9 @@ export function SourceDialog({ service, org, onClose }: ServiceProps & { onClose
             <p>This service takes no import now. {refusal}</p>
           ) : (
             <>
-              <p>The check changes nothing at the source. Your cluster connects to it, and keeps its password secret.</p>
+              <p>
+                The check changes nothing at the source. Your cluster connects to it, and keeps its password secret.
+              </p>
               <Field
                 label="URI of the source"
                 type="password"
