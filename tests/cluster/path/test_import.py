@@ -70,15 +70,15 @@ def test_postgresql_is_imported_under_writes_although_its_pods_are_killed(aw, ku
         assert aw.json("services", "uninstall", name, code=None)["error"]["code"] == "import.unfinished"
 
         finished = aw.json("import", "finish", name, "--yes")
-    events = aw.run("api", f"operations/{finished['id']}/events/")
-    told = parse_time(re.findall(r'"message": "Writes paused.*?"at": "(.*?)"', events, re.DOTALL)[0]).timestamp()
+    events = aw.json("api", "get", f"operations/{finished['id']}/events/")["results"]
+    (told,) = (parse_time(one["at"]).timestamp() for one in events if "Point your apps" in one["message"])
     print(f"{len(writer.ids)} writes; told {told - writer.last_at:.1f} s after the last;", latest()["findings"][-1])
     assert told - writer.last_at <= 10
     assert set(map(str, writer.ids)) <= set(sql("SELECT id FROM keyless"))
     assert int(sql("SELECT nextval('writes_id_seq')")[0]) > max(writer.ids)
     assert (source.sql(LEFT), source.sql("SHOW default_transaction_read_only")) == ([], [("on",)])
     assert "import-" not in kubectl("-n", name, "get", "jobs,secrets", "-o", "name")
-    assert "secret@" not in kubectl("-n", name, "logs", f"{name}-0") + events
+    assert "secret@" not in kubectl("-n", name, "logs", f"{name}-0") + str(events)
     done(aw, "services", "probe", name)
 
 
