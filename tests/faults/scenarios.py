@@ -137,7 +137,11 @@ class Ledger:
         applied = Counter(one["description"].split()[1] for one in history if one["description"].startswith("anywhere"))
         assert set(applied.values()) == {1} and history[-1]["status"] == "deployed", history
         assert {one["status"] for one in history[:-1]} <= {"failed", "superseded"}, history
-        assert not self.site.batch.list_namespaced_job(self.name).items
+        # The job that writes the recovery record starts after an operation, and is deleted by a later sweep.
+        wait_for(lambda: not self.jobs(), lambda: f"left: {self.jobs()}", STUCK_AFTER, longest_pause=2)
+
+    def jobs(self) -> list[str]:
+        return [job.metadata.name for job in self.site.batch.list_namespaced_job(self.name).items]
 
     def version(self) -> str:
         return self.site.core.read_namespaced_config_map(self.name, self.name).data["version"]
