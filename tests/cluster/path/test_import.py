@@ -79,7 +79,7 @@ def test_postgresql_is_imported_under_writes_although_its_pods_are_killed(aw, ku
     assert (source.sql(LEFT), source.sql("SHOW default_transaction_read_only")) == ([], [("on",)])
     assert "import-" not in kubectl("-n", name, "get", "jobs,secrets", "-o", "name")
     assert "secret@" not in kubectl("-n", name, "logs", f"{name}-0") + str(events)
-    done(aw, "services", "probe", name)
+    aw.run("services", "probe", name)
 
 
 def test_a_dump_file_is_sent_in_parts(aw, name, source, sql, tmp_path):
