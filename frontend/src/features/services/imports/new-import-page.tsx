@@ -52,20 +52,22 @@ function InstallForm({ org, packages, clusters }: { org: string; packages: Optio
     )
   }
   return (
-    <form className="card pad" onSubmit={submit}>
-      <Select label="Engine" name="package" options={packages} onChange={setChosen} />
-      <Field label="Name" name="name" required errors={fieldErrors(install.error).name} />
-      <Select label="Cluster" name="cluster" options={clusters} />
-      <Select
-        label="Plan"
-        name="plan"
-        options={plans.map(({ name, title, summary }) => ({ value: name, title: `${title}: ${summary}` }))}
-      />
-      <FormProblem error={install.error} fields={['name']} />
-      <Button variant="main" type="submit" busy={install.isPending}>
-        Install and choose the source
-      </Button>
-    </form>
+    <section className="card">
+      <form className="pad stack" onSubmit={submit}>
+        <Select label="Engine" name="package" options={packages} onChange={setChosen} />
+        <Field label="Name" name="name" required errors={fieldErrors(install.error).name} />
+        <Select label="Cluster" name="cluster" options={clusters} />
+        <Select
+          label="Plan"
+          name="plan"
+          options={plans.map(({ name, title, summary }) => ({ value: name, title: `${title}: ${summary}` }))}
+        />
+        <FormProblem error={install.error} fields={['name']} />
+        <Button variant="main" type="submit" busy={install.isPending}>
+          Install and choose the source
+        </Button>
+      </form>
+    </section>
   )
 }
 

@@ -36,7 +36,7 @@ export function SourceDialog({ service, org, onClose }: ServiceProps & { onClose
           refusal ? (
             <p>This service takes no import now. {refusal}</p>
           ) : (
-            <>
+            <div className="stack">
               <p>
                 The check changes nothing at the source. Your cluster connects to it, and keeps its password secret.
               </p>
@@ -60,7 +60,7 @@ export function SourceDialog({ service, org, onClose }: ServiceProps & { onClose
                 />
               )}
               <FormProblem error={check.error} fields={['uri']} />
-            </>
+            </div>
           )
         }
       </QueryView>
