@@ -99,6 +99,7 @@ def test_an_import_that_is_killed_at_each_step_ends_with_every_acknowledged_writ
         finished = run("finish")
     assert all(text in finished for text in ("cut-over: ", "finished: yes", "8 tables with")), finished
     assert set(writer.ids) <= {row[0] for row in target.sql("SELECT id FROM keyless")}
+    assert target.sql("SHOW search_path") == source.sql("SHOW search_path")
     rows = source.sql("SELECT count(*) FROM writes")
     assert target.sql("TABLE total") == target.sql("TABLE counter") == target.sql("SELECT count(*) FROM events") == rows
     assert target.sql("INSERT INTO writes DEFAULT VALUES RETURNING id")[0][0] > max(writer.ids)

@@ -40,6 +40,7 @@ INSERT INTO public.events VALUES (NEW.id); RETURN NEW; END$$;
 CREATE TRIGGER note AFTER INSERT ON writes FOR EACH ROW EXECUTE FUNCTION note();
 CREATE MATERIALIZED VIEW total AS SELECT count(*) FROM writes;
 ALTER TABLE writes ENABLE ROW LEVEL SECURITY; CREATE POLICY seen ON writes TO "Analyst" USING (id > 0);
+ALTER DATABASE shop SET search_path = public, "Odd ""one";
 GRANT SELECT ON writes TO "Analyst"; SELECT lo_from_bytea(0, 'large');
 """  # noqa: E501
 WRITE = """WITH new AS (INSERT INTO writes DEFAULT VALUES RETURNING id), counted AS (UPDATE counter SET n = n + 1)

@@ -27,7 +27,8 @@ check_source() {
     verify-*) echo "blocker: The servers have no certificate authorities to verify the source with. Use sslmode=require."; return ;;
   esac
   if ! answer=$(theirs sql -c '' 2>&1); then
-    echo "blocker: The source does not admit this cluster. It needs the direct address, not that of a connection pool. $(tr -s '\n\t' ' ' <<<"${answer#psql: error: }")"
+    [[ $answer != *"startup parameter"* ]] || answer+=". Use its direct address, not that of a connection pool."
+    echo "blocker: Logging in at the source failed: $(tr -s '\n\t' ' ' <<<"${answer#psql: error: }")"
     return
   fi
   ! theirs sql -d replication=database -c IDENTIFY_SYSTEM >/dev/null 2>&1 || replicates=true

@@ -22,13 +22,14 @@ SELECT 'blocker: The schema uses extensions that this service lacks: ' || string
 SELECT format('warning: The extension %s is left out, because this service lacks it.', extname) FROM pg_extension WHERE extname <> ALL (:'available'::name[]);
 SELECT 'note: Extensions: ' || string_agg(extname, ', ') FROM pg_extension WHERE extname = ANY (:'available'::name[]) AND extname <> 'plpgsql' HAVING count(*) > 0;
 
-SELECT format('note: Everything will belong to the user %s. Other users and their privileges are not imported.', :'app');
+SELECT format('note: It becomes the database %s on PostgreSQL %s, and all of it belongs to the user %s. Other users and their privileges are not imported.',
+  :'db', :own_major, :'app');
 SELECT 'warning: The connection to the source is not encrypted.' FROM pg_stat_ssl WHERE pid = pg_backend_pid() AND NOT ssl;
 SELECT format('warning: The source sorts text as %s, and this service as en_US.utf8.', datcollate)
   FROM pg_database WHERE datname = current_database() AND datcollate !~* '^en_US\.utf-?8$';
 SELECT 'warning: These settings of the database or the user are not imported: ' || string_agg(DISTINCT split_part(setting, '=', 1), ', ')
   FROM pg_db_role_setting, unnest(setconfig) setting WHERE setdatabase IN (0, (SELECT oid FROM pg_database WHERE datname = current_database()))
-    AND setrole IN (0, quote_ident(session_user)::regrole) HAVING count(*) > 0;
+    AND setrole IN (0, quote_ident(session_user)::regrole) AND setting NOT LIKE 'search\_path=%' HAVING count(*) > 0;
 SELECT 'warning: These are not imported: ' || string_agg(what, ', ') FROM (
   SELECT 'event trigger ' || evtname FROM pg_event_trigger
   UNION ALL SELECT 'publication ' || pubname FROM pg_publication WHERE pubname <> :'name'
@@ -42,18 +43,18 @@ SELECT 'warning: This user does not own the database, so it cannot make it read-
   FROM pg_database WHERE datname = current_database() AND NOT pg_has_role(datdba, 'USAGE');
 
 -- Why it cannot be followed. Creating a slot takes a second one for a moment.
-SELECT coalesce(CASE
-  WHEN current_setting('wal_level') <> 'logical' THEN CASE
+SELECT concat_ws(' ',
+  CASE WHEN current_setting('wal_level') <> 'logical' THEN CASE
     WHEN EXISTS (SELECT FROM pg_roles WHERE rolname = 'rds_superuser') THEN 'Set rds.logical_replication to 1 in its parameter group, and reboot it.'
     WHEN EXISTS (SELECT FROM pg_roles WHERE rolname = 'cloudsqlsuperuser') THEN 'Turn on its flag cloudsql.logical_decoding.'
     WHEN EXISTS (SELECT FROM pg_roles WHERE rolname = 'neon_superuser') THEN 'Enable logical replication in the settings of its project.'
-    ELSE 'Set its wal_level to logical and restart it, if its provider allows that.' END
-  WHEN NOT :replicates THEN 'Its user may not replicate. ' || CASE WHEN EXISTS (SELECT FROM pg_roles WHERE rolname = 'rds_replication')
-    THEN format('Run GRANT rds_replication TO %I.', session_user) ELSE format('Run ALTER ROLE %I REPLICATION.', session_user) END
-  WHEN NOT has_database_privilege(current_database(), 'CREATE') THEN 'Its user needs the privilege CREATE on the database.'
-  WHEN (SELECT count(*) + 2 FROM pg_replication_slots WHERE slot_name <> :'name') > current_setting('max_replication_slots')::int
-    THEN 'It needs two free replication slots.'
-  END, '') AS obstacle \gset
+    ELSE 'Set its wal_level to logical and restart it, if its provider allows that.' END END,
+  CASE WHEN NOT :replicates THEN 'Its user may not replicate. ' || CASE WHEN EXISTS (SELECT FROM pg_roles WHERE rolname = 'rds_replication')
+    THEN format('Run GRANT rds_replication TO %I.', session_user) ELSE format('Run ALTER ROLE %I REPLICATION.', session_user) END END,
+  CASE WHEN NOT has_database_privilege(current_database(), 'CREATE') THEN 'Its user needs the privilege CREATE on the database.' END,
+  CASE WHEN (SELECT count(*) + 2 FROM pg_replication_slots WHERE slot_name <> :'name') > current_setting('max_replication_slots')::int
+    THEN 'It needs two free replication slots.' END
+) AS obstacle \gset
 SELECT :'obstacle' = '' AS follows \gset
 \if :follows
   \echo follows: yes

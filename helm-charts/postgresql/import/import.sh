@@ -77,12 +77,17 @@ without_rows() {
 
 # Replaces the database with the source as of a snapshot.
 load() {
-  local left_out
+  local left_out path
   without_rows "SELECT unnest(extconfig) FROM pg_extension WHERE extname <> ALL ('$(available)')" >"$work/left-out"
   mapfile -d '' left_out <"$work/left-out"
   empty
   "${dump[@]}" --schema-only "--snapshot=$1" | create_extensions_and_roles
   "${dump[@]}" "--snapshot=$1" "${left_out[@]}" | options="-c synchronous_commit=off" restore
+  # Queries find their tables by the search path that the source's user had.
+  path=$(theirs sql <<<"SELECT substr(setting, 13) FROM pg_db_role_setting, unnest(setconfig) setting WHERE setting LIKE 'search\\_path=%'
+    AND setdatabase IN (0, (SELECT oid FROM pg_database WHERE datname = current_database())) AND setrole IN (0, quote_ident(session_user)::regrole)
+    ORDER BY setrole DESC, setdatabase DESC LIMIT 1")
+  [ -z "$path" ] || owner sql -v "path=$path" >/dev/null <<<"SELECT set_config('search_path', :'path', false); ALTER DATABASE :\"db\" SET search_path FROM CURRENT"
 }
 
 # Prints a line for each table and for the large objects, with a checksum that does not depend on the order of the rows.

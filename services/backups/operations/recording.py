@@ -26,6 +26,7 @@ from services.core.operations import cluster_jobs
 from services.core.selectors.effective_values import server_version
 
 FORMAT, REVISIONS = 1, 20
+LABEL = "anywhere/recovery-record"
 MOST_CHARACTERS = 1_000_000  # of a Secret
 LOOK_AGAIN = timedelta(seconds=5)
 
@@ -42,9 +43,12 @@ def sync_record(kubernetes: KubernetesGateway, service: Service) -> None:
         return
     ref = Ref.named("Job", f"record-{digest[:16]}", service.namespace)
     network = network_variables(service.organization_id)
+    # The job of an earlier record would stay, or overwrite this one.
+    cluster_jobs.delete(kubernetes, ref.namespace, f"{LABEL}={service.pk}", but=ref.name)
     job = kubernetes.find(ref)
     if job is None:
-        mount, meta = repositories[0].mount, {"name": ref.name, "namespace": ref.namespace, "labels": {}}
+        mount, labels = repositories[0].mount, {LABEL: str(service.pk)}
+        meta = {"name": ref.name, "namespace": ref.namespace, "labels": labels}
         name = sealed_records.folder(key) + repositories[0].owner_name
         pod = jobs.mirrored(bucket.pod(ref.name, mount, "put", name), mount, selectors.mirror_of(service))
         login = bucket.environment(

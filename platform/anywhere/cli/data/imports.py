@@ -76,7 +76,7 @@ def start(
     address = f"services/{service['id']}/import/"
     latest = client.get(address)["latest"]
     if latest and latest["stage"] in ("copying", "copied") and latest["operation"]["state"] in errors.FINAL and not yes:
-        output.confirm("Start the import again", f"The data of {name} is replaced with a new copy.")
+        output.confirm("Replace the copy", f"The data of {name} is replaced with a new copy.")
     if file:
         operation = _send(client, address, file, timeout)
     else:
@@ -141,7 +141,8 @@ def _state(name: str, latest: dict[str, Any]) -> str:
     pause = output.duration(timedelta(seconds=latest["pause_seconds"] or 0))
     finish = f"Writes will pause for about {pause} when you run: anywhere import finish {name}"
     if stage == "copied" and latest["follows"]:
-        lag = "" if latest["lag_bytes"] is None else f", {quantities.size(latest['lag_bytes'])} behind"
+        behind, age = latest["lag_bytes"], output.age(latest["measured_at"])
+        lag = "" if behind is None else f", and was {quantities.size(behind)} behind {age} ago"
         return f"{name} does not follow {source}. {latest['problem']}" if latest["problem"] else (
             f"{name} follows {source}{lag}. {finish}"
         )  # fmt: skip

@@ -6,6 +6,7 @@ import { Button, ButtonLink } from '../../../components/button'
 import { ConfirmDialog } from '../../../components/dialog'
 import { FindingItem } from '../../../components/finding'
 import { ProblemPanel } from '../../../components/problem-panel'
+import { TimeAgo } from '../../../components/time'
 import { useFollow } from '../../../lib/follow'
 import { bytes, duration } from '../../../lib/format'
 import { isActive, operationTitle } from '../../../lib/operations'
@@ -134,6 +135,11 @@ export function ImportCard({ service, org }: ServiceProps): ReactElement | null 
       <p className="pad break" role="status">
         {stateOf(latest)}
       </p>
+      {latest.measured_at && (
+        <p className="pad small dim">
+          Measured <TimeAgo at={latest.measured_at} />
+        </p>
+      )}
       {findings.length > 0 && (
         <ul className="ticks pad">
           {findings.map((finding) => (
