@@ -39,6 +39,8 @@ git_to_url:
   Git to URL: {noise: 0.25, ratio: 1.24}
 install_throughput:
   install throughput: {noise: 0.15, ratio: 0.839}
+import:
+  Copy of 500 MB: {noise: 0.25, ratio: 0.97}
 kafka_backups:
   Backup of 2000 MB: {noise: 0.25, ratio: 0.15}
   Peak memory of the reader: {noise: 0.25, ratio: 1.0}
@@ -59,8 +61,8 @@ model_drift:
 pgbench:
   pgbench through the Service: {noise: 0.5, ratio: 1.25}
 postgresql_backups:
-  Backup of 2000 MB: {noise: 0.25, ratio: 0.691}
-  Restore of 2000 MB: {noise: 0.25, ratio: 0.667}
+  Backup of 2000 MB: {noise: 0.25, ratio: 0.505}
+  Restore of 2000 MB: {noise: 0.25, ratio: 0.865}
   Stored after 1 % of the rows changed: {noise: 0.5, ratio: 0.0204}
   WAL archived: {noise: 0.25, ratio: 1.0}
 probe:

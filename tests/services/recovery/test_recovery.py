@@ -97,3 +97,10 @@ def test_a_record_is_written_when_it_changes_and_one_that_fails_alerts(world, se
     world.cell.exit_code, world.cell.output = 1, ["Could not write to the bucket: status 403"]
     write_record(world, service)
     assert ("status 403" in problems()[0], listed(world, service)["is_recorded"]) == (True, False)
+
+
+def test_the_job_of_a_record_that_is_outdated_before_its_end_was_seen_is_deleted(world, service):
+    sync.look_after(service.pk, timezone.now())
+    assert work(world.change(service, values={"auth": {"password": "another-password"}})) == "succeeded"
+    write_record(world, service)
+    assert (listed(world, service)["is_recorded"], world.cell.of("Job")) == (True, [])
