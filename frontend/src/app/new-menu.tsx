@@ -40,13 +40,6 @@ export function NewMenu({ className }: { className?: string }): ReactElement {
     },
     {
       group: 'Service',
-      label: 'An existing database',
-      icon: 'down-load',
-      disabled: forMembers,
-      link: { to: '/o/$org/import', params },
-    },
-    {
-      group: 'Service',
       label: 'From a backup',
       icon: 'shield',
       disabled: forMembers,

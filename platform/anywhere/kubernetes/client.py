@@ -228,14 +228,12 @@ class KubernetesClient:
         container: str | None = None,
         seconds: float = 60.0,
         on_line: Callable[[str], None] | None = None,
-        stdin: bytes = b"",
     ) -> ExecResult:
         """Run a command in a container and return its result."""
         path = self._path(Ref.named("Pod", pod, namespace), "exec")
         return commands.run(
-            self.transport, path, command, self._headers(), container=container, seconds=seconds, on_line=on_line,
-            stdin=stdin,
-        )  # fmt: skip
+            self.transport, path, command, self._headers(), container=container, seconds=seconds, on_line=on_line
+        )
 
     def stream(
         self, namespace: str, pod: str, command: Sequence[str], *, container: str | None, seconds: float

@@ -14,7 +14,6 @@ const dialogs = [
   'mute',
   'label',
   'export',
-  'import',
   'share',
   'backups',
 ] as const

@@ -27,7 +27,6 @@ class SubjectOut(Out):
             "backups",
             "copies",
             "standby",
-            "import",
             "share",
             "move",
             "runs",
