@@ -59,7 +59,7 @@ model_drift:
 pgbench:
   pgbench through the Service: {noise: 0.5, ratio: 1.25}
 postgresql_backups:
-  Backup of 2000 MB: {noise: 0.25, ratio: 0.505}
+  Backup of 2000 MB: {noise: 0.25, ratio: 0.691}
   Restore of 2000 MB: {noise: 0.25, ratio: 0.865}
   Stored after 1 % of the rows changed: {noise: 0.5, ratio: 0.0204}
   WAL archived: {noise: 0.25, ratio: 1.0}

@@ -7,7 +7,6 @@ hooks.sh is imported too.
 
 from __future__ import annotations
 
-import fcntl
 import json
 import os
 import struct
@@ -17,7 +16,6 @@ import time
 from collections import defaultdict
 from collections.abc import Iterator, Mapping
 from concurrent.futures import Future
-from contextlib import suppress
 from fnmatch import fnmatchcase
 from importlib import import_module
 from pathlib import Path
@@ -365,8 +363,6 @@ def main(action: str) -> None:
             print(sum(1 for kind, *_ in lines(stream) if kind == "records" for _ in read_records(stream)))
             return
         fetch_client()
-        with suppress(OSError):  # a pipe of the default size would hold the reader up whenever restic hashes a chunk
-            fcntl.fcntl(out, fcntl.F_SETPIPE_SZ, 2**20)
         brokers = Brokers({"bootstrap.servers": f"{os.environ['HOST']}:9092"})
         try:
             export(brokers, out) if action == "export" else load(brokers, stream)

@@ -43,10 +43,10 @@ def sync_record(kubernetes: KubernetesGateway, service: Service) -> None:
         return
     ref = Ref.named("Job", f"record-{digest[:16]}", service.namespace)
     network = network_variables(service.organization_id)
-    # The job of an earlier record would stay, or overwrite this one.
-    cluster_jobs.delete(kubernetes, ref.namespace, f"{LABEL}={service.pk}", but=ref.name)
     job = kubernetes.find(ref)
     if job is None:
+        # The job of an earlier record would stay, or overwrite this one.
+        cluster_jobs.delete(kubernetes, ref.namespace, f"{LABEL}={service.pk}")
         mount, labels = repositories[0].mount, {LABEL: str(service.pk)}
         meta = {"name": ref.name, "namespace": ref.namespace, "labels": labels}
         name = sealed_records.folder(key) + repositories[0].owner_name
