@@ -126,6 +126,7 @@ DATA_SAFETY = (
           BACKUPS + chart("cassandra kafka"), "restic cassandra"),
     Slice("path-standby", path("standby"), STANDBYS),
     Slice("kafka-standby", path("kafka_standby"), MOVES + app("standbys") + KAFKA),
+    Slice("imports", path("import"), app("imports") + below("helm-charts", "postgresql/import valkey/import")),
     Slice("path-killed-operations", path("killed_operations"), KILLS, "restic"),
     Slice("practice-kills", ("tests/faults/",), KILLS),
     Slice("migrations", ("tests/catalog/test_identity.py", "tests/services/core/test_migrations.py",

@@ -37,7 +37,7 @@ COMMAND_LISTS = ("beforeIn", "afterIn", "afterOut", "check", "after", "steps")
 _MISSING = object()
 NAMING_VALUES = (
     "scaling", "guards", "volumes", "upgrades", "costs", "procedures", "consoles", "clients", "endpoints", "pages",
-    "snippets", "failover", "volumeBackups", "rebuild", "role", "probe", "drill", "download",
+    "snippets", "failover", "volumeBackups", "rebuild", "role", "probe", "drill", "download", "import",
 )  # fmt: skip
 
 
@@ -110,13 +110,19 @@ def read_plans(definition: Mapping[str, Any], archive: ChartFiles) -> list[dict[
 
 
 def with_hook_scripts(definition: Mapping[str, Any], archive: ChartFiles) -> dict[str, Any]:
-    """Return the definition with the text of each backup hook's script, which also serves earlier versions."""
+    """Return the definition with the text of the scripts of backups and imports, which also serve earlier versions."""
+
+    def text_of(path: str) -> str:
+        if not 0 < len((text := archive.text(path)).encode()) <= MAX_SCRIPT:
+            raise ArchiveRefused("package.invalid", f"The script {path} is missing, or larger than 60 000 bytes.")
+        return text
+
     copy = deepcopy(dict(definition))
     for hooks in (entry.get("hooks", {}) for entry in copy.get("volumeBackups") or []):
         if path := hooks.get("script"):
-            hooks["text"] = archive.text(path)
-            if not 0 < len(hooks["text"].encode()) <= MAX_SCRIPT:
-                raise ArchiveRefused("package.invalid", f"The script {path} is missing, or larger than 60 000 bytes.")
+            hooks["text"] = text_of(path)
+    for entry in copy.get("import") or []:
+        entry["texts"] = {path: text_of(path) for path in entry["files"]}
     return copy
 
 

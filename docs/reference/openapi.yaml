@@ -5336,6 +5336,34 @@ paths:
               schema:
                 $ref: '#/components/schemas/Problem'
           description: A refusal, with a stable code.
+  /api/v1/organizations/{org}/import-packages/:
+    get:
+      operationId: imports_packages
+      description: Return them, with what each one reads.
+      parameters:
+      - in: path
+        name: org
+        schema:
+          type: string
+        required: true
+      tags:
+      - imports
+      security:
+      - token: []
+      - cookieAuth: []
+      responses:
+        '200':
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/ImportingPackages'
+          description: ''
+        default:
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+          description: A refusal, with a stable code.
   /api/v1/organizations/{org}/invitations/:
     get:
       operationId: organizations_invitations
@@ -5750,16 +5778,20 @@ paths:
           - autoscale
           - back_up
           - build_model
+          - cancel_import
           - change
           - change_copies
           - change_stack
+          - check_import
           - delete_scratch
           - delete_volume
           - drill
           - end_share
           - finish
+          - finish_import
           - freeze_model
           - heal
+          - import
           - install
           - install_stack
           - move
@@ -5871,16 +5903,20 @@ paths:
           - autoscale
           - back_up
           - build_model
+          - cancel_import
           - change
           - change_copies
           - change_stack
+          - check_import
           - delete_scratch
           - delete_volume
           - drill
           - end_share
           - finish
+          - finish_import
           - freeze_model
           - heal
+          - import
           - install
           - install_stack
           - move
@@ -11806,6 +11842,216 @@ paths:
               schema:
                 $ref: '#/components/schemas/Problem'
           description: A refusal, with a stable code.
+  /api/v1/services/{id}/import/:
+    get:
+      operationId: imports_show
+      description: Return its latest import, with the findings of the check and the
+        lag.
+      parameters:
+      - in: path
+        name: id
+        schema:
+          type: string
+          format: uuid
+        required: true
+      tags:
+      - imports
+      security:
+      - token: []
+      - cookieAuth: []
+      responses:
+        '200':
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/ServiceImport'
+          description: ''
+        default:
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+          description: A refusal, with a stable code.
+    post:
+      operationId: imports_start
+      description: Return the operation that checks a source and copies it into this
+        empty service, once that is installed.
+      parameters:
+      - in: header
+        name: Idempotency-Key
+        schema:
+          type: string
+          minLength: 1
+          maxLength: 200
+          pattern: ^[ -~]+$
+        description: The same key with the same body replays the first response, for
+          24 hours.
+      - in: header
+        name: If-Match
+        schema:
+          type: string
+        description: The ETag of this resource or, for an action, of its parent resource.
+          If the ETag has changed, the response is 412.
+      - in: path
+        name: id
+        schema:
+          type: string
+          format: uuid
+        required: true
+      tags:
+      - imports
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: '#/components/schemas/StartImportRequest'
+      security:
+      - token: []
+      - cookieAuth: []
+      responses:
+        '202':
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/Operation'
+          description: ''
+        default:
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+          description: A refusal, with a stable code.
+  /api/v1/services/{id}/import/cancel/:
+    post:
+      operationId: imports_cancel
+      description: Return the operation that removes what the import has put at the
+        source. The copy stays.
+      parameters:
+      - in: header
+        name: Idempotency-Key
+        schema:
+          type: string
+          minLength: 1
+          maxLength: 200
+          pattern: ^[ -~]+$
+        description: The same key with the same body replays the first response, for
+          24 hours.
+      - in: header
+        name: If-Match
+        schema:
+          type: string
+        description: The ETag of this resource or, for an action, of its parent resource.
+          If the ETag has changed, the response is 412.
+      - in: path
+        name: id
+        schema:
+          type: string
+          format: uuid
+        required: true
+      tags:
+      - imports
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: '#/components/schemas/CancelImportRequest'
+      security:
+      - token: []
+      - cookieAuth: []
+      responses:
+        '202':
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/Operation'
+          description: ''
+        default:
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+          description: A refusal, with a stable code.
+  /api/v1/services/{id}/import/file/:
+    put:
+      operationId: imports_send
+      description: Send the part that begins at `received_bytes`, or an earlier one
+        again. The portal keeps none of it.
+      parameters:
+      - in: path
+        name: id
+        schema:
+          type: string
+          format: uuid
+        required: true
+      tags:
+      - imports
+      requestBody:
+        content:
+          multipart/form-data:
+            schema:
+              $ref: '#/components/schemas/ImportPartRequest'
+        required: true
+      security:
+      - token: []
+      - cookieAuth: []
+      responses:
+        '200':
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/Import'
+          description: ''
+        default:
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+          description: A refusal, with a stable code.
+  /api/v1/services/{id}/import/finish/:
+    post:
+      operationId: imports_finish
+      description: Return the operation that stops the source's writes, copies the
+        rest and compares.
+      parameters:
+      - in: header
+        name: Idempotency-Key
+        schema:
+          type: string
+          minLength: 1
+          maxLength: 200
+          pattern: ^[ -~]+$
+        description: The same key with the same body replays the first response, for
+          24 hours.
+      - in: header
+        name: If-Match
+        schema:
+          type: string
+        description: The ETag of this resource or, for an action, of its parent resource.
+          If the ETag has changed, the response is 412.
+      - in: path
+        name: id
+        schema:
+          type: string
+          format: uuid
+        required: true
+      tags:
+      - imports
+      security:
+      - token: []
+      - cookieAuth: []
+      responses:
+        '202':
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/Operation'
+          description: ''
+        default:
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+          description: A refusal, with a stable code.
   /api/v1/services/{id}/issuers/:
     get:
       operationId: services_issuers
@@ -16754,6 +17000,15 @@ components:
       - package
       - rules
       type: string
+    CancelImportRequest:
+      type: object
+      description: How an import is cancelled.
+      properties:
+        source_is_gone:
+          type: boolean
+          default: false
+          description: 'After a failed attempt: leave the source alone.'
+      additionalProperties: false
     CardMember:
       type: object
       description: One service of a stack, on its card.
@@ -19664,6 +19919,114 @@ components:
       - issuer
       - name
       additionalProperties: false
+    Import:
+      type: object
+      description: An import.
+      properties:
+        stage:
+          $ref: '#/components/schemas/ImportStageEnum'
+        source:
+          type: string
+          description: Its URI without the password; empty for a file.
+        file_bytes:
+          type: integer
+        received_bytes:
+          type: integer
+          nullable: true
+          description: Null until the file may be sent.
+        findings:
+          type: array
+          items:
+            $ref: '#/components/schemas/Finding'
+          description: An error keeps the copy from starting.
+        follows:
+          type: boolean
+          description: Whether changes are replicated. If not, the finish copies all
+            again.
+        pause_seconds:
+          type: number
+          format: double
+          nullable: true
+          description: Estimated; measured once it is finished.
+        lag_bytes:
+          type: integer
+          nullable: true
+        measured_at:
+          type: string
+          format: date-time
+          nullable: true
+        problem:
+          type: string
+          description: Why it does not follow.
+        operation:
+          allOf:
+          - $ref: '#/components/schemas/OperationLine'
+          nullable: true
+      required:
+      - file_bytes
+      - findings
+      - follows
+      - lag_bytes
+      - measured_at
+      - operation
+      - pause_seconds
+      - problem
+      - received_bytes
+      - source
+      - stage
+    ImportPartRequest:
+      type: object
+      description: A part of a dump file, of at most 16 MB.
+      properties:
+        offset:
+          type: integer
+          minimum: 0
+        part:
+          type: string
+          format: binary
+      required:
+      - offset
+      - part
+      additionalProperties: false
+    ImportStageEnum:
+      enum:
+      - new
+      - checked
+      - copying
+      - copied
+      - finished
+      - cancelled
+      type: string
+    ImportingPackage:
+      type: object
+      description: A package that imports databases.
+      properties:
+        schemes:
+          type: array
+          items:
+            type: string
+          description: Of the URIs.
+        takes_files:
+          type: boolean
+        package:
+          type: string
+        title:
+          type: string
+      required:
+      - package
+      - schemes
+      - takes_files
+      - title
+    ImportingPackages:
+      type: object
+      description: The packages that import databases.
+      properties:
+        results:
+          type: array
+          items:
+            $ref: '#/components/schemas/ImportingPackage'
+      required:
+      - results
     IngressClass:
       type: object
       description: An ingress class.
@@ -26781,6 +27144,29 @@ components:
             $ref: '#/components/schemas/ServiceEvent'
       required:
       - results
+    ServiceImport:
+      type: object
+      description: What a service imports from, and its latest import.
+      properties:
+        schemes:
+          type: array
+          items:
+            type: string
+          description: Of the URIs.
+        takes_files:
+          type: boolean
+        refusal:
+          type: string
+          description: Why it takes no import now; empty when it does.
+        latest:
+          allOf:
+          - $ref: '#/components/schemas/Import'
+          nullable: true
+      required:
+      - latest
+      - refusal
+      - schemes
+      - takes_files
     ServiceNode:
       type: object
       description: A pod of a service with the role and lag it reports; `problem`
@@ -28119,6 +28505,27 @@ components:
       - is_offered
       - refusal
       - results
+    StartImportRequest:
+      type: object
+      description: The source of an import. Without one, the import that was checked
+        or begun starts again.
+      properties:
+        uri:
+          type: string
+          minLength: 1
+          description: Of a running server, with its password.
+          maxLength: 4000
+        file_bytes:
+          type: integer
+          maximum: 1099511627776
+          minimum: 1
+          format: int64
+          description: The size of a dump file, which is then sent in parts.
+        check_only:
+          type: boolean
+          default: false
+          description: Only check the running server.
+      additionalProperties: false
     StartRolloutRequest:
       type: object
       description: A version to roll out, with its stages, watch time and failure
@@ -28276,6 +28683,7 @@ components:
       - backups
       - copies
       - standby
+      - import
       - share
       - move
       - runs

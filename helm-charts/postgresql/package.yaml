@@ -188,7 +188,25 @@ drill:
       done | awk '{rows += $1} END {printf "%.0f\n", rows}'
 download:
   - extension: dump
-    command: [bash, -c, 'PGDATABASE=$APP_DATABASE exec pg_dump --format=custom --host=/var/run/postgresql --username=postgres']
+    command: [bash, -c, 'PGDATABASE=$APP_DATABASE exec pg_dump --format=custom --no-subscriptions --host=/var/run/postgresql --username=postgres']
+import:
+  - schemes: [postgresql, postgres]
+    takesFiles: true
+    files: [import/import.sh, import/sessions.sh, import/check.sh, import/check.sql, import/portable.awk]
+    command: bash /import/import.sh
+    lag:
+      - bash
+      - -c
+      - |
+        PGPASSWORD=$(cat /etc/postgresql/auth/admin-password) psql -XAtqw -v ON_ERROR_STOP=1 -v VERBOSITY=terse -h "$SERVICE" -U postgres -d postgres <<'SQL'
+        SELECT subconninfo AS login, subslotname AS slot FROM pg_subscription WHERE subname LIKE 'anywhere\_import\_%' \gset
+        \connect -reuse-previous=off :login
+        SELECT coalesce(max(confirmed_flush_lsn), '0/0') AS applied, pg_current_wal_lsn() AS written FROM pg_replication_slots WHERE slot_name = :'slot' \gset
+        SELECT pg_sleep(CASE WHEN :'applied'::pg_lsn < :'written' THEN 4 ELSE 0 END) \gset
+        SELECT coalesce((SELECT CASE WHEN confirmed_flush_lsn > :'applied' OR confirmed_flush_lsn >= :'written' THEN greatest(:'written' - confirmed_flush_lsn, 0)::text
+          ELSE 'It applies no changes, or a very large one. Its logs say why; after a change of the schema, start the import again.' END
+          FROM pg_replication_slots WHERE slot_name = :'slot'), 'The source has lost the replication slot. Start the import again.')
+        SQL
 rebuild:
   - component: server
     when: {path: replicas, above: 1}

@@ -178,6 +178,12 @@ drill:
       ask() { valkey-cli -e -h "$HOST" --user "$user" --no-auth-warning "$@"; }
       for _ in $(seq 30); do ! ask PING || break; sleep 1; done
       ask INFO keyspace | awk -F '[=,]' '/^# Keyspace/ {seen = 1} /^db/ {keys += $2} END {if (!seen) exit 1; printf "%d\n", keys}'
+import:
+  - when: {path: cluster.enabled, equals: false}
+    schemes: [redis, rediss, valkey, valkeys]
+    files: [import/keys.py, backup/hooks.py]
+    image: docker.io/library/python:3.13-slim
+    command: python3 /import/keys.py
 download:
   - when: {path: cluster.enabled, equals: false}
     extension: rdb

@@ -46,10 +46,10 @@ def token_of(user: User) -> dict[str, Any]:
 
 
 def options_of(call: StoredCall) -> dict[str, Any]:
-    """Return the fields that a plan shows as they were sent. Values may have secrets, so they are not among them."""
+    """Return the fields that a plan shows as they were sent: not values and URIs, which may have secrets."""
     if not call["path"].startswith(SINGLE_SERVICE) or not isinstance(call["body"], dict):
         return {}
-    hidden = ("values", "confirm", "cluster")
+    hidden = ("values", "uri", "confirm", "cluster")
     return {key: value for key, value in call["body"].items() if key not in hidden and value is not False}
 
 

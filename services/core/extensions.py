@@ -88,6 +88,7 @@ OPERATION_CHECKS: Point[Callable[[Service, str, Operation | None], None]] = Poin
     "services.moves.actions.check_operation",
     "services.sharing.actions.check_operation",
     "services.standbys.actions.check_operation",
+    "services.imports.actions.check_operation",
     "services.core.actions.succession.check_operation",
 )
 

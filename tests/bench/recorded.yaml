@@ -39,6 +39,8 @@ git_to_url:
   Git to URL: {noise: 0.25, ratio: 1.24}
 install_throughput:
   install throughput: {noise: 0.15, ratio: 0.839}
+import:
+  Copy of 500 MB: {noise: 0.25, ratio: 0.97}
 kafka_backups:
   Backup of 2000 MB: {noise: 0.25, ratio: 0.15}
   Peak memory of the reader: {noise: 0.25, ratio: 1.0}

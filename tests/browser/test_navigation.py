@@ -100,6 +100,7 @@ def test_new_leads_to_everything_that_can_be_created(
     page = seat.page
     reached = {
         "From the catalogue": page.get_by_role("heading", name="Catalogue", level=1),
+        "An existing database": page.get_by_text("No real cluster is connected"),
         "From a Helm release": page.get_by_text("No other Helm releases in this cluster."),
         "Cluster": page.get_by_role("dialog", name="Connect a cluster"),
         "Notification channel": page.get_by_role("dialog", name="Add a channel"),

@@ -338,6 +338,7 @@ class FakeKubernetes:
         container: str | None = None,
         seconds: float = 60.0,
         on_line: Callable[[str], None] | None = None,
+        stdin: bytes = b"",
     ) -> ExecResult:
         """Return the result of the cluster's `commands`; the pod must exist and have the container."""
         self._enter("run", f"{namespace}/{pod} {' '.join(command)}")

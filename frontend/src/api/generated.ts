@@ -1804,6 +1804,23 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/organizations/{org}/import-packages/": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** @description Return them, with what each one reads. */
+        get: operations["imports_packages"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/organizations/{org}/invitations/": {
         parameters: {
             query?: never;
@@ -3662,6 +3679,75 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/services/{id}/import/": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** @description Return its latest import, with the findings of the check and the lag. */
+        get: operations["imports_show"];
+        put?: never;
+        /** @description Return the operation that checks a source and copies it into this empty service, once that is installed. */
+        post: operations["imports_start"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/services/{id}/import/cancel/": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** @description Return the operation that removes what the import has put at the source. The copy stays. */
+        post: operations["imports_cancel"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/services/{id}/import/file/": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        /** @description Send the part that begins at `received_bytes`, or an earlier one again. The portal keeps none of it. */
+        put: operations["imports_send"];
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/services/{id}/import/finish/": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** @description Return the operation that stops the source's writes, copies the rest and compares. */
+        post: operations["imports_finish"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/services/{id}/issuers/": {
         parameters: {
             query?: never;
@@ -5386,6 +5472,14 @@ export interface components {
         };
         /** @enum {string} */
         ByEnum: "publisher" | "package" | "rules";
+        /** @description How an import is cancelled. */
+        CancelImportRequest: {
+            /**
+             * @description After a failed attempt: leave the source alone.
+             * @default false
+             */
+            source_is_gone?: boolean;
+        };
         /** @description One service of a stack, on its card. */
         CardMember: {
             name: string;
@@ -6506,6 +6600,50 @@ export interface components {
             allowed_domains?: string[];
             /** @description How long access lasts without the provider's confirmation. */
             max_age_days?: number;
+        };
+        /** @description An import. */
+        Import: {
+            stage: components["schemas"]["ImportStageEnum"];
+            /** @description Its URI without the password; empty for a file. */
+            source: string;
+            file_bytes: number;
+            /** @description Null until the file may be sent. */
+            received_bytes: number | null;
+            /** @description An error keeps the copy from starting. */
+            findings: components["schemas"]["Finding"][];
+            /** @description Whether changes are replicated. If not, the finish copies all again. */
+            follows: boolean;
+            /**
+             * Format: double
+             * @description Estimated; measured once it is finished.
+             */
+            pause_seconds: number | null;
+            lag_bytes: number | null;
+            /** Format: date-time */
+            measured_at: string | null;
+            /** @description Why it does not follow. */
+            problem: string;
+            operation: components["schemas"]["OperationLine"] | null;
+        };
+        /** @description A part of a dump file, of at most 16 MB. */
+        ImportPartRequest: {
+            offset: number;
+            /** Format: binary */
+            part: string;
+        };
+        /** @enum {string} */
+        ImportStageEnum: "new" | "checked" | "copying" | "copied" | "finished" | "cancelled";
+        /** @description A package that imports databases. */
+        ImportingPackage: {
+            /** @description Of the URIs. */
+            schemes: string[];
+            takes_files: boolean;
+            package: string;
+            title: string;
+        };
+        /** @description The packages that import databases. */
+        ImportingPackages: {
+            results: components["schemas"]["ImportingPackage"][];
         };
         /** @description An ingress class. */
         IngressClass: {
@@ -9335,6 +9473,15 @@ export interface components {
         ServiceEvents: {
             results: components["schemas"]["ServiceEvent"][];
         };
+        /** @description What a service imports from, and its latest import. */
+        ServiceImport: {
+            /** @description Of the URIs. */
+            schemes: string[];
+            takes_files: boolean;
+            /** @description Why it takes no import now; empty when it does. */
+            refusal: string;
+            latest: components["schemas"]["Import"] | null;
+        };
         /** @description A pod of a service with the role and lag it reports; `problem` says why it reports none. */
         ServiceNode: {
             name: string;
@@ -9854,6 +10001,21 @@ export interface components {
             refusal: string;
             results: components["schemas"]["Standby"][];
         };
+        /** @description The source of an import. Without one, the import that was checked or begun starts again. */
+        StartImportRequest: {
+            /** @description Of a running server, with its password. */
+            uri?: string;
+            /**
+             * Format: int64
+             * @description The size of a dump file, which is then sent in parts.
+             */
+            file_bytes?: number;
+            /**
+             * @description Only check the running server.
+             * @default false
+             */
+            check_only?: boolean;
+        };
         /** @description A version to roll out, with its stages, watch time and failure limit. */
         StartRolloutRequest: {
             /** @description Its name, or `provider/name`. */
@@ -9920,7 +10082,7 @@ export interface components {
             name: string;
         };
         /** @enum {string} */
-        SubjectTypeEnum: "service" | "cluster" | "stack" | "volume" | "repository" | "backups" | "copies" | "standby" | "share" | "move" | "runs" | "model" | "set" | "verify" | "storage" | "none";
+        SubjectTypeEnum: "service" | "cluster" | "stack" | "volume" | "repository" | "backups" | "copies" | "standby" | "import" | "share" | "move" | "runs" | "model" | "set" | "verify" | "storage" | "none";
         /** @description A well-known repository. */
         Suggestion: {
             name: string;
@@ -15335,6 +15497,36 @@ export interface operations {
             };
         };
     };
+    imports_packages: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                org: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["ImportingPackages"];
+                };
+            };
+            /** @description A refusal, with a stable code. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
     organizations_invitations: {
         parameters: {
             query?: {
@@ -15667,7 +15859,7 @@ export interface operations {
                 cluster?: string;
                 /** @description `next` or `previous` of a page, or the cursor in it. */
                 cursor?: string;
-                kind?: "accept_share" | "adopt" | "apply_set" | "autoscale" | "back_up" | "build_model" | "change" | "change_copies" | "change_stack" | "delete_scratch" | "delete_volume" | "drill" | "end_share" | "finish" | "freeze_model" | "heal" | "install" | "install_stack" | "move" | "prepare_share" | "probe" | "procedure" | "promote_standby" | "publish" | "recover_backups" | "refresh" | "refresh_repository" | "register" | "remove" | "reopen_source" | "replace_credential" | "restart" | "resume" | "retry" | "rollback" | "scale" | "set_backup_storage" | "start_run" | "stop_run" | "suspend" | "test" | "undo_copies" | "uninstall" | "uninstall_stack" | "verify_cluster";
+                kind?: "accept_share" | "adopt" | "apply_set" | "autoscale" | "back_up" | "build_model" | "cancel_import" | "change" | "change_copies" | "change_stack" | "check_import" | "delete_scratch" | "delete_volume" | "drill" | "end_share" | "finish" | "finish_import" | "freeze_model" | "heal" | "import" | "install" | "install_stack" | "move" | "prepare_share" | "probe" | "procedure" | "promote_standby" | "publish" | "recover_backups" | "refresh" | "refresh_repository" | "register" | "remove" | "reopen_source" | "replace_credential" | "restart" | "resume" | "retry" | "rollback" | "scale" | "set_backup_storage" | "start_run" | "stop_run" | "suspend" | "test" | "undo_copies" | "uninstall" | "uninstall_stack" | "verify_cluster";
                 /** @description Rows per page, 50 by default. More than 200 means 200; `limit` of the page is the value used. */
                 limit?: number;
                 /** @description An id or a name. */
@@ -15711,7 +15903,7 @@ export interface operations {
                 cluster?: string;
                 /** @description `next` or `previous` of a page, or the cursor in it. */
                 cursor?: string;
-                kind?: "accept_share" | "adopt" | "apply_set" | "autoscale" | "back_up" | "build_model" | "change" | "change_copies" | "change_stack" | "delete_scratch" | "delete_volume" | "drill" | "end_share" | "finish" | "freeze_model" | "heal" | "install" | "install_stack" | "move" | "prepare_share" | "probe" | "procedure" | "promote_standby" | "publish" | "recover_backups" | "refresh" | "refresh_repository" | "register" | "remove" | "reopen_source" | "replace_credential" | "restart" | "resume" | "retry" | "rollback" | "scale" | "set_backup_storage" | "start_run" | "stop_run" | "suspend" | "test" | "undo_copies" | "uninstall" | "uninstall_stack" | "verify_cluster";
+                kind?: "accept_share" | "adopt" | "apply_set" | "autoscale" | "back_up" | "build_model" | "cancel_import" | "change" | "change_copies" | "change_stack" | "check_import" | "delete_scratch" | "delete_volume" | "drill" | "end_share" | "finish" | "finish_import" | "freeze_model" | "heal" | "import" | "install" | "install_stack" | "move" | "prepare_share" | "probe" | "procedure" | "promote_standby" | "publish" | "recover_backups" | "refresh" | "refresh_repository" | "register" | "remove" | "reopen_source" | "replace_credential" | "restart" | "resume" | "retry" | "rollback" | "scale" | "set_backup_storage" | "start_run" | "stop_run" | "suspend" | "test" | "undo_copies" | "uninstall" | "uninstall_stack" | "verify_cluster";
                 /** @description Rows per page, 50 by default. More than 200 means 200; `limit` of the page is the value used. */
                 limit?: number;
                 /** @description An id or a name. */
@@ -20592,6 +20784,183 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["RevisionPage"];
+                };
+            };
+            /** @description A refusal, with a stable code. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    imports_show: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["ServiceImport"];
+                };
+            };
+            /** @description A refusal, with a stable code. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    imports_start: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description The same key with the same body replays the first response, for 24 hours. */
+                "Idempotency-Key"?: string;
+                /** @description The ETag of this resource or, for an action, of its parent resource. If the ETag has changed, the response is 412. */
+                "If-Match"?: string;
+            };
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: {
+            content: {
+                "application/json": components["schemas"]["StartImportRequest"];
+            };
+        };
+        responses: {
+            202: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Operation"];
+                };
+            };
+            /** @description A refusal, with a stable code. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    imports_cancel: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description The same key with the same body replays the first response, for 24 hours. */
+                "Idempotency-Key"?: string;
+                /** @description The ETag of this resource or, for an action, of its parent resource. If the ETag has changed, the response is 412. */
+                "If-Match"?: string;
+            };
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: {
+            content: {
+                "application/json": components["schemas"]["CancelImportRequest"];
+            };
+        };
+        responses: {
+            202: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Operation"];
+                };
+            };
+            /** @description A refusal, with a stable code. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    imports_send: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "multipart/form-data": components["schemas"]["ImportPartRequest"];
+            };
+        };
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Import"];
+                };
+            };
+            /** @description A refusal, with a stable code. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    imports_finish: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description The same key with the same body replays the first response, for 24 hours. */
+                "Idempotency-Key"?: string;
+                /** @description The ETag of this resource or, for an action, of its parent resource. If the ETag has changed, the response is 412. */
+                "If-Match"?: string;
+            };
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            202: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Operation"];
                 };
             };
             /** @description A refusal, with a stable code. */

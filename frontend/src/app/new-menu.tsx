@@ -40,6 +40,13 @@ export function NewMenu({ className }: { className?: string }): ReactElement {
     },
     {
       group: 'Service',
+      label: 'An existing database',
+      icon: 'down-load',
+      disabled: forMembers,
+      link: { to: '/o/$org/import', params },
+    },
+    {
+      group: 'Service',
       label: 'From a backup',
       icon: 'shield',
       disabled: forMembers,

@@ -50,6 +50,25 @@ export const operationVerbs = {
   rollback: { doing: 'Rolling back', done: 'is rolled back', undone: 'was not rolled back', noun: 'Roll back' },
   scale: { doing: 'Scaling', done: 'is scaled', undone: 'was not scaled', noun: 'Scale' },
   install_stack: { doing: 'Installing', done: 'is installed', undone: 'was not installed', noun: 'Install' },
+  check_import: {
+    doing: 'Checking the source for',
+    done: 'can import it',
+    undone: 'cannot import it yet',
+    noun: 'Import check',
+  },
+  import: { doing: 'Copying data into', done: 'has the copy', undone: 'has no new copy', noun: 'Import' },
+  finish_import: {
+    doing: 'Finishing the import into',
+    done: 'has taken over',
+    undone: 'did not finish its import cleanly',
+    noun: 'End of the import',
+  },
+  cancel_import: {
+    doing: 'Cancelling the import into',
+    done: 'imports no more',
+    undone: 'still has its import',
+    noun: 'Cancel the import',
+  },
   promote_standby: { doing: 'Promoting', done: 'is promoted', undone: 'was not promoted', noun: 'Promotion' },
   freeze_model: {
     doing: 'Copying a version for',

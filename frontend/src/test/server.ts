@@ -66,6 +66,9 @@ const always = [
   ),
   http.get('*/api/v1/services/:id/copies/', () => HttpResponse.json({ refusal: '', results: [], change: null })),
   http.post('*/api/v1/services/:id/volume-backups/restore/plan/', () => HttpResponse.json({ replaced: [], notes: [] })),
+  http.get('*/api/v1/services/:id/import/', () =>
+    HttpResponse.json({ schemes: [], takes_files: false, refusal: 'It imports nothing.', latest: null }),
+  ),
   http.get('*/api/v1/services/:id/standbys/', () => HttpResponse.json({ is_offered: false, refusal: '', results: [] })),
   http.get('*/api/v1/services/:id/major-upgrade/', () =>
     HttpResponse.json({ upgrade: null, rollback: null, needs_package: '', warnings: [] }),

@@ -45,6 +45,7 @@ COMMANDS = {
     "services": ("services.services.app", "Manage services."),
     "services connect": ("connecting.connect.connect", ""),
     "standbys": ("data.standbys.app", "Keep a standby of a database on another cluster, and promote it."),
+    "import": ("data.imports.app", "Bring in a database that runs elsewhere, or its dump file."),
     "services move": ("data.move.move", ""),
     "copies": ("services.copies.app", "Run a service without volumes on several clusters."),
     "policies": ("services.policies.app", "Let the portal act on services by itself."),

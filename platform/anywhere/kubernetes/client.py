@@ -228,12 +228,14 @@ class KubernetesClient:
         container: str | None = None,
         seconds: float = 60.0,
         on_line: Callable[[str], None] | None = None,
+        stdin: bytes = b"",
     ) -> ExecResult:
         """Run a command in a container and return its result."""
         path = self._path(Ref.named("Pod", pod, namespace), "exec")
         return commands.run(
-            self.transport, path, command, self._headers(), container=container, seconds=seconds, on_line=on_line
-        )
+            self.transport, path, command, self._headers(), container=container, seconds=seconds, on_line=on_line,
+            stdin=stdin,
+        )  # fmt: skip
 
     def stream(
         self, namespace: str, pod: str, command: Sequence[str], *, container: str | None, seconds: float

@@ -107,11 +107,12 @@ def run(
     container: str | None,
     seconds: float,
     on_line: OnLine | None,
+    stdin: bytes = b"",
 ) -> ExecResult:
     """Return the result of the command; `path` is the pod's exec subresource."""
     output = _Output(on_line)
     try:
-        with closing(_messages(transport, path, command, headers, container, seconds)) as messages:
+        with closing(_messages(transport, path, command, headers, container, seconds, stdin)) as messages:
             while (message := next(messages))[0] != STATUS:
                 output.add(*message)
     except _DeadlinePassed as exc:
@@ -154,15 +155,21 @@ def _messages(
     headers: Mapping[str, str],
     container: str | None,
     seconds: float,
+    stdin: bytes = b"",
 ) -> Generator[tuple[int, bytes]]:
     """Yield the channel and the data of each message of the output and the status."""
     query = [("command", word) for word in command] + [("stdout", "true"), ("stderr", "true")]
     if container:
         query.append(("container", container))
+    if stdin:
+        query.append(("stdin", "true"))
     call = _ExecCall(seconds, transport.cancelled)
     socket = transport.open_websocket(f"{path}?{urlencode(query)}", headers, PROTOCOLS, call)
     call.ping = socket.ping
     try:
+        for start in range(0, len(stdin), MAX_OUTPUT):
+            with call:
+                socket.send_binary(b"\0" + stdin[start : start + MAX_OUTPUT])  # the channel of the input
         while True:
             with call:  # the limit of bytes holds for each message
                 opcode, message = socket.recv_data()

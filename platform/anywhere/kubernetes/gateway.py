@@ -161,9 +161,11 @@ class KubernetesGateway(Protocol):
         container: str | None = None,
         seconds: float = 60.0,
         on_line: Callable[[str], None] | None = None,
+        stdin: bytes = b"",
     ) -> ExecResult:
         """Run a command in a container and return its result; `on_line` is called with each line of output.
 
+        A command that gets `stdin` must know its length, since it is not told of its end.
         Raise CommandTimedOut on timeout and Stopped when the operation is cancelled; in both cases the command may keep
         running. Raise `command.not_started` when the container lacks the command, NotFound when the pod is missing, and
         Unreachable with `outcome_unknown` when the connection broke.

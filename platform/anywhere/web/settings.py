@@ -60,6 +60,7 @@ APPS = [  # ours: the routes, tasks and operations of each are found from this l
     "services.backups",
     "services.recovery",
     "services.standbys",
+    "services.imports",
     "services.support",
     "services.timeline",
     "services.verification",

@@ -16,6 +16,7 @@ from catalog.references import PORTAL
 from services.backups import actions as backups
 from services.copies.models import StagedChange
 from services.core.models import Service
+from services.imports.models import ServiceImport
 from services.standbys.models import Standby
 from tests.services.approvals.conftest import Company
 from tests.support import factories, fakes
@@ -139,6 +140,14 @@ def _standby(company: Company, stage: str = "following") -> Service:
     return Standby.objects.create(service=follower, source=company.db, stage=stage).service
 
 
+def _importing(company: Company) -> None:
+    company.declare(**{"import": [{"schemes": ["sql"], "files": [], "command": "import"}]})
+
+
+def _copied(company: Company) -> None:
+    ServiceImport.objects.create(service=company.db, stage="copied", source="sql://db.example.com/shop")
+
+
 def _at_standby(company: Company) -> None:
     company.names["service"] = str(_standby(company).pk)
 
@@ -228,6 +237,8 @@ HELD: dict[Key, Call] = {
     (f"{SERVICE}volume-backups/hooks/", "delete"): Call({}, _hooks),
     (f"{SERVICE}volume-backups/restore/", "post"): Call({"name": "new"}, Company.back_up),
     (f"{SERVICE}model-versions/promote/", "post"): Call({"version": 1}, _model),
+    (f"{SERVICE}import/", "post"): Call({"uri": "sql://shop:hunter2@db.example.com/shop"}, _importing),
+    (f"{SERVICE}import/finish/", "post"): Call({}, _copied),
     (f"{SERVICE}standbys/", "post"): Call(TO_STAGING, Company.archive),
     (f"{SERVICE}standbys/promote/", "post"): Call({}, _at_standby),
     (f"{SERVICE}standbys/release/", "post"): Call(CONFIRM, _former_primary),
@@ -269,6 +280,7 @@ ROUTINE: dict[Key, Call] = {
     (f"{SERVICE}major-upgrade/check/", "post"): Call({}, _upgradable),
     (f"{SERVICE}labels/", "patch"): Call({"labels": {"team": "shop"}}),
     (f"{SERVICE}restart/", "post"): Call(),
+    (f"{SERVICE}import/cancel/", "post"): Call({}, _copied),
     (f"{SERVICE}probe/", "post"): Call(),
     (f"{SERVICE}test/", "post"): Call(),
     (f"{SERVICE}resume/", "post"): Call({}, lambda company: _set(company, suspension="suspended")),
@@ -297,6 +309,7 @@ EXEMPT: dict[Key, str] = {
     (f"{SERVICE}model-versions/approve/", "post"): "the gate counts two people",
     (f"{SERVICE}deploy-on-push/webhook/", "post"): "turning it on and reading its secret are held",
     (f"{CLUSTER}releases/", "get"): "it lists Helm releases without their values",
+    (f"{SERVICE}import/file/", "put"): "only an import that was approved waits for a file",
     (f"{ORG}uploads/", "post"): "an upload runs only once values name it",
     (f"{ORG}fetch/", "post"): "it reads a chart from a repository",
     (f"{ORG}clusters/", "post"): "a new registration needs its own credential",

@@ -22,6 +22,7 @@ function organizationCommands(org: string, mayChange: boolean): { actions: Comma
       link: { to: '/o/$org/clusters/new', params },
       names: ['connect', 'register a cluster', 'new cluster'],
     },
+    { label: 'Import an existing database', icon: 'down-load', link: { to: '/o/$org/import', params } },
     { label: 'Adopt a Helm release', icon: 'down-load', link: { to: '/o/$org/adopt', params } },
   ]
   const pages: Place[] = [

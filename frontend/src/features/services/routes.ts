@@ -110,6 +110,11 @@ export const backupStorageRoute = createRoute({
 export const serviceRoutes = [
   createRoute({
     getParentRoute: () => orgRoute,
+    path: '/import',
+    component: lazyRouteComponent(() => import('./imports/new-import-page'), 'NewImportPage'),
+  }),
+  createRoute({
+    getParentRoute: () => orgRoute,
     path: '/backups',
     validateSearch: ({ restore }): { restore?: true } => (restore === true ? { restore } : {}),
     component: lazyRouteComponent(() => import('./backups/overview-page'), 'BackupsOverviewPage'),

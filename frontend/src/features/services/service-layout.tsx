@@ -37,6 +37,8 @@ import { SuspendDialog } from './components/suspend-dialog'
 import { UninstallDialog } from './components/uninstall-dialog'
 import { UninstalledNote } from './components/uninstalled-note'
 import { VersionNotice } from './components/version-notice'
+import { ImportCard } from './imports/import-card'
+import { SourceDialog } from './imports/source-dialog'
 import { healthView, sizeSummary } from './rules/facts'
 import { useDialog } from './use-dialog'
 
@@ -100,6 +102,7 @@ function Dialogs({ service, org }: { service: Service; org: string }): ReactElem
       )}
       {opened.do === 'label' && <LabelsDialog service={service} onClose={close} />}
       {opened.do === 'share' && mayChange && <ShareDialog service={service} org={org} onClose={close} />}
+      {opened.do === 'import' && mayChange && <SourceDialog service={service} org={org} onClose={close} />}
       <ExportDialog service={service} opened={opened.do === 'export'} onClose={close} />
       <UninstallDialog service={service} org={org} opened={opened.do === 'uninstall'} onClose={close} />
     </>
@@ -216,6 +219,7 @@ export function ServiceLayout(): ReactElement {
             )}
           {service.state === 'uninstalled' && <UninstalledNote service={service} org={org} />}
           <VersionNotice service={service} org={org} />
+          <ImportCard service={service} org={org} />
           <div className="service-tabs">
             <Tabs label="Service" wrap>
               {tabs

@@ -14,6 +14,7 @@ const dialogs = [
   'mute',
   'label',
   'export',
+  'import',
   'share',
   'backups',
 ] as const

@@ -190,6 +190,13 @@ class Client:
         except httpx.TransportError as exc:
             raise errors.server_unreachable(self.config.server, exc, FAILED) from None
 
+    def put_part(self, path: str, offset: int, part: bytes) -> Any:
+        """Return the JSON of a PUT of a part of a file."""
+        try:
+            return self._read(self.http.put(path, data={"offset": offset}, files={"part": ("part", part)}, timeout=150))
+        except httpx.TransportError as exc:
+            raise errors.server_unreachable(self.config.server, exc, FAILED) from None
+
     def download(self, path: str, **params: Any) -> Iterator[str]:
         """Yield the text of a GET as it arrives."""
         with self.streamed(path, **params) as response:

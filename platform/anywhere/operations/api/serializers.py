@@ -27,6 +27,7 @@ class SubjectOut(Out):
             "backups",
             "copies",
             "standby",
+            "import",
             "share",
             "move",
             "runs",

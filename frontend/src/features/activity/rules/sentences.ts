@@ -80,6 +80,10 @@ const sentences: Record<string, (detail: Detail) => string> = {
   'service.undo_copies': () => `Started undoing the change of the copies of ${it}`,
   'service.move': (d) => `Started moving ${it}${part(' to ', d.cluster)}`,
   'service.restart': () => `Started a restart of ${it}`,
+  'service.check_import': (d) => `Started checking an import into ${it}${part(' from ', d.source)}`,
+  'service.import': (d) => `Started an import into ${it}${part(' from ', d.source)}`,
+  'service.finish_import': () => `Started finishing the import into ${it}`,
+  'service.cancel_import': () => `Cancelled the import into ${it}`,
   'service.add_standby': (d) => `Started creating a standby of ${it}${part(' on ', d.cluster)}`,
   'service.promote_standby': (d) =>
     `Started promoting the standby ${it}${d.source_is_off ? ', and confirmed that its source is off' : ''}`,

@@ -80,7 +80,8 @@ export function OperationFacts({ operation }: { operation: Operation }): ReactEl
   const now = useNow()
   const subject = subjectOf(operation)
   const isService =
-    ['service', 'backups', 'copies', 'standby', 'move', 'model', 'runs'].includes(subject.type) && subject.id !== null
+    ['service', 'backups', 'copies', 'standby', 'import', 'move', 'model', 'runs'].includes(subject.type) &&
+    subject.id !== null
   const isStack = subject.type === 'stack' && subject.id !== null
   const { data: stack } = useQuery({ ...stackQuery(subject.id ?? ''), enabled: isStack })
   const { data: service } = useQuery({ ...serviceQuery(subject.id ?? ''), enabled: isService })

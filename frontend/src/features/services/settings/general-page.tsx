@@ -1,10 +1,12 @@
-/** General settings of a service: what and where it is, its labels, and the export. */
+/** General settings of a service: what and where it is, its labels, the import and the export. */
+import { useQuery } from '@tanstack/react-query'
 import type { ReactElement } from 'react'
 import type { Service } from '../../../api/types'
 import { Button } from '../../../components/button'
 import { Moment } from '../../../components/time'
 import { isNotInstalled } from '../../../lib/services'
 import { useMayChange } from '../../../lib/session'
+import { importQuery } from '../api/imports'
 import { LabelTags } from '../components/label-tags'
 import { CopiesCard } from '../copies/copies-card'
 import { serviceTexts } from '../rules/texts'
@@ -23,6 +25,7 @@ export function GeneralPage(): ReactElement {
   const { open } = useDialog()
   const isPresent = service.state === 'present'
   const mayChange = useMayChange() && isPresent
+  const mayImport = useQuery(importQuery(service.id)).data?.refusal === '' && mayChange
   return (
     <>
       <section className="card" aria-labelledby="general">
@@ -71,6 +74,17 @@ export function GeneralPage(): ReactElement {
           )}
         </div>
       </section>
+      {mayImport && (
+        <section className="card" aria-labelledby="import-data">
+          <header>
+            <h2 id="import-data">Import</h2>
+            <Button small className="end" onClick={() => open({ do: 'import' })}>
+              Import a database
+            </Button>
+          </header>
+          <p className="pad dim">While it is empty, this service can get the data of a database that runs elsewhere.</p>
+        </section>
+      )}
       {isPresent && !isNotInstalled(service) && (
         <section className="card" aria-labelledby="export">
           <header>

@@ -1,0 +1,70 @@
+-- What the source says about an import, without a change to it. check.sh gives the variables.
+SELECT current_setting('server_version_num')::int / 10000 AS major, pg_database_size(current_database()) AS size \gset
+SELECT format('note: The source is PostgreSQL %s, and its database has %s.', :'major'::int, pg_size_pretty(:'size'::bigint));
+SELECT :'major'::int < 12 OR :'major'::int > :own_major AS is_unfit \gset
+\if :is_unfit
+  SELECT 'blocker: ' || CASE WHEN :'major'::int < 12 THEN 'A source before PostgreSQL 12 is imported from a dump file only.'
+    ELSE format('This service runs PostgreSQL %s. Install one that is not older than the source.', :own_major) END;
+  \quit
+\endif
+
+SELECT 'blocker: The source is a replica. Use the address of its primary.' WHERE pg_is_in_recovery();
+SELECT format('blocker: The volume of %s is too small for the data and its WAL. Raise persistence.size.', pg_size_pretty(:disk::bigint))
+  WHERE :disk > 0 AND :'size'::bigint * 1.1 + least(:'size'::bigint, 2 ^ 30) > :disk;
+:tables SELECT 'blocker: This user cannot read all rows of these tables. Use their owner, or a user with BYPASSRLS: ' || string_agg(title, ', ')
+  FROM tables WHERE NOT has_table_privilege(oid, 'SELECT') OR row_security_active(oid) HAVING count(*) > 0;
+SELECT 'blocker: The schema uses extensions that this service lacks: ' || string_agg(extname, ', ') FROM pg_extension e
+  WHERE extname <> ALL (:'available'::name[]) AND EXISTS (
+    SELECT FROM pg_depend part JOIN pg_depend use ON (use.refclassid, use.refobjid, use.deptype) = (part.classid, part.objid, 'n')
+    WHERE part.deptype = 'e' AND part.refobjid = e.oid AND use.classid <> 'pg_extension'::regclass AND NOT EXISTS (
+      SELECT FROM pg_depend own WHERE own.deptype = 'e' AND own.objid IN (use.objid, (SELECT ev_class FROM pg_rewrite WHERE oid = use.objid)))
+  ) HAVING count(*) > 0;
+SELECT format('warning: The extension %s is left out, because this service lacks it.', extname) FROM pg_extension WHERE extname <> ALL (:'available'::name[]);
+SELECT 'note: Extensions: ' || string_agg(extname, ', ') FROM pg_extension WHERE extname = ANY (:'available'::name[]) AND extname <> 'plpgsql' HAVING count(*) > 0;
+
+SELECT format('note: It becomes the database %s on PostgreSQL %s, and all of it belongs to the user %s. Other users and their privileges are not imported.',
+  :'db', :own_major, :'app');
+SELECT 'warning: The connection to the source is not encrypted.' FROM pg_stat_ssl WHERE pid = pg_backend_pid() AND NOT ssl;
+SELECT format('warning: The source sorts text as %s, and this service as en_US.utf8.', datcollate)
+  FROM pg_database WHERE datname = current_database() AND datcollate !~* '^en_US\.utf-?8$';
+SELECT 'warning: These settings of the database or the user are not imported: ' || string_agg(DISTINCT split_part(setting, '=', 1), ', ')
+  FROM pg_db_role_setting, unnest(setconfig) setting WHERE setdatabase IN (0, (SELECT oid FROM pg_database WHERE datname = current_database()))
+    AND setrole IN (0, quote_ident(session_user)::regrole) AND setting NOT LIKE 'search\_path=%' HAVING count(*) > 0;
+SELECT 'warning: These are not imported: ' || string_agg(what, ', ') FROM (
+  SELECT 'event trigger ' || evtname FROM pg_event_trigger
+  UNION ALL SELECT 'publication ' || pubname FROM pg_publication WHERE pubname <> :'name'
+  UNION ALL SELECT 'subscription ' || subname FROM pg_subscription JOIN pg_database d ON d.oid = subdbid WHERE datname = current_database()
+) left_out (what) HAVING count(*) > 0;
+SELECT 'blocker: Only a superuser may create these. Drop them, or import a dump file without them: ' || string_agg(what, ', ') FROM (
+  SELECT 'foreign server ' || srvname, oid FROM pg_foreign_server
+  UNION ALL SELECT 'function ' || proname, p.oid FROM pg_proc p JOIN pg_language l ON l.oid = prolang WHERE NOT lanpltrusted AND p.oid >= 16384 AND prokind <> 'a'
+) superuser (what, id) WHERE NOT EXISTS (SELECT FROM pg_depend WHERE objid = id AND deptype IN ('e', 'i')) HAVING count(*) > 0;
+SELECT 'warning: This user does not own the database, so it cannot make it read-only. Stop all its clients yourself before you finish.'
+  FROM pg_database WHERE datname = current_database() AND NOT pg_has_role(datdba, 'USAGE');
+
+-- Why it cannot be followed. Creating a slot takes a second one for a moment.
+SELECT concat_ws(' ',
+  CASE WHEN current_setting('wal_level') <> 'logical' THEN CASE
+    WHEN EXISTS (SELECT FROM pg_roles WHERE rolname = 'rds_superuser') THEN 'Set rds.logical_replication to 1 in its parameter group, and reboot it.'
+    WHEN EXISTS (SELECT FROM pg_roles WHERE rolname = 'cloudsqlsuperuser') THEN 'Turn on its flag cloudsql.logical_decoding.'
+    WHEN EXISTS (SELECT FROM pg_roles WHERE rolname = 'neon_superuser') THEN 'Enable logical replication in the settings of its project.'
+    ELSE 'Set its wal_level to logical and restart it, if its provider allows that.' END END,
+  CASE WHEN NOT :replicates THEN 'Its user may not replicate. ' || CASE WHEN EXISTS (SELECT FROM pg_roles WHERE rolname = 'rds_replication')
+    THEN format('Run GRANT rds_replication TO %I.', session_user) ELSE format('Run ALTER ROLE %I REPLICATION.', session_user) END END,
+  CASE WHEN NOT has_database_privilege(current_database(), 'CREATE') THEN 'Its user needs the privilege CREATE on the database.' END,
+  CASE WHEN (SELECT count(*) + 2 FROM pg_replication_slots WHERE slot_name <> :'name') > current_setting('max_replication_slots')::int
+    THEN 'It needs two free replication slots.' END
+) AS obstacle \gset
+SELECT :'obstacle' = '' AS follows \gset
+\if :follows
+  \echo follows: yes
+  :tables SELECT 'warning: These tables are copied again while writes pause, because they have no key, are unlogged or belong to another user. '
+      || 'With a primary key a table can be followed: ' || string_agg(title, ', ')
+    FROM tables WHERE NOT is_followed HAVING count(*) > 0;
+\else
+  SELECT 'warning: The source cannot be followed, so writes pause for a whole copy. ' || :'obstacle';
+\endif
+-- At 20 MB per second, and a request for each sequence.
+:tables SELECT 'pause: ' || 3 + ((coalesce(sum(pg_total_relation_size(oid)), 0) + pg_table_size('pg_largeobject')) / 2e7)::int
+    + (SELECT count(*) / 50 FROM pg_sequence)
+  FROM tables WHERE NOT (:'follows' AND is_followed);

@@ -1,0 +1,292 @@
+#!/bin/bash
+# shellcheck disable=SC2154  # sessions.sh sets the variables
+# Imports a database: import.sh check | copy | finish | reopen | cancel | discard | file. Each may be killed and run again.
+# The copy is a dump from the snapshot of a replication slot, so a subscription goes on where it ends.
+set -euo pipefail
+shopt -s inherit_errexit
+here=$(dirname "$0") work=$(mktemp -d)
+# shellcheck source=sessions.sh
+. "$here/sessions.sh"
+# shellcheck source=check.sh
+. "$here/check.sh"
+dump=(theirs pg_dump --no-owner --no-acl --no-tablespaces --encoding=UTF8) begin="BEGIN ISOLATION LEVEL REPEATABLE READ READ ONLY;"
+undo=:
+trap 'code=$?; rm -rf "$work"; [ $code = 0 ] || { $undo; exit 1; }' EXIT
+
+portable() { LC_ALL=C awk -f "$here/portable.awk"; }
+schema_digest() { "${dump[@]}" --schema-only "$@" | portable | grep -avE '^(--|$)' | md5sum; }
+# Runs SQL as the application's user. It may not use the commands of psql, which could read the superuser's password.
+restore() { { printf '\\restrict %s\n' "$(od -An -N16 -tx1 /dev/urandom | tr -d ' ')"; portable; } | owner psql -Xqw -v ON_ERROR_STOP=1 -v VERBOSITY=terse >/dev/null; }
+
+unsubscribe() {
+  admin sql <<<"SELECT format(statement, subname) FROM pg_subscription, unnest(ARRAY['ALTER SUBSCRIPTION %I DISABLE',
+    'ALTER SUBSCRIPTION %I SET (slot_name = NONE)', 'DROP SUBSCRIPTION %I']) statement WHERE subname = :'name' \\gexec"
+}
+rights_taken="ALTER ROLE :\"app\" NOBYPASSRLS; REVOKE SET ON PARAMETER session_replication_role FROM :\"app\"; DROP ROLE IF EXISTS :name;"
+
+clean_source() {
+  [ -n "${SOURCE_HOST:-}" ] || return 0
+  for _ in $(seq 10); do
+    if theirs sql >/dev/null 2>"$work/clean" <<<"SELECT pg_terminate_backend(active_pid) FROM pg_replication_slots WHERE starts_with(slot_name, :'name');
+      SELECT pg_drop_replication_slot(slot_name) FROM pg_replication_slots WHERE slot_name = :'name';
+      SELECT format('DROP PUBLICATION %I', pubname) FROM pg_publication WHERE pubname = :'name' \\gexec"; then return; fi
+    ! grep -q '^psql: error' "$work/clean" || break
+    sleep 1
+  done
+  stop "The source may still have the replication slot and the publication $name, and a slot fills its disk. $(<"$work/clean")"
+}
+
+empty() {
+  require check_target
+  admin sql -d postgres <<<"$(marking copy partial) DROP DATABASE IF EXISTS :\"db\" WITH (FORCE); CREATE DATABASE :\"db\" OWNER :\"app\";
+    ALTER ROLE :\"app\" BYPASSRLS; GRANT SET ON PARAMETER session_replication_role TO :\"app\""
+}
+
+# Creates what takes a superuser before anything of the source exists. Reads the schema.
+create_extensions_and_roles() {
+  local word='("([^"]|"")+"|[^ ",;]+)'
+  LC_ALL=C grep -aE '^CREATE (EXTENSION|POLICY) ' >"$work/needs" || [ $? = 1 ]
+  sed -nE "s/^CREATE EXTENSION (IF NOT EXISTS )?$word( WITH SCHEMA $word)?;\r?$/\2\t\5/p" "$work/needs" | while IFS=$'\t' read -r extension schema; do
+    admin sql -v "extension=$extension" -v "schema=${schema:-public}" <<'SQL'
+SELECT (parse_ident(:'extension'))[1] AS extension, (parse_ident(:'schema'))[1] AS schema, to_regnamespace(:'schema') IS NULL AS is_new \gset
+SELECT EXISTS (SELECT FROM pg_available_extensions WHERE name = :'extension') AS is_available \gset
+\if :is_available
+  SELECT format('CREATE SCHEMA %I AUTHORIZATION %I', :'schema', :'app') WHERE :'is_new' \gexec
+  CREATE EXTENSION IF NOT EXISTS :"extension" SCHEMA :"schema" CASCADE;
+  SELECT format('GRANT ALL ON %s TO %I', unnest(extconfig)::regclass, :'app') FROM pg_extension WHERE extname = :'extension' \gexec
+\else
+  SELECT format('warning: The extension %s is left out, because this service lacks it.', :'extension');
+\endif
+SQL
+  done
+  sed -nE 's/ (USING|WITH CHECK) \(.*//; s/;\r?$//; s/^CREATE POLICY .* TO //p' "$work/needs" | { grep -oE "$word" || true; } | sort -u | while IFS= read -r role; do
+    admin sql -v "role=$role" <<<"SELECT to_regrole(:'role') IS NULL AND lower(:'role') NOT IN ('public', 'current_user') AS is_new \\gset
+      \\if :is_new
+        SELECT format('CREATE ROLE %I', (parse_ident(:'role'))[1]) \\gexec
+        SELECT format('warning: Policies name the role %s. It was created without a login.', :'role');
+      \\endif"
+  done
+}
+
+# Prints options of pg_dump that leave out the rows of the tables with these IDs. Each option costs it requests, so one has many names.
+without_rows() {
+  theirs sql -0 <<<"SELECT format('--exclude-table-data=\"%s\".(%s)', replace(nspname, '\"', '\"\"'), string_agg('\"' || replace(relname, '\"', '\"\"') || '\"', '|'))
+    FROM (SELECT relname, relnamespace, row_number() OVER () / 200 AS batch FROM pg_class WHERE oid IN ($1)) c
+    JOIN pg_namespace n ON n.oid = relnamespace GROUP BY nspname, batch"
+}
+
+# Replaces the database with the source as of a snapshot.
+load() {
+  local left_out path
+  without_rows "SELECT unnest(extconfig) FROM pg_extension WHERE extname <> ALL ('$(available)')" >"$work/left-out"
+  mapfile -d '' left_out <"$work/left-out"
+  empty
+  "${dump[@]}" --schema-only "--snapshot=$1" | create_extensions_and_roles
+  "${dump[@]}" "--snapshot=$1" "${left_out[@]}" | options="-c synchronous_commit=off" restore
+  # Queries find their tables by the search path that the source's user had.
+  path=$(theirs sql <<<"SELECT substr(setting, 13) FROM pg_db_role_setting, unnest(setconfig) setting WHERE setting LIKE 'search\\_path=%'
+    AND setdatabase IN (0, (SELECT oid FROM pg_database WHERE datname = current_database())) AND setrole IN (0, quote_ident(session_user)::regrole)
+    ORDER BY setrole DESC, setdatabase DESC LIMIT 1")
+  [ -z "$path" ] || owner sql -v "path=$path" >/dev/null <<<"SELECT set_config('search_path', :'path', false); ALTER DATABASE :\"db\" SET search_path FROM CURRENT"
+}
+
+# Prints a line for each table and for the large objects, with a checksum that does not depend on the order of the rows.
+checksums() {
+  local sum="count(*), sum((''x'' || left(md5(%s), 16))::bit(64)::bigint)" as_of="SET TRANSACTION SNAPSHOT '$2';"
+  "$1" sql <<<"$begin ${2:+$as_of}
+    $tables SELECT format('SELECT $sum, %L FROM ONLY %s', format('convert_to(ROW(%s)::text, ''UTF8'')', (
+      SELECT string_agg(quote_ident(attname), ',' ORDER BY attname) FROM pg_attribute WHERE attrelid = tables.oid AND attnum > 0 AND NOT attisdropped
+    )), to_json(title), title) FROM tables \\gexec
+    SELECT format('SELECT $sum, ''\"large objects\"'' FROM pg_largeobject_metadata', 'oid || md5(lo_get(oid))') \\gexec" | LC_ALL=C sort
+}
+
+# Takes the moment in words, and the snapshots of the source and of this service; an empty one is the present. Reading a table may run
+# functions of the source, so it is read by a user who is no superuser, and from whom no policy hides a row.
+compare() {
+  local different
+  echo "step: Comparing all rows by checksum"
+  LOGIN=$(<"$auth/password") admin sql <<<"\\getenv password LOGIN
+    DROP ROLE IF EXISTS :name; CREATE ROLE :name LOGIN BYPASSRLS PASSWORD :'password' IN ROLE :\"app\""
+  checksums theirs "$2" >"$work/theirs" &
+  login=$name options="-c search_path=pg_catalog" checksums owner "$3" >"$work/own"
+  wait $!
+  admin sql <<<"DROP ROLE :name"
+  different=$(LC_ALL=C comm -3 "$work/theirs" "$work/own" | cut -d'|' -f3- | sort -u | sed 's/^"//; s/"$//' | paste -sd, | cut -c-300)
+  [ -z "$different" ] || stop "blocker: At the $1, this service differs from the source in $different. Has a client written to the wrong one?"
+  awk -F'|' -v at="$1" '!/"large objects"$/ {rows += $1}
+    END {printf "note: At the %s, %d tables with %.0f rows and the large objects are equal by checksum.\n", at, NR - 1, rows}' "$work/own"
+}
+
+analyze() { owner sql <<<"SET client_min_messages = error; ANALYZE"; }
+
+copy() {
+  local slot=${name}_$RANDOM began snapshot
+  require check_target
+  unsubscribe 2>/dev/null || true  # a killed run may have left no database
+  reopen
+  clean_source
+  if [ "$FOLLOWS" = yes ]; then
+    theirs sql <<<"$tables SELECT format('CREATE PUBLICATION %I %s', :'name', 'FOR TABLE ' || string_agg('ONLY ' || title, ', ')) FROM tables WHERE is_followed \\gexec"
+    echo "step: Waiting for the transactions that are open at the source"
+    # A temporary slot ends with this script, however that ends.
+    hold "CREATE_REPLICATION_SLOT $slot TEMPORARY LOGICAL pgoutput EXPORT_SNAPSHOT;" theirs sql -d replication=database
+    snapshot=$(cut -d'|' -f3 <<<"$held")
+  else
+    hold "$begin SELECT pg_export_snapshot();" theirs sql
+    snapshot=$held
+  fi
+  echo "step: Copying the schema and the rows"
+  began=$SECONDS
+  load "$snapshot"
+  echo "note: The copy took $((SECONDS - began)) s."
+  [ "$FOLLOWS" = yes ] || echo "pause: $((SECONDS - began + 3))"
+  compare copy "$snapshot" ""
+  analyze
+  [ "$FOLLOWS" != yes ] || subscribe "$slot" "$(schema_digest "--snapshot=$snapshot")"
+  mark copy whole
+}
+
+# With synchronous replicas the source must keep each change until they have it too.
+subscribe() {
+  local connection='' setting
+  for setting in "host=$SOURCE_HOST" "port=${SOURCE_PORT:-5432}" "user=$SOURCE_USER" "password=$SOURCE_PASSWORD" \
+    "dbname=${SOURCE_DATABASE:-$SOURCE_USER}" "sslmode=${SOURCE_SSLMODE:-prefer}" connect_timeout=10; do
+    setting=${setting//\\/\\\\} setting=${setting//\'/\\\'} connection+="${setting%%=*}='${setting#*=}' "
+  done
+  theirs sql >/dev/null <<<"SELECT pg_copy_logical_replication_slot('$1', :'name', false)"
+  LOGIN=$connection admin sql -v "digest=$2" <<<"\\getenv login LOGIN
+    SELECT CASE current_setting('synchronous_standby_names') WHEN '' THEN 'off' ELSE 'on' END AS durability \\gset
+    CREATE SUBSCRIPTION :name CONNECTION :'login' PUBLICATION :name WITH (create_slot = false, copy_data = false, synchronous_commit = :'durability');
+    COMMENT ON SUBSCRIPTION :name IS :'digest'"
+}
+
+# Returns once this service has applied all that the source has committed. Takes the seconds that this may go on without progress.
+catch_up() {
+  local mark left least='' since=$SECONDS
+  mark=$(theirs sql <<<"SET synchronous_commit = local; SELECT pg_logical_emit_message(true, :'name', '')")
+  while left=$(theirs sql <<<"SELECT '$mark' - confirmed_flush_lsn FROM pg_replication_slots WHERE slot_name = :'name'"); do
+    [ -n "$left" ] || stop "The source has lost the replication slot. Start the import again."
+    [ "$left" -gt 0 ] || return 0
+    [ "$left" = "$least" ] || least=$left since=$SECONDS
+    [ $((SECONDS - since)) -lt "$1" ] || stop "This service has applied nothing for $1 seconds. Its logs say why."
+    sleep 0.1
+  done
+  return 1
+}
+
+# A session keeps the setting that it began with, so after a change all are ended.
+set_read_only() {
+  theirs sql >/dev/null <<<"SELECT format('ALTER DATABASE %I $1', datname) FROM pg_database WHERE datname = current_database() AND pg_has_role(datdba, 'USAGE') \\gexec
+    SELECT pg_sleep(0.2);  -- for sessions that were starting
+    $others SELECT coalesce(array_agg(pid), '{}') AS ended, count(pg_terminate_backend(pid)) FROM others WHERE can_end \\gset
+    SELECT format('DO \$\$BEGIN WHILE EXISTS (SELECT FROM pg_stat_activity WHERE pid = ANY (%L)) LOOP
+      PERFORM pg_sleep(0.02), pg_stat_clear_snapshot(); END LOOP; END\$\$', :'ended') \\gexec"
+}
+
+# A source that somebody else has made read-only stays so.
+fence() {
+  local is_open
+  is_open=$(theirs sql <<<"SELECT count(*) = 0 FROM pg_db_role_setting JOIN pg_database d ON d.oid = setdatabase, unnest(setconfig) setting
+    WHERE datname = current_database() AND setrole = 0 AND setting ~* '^default_transaction_read_only=(on|t|y|1)'")
+  [ "$is_open" = f ] || mark fence up
+  [ "$(marked fence)" != up ] || undo=unfence
+  set_read_only "SET default_transaction_read_only = on"
+}
+unfence() { set_read_only "RESET default_transaction_read_only"; mark fence down; }
+
+reopen() {
+  local fence copy
+  fence=$(marked fence)
+  copy=$(marked copy)
+  [[ $fence != up || $copy = live || -z ${SOURCE_HOST:-} ]] || unfence
+}
+
+refuse_other_writers() {
+  local users
+  users=$(theirs sql <<<"$others SELECT string_agg(DISTINCT rolname, ', ') FROM others WHERE NOT can_end AND NOT rolsuper")
+  [ -z "$users" ] || stop "These users have sessions at the source that the import may not end: $users. Stop those clients first."
+  [ "$(theirs sql <<<"SELECT count(*) FROM pg_prepared_xacts WHERE database = current_database()")" = 0 ] || stop "The source has prepared transactions."
+}
+
+# What replication does not carry: sequences, large objects, and the tables that are not published.
+copy_the_rest() {
+  local published="SELECT prrelid FROM pg_publication_rel JOIN pg_publication p ON p.oid = prpubid WHERE pubname = :'name'" left_out
+  local options="-c session_replication_role=replica -c synchronous_commit=off"
+  without_rows "$published UNION SELECT unnest(extconfig) FROM pg_extension" >"$work/left-out"
+  mapfile -d '' left_out <"$work/left-out"
+  mark copy partial
+  theirs sql <<<"$tables SELECT format('DELETE FROM ONLY %s;', title) FROM tables WHERE oid NOT IN ($published)" | restore
+  owner sql >/dev/null <<<"SELECT format('SELECT pg_catalog.lo_unlink(%s)', oid) FROM pg_catalog.pg_largeobject_metadata \\gexec"
+  "${dump[@]}" --data-only "${left_out[@]}" 2> >(grep -vE 'circular|^pg_dump: (detail|hint): ' >&2) | restore
+}
+
+cut_over() {
+  admin sql -1 -f - <<<"SELECT format('ALTER SUBSCRIPTION %I DISABLE', subname) FROM pg_subscription WHERE subname = :'name' \\gexec
+    $rights_taken $(marking copy live)"
+}
+
+end_import() {
+  unsubscribe
+  admin sql <<<"$rights_taken"
+  clean_source
+  if [ "$FOLLOWS" = yes ]; then
+    options="-c row_security=on" owner sql <<<"SELECT format('REFRESH MATERIALIZED VIEW %s', oid::regclass) FROM pg_class
+      WHERE relkind = 'm' AND relispopulated AND pg_has_role(relowner, 'USAGE') ORDER BY oid \\gexec" || echo "warning: Not all materialized views could be refreshed."
+  else analyze; fi
+  echo "finished: yes"
+}
+
+finish() {
+  local began digest
+  undo=reopen
+  refuse_other_writers
+  if [ "$FOLLOWS" = yes ]; then
+    digest=$(schema_digest)
+    [ "$(admin sql <<<"SELECT obj_description(oid, 'pg_subscription') FROM pg_subscription WHERE subname = :'name'")" = "$digest" ] ||
+      stop "The schema of the source has changed since the copy. Start the import again."
+    echo "step: Catching up"
+    for _ in 1 2 3 4 5; do began=$SECONDS; catch_up 120; [ $((SECONDS - began)) -gt 2 ] || break; done
+  fi
+  echo "step: Writes pause"
+  began=${EPOCHREALTIME/[.,]/}
+  fence
+  refuse_other_writers
+  if [ "$FOLLOWS" = yes ]; then catch_up 20; copy_the_rest; else hold "$begin SELECT pg_export_snapshot();" theirs sql; load "$held"; fi
+  hold "$begin SELECT pg_export_snapshot();" admin sql  # so that clients may write during the comparison
+  undo=reopen  # its commit may succeed unheard
+  cut_over
+  began=$(((${EPOCHREALTIME/[.,]/} - began) / 100000))
+  echo "cut-over: $((began / 10)).$((began % 10))"
+  end_import
+  compare cut-over "" "$held"
+}
+
+if [[ $1 = cancel || $1 = discard ]]; then
+  unsubscribe 2>/dev/null || true  # the source comes first, also while this service is down
+  clean_source
+fi
+state=$(marked copy)
+case $1:$state in
+  check:*) require check_source ;;
+  copy:live) stop "This import has cut over already. Finish it." ;;
+  *:live)
+    echo "warning: The import had cut over when it was interrupted. The source stays read-only, and the rows were not compared again."
+    end_import ;;
+  copy:* | finish:* | reopen:*) "$1" ;;
+  cancel:* | discard:*)
+    reopen
+    case $1:$state in
+      discard:partial) empty ;;
+      cancel:partial) echo "warning: The copy in this service is incomplete." ;;
+    esac
+    unsubscribe
+    admin sql <<<"$rights_taken $(marking copy none)" ;;
+  file:*)
+    require check_file
+    echo "step: Loading the file"
+    empty
+    unpacked --schema-only | create_extensions_and_roles
+    unpacked | restore
+    cut_over
+    FOLLOWS=no end_import ;;
+esac

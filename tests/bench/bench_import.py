@@ -1,0 +1,49 @@
+"""The copy of an import, compared with `pg_dump | pg_restore` between the same servers, on 500 MB of pgbench's tables.
+
+On the cluster of $KUBECONFIG, with Debian's package postgresql as the source.
+"""
+
+from __future__ import annotations
+
+import os
+import re
+import subprocess
+import time
+from collections.abc import Iterator
+
+from tests.bench.bench_backups import PATIENCE, PAUSE
+from tests.bench.cluster import install, kubectl, portal_on_cluster, some_namespace, wait_for
+from tests.bench.result import Result
+from tests.support.build_sources import address_for_pods
+from tests.support.import_sources import PROGRAMS, outside_server
+
+GOAL, MEGABYTES = 0.9, 500
+PEER = 'createdb -U postgres peer; pg_dump -Fc -Z0 "$0" | pg_restore -U postgres --no-owner -d peer'
+
+
+def measure() -> Iterator[Result]:
+    """Return the throughput of the copy."""
+    if not (os.environ.get("KUBECONFIG") and PROGRAMS.exists()):
+        print("  import: left out, it needs the cluster of $KUBECONFIG and Debian's postgresql", flush=True)
+        return
+    with (
+        portal_on_cluster() as (_, client),
+        some_namespace() as space,
+        outside_server("shop", address_for_pods()) as source,
+    ):
+        fill = [PROGRAMS / "pgbench", "--initialize", "--init-steps=dtGvp", f"--scale={MEGABYTES // 15}", source.uri()]
+        subprocess.run(fill, check=True, capture_output=True, timeout=PATIENCE)
+        database = install(client, "postgresql", "db", space, plan="small", values={"resources": {"memory": "1Gi"}})
+        server, address = ("-n", space, "exec", "db-0", "--"), f"/api/v1/services/{database}/import/"
+        os.sync()
+        began = time.monotonic()
+        kubectl(*server, "bash", "-eo", "pipefail", "-c", PEER, source.uri(), seconds=PATIENCE)
+        peer = time.monotonic() - began
+        kubectl(*server, "dropdb", "-U", "postgres", "peer"), os.sync()
+        began = time.monotonic()
+        wait_for(client, client.post(address, json={"uri": source.uri()}), PATIENCE, PAUSE)
+        whole = time.monotonic() - began
+        ours = float(re.findall(r"The copy took ([0-9.]+) s", client.get(address).text)[0])
+    note = f"with check and comparison {whole:.0f} s; peer: pg_dump | pg_restore; load {os.getloadavg()[0]:.1f}"
+    name, met = f"Copy of {MEGABYTES} MB", peer / ours >= GOAL
+    yield Result(name, MEGABYTES / ours, MEGABYTES / peer, "MB/s", f"ratio ≥ {GOAL}", met, note)
