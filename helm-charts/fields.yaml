@@ -108,6 +108,69 @@ service:
       title: Service annotations
       additionalProperties: {type: string}
 
+publicService:
+  use: service
+  properties:
+    allowedAddresses:
+      type: array
+      title: Allowed addresses
+      description: The load balancer admits only these ranges, such as 203.0.113.0/24. If empty, it admits everybody.
+      maxItems: 50
+      items: {type: string, pattern: "^[0-9a-f.:]+/[0-9]{1,3}$", words: "a range of IP addresses, such as 203.0.113.7/32"}
+
+tls:
+  type: object
+  title: Encryption
+  properties:
+    enabled:
+      type: boolean
+      title: Offer TLS
+      description: Clients can encrypt their connections and verify the server. Those without TLS keep working.
+      form: {group: Security, level: advanced}
+    hosts:
+      type: array
+      title: Other host names
+      description: The certificate has these names and IP addresses, besides those inside the cluster.
+      maxItems: 50
+      items: {type: string, pattern: "^[a-z0-9]([a-z0-9.:-]{0,251}[a-z0-9])?$", words: "a host name or IP address, such as db.example.org"}
+      form: {group: Security, widget: list, level: advanced, showIf: {path: tls.enabled, equals: true}}
+    authority:
+      type: string
+      title: Certificate authority
+      description: Signs the servers' certificates. Generated if empty.
+      pattern: ^$|^[A-Za-z0-9+/=]+\.[A-Za-z0-9+/=]+$
+      words: the PEM of a key and of its certificate, each in Base64, joined by a dot
+      writeOnly: true
+      form: {group: Security, generate: authority, hidden: true}
+
+tlsWithSidecar:
+  use: tls
+  properties:
+    resources: {use: resources, title: Certificate sidecar resources, properties: {cpu: {form: null}, memory: {form: null}, cpuLimit: {form: null}}}
+    image: {use: otherImage, title: Image with OpenSSL}
+
+logins:
+  type: object
+  title: Logins
+  description: Written by the portal when it rotates a password or gives a binding its own login.
+  additionalProperties:
+    type: object
+    properties:
+      slot: {type: string, title: Login of the binding, enum: [a, b]}
+      other: {type: string, title: State of the other login, enum: [opening, closing]}
+      rotatedAt: {type: string, title: Time of the last rotation}
+      app: {type: string, title: Service that has this user}
+      database: {type: string, title: Its database, pattern: "^[a-z][a-z0-9_-]{0,62}$", words: "the name of a database, such as shop"}
+
+loginPasswords:
+  type: string
+  title: Passwords of the logins
+  description: Written by the portal. After a rotation they replace the other passwords.
+  pattern: ^$|^\{.*\}$
+  words: a JSON object with passwords
+  writeOnly: true
+  form: {group: Security, generate: passwords, hidden: true}
+
 ingress:
   type: object
   title: Ingress

@@ -23,6 +23,20 @@ images:
     architectures: [amd64, arm64]
     user: 999
     license: PostgreSQL
+  - image: ghcr.io/cloudnative-pg/postgis
+    tags: ["18.6-3.6.4-standard-trixie", "17.12-3.7.0-standard-trixie"]
+    used_by: [postgresql]
+    published: https://github.com/cloudnative-pg/postgis-containers/blob/main/README.md
+    dockerfile: https://github.com/cloudnative-pg/postgis-containers/blob/main/Dockerfile
+    architectures: [amd64, arm64]
+    license: Apache-2.0 AND PostgreSQL AND GPL-2.0-or-later
+  - image: ghcr.io/cloudnative-pg/pgbouncer
+    tags: ["1.25.2"]
+    used_by: [postgresql]
+    published: https://github.com/cloudnative-pg/pgbouncer-containers/blob/main/README.md
+    dockerfile: https://github.com/cloudnative-pg/pgbouncer-containers/blob/main/Dockerfile
+    architectures: [amd64, arm64]
+    license: ISC
   - &valkey
     image: docker.io/valkey/valkey
     tags: ["9.1.2", "8.1.11"]
@@ -175,7 +189,7 @@ images:
     license: MIT
   - image: docker.io/library/python
     tags: ["3.13-slim"]
-    used_by: [builds, agent, Dockerfile, job, postgresql, kafka, backups, model-server, registry, webapp, table-store]
+    used_by: [builds, agent, Dockerfile, job, postgresql, kafka, backups, model-server, registry, webapp, table-store, valkey, cassandra]
     published: https://github.com/docker-library/official-images/blob/master/library/python
     dockerfile: https://github.com/docker-library/python/blob/master/Dockerfile-linux.template
     architectures: [amd64, arm64]

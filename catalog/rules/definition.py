@@ -35,9 +35,16 @@ VERSION_RULES = frozenset({"same-major", "no-downgrade", "no-skip-major"})
 MAX_SCRIPT = 60_000  # bytes; it is passed in a variable
 COMMAND_LISTS = ("beforeIn", "afterIn", "afterOut", "check", "after", "steps")
 _MISSING = object()
+NEEDED_VALUES = {
+    "users": ("users", "logins", "auth.username", "auth.loginPasswords"),
+    "databases": ("databases", "auth.database"),
+    "public": ("service.type", "service.allowedAddresses", "tls.enabled", "tls.required", "tls.hosts"),
+    "ownLogins": ("bindings",),
+}
 NAMING_VALUES = (
     "scaling", "guards", "volumes", "upgrades", "costs", "procedures", "consoles", "clients", "endpoints", "pages",
     "snippets", "failover", "volumeBackups", "rebuild", "role", "probe", "drill", "download", "import",
+    "reports",
 )  # fmt: skip
 
 
@@ -162,6 +169,12 @@ def inconsistencies(
             for path in (standby["enabled"], *copied, *copied.values())
             if not has_value(path, values, schema)
         ]
+    found += [
+        f"{part} needs {path}, which the chart's values do not have."
+        for part, paths in NEEDED_VALUES.items()
+        for path in paths
+        if part in definition and not has_value(path, values, schema)
+    ]
     if "build" in definition:
         found += _build_problems(definition["build"], values, schema)
     found += _command_problems(definition)
@@ -216,7 +229,7 @@ def _named_paths(definition: Mapping[str, Any]) -> Iterator[tuple[str, list[str]
 
 def _paths_of(part: str, entry: Mapping[str, Any]) -> list[str | None]:
     """Return the value paths that the entry refers to, directly or through placeholders in its text."""
-    if part in ("consoles", "download"):
+    if part in ("consoles", "download", "reports"):
         return NAMED_VALUE.findall(" ".join(entry["command"]))
     if part == "probe":
         return NAMED_VALUE.findall(" ".join([*entry.get("command", ()), entry.get("path", ""), entry.get("host", "")]))

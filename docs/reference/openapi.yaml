@@ -5783,6 +5783,7 @@ paths:
           - change_copies
           - change_stack
           - check_import
+          - delete_database
           - delete_scratch
           - delete_volume
           - drill
@@ -5794,6 +5795,7 @@ paths:
           - import
           - install
           - install_stack
+          - make_public
           - move
           - prepare_share
           - probe
@@ -5811,6 +5813,7 @@ paths:
           - resume
           - retry
           - rollback
+          - rotate
           - scale
           - set_backup_storage
           - start_run
@@ -5908,6 +5911,7 @@ paths:
           - change_copies
           - change_stack
           - check_import
+          - delete_database
           - delete_scratch
           - delete_volume
           - drill
@@ -5919,6 +5923,7 @@ paths:
           - import
           - install
           - install_stack
+          - make_public
           - move
           - prepare_share
           - probe
@@ -5936,6 +5941,7 @@ paths:
           - resume
           - retry
           - rollback
+          - rotate
           - scale
           - set_backup_storage
           - start_run
@@ -10810,7 +10816,7 @@ paths:
         content:
           application/json:
             schema:
-              $ref: '#/components/schemas/EmptyRequest'
+              $ref: '#/components/schemas/RevealRequest'
       security:
       - token: []
       - cookieAuth: []
@@ -11080,6 +11086,106 @@ paths:
           application/json:
             schema:
               $ref: '#/components/schemas/EmptyRequest'
+      security:
+      - token: []
+      - cookieAuth: []
+      responses:
+        '202':
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/Operation'
+          description: ''
+        default:
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+          description: A refusal, with a stable code.
+  /api/v1/services/{id}/databases/:
+    post:
+      operationId: databases_create
+      description: Return the change that creates one.
+      parameters:
+      - in: header
+        name: Idempotency-Key
+        schema:
+          type: string
+          minLength: 1
+          maxLength: 200
+          pattern: ^[ -~]+$
+        description: The same key with the same body replays the first response, for
+          24 hours.
+      - in: header
+        name: If-Match
+        schema:
+          type: string
+        description: The ETag of this resource or, for an action, of its parent resource.
+          If the ETag has changed, the response is 412.
+      - in: path
+        name: id
+        schema:
+          type: string
+          format: uuid
+        required: true
+      tags:
+      - logins
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: '#/components/schemas/NamedRequest'
+        required: true
+      security:
+      - token: []
+      - cookieAuth: []
+      responses:
+        '202':
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/Operation'
+          description: ''
+        default:
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+          description: A refusal, with a stable code.
+  /api/v1/services/{id}/databases/delete/:
+    post:
+      operationId: databases_delete
+      description: Return the operation that takes a backup and deletes it.
+      parameters:
+      - in: header
+        name: Idempotency-Key
+        schema:
+          type: string
+          minLength: 1
+          maxLength: 200
+          pattern: ^[ -~]+$
+        description: The same key with the same body replays the first response, for
+          24 hours.
+      - in: header
+        name: If-Match
+        schema:
+          type: string
+        description: The ETag of this resource or, for an action, of its parent resource.
+          If the ETag has changed, the response is 412.
+      - in: path
+        name: id
+        schema:
+          type: string
+          format: uuid
+        required: true
+      tags:
+      - logins
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: '#/components/schemas/DeleteDatabaseRequest'
+        required: true
       security:
       - token: []
       - cookieAuth: []
@@ -13338,6 +13444,233 @@ paths:
               schema:
                 $ref: '#/components/schemas/Problem'
           description: A refusal, with a stable code.
+  /api/v1/services/{id}/public/:
+    get:
+      operationId: public_show
+      description: Return whether it is public, for whom, and at which address.
+      parameters:
+      - in: path
+        name: id
+        schema:
+          type: string
+          format: uuid
+        required: true
+      tags:
+      - exposure
+      security:
+      - token: []
+      - cookieAuth: []
+      responses:
+        '200':
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/PublicAccess'
+          description: ''
+        default:
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+          description: A refusal, with a stable code.
+    post:
+      operationId: public_open
+      description: Return the operation that requires TLS, and opens a load balancer
+        to the allowed addresses.
+      parameters:
+      - in: header
+        name: Idempotency-Key
+        schema:
+          type: string
+          minLength: 1
+          maxLength: 200
+          pattern: ^[ -~]+$
+        description: The same key with the same body replays the first response, for
+          24 hours.
+      - in: header
+        name: If-Match
+        schema:
+          type: string
+        description: The ETag of this resource or, for an action, of its parent resource.
+          If the ETag has changed, the response is 412.
+      - in: path
+        name: id
+        schema:
+          type: string
+          format: uuid
+        required: true
+      tags:
+      - exposure
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: '#/components/schemas/MakePublicRequest'
+        required: true
+      security:
+      - token: []
+      - cookieAuth: []
+      responses:
+        '202':
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/Operation'
+          description: ''
+        default:
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+          description: A refusal, with a stable code.
+    delete:
+      operationId: public_close
+      description: Return the change that makes it private.
+      parameters:
+      - in: header
+        name: If-Match
+        schema:
+          type: string
+        description: The ETag of this resource or, for an action, of its parent resource.
+          If the ETag has changed, the response is 412.
+      - in: path
+        name: id
+        schema:
+          type: string
+          format: uuid
+        required: true
+      tags:
+      - exposure
+      security:
+      - token: []
+      - cookieAuth: []
+      responses:
+        '202':
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/Operation'
+          description: ''
+        default:
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+          description: A refusal, with a stable code.
+  /api/v1/services/{id}/reports/:
+    get:
+      operationId: reports_list
+      description: Return them without rows; the cluster is not asked.
+      parameters:
+      - in: path
+        name: id
+        schema:
+          type: string
+          format: uuid
+        required: true
+      tags:
+      - reports
+      security:
+      - token: []
+      - cookieAuth: []
+      responses:
+        '200':
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/Reports'
+          description: ''
+        default:
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+          description: A refusal, with a stable code.
+  /api/v1/services/{id}/reports/{name}/:
+    get:
+      operationId: reports_show
+      description: Return its rows as the server has them now.
+      parameters:
+      - in: path
+        name: id
+        schema:
+          type: string
+          format: uuid
+        required: true
+      - in: path
+        name: name
+        schema:
+          type: string
+        required: true
+      tags:
+      - reports
+      security:
+      - token: []
+      - cookieAuth: []
+      responses:
+        '200':
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/Report'
+          description: ''
+        default:
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+          description: A refusal, with a stable code.
+  /api/v1/services/{id}/reports/{name}/cancel/:
+    post:
+      operationId: reports_cancel
+      description: Cancel the statement, or end its session if it runs none.
+      parameters:
+      - in: header
+        name: Idempotency-Key
+        schema:
+          type: string
+          minLength: 1
+          maxLength: 200
+          pattern: ^[ -~]+$
+        description: The same key with the same body replays the first response, for
+          24 hours.
+      - in: header
+        name: If-Match
+        schema:
+          type: string
+        description: The ETag of this resource or, for an action, of its parent resource.
+          If the ETag has changed, the response is 412.
+      - in: path
+        name: id
+        schema:
+          type: string
+          format: uuid
+        required: true
+      - in: path
+        name: name
+        schema:
+          type: string
+        required: true
+      tags:
+      - reports
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: '#/components/schemas/CancelRowRequest'
+        required: true
+      security:
+      - token: []
+      - cookieAuth: []
+      responses:
+        '204':
+          description: No response body
+        default:
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+          description: A refusal, with a stable code.
   /api/v1/services/{id}/restart/:
     post:
       operationId: services_restart
@@ -14524,6 +14857,184 @@ paths:
               schema:
                 $ref: '#/components/schemas/Problem'
           description: A refusal, with a stable code.
+  /api/v1/services/{id}/users/:
+    get:
+      operationId: users_list
+      description: Return them, with the services that are bound by each.
+      parameters:
+      - in: path
+        name: id
+        schema:
+          type: string
+          format: uuid
+        required: true
+      tags:
+      - logins
+      security:
+      - token: []
+      - cookieAuth: []
+      responses:
+        '200':
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/ServiceUsers'
+          description: ''
+        default:
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+          description: A refusal, with a stable code.
+    post:
+      operationId: users_create
+      description: Return the change that creates one.
+      parameters:
+      - in: header
+        name: Idempotency-Key
+        schema:
+          type: string
+          minLength: 1
+          maxLength: 200
+          pattern: ^[ -~]+$
+        description: The same key with the same body replays the first response, for
+          24 hours.
+      - in: header
+        name: If-Match
+        schema:
+          type: string
+        description: The ETag of this resource or, for an action, of its parent resource.
+          If the ETag has changed, the response is 412.
+      - in: path
+        name: id
+        schema:
+          type: string
+          format: uuid
+        required: true
+      tags:
+      - logins
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: '#/components/schemas/CreateUserRequest'
+        required: true
+      security:
+      - token: []
+      - cookieAuth: []
+      responses:
+        '202':
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/Operation'
+          description: ''
+        default:
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+          description: A refusal, with a stable code.
+  /api/v1/services/{id}/users/delete/:
+    post:
+      operationId: users_delete
+      description: Return the change that deletes it. What it has created stays.
+      parameters:
+      - in: header
+        name: Idempotency-Key
+        schema:
+          type: string
+          minLength: 1
+          maxLength: 200
+          pattern: ^[ -~]+$
+        description: The same key with the same body replays the first response, for
+          24 hours.
+      - in: header
+        name: If-Match
+        schema:
+          type: string
+        description: The ETag of this resource or, for an action, of its parent resource.
+          If the ETag has changed, the response is 412.
+      - in: path
+        name: id
+        schema:
+          type: string
+          format: uuid
+        required: true
+      tags:
+      - logins
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: '#/components/schemas/NamedRequest'
+        required: true
+      security:
+      - token: []
+      - cookieAuth: []
+      responses:
+        '202':
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/Operation'
+          description: ''
+        default:
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+          description: A refusal, with a stable code.
+  /api/v1/services/{id}/users/rotate/:
+    post:
+      operationId: users_rotate
+      description: Return the operation that adds a password, restarts the bound services,
+        and ends the former one.
+      parameters:
+      - in: header
+        name: Idempotency-Key
+        schema:
+          type: string
+          minLength: 1
+          maxLength: 200
+          pattern: ^[ -~]+$
+        description: The same key with the same body replays the first response, for
+          24 hours.
+      - in: header
+        name: If-Match
+        schema:
+          type: string
+        description: The ETag of this resource or, for an action, of its parent resource.
+          If the ETag has changed, the response is 412.
+      - in: path
+        name: id
+        schema:
+          type: string
+          format: uuid
+        required: true
+      tags:
+      - logins
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: '#/components/schemas/RotateRequest'
+      security:
+      - token: []
+      - cookieAuth: []
+      responses:
+        '202':
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/Operation'
+          description: ''
+        default:
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+          description: A refusal, with a stable code.
   /api/v1/services/{id}/values/:
     get:
       operationId: services_values
@@ -15596,6 +16107,12 @@ components:
       - mode
       - namespace
       - outdated
+    AccessEnum:
+      enum:
+      - read
+      - write
+      - owner
+      type: string
     AccountRequest:
       type: object
       description: The account fields that a person can change.
@@ -16837,6 +17354,18 @@ components:
     BlankEnum:
       enum:
       - ''
+    BoundApp:
+      type: object
+      description: A service that logs in as a user.
+      properties:
+        id:
+          type: string
+          format: uuid
+        name:
+          type: string
+      required:
+      - id
+      - name
     BoundService:
       type: object
       description: A service at the other end of a binding.
@@ -17008,6 +17537,17 @@ components:
           type: boolean
           default: false
           description: 'After a failed attempt: leave the source alone.'
+      additionalProperties: false
+    CancelRowRequest:
+      type: object
+      description: A row of a report.
+      properties:
+        id:
+          type: string
+          minLength: 1
+          pattern: ^\w[\w.:-]{0,99}$
+      required:
+      - id
       additionalProperties: false
     CardMember:
       type: object
@@ -18194,6 +18734,11 @@ components:
           type: boolean
           description: Return whether it serves versions of a model.
           readOnly: true
+        has_access:
+          type: boolean
+          description: Return whether it has users, or lists its databases, topics,
+            buckets or keyspaces.
+          readOnly: true
         data_kept:
           type: array
           items:
@@ -18261,6 +18806,7 @@ components:
       - delete_data_at
       - desired
       - differences
+      - has_access
       - has_deployments
       - has_model_versions
       - has_runs
@@ -18419,6 +18965,27 @@ components:
       required:
       - cluster
       additionalProperties: false
+    CreateUserRequest:
+      type: object
+      description: A new user.
+      properties:
+        name:
+          type: string
+          minLength: 1
+          maxLength: 63
+        access:
+          allOf:
+          - $ref: '#/components/schemas/AccessEnum'
+          default: write
+          description: An owner also creates and drops tables.
+        database:
+          type: string
+          default: ''
+          description: By default the main one.
+          maxLength: 63
+      required:
+      - name
+      additionalProperties: false
     Credential:
       type: object
       description: The kind, expiry and last renewal of the portal's credential; never
@@ -18519,6 +19086,25 @@ components:
           maxLength: 63
       required:
       - confirm
+      additionalProperties: false
+    DeleteDatabaseRequest:
+      type: object
+      description: The deletion of a database.
+      properties:
+        name:
+          type: string
+          minLength: 1
+          maxLength: 63
+        confirm:
+          type: string
+          default: ''
+          description: Its name, typed again.
+          maxLength: 63
+        skip_backup:
+          type: boolean
+          default: false
+      required:
+      - name
       additionalProperties: false
     DeleteVolumeRequest:
       type: object
@@ -21163,6 +21749,22 @@ components:
       - rollback
       - upgrade
       - warnings
+    MakePublicRequest:
+      type: object
+      description: Who may connect.
+      properties:
+        allowed:
+          type: array
+          items:
+            type: string
+            minLength: 1
+            maxLength: 50
+          description: IP addresses and ranges; 0.0.0.0/0 is everybody.
+          maxItems: 50
+          minItems: 1
+      required:
+      - allowed
+      additionalProperties: false
     ManagedBy:
       type: object
       description: The file that was last applied to a service or a stack.
@@ -21990,6 +22592,17 @@ components:
       required:
       - available
       - reason
+    NamedRequest:
+      type: object
+      description: A user or a database.
+      properties:
+        name:
+          type: string
+          minLength: 1
+          maxLength: 63
+      required:
+      - name
+      additionalProperties: false
     Names:
       type: object
       description: Name suggestions and checks for use while the user types.
@@ -24853,6 +25466,39 @@ components:
       - organization
       - slug
       additionalProperties: false
+    PublicAccess:
+      type: object
+      description: Whether and how a service is reached from outside its cluster.
+      properties:
+        is_offered:
+          type: boolean
+        refusal:
+          type: string
+          description: Why it cannot be made public; empty when it can.
+        is_public:
+          type: boolean
+        is_clear_text:
+          type: boolean
+          description: It is public, and admits clients without TLS.
+        allowed:
+          type: array
+          items:
+            type: string
+          description: 'Empty: everybody, if it is public.'
+        uri:
+          type: string
+          description: Without the password; empty until it can be verified.
+        requires_tls_inside:
+          type: boolean
+          description: Once it is public, all its clients need TLS.
+      required:
+      - allowed
+      - is_clear_text
+      - is_offered
+      - is_public
+      - refusal
+      - requires_tls_inside
+      - uri
     PublishFileRequest:
       type: object
       description: A chart's archive as a file.
@@ -25588,6 +26234,95 @@ components:
       required:
       - generation
       - replicas
+    Report:
+      type: object
+      description: A report with its first 500 rows.
+      properties:
+        name:
+          type: string
+        title:
+          type: string
+        summary:
+          type: string
+        can_cancel:
+          type: boolean
+        columns:
+          type: array
+          items:
+            $ref: '#/components/schemas/ReportColumn'
+        rows:
+          type: array
+          items:
+            $ref: '#/components/schemas/ReportRow'
+        hides_statements:
+          type: boolean
+          description: They are only for those who may reveal credentials.
+      required:
+      - can_cancel
+      - columns
+      - hides_statements
+      - name
+      - rows
+      - summary
+      - title
+    ReportColumn:
+      type: object
+      description: A column of a report.
+      properties:
+        title:
+          type: string
+        kind:
+          type: string
+          description: text, number, bytes, seconds or statement.
+      required:
+      - kind
+      - title
+    ReportLine:
+      type: object
+      description: A report that a service offers.
+      properties:
+        name:
+          type: string
+        title:
+          type: string
+        summary:
+          type: string
+        can_cancel:
+          type: boolean
+        columns:
+          type: array
+          items:
+            $ref: '#/components/schemas/ReportColumn'
+      required:
+      - can_cancel
+      - columns
+      - name
+      - summary
+      - title
+    ReportRow:
+      type: object
+      description: A row of a report.
+      properties:
+        id:
+          type: string
+          description: For cancelling it.
+        cells:
+          type: array
+          items:
+            type: string
+      required:
+      - cells
+      - id
+    Reports:
+      type: object
+      description: The reports of a service.
+      properties:
+        results:
+          type: array
+          items:
+            $ref: '#/components/schemas/ReportLine'
+      required:
+      - results
     Repository:
       type: object
       description: A repository of charts, and how its last refresh went.
@@ -26135,6 +26870,20 @@ components:
             type: string
       required:
       - credentials
+    RevealRequest:
+      type: object
+      description: Whose credentials are wanted; by default those of the main user.
+      properties:
+        user:
+          type: string
+          default: ''
+          maxLength: 63
+        database:
+          type: string
+          default: ''
+          description: Chooses its first user.
+          maxLength: 63
+      additionalProperties: false
     RevertRequest:
       type: object
       description: The ids of differences.
@@ -26473,6 +27222,25 @@ components:
       - gpu
       - memory
       - pods
+    RotateRequest:
+      type: object
+      description: Whose password is rotated; by default the main user's.
+      properties:
+        name:
+          type: string
+          default: ''
+          maxLength: 63
+        everything:
+          type: boolean
+          default: false
+          description: 'After a leak: all users and internal passwords.'
+        overlap_minutes:
+          type: integer
+          maximum: 1440
+          minimum: 0
+          default: 0
+          description: How long both passwords work, for clients that you change.
+      additionalProperties: false
     Rule:
       type: object
       description: One permission, with the reason for it.
@@ -26860,6 +27628,11 @@ components:
           type: boolean
           description: Return whether it serves versions of a model.
           readOnly: true
+        has_access:
+          type: boolean
+          description: Return whether it has users, or lists its databases, topics,
+            buckets or keyspaces.
+          readOnly: true
         data_kept:
           type: array
           items:
@@ -26921,6 +27694,7 @@ components:
       - data_kept
       - delete_data_at
       - desired
+      - has_access
       - has_deployments
       - has_model_versions
       - has_runs
@@ -27456,6 +28230,69 @@ components:
       - plan
       - service
       - storage_gib_hours
+    ServiceUser:
+      type: object
+      description: A user inside a service.
+      properties:
+        name:
+          type: string
+        access:
+          type: string
+          description: read, write, owner, or custom for other rights in the values.
+        database:
+          type: string
+        origin:
+          type: string
+          description: main, listed for one in the values, or binding for an app's
+            own.
+        used_by:
+          type: array
+          items:
+            $ref: '#/components/schemas/BoundApp'
+        rotated_at:
+          type: string
+          nullable: true
+        is_rotating:
+          type: boolean
+          description: Two passwords work, until a rotation has finished.
+      required:
+      - access
+      - database
+      - is_rotating
+      - name
+      - origin
+      - rotated_at
+      - used_by
+    ServiceUsers:
+      type: object
+      description: The users of a service, the main one first.
+      properties:
+        refusal:
+          type: string
+          description: Why they cannot be changed now; empty when they can.
+        results:
+          type: array
+          items:
+            $ref: '#/components/schemas/ServiceUser'
+        levels:
+          type: array
+          items:
+            type: string
+          description: The access that a new one can have.
+        databases:
+          type: array
+          items:
+            type: string
+          description: Those in the values, main one first.
+        after_leak:
+          type: string
+          description: What to know when everything is rotated.
+      required:
+      - after_leak
+      - databases
+      - levels
+      - refusal
+      - results
     Session:
       type: object
       description: The signed-in user, the CSRF token, and the features that the portal
@@ -28684,6 +29521,7 @@ components:
       - copies
       - standby
       - import
+      - access
       - share
       - move
       - runs

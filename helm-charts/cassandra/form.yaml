@@ -54,6 +54,7 @@ properties:
     pattern: ^[a-z][a-z0-9_]{0,47}$
     words: a name of at most 48 lowercase letters, digits and underscores, starting with a letter
     form: {group: Basics, immutable: true}
+  tls: {use: tlsWithSidecar}
   settings:
     type: object
     title: Settings

@@ -189,6 +189,8 @@ costs:
   - {unit: disk, path: persistence.size, times: replicas}
   - {unit: cpu, path: metrics.resources.cpu, times: replicas, when: {path: metrics.enabled, equals: true}}
   - {unit: memory, path: metrics.resources.memory, times: replicas, when: {path: metrics.enabled, equals: true}}
+  - {unit: cpu, path: tls.resources.cpu, times: replicas, when: {path: tls.enabled, equals: true}}
+  - {unit: memory, path: tls.resources.memory, times: replicas, when: {path: tls.enabled, equals: true}}
 probe:
   - timeoutSeconds: 90
     command:
@@ -210,6 +212,18 @@ probe:
         exit 1
       - "{values.auth.username}"
       - "{release}.{namespace}.svc.{values.clusterDomain}"
+defaults: {tls: {enabled: true}}
+reports:
+  - name: databases
+    title: Keyspaces
+    columns: [{title: Name}, {title: Replication}]
+    command:
+      - bash
+      - -c
+      - |
+        set -o pipefail
+        bash /settings/ask.sh admin 127.0.0.1 <<<"SELECT keyspace_name, replication FROM system_schema.keyspaces;" |
+          sed -nE "/^ *system(_[a-z_]+)? /d; s/'class': '[^']*'(, )?//; s/'//g; s/^ *([^ ]+) \| +\{(.*)\}.*/\1\t\2/p" | sort
 binding: {secret: "{fullname}-binding", type: cassandra}
 fullname: "{release}"
 credentials: [username, password, contact-points, port, keyspace-name, local-datacenter]

@@ -31,6 +31,7 @@ volumeBackups:
 build: {}
 runs: {cron: schedule.cron, timeZone: schedule.timeZone}
 monitoring: {alerts: monitoring/alerts.yaml, dashboard: monitoring/dashboard.yaml}
+ownLogins: true
 fullname: "{release}"
 credentials: []
 endpoints: []

@@ -298,6 +298,37 @@ probe:
         grep -qx written <<<"$said" || fail "return what was written"
       - "{release}.{namespace}.svc.{values.clusterDomain}"
       - "{values.auth.mechanism}"
+reports:
+  - name: databases
+    title: Topics
+    columns: [{title: Name}, {title: Partitions, kind: number}, {title: Replicas, kind: number}]
+    command:
+      - bash
+      - -c
+      - |
+        . /etc/kafka/settings/admin.sh
+        set -o pipefail
+        exec 9>/tmp/run/probe.lock
+        flock 9  # the broker's memory has room for one command
+        kafka topics --describe | sed -nE '/^Topic: __/d; s/^Topic: ([^[:space:]]+).*PartitionCount: ([0-9]+).*ReplicationFactor: ([0-9]+).*/\1 \2 \3/p' |
+          sort | tr ' ' '\t'
+  - name: consumer-lag
+    title: Consumer lag
+    summary: How many records each consumer group has yet to read.
+    columns: [{title: Group}, {title: Topic}, {title: Lag, kind: number}, {title: Partitions, kind: number}, {title: With a consumer, kind: number}]
+    command:
+      - bash
+      - -c
+      - |
+        . /etc/kafka/settings/admin.sh
+        set -o pipefail
+        exec 9>/tmp/run/probe.lock
+        flock 9
+        # A group's name may have spaces, so the columns are found by the header.
+        kafka consumer-groups --describe --all-groups | awk '/^GROUP +TOPIC/ {at = index($0, "TOPIC"); next} at && NF > 5 {
+            group = substr($0, 1, at - 1); sub(/ +$/, "", group); split(substr($0, at), cell, " "); if (cell[2] !~ /^[0-9]+$/) next
+            key = group "\t" cell[1]; lag[key] += cell[5]; all[key]++; read[key] += cell[6] != "-"}
+          END {for (key in all) printf "%s\t%.0f\t%d\t%d\n", key, lag[key], all[key], read[key]}' | sort -t $'\t' -k 3nr | sed -n 1,200p
 binding: {secret: "{fullname}-binding", type: kafka}
 fullname: "{release}"
 credentials: [username, password, bootstrap-servers, security-protocol, sasl-mechanism]

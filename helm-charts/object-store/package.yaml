@@ -250,6 +250,18 @@ probe:
           exit 77
         fi
       - "{release}.{namespace}.svc.{values.clusterDomain}"
+reports:
+  - name: databases
+    title: Buckets
+    columns: [{title: Name}]
+    command:
+      - sh
+      - -ec
+      - |
+        # The first identity is the administrator's.
+        login=$(sed 's/{"actions"/\n/g' /etc/seaweedfs/identities.json | sed -nE '2s/.*"accessKey":"([^"]*)","secretKey":"([^"]*)".*/user = "\1:\2"/p')
+        answer=$(echo "$login" | curl -fsS -K - --aws-sigv4 aws:amz:us-east-1:s3 --max-time 15 http://127.0.0.1:8333/)
+        echo "$answer" | tr '<' '\n' | sed -n 's/^Name>//p'
 binding: {secret: "{fullname}-binding", type: s3}
 fullname: "{release}"
 credentials: [endpoint, bucket, region, path-style, access-key-id, secret-access-key]

@@ -116,7 +116,81 @@ properties:
           widget: password
           level: advanced
           generate: password
+      loginPasswords: {use: loginPasswords}
       seed: {use: seed}
+  users:
+    type: array
+    title: Additional users
+    description: Each has its own password in the Secret NAME-binding-USER. One that is removed from the list is dropped.
+    maxItems: 100
+    items:
+      type: object
+      required: [name]
+      properties:
+        name:
+          type: string
+          title: Name
+          pattern: ^[a-z][a-z0-9_-]{0,38}[a-z0-9]$
+          words: 2 to 40 lowercase letters, digits, hyphens and underscores that begin with a letter, and no name that PostgreSQL or the chart uses
+          not: {pattern: "^(postgres|replicator|pgbouncer|public|none)$|^pg_|_(b|owner|readers|writers)$|(^|[-_])binding$"}
+        access: {type: string, title: Access, description: "If omitted: write.", enum: [read, write, owner]}
+        database: {type: string, title: Database, description: "If omitted: auth.database."}
+  databases:
+    type: array
+    title: Additional databases
+    description: Created if missing. One that is removed from the list keeps its data.
+    maxItems: 100
+    items:
+      type: object
+      required: [name]
+      properties:
+        name:
+          type: string
+          title: Name
+          pattern: ^[a-z][a-z0-9_-]{0,52}$
+          words: at most 53 lowercase letters, digits, hyphens and underscores that begin with a letter, and no name that PostgreSQL uses
+          not: {pattern: "^(postgres|pgbouncer|template[01]|pg)$|^pg_"}
+  logins: {use: logins}
+  extensions:
+    type: array
+    title: Extensions
+    description: Such as vector, postgis or pg_trgm. The first of pgvector and PostGIS restarts the servers with another image.
+    uniqueItems: true
+    maxItems: 100
+    items: {type: string, pattern: "^[a-z][a-z0-9_-]{0,62}$", words: "the name of an extension, such as pg_trgm"}
+    form: {group: Basics, widget: list, level: advanced}
+  tls:
+    use: tls
+    properties:
+      required:
+        type: boolean
+        title: Require TLS
+        description: Connections without TLS are refused, also those from inside the cluster.
+        form: {group: Security, level: advanced, showIf: {path: tls.enabled, equals: true}, keepIfSet: true}
+  pooler:
+    type: object
+    title: Connection pooling
+    properties:
+      enabled:
+        type: boolean
+        title: Connection pooling
+        description: PgBouncer lets many clients share few connections. The binding gets a pooled-uri.
+        form: {group: Network}
+      mode:
+        type: string
+        title: Pooling mode
+        description: A client has its connection for one transaction or for its whole session. LISTEN and SET need a session.
+        enum: [transaction, session]
+        form: {group: Network, level: advanced, showIf: {path: pooler.enabled, equals: true}}
+      maxClients:
+        type: integer
+        title: Pooled clients
+        description: Each thousand needs about 64 MiB of pooler.resources.memory.
+        minimum: 10
+        maximum: 20000
+        form: {group: Network, level: advanced, showIf: {path: pooler.enabled, equals: true}}
+      resources: {use: resources, title: Pooler resources, properties: {cpu: {form: null}, memory: {form: null}, cpuLimit: {form: null}}}
+      image: {use: otherImage, title: PgBouncer image}
   settings:
     type: object
     title: Settings
@@ -164,7 +238,7 @@ properties:
   persistence:
     use: persistence
   service:
-    use: service
+    use: publicService
     properties:
       type:
         description: "ClusterIP: inside the cluster. NodePort: a port of every node. LoadBalancer: a dedicated address, if the cluster provides one."
@@ -274,6 +348,14 @@ properties:
     use: networkPolicy
   image:
     use: image
+  extensionImage:
+    use: otherImage
+    title: Image with pgvector and PostGIS
+    properties:
+      tag: null
+      digest: null
+      postgis17: &postgis {type: string, title: PostGIS version in the tag, pattern: "^[0-9][0-9.-]{0,30}$", words: "a version such as 3.6.4"}
+      postgis18: *postgis
   nodeSelector:
     use: nodeSelector
   tolerations:

@@ -25,6 +25,7 @@ creates:
   - 1 volume per pod, which is kept when the service is uninstalled
   - "3 Services: one for the primary, one for reads from all servers, and a headless one"
   - 2 Secrets, one with the passwords and one for applications to bind to
+  - With additional users, databases or extensions, 1 Job that creates them, and a Secret for each user
   - 1 ConfigMap, 1 PodDisruptionBudget and 1 NetworkPolicy
   - With several servers, 4 more ConfigMaps and a service account with a Role, for Patroni
   - With backups, 1 CronJob and a sidecar with pgBackRest in each server pod
@@ -53,11 +54,11 @@ guards:
   - path: auth.database
     rule: no-change
     reason: The data is in the database with this name.
-    way: Create another database with SQL.
+    way: Create another database on the Access tab.
   - path: auth.username
     rule: no-change
     reason: The data belongs to the user with this name.
-    way: Create another user with SQL.
+    way: Create another user on the Access tab.
   - path: persistence.size
     rule: no-decrease
     reason: A volume can grow but not shrink.
@@ -143,7 +144,50 @@ backups:
     format: 2
     assumesRole: true
     command: [bash, /etc/postgresql/conf/archive.sh]
-standby: {enabled: restore.follow, component: server, command: [bash, /etc/postgresql/conf/standby.sh]}
+standby:
+  enabled: restore.follow
+  component: server
+  command: [bash, /etc/postgresql/conf/standby.sh]
+  takesOver: [users, databases, extensions, logins, auth.loginPasswords, tls.authority]
+defaults: {tls: {enabled: true}}
+users:
+  access: {read: {access: read}, write: {access: write}, owner: {access: owner}}
+  forBindings: true
+  sessions: [bash, /etc/postgresql/conf/report.sh, closing]
+  internal: [auth.adminPassword, auth.replicationPassword]
+  afterLeak: >-
+    With several servers or with metrics, the servers restart in turn for the new replication password. The certificate authority stays.
+databases:
+  delete: [bash, /etc/postgresql/conf/report.sh, drop]
+public: {endpoint: postgresql, uri: "postgresql://{username}@{host}:{port}/{database}?sslmode=verify-full&sslrootcert=ca.crt", requiresTlsInside: true}
+reports:
+  - name: databases
+    title: Databases
+    command: [bash, /etc/postgresql/conf/report.sh, databases]
+    columns: [{title: Name}, {title: Owner}, {title: Size, kind: bytes}, {title: Sessions, kind: number}]
+  - name: statements
+    title: Top statements
+    summary: What took the most time on the primary since it was started.
+    command: [bash, /etc/postgresql/conf/report.sh, statements]
+    columns:
+      - {title: Statement, kind: statement}
+      - {title: Database}
+      - {title: Calls, kind: number}
+      - {title: Total, kind: seconds}
+      - {title: Mean, kind: seconds}
+      - {title: Rows, kind: number}
+  - name: sessions
+    title: Running queries
+    summary: The sessions on the primary, the oldest transaction first. Cancel ends a session that is not running a statement.
+    command: [bash, /etc/postgresql/conf/report.sh, sessions]
+    cancel: &cancel [bash, /etc/postgresql/conf/report.sh, cancel]
+    columns: [{title: Statement, kind: statement}, {title: User}, {title: Database}, {title: State}, {title: For, kind: seconds}, {title: TLS}]
+  - name: locks
+    title: Locks
+    summary: Who keeps others waiting. Cancel stops the one that holds the lock.
+    command: [bash, /etc/postgresql/conf/report.sh, locks]
+    cancel: *cancel
+    columns: [{title: Holds the lock, kind: statement}, {title: User}, {title: State}, {title: Waits, kind: statement}, {title: For, kind: seconds}]
 carry:
   find: {component: server, command: [bash, /etc/postgresql/conf/carry.sh]}
   losses:
@@ -177,6 +221,7 @@ drill:
       resources: {cpu: 100m, memory: 512Mi}
       settings: {sharedBuffers: 64MB, extra: {huge_pages: "off"}}
       metrics: {enabled: false, operator: false}
+      pooler: {enabled: false}
     unit: rows
     count: |
       PGPASSWORD=$(cat /etc/postgresql/auth/admin-password) PGOPTIONS="-c statement_timeout=0 -c search_path=pg_catalog"
@@ -256,7 +301,8 @@ consoles:
       - |
         PGPASSWORD=$(cat /etc/postgresql/auth/password) PGHOST=/var/run/postgresql,$SERVICE PGTARGETSESSIONATTRS=read-write
         [ ! -e /etc/postgresql/conf/standby ] || PGTARGETSESSIONATTRS=any
-        export PGPASSWORD PGHOST PGTARGETSESSIONATTRS PGUSER=$APP_USER PGDATABASE=$APP_DATABASE
+        export PGPASSWORD PGHOST PGTARGETSESSIONATTRS PGUSER PGDATABASE=$APP_DATABASE
+        PGUSER=$(cat /etc/postgresql/auth/username 2>/dev/null || echo "$APP_USER")
         exec psql
 clients:
   - name: psql
@@ -271,6 +317,8 @@ costs:
   - {unit: disk, path: persistence.size, times: replicas}
   - {unit: cpu, path: metrics.resources.cpu, times: replicas, when: {path: metrics.enabled, equals: true}}
   - {unit: memory, path: metrics.resources.memory, times: replicas, when: {path: metrics.enabled, equals: true}}
+  - {unit: cpu, path: pooler.resources.cpu, times: replicas, when: {path: pooler.enabled, equals: true}}
+  - {unit: memory, path: pooler.resources.memory, times: replicas, when: {path: pooler.enabled, equals: true}}
   - {unit: cpu, path: backup.resources.cpu, times: replicas, when: {path: backup.enabled, equals: true}}
   - {unit: memory, path: backup.resources.memory, times: replicas, when: {path: backup.enabled, equals: true}}
 probe:
@@ -279,8 +327,8 @@ probe:
       - -c
       - |
         [ ! -s "$VOLUME/fence.conf" ] || { echo "It admits no clients, because its standby has taken over." >&2; exit 77; }
-        PGPASSWORD=$(cat /etc/postgresql/auth/password)
-        export PGPASSWORD PGHOST=$SERVICE PGUSER=$APP_USER PGDATABASE=$APP_DATABASE PGCONNECT_TIMEOUT=5 PGAPPNAME=anywhere-probe
+        PGUSER=$(cat /etc/postgresql/auth/username) PGPASSWORD=$(cat /etc/postgresql/auth/password)
+        export PGUSER PGPASSWORD PGHOST=$SERVICE PGDATABASE=$APP_DATABASE PGCONNECT_TIMEOUT=5 PGAPPNAME=anywhere-probe
         sql() {
           said=$(timeout 10 psql -XAtqw -v ON_ERROR_STOP=1 -c "$2" 2>&1) && return
           [[ $said != *"password authentication failed"* || -e /etc/postgresql/conf/standby ]] ||
@@ -294,10 +342,11 @@ probe:
           esac
           exit 1
         }
-        sql "admit $APP_USER" "SELECT pg_is_in_recovery()"
+        sql "admit $PGUSER" "SELECT pg_is_in_recovery()"
         ! grep -qiE "^default_transaction_read_only = '?(on|true|yes|1)" /etc/postgresql/conf/postgresql.conf || exit 0
         [ "$said" = t ] && [ -e /etc/postgresql/conf/standby ] ||
           sql "take writes" "CREATE TEMPORARY TABLE anywhere_probe ON COMMIT DROP AS SELECT 1; SELECT * FROM pg_temp.anywhere_probe"
+        [ ! -e /etc/postgresql/conf/pgbouncer.ini ] || PGPORT=6432 sql "answer through the pooler" "SELECT 1"
 binding: {secret: "{fullname}-binding", type: postgresql}
 fullname: "{release}"
 credentials: [username, password, database, read-host]
@@ -314,6 +363,12 @@ snippets:
 
       password = open("{password_file}").read().strip()
       connection = psycopg2.connect(host="{host}", port={port}, dbname="{database}", user="{username}", password=password)
+  - id: psql-tls
+    title: psql with TLS
+    language: shell
+    for: cluster
+    when: {path: tls.enabled, equals: true}
+    text: PGPASSWORD=$(cat {password_file}) psql "host={host} user={username} dbname={database} sslmode=verify-full sslrootcert=ca.crt"
   - {id: jdbc, title: JDBC, language: text, text: "jdbc:postgresql://{host}:{port}/{database}?user={username}"}
   - {id: port-forward, title: Port forward, language: shell, text: "kubectl -n {namespace} port-forward service/{service} 5432:5432"}
   - id: binding

@@ -23,7 +23,26 @@ auth:
   password: ""                 # empty: generated, and kept when the release is uninstalled
   adminPassword: ""            # of the superuser postgres; empty: generated and kept
   replicationPassword: ""      # for replication between the servers; empty: generated and kept
+  loginPasswords: ""           # written by the portal
   seed: ""                     # for rendering without cluster access: unset secrets are derived from it, the same on every render
+
+users: []                      # additional users: {name, access, database}; one that is removed is dropped
+databases: []                  # additional databases: {name}; one that is removed stays
+logins: {}                     # written by the portal
+extensions: []                 # created in all these databases, such as vector, postgis or pg_trgm
+
+tls:
+  enabled: false               # the portal turns it on for new services
+  required: false              # true: connections without TLS are refused
+  hosts: []                    # more names and IP addresses for the certificate
+  authority: ""                # BASE64-OF-KEY.BASE64-OF-CERTIFICATE, both PEM; empty: generated and kept
+
+pooler:                        # PgBouncer beside each server, on port 6432
+  enabled: false
+  mode: transaction            # or session
+  maxClients: 1000
+  resources: {cpu: 50m, cpuLimit: "", memory: 128Mi}
+  image: {registry: ghcr.io, repository: cloudnative-pg/pgbouncer, tag: 1.25.2, digest: ""}
 
 settings:
   maxConnections: 100
@@ -43,6 +62,7 @@ service:
   type: ClusterIP              # ClusterIP, NodePort or LoadBalancer
   nodePort: 0                  # 0: the cluster chooses
   annotations: {}
+  allowedAddresses: []         # ranges that a LoadBalancer admits; empty: all
 
 bindings:
   objectStore: ""              # the binding Secret of an object store in the namespace, for backups
@@ -95,6 +115,12 @@ image:
   tag: ""                      # empty: serverVersion
   digest: ""                   # sha256:… pins the image in addition to its tag
   pullPolicy: IfNotPresent
+
+extensionImage:                # in place of image.registry and image.repository, for the extensions that the official image lacks
+  registry: ghcr.io
+  repository: cloudnative-pg/postgis
+  postgis17: 3.7.0             # the tag is SERVER_VERSION-POSTGIS_VERSION-standard-trixie
+  postgis18: 3.6.4
 
 nodeSelector: {}
 tolerations: []

@@ -184,6 +184,36 @@ import:
     files: [import/keys.py, backup/hooks.py]
     image: docker.io/library/python:3.13-slim
     command: python3 /import/keys.py
+defaults: {tls: {enabled: true}}
+users:
+  access:
+    read: {keys: ["*"], channels: ["*"], commands: read}
+    write: {keys: ["*"], channels: ["*"], commands: write}
+    owner: {keys: ["*"], channels: ["*"], commands: admin}
+  afterLeak: >-
+    Connections that are open stay signed in until you restart the service. The servers' internal passwords and the certificate authority stay.
+public: {endpoint: tls, uri: "rediss://{username}@{host}:{port}/0", when: {path: cluster.enabled, equals: false}}
+reports:
+  - name: slow-log
+    title: Slow log
+    summary: The latest commands that took longer than slowlog-log-slower-than, by default 10 ms.
+    columns: [{title: Command, kind: statement}, {title: Took, kind: seconds}, {title: Ago, kind: seconds}, {title: Client}]
+    command:
+      - sh
+      - -c
+      - |
+        . /settings/lib.sh
+        REDISCLI_AUTH=$(cat /auth/password)
+        export REDISCLI_AUTH
+        script='local rows, now = {}, server.call("TIME")[1]
+          for _, one in ipairs(server.call("SLOWLOG", "GET", 50)) do
+            local words = table.concat(one[4], " "):sub(1, 400):gsub("[^ -~]", "?")
+            table.insert(rows, string.format("%s\t%.6f\t%d\t%s", words, one[3] / 1e6, now - one[2], one[5]))
+          end
+          return rows'
+        rows=$(for host in $(all); do valkey-cli -e -h "$host" --user "$0" --no-auth-warning EVAL_RO "$script" 0 || exit; done) || { say "$rows"; exit 1; }
+        printf '%s\n' "$rows" | grep . | sort -t "$(printf '\t')" -k 3n | head -n 50
+      - "{values.auth.username}"
 download:
   - when: {path: cluster.enabled, equals: false}
     extension: rdb
@@ -261,6 +291,8 @@ costs:
   - {unit: memory, path: proxy.resources.memory, times: proxy.replicas, when: [{path: replicas, above: 1}, {path: cluster.enabled, equals: false}]}
   - {unit: cpu, path: metrics.resources.cpu, times: replicas, when: {path: metrics.enabled, equals: true}}
   - {unit: memory, path: metrics.resources.memory, times: replicas, when: {path: metrics.enabled, equals: true}}
+  - {unit: cpu, path: tls.resources.cpu, times: replicas, when: {path: tls.enabled, equals: true}}
+  - {unit: memory, path: tls.resources.memory, times: replicas, when: {path: tls.enabled, equals: true}}
 probe:
   - command:
       - sh

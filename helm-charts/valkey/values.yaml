@@ -11,9 +11,19 @@ auth:
   username: default            # with another name, the user "default" is disabled
   password: ""                 # empty: generated, and kept when the release is uninstalled
   internalPassword: ""         # the servers' internal passwords are derived from it; empty: generated and kept
+  loginPasswords: ""           # written by the portal
   seed: ""                     # for rendering without cluster access: unset secrets are derived from it, the same on every render
 
 users: []                      # additional users: {name, keys, channels, commands, passwordSecret}
+logins: {}                     # written by the portal
+
+tls:
+  enabled: false               # TLS on port 6380, beside the plain port; the portal turns it on for new services
+  required: false              # true: a NodePort or LoadBalancer is the Service NAME-public, with the TLS port alone
+  hosts: []                    # more names and IP addresses for the certificate
+  authority: ""                # BASE64-OF-KEY.BASE64-OF-CERTIFICATE, both PEM; empty: generated and kept
+  resources: {cpu: 5m, cpuLimit: "", memory: 16Mi}   # of the sidecar that signs the certificate
+  image: {registry: docker.io, repository: library/python, tag: 3.13-slim, digest: ""}
 
 settings:
   maxMemory: ""                # empty: three quarters of the memory
@@ -52,6 +62,7 @@ service:
   type: ClusterIP
   nodePort: 0
   annotations: {}
+  allowedAddresses: []         # ranges that a LoadBalancer admits; empty: all
 
 metrics:
   enabled: false               # an exporter sidecar in each server pod

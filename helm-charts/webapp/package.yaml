@@ -51,6 +51,7 @@ probe:
   - {endpoint: http, host: "{values.ingress.host}", accept: [401, 403, 404], required: false, when: {path: health.path, equals: ""}}
   - {endpoint: http, host: "{values.ingress.host}", path: "{values.health.path}"}
 binding: {secret: "{fullname}-binding", type: http}
+ownLogins: true
 fullname: "{release}"
 credentials: [uri]
 endpoints:

@@ -28,7 +28,7 @@ ROUTINE = {
     "service": {
         "restart", "resume", "back_up", "drill", "start_run", "stop_run", "label", "continue_policy",
         "support_message", "end_support", "approve_model", "reveal_credentials", "reveal_webhook_secret",
-        "probe", "test", "cancel_import",
+        "probe", "test", "cancel_import", "cancel_statement",
     },
     "cluster": {"refresh", "configure_practice", "join_ask", "join_cancel", "replace_credential", "require_approval"},
     "automation": {"pause", "continue"},

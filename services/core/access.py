@@ -53,7 +53,8 @@ def check_reach(user: User | None, service: Service) -> None:
     added = {name: namespace for name, namespace in qualified_names(service.values).items() if name not in applied}
     existing = bindings.services_by_secret(service.cluster, added)
     for name, namespace in added.items():
-        if name in existing or name.endswith(f"-binding.{namespace}"):  # its service may be installed later
+        is_binding = name.endswith(f"-binding.{namespace}") or "-binding-" in name  # of a service that may come later
+        if name in existing or is_binding:
             access.check_place(user, service.cluster_id, namespace)
 
 

@@ -566,3 +566,23 @@ def preview_of_templates() -> ForbiddenFault:
 def preview_of_package(name: str) -> ForbiddenFault:
     """Return the error for a preview of another organization's chart by somebody who may not install it."""
     return ForbiddenFault(f"Only members and owners can preview {name}: another organization's chart can read secrets.")
+
+
+class UnknownUser(UserFault):
+    """The service has no user of that name, or none of that database."""
+
+    code = "service.unknown_user"
+    title = "The service has no such user"
+
+
+def unknown_user(service: str, user: str, database: str = "") -> UnknownUser:
+    """Return the error of naming a user, or the database of one, that does not exist."""
+    which = " ".join(filter(None, [user, database and f"of the database {database}"]))
+    return UnknownUser(f"{service} has no user {which}. See its Access tab, or run `anywhere users list {service}`.")
+
+
+class CommandRefused(ConflictFault):
+    """A command of the package has failed in the service's pod, or no pod is ready for it."""
+
+    code = "service.command_refused"
+    title = "The server did not do it"

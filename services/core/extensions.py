@@ -78,6 +78,7 @@ KEPT_VALUES: Point[Callable[[Service, Mapping[str, Any], Mapping[str, Any] | Non
 GUARDS: Point[Callable[[Service, Choice], Iterable[GuardRefusal]]] = Point(
     "services.promotions.guards.refusals",
     "services.standbys.guards.refusals",
+    "services.logins.guards.refusals",
 )
 # Says what else a change of the major version means for a service.
 UPGRADE_WARNINGS: Point[Callable[[Service], list[str]]] = Point("services.standbys.selectors.upgrade_warnings")
@@ -108,9 +109,11 @@ PREREQUISITES: Point[Callable[[Cluster, Sequence[DesiredRelease]], list[Finding]
 # Adds values above a person's, given the service's id, the version and the merged values.
 ADDED_VALUES: Point[Callable[[str, Version, Mapping[str, Any]], dict[str, Any]]] = Point(
     "services.backups.operations.methods.archive.added_values",
+    "services.logins.selectors.own_bindings",
 )
 # Writes values of the service before preflight, and returns whether it did.
 VALUE_STEPS: Point[Callable[[Run, Gateways, Service], bool]] = Point(
+    "services.logins.operations.bindings.ensure_own_logins",
     "services.builds.operations.before_apply.ensure_built",
 )
 # Runs once the namespace exists, before Helm.

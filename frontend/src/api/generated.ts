@@ -3399,6 +3399,40 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/services/{id}/databases/": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** @description Return the change that creates one. */
+        post: operations["databases_create"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/services/{id}/databases/delete/": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** @description Return the operation that takes a backup and deletes it. */
+        post: operations["databases_delete"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/services/{id}/delete-data/": {
         parameters: {
             query?: never;
@@ -4205,6 +4239,76 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/services/{id}/public/": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** @description Return whether it is public, for whom, and at which address. */
+        get: operations["public_show"];
+        put?: never;
+        /** @description Return the operation that requires TLS, and opens a load balancer to the allowed addresses. */
+        post: operations["public_open"];
+        /** @description Return the change that makes it private. */
+        delete: operations["public_close"];
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/services/{id}/reports/": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** @description Return them without rows; the cluster is not asked. */
+        get: operations["reports_list"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/services/{id}/reports/{name}/": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** @description Return its rows as the server has them now. */
+        get: operations["reports_show"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/services/{id}/reports/{name}/cancel/": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** @description Cancel the statement, or end its session if it runs none. */
+        post: operations["reports_cancel"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/services/{id}/restart/": {
         parameters: {
             query?: never;
@@ -4558,6 +4662,58 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/services/{id}/users/": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** @description Return them, with the services that are bound by each. */
+        get: operations["users_list"];
+        put?: never;
+        /** @description Return the change that creates one. */
+        post: operations["users_create"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/services/{id}/users/delete/": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** @description Return the change that deletes it. What it has created stays. */
+        post: operations["users_delete"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/services/{id}/users/rotate/": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** @description Return the operation that adds a password, restarts the bound services, and ends the former one. */
+        post: operations["users_rotate"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/services/{id}/values/": {
         parameters: {
             query?: never;
@@ -4900,6 +5056,8 @@ export interface components {
             /** @description The account was created by an earlier portal, with other permissions; a new credential updates them. */
             outdated: boolean;
         };
+        /** @enum {string} */
+        AccessEnum: "read" | "write" | "owner";
         /** @description The account fields that a person can change. */
         AccountRequest: {
             name?: string;
@@ -5413,6 +5571,12 @@ export interface components {
         };
         /** @enum {unknown} */
         BlankEnum: "";
+        /** @description A service that logs in as a user. */
+        BoundApp: {
+            /** Format: uuid */
+            id: string;
+            name: string;
+        };
         /** @description A service at the other end of a binding. */
         BoundService: {
             /** Format: uuid */
@@ -5479,6 +5643,10 @@ export interface components {
              * @default false
              */
             source_is_gone?: boolean;
+        };
+        /** @description A row of a report. */
+        CancelRowRequest: {
+            id: string;
         };
         /** @description One service of a stack, on its card. */
         CardMember: {
@@ -5915,6 +6083,8 @@ export interface components {
             readonly has_runs: boolean;
             /** @description Return whether it serves versions of a model. */
             readonly has_model_versions: boolean;
+            /** @description Return whether it has users, or lists its databases, topics, buckets or keyspaces. */
+            readonly has_access: boolean;
             data_kept: components["schemas"]["KeptClaim"][];
             deletion_protection?: boolean;
             /**
@@ -5991,6 +6161,20 @@ export interface components {
             name?: string;
             namespace?: string;
         };
+        /** @description A new user. */
+        CreateUserRequest: {
+            name: string;
+            /**
+             * @description An owner also creates and drops tables.
+             * @default write
+             */
+            access?: components["schemas"]["AccessEnum"];
+            /**
+             * @description By default the main one.
+             * @default
+             */
+            database?: string;
+        };
         /** @description The kind, expiry and last renewal of the portal's credential; never the secret itself. */
         Credential: {
             kind: string;
@@ -6034,6 +6218,17 @@ export interface components {
         /** @description The name of the service as confirmation, since its data is deleted permanently. */
         DeleteDataRequest: {
             confirm: string;
+        };
+        /** @description The deletion of a database. */
+        DeleteDatabaseRequest: {
+            name: string;
+            /**
+             * @description Its name, typed again.
+             * @default
+             */
+            confirm?: string;
+            /** @default false */
+            skip_backup?: boolean;
         };
         /** @description The name of the volume as confirmation, since its data is deleted permanently. */
         DeleteVolumeRequest: {
@@ -7080,6 +7275,11 @@ export interface components {
             needs_package: string;
             warnings: string[];
         };
+        /** @description Who may connect. */
+        MakePublicRequest: {
+            /** @description IP addresses and ranges; 0.0.0.0/0 is everybody. */
+            allowed: string[];
+        };
         /** @description The file that was last applied to a service or a stack. */
         ManagedBy: {
             /** @description Of its set; empty without one. */
@@ -7408,6 +7608,10 @@ export interface components {
         NameCheck: {
             available: boolean;
             reason: string | null;
+        };
+        /** @description A user or a database. */
+        NamedRequest: {
+            name: string;
         };
         /** @description Name suggestions and checks for use while the user types. */
         Names: {
@@ -8520,6 +8724,21 @@ export interface components {
             slug: string;
             name: string;
         };
+        /** @description Whether and how a service is reached from outside its cluster. */
+        PublicAccess: {
+            is_offered: boolean;
+            /** @description Why it cannot be made public; empty when it can. */
+            refusal: string;
+            is_public: boolean;
+            /** @description It is public, and admits clients without TLS. */
+            is_clear_text: boolean;
+            /** @description Empty: everybody, if it is public. */
+            allowed: string[];
+            /** @description Without the password; empty until it can be verified. */
+            uri: string;
+            /** @description Once it is public, all its clients need TLS. */
+            requires_tls_inside: boolean;
+        };
         /** @description A chart's archive as a file. */
         PublishFileRequest: {
             /**
@@ -8848,6 +9067,41 @@ export interface components {
                 [key: string]: number;
             };
         };
+        /** @description A report with its first 500 rows. */
+        Report: {
+            name: string;
+            title: string;
+            summary: string;
+            can_cancel: boolean;
+            columns: components["schemas"]["ReportColumn"][];
+            rows: components["schemas"]["ReportRow"][];
+            /** @description They are only for those who may reveal credentials. */
+            hides_statements: boolean;
+        };
+        /** @description A column of a report. */
+        ReportColumn: {
+            title: string;
+            /** @description text, number, bytes, seconds or statement. */
+            kind: string;
+        };
+        /** @description A report that a service offers. */
+        ReportLine: {
+            name: string;
+            title: string;
+            summary: string;
+            can_cancel: boolean;
+            columns: components["schemas"]["ReportColumn"][];
+        };
+        /** @description A row of a report. */
+        ReportRow: {
+            /** @description For cancelling it. */
+            id: string;
+            cells: string[];
+        };
+        /** @description The reports of a service. */
+        Reports: {
+            results: components["schemas"]["ReportLine"][];
+        };
         /** @description A repository of charts, and how its last refresh went. */
         Repository: {
             /** Format: uuid */
@@ -9090,6 +9344,16 @@ export interface components {
                 [key: string]: string;
             };
         };
+        /** @description Whose credentials are wanted; by default those of the main user. */
+        RevealRequest: {
+            /** @default  */
+            user?: string;
+            /**
+             * @description Chooses its first user.
+             * @default
+             */
+            database?: string;
+        };
         /** @description The ids of differences. */
         RevertRequest: {
             differences: string[];
@@ -9219,6 +9483,21 @@ export interface components {
             memory: number;
             pods: number;
             gpu: number;
+        };
+        /** @description Whose password is rotated; by default the main user's. */
+        RotateRequest: {
+            /** @default  */
+            name?: string;
+            /**
+             * @description After a leak: all users and internal passwords.
+             * @default false
+             */
+            everything?: boolean;
+            /**
+             * @description How long both passwords work, for clients that you change.
+             * @default 0
+             */
+            overlap_minutes?: number;
         };
         /** @description One permission, with the reason for it. */
         Rule: {
@@ -9366,6 +9645,8 @@ export interface components {
             readonly has_runs: boolean;
             /** @description Return whether it serves versions of a model. */
             readonly has_model_versions: boolean;
+            /** @description Return whether it has users, or lists its databases, topics, buckets or keyspaces. */
+            readonly has_access: boolean;
             data_kept: components["schemas"]["KeptClaim"][];
             deletion_protection?: boolean;
             /**
@@ -9593,6 +9874,31 @@ export interface components {
             plan: string;
             /** @description On a practice cluster, where nothing has a price. */
             is_practice: boolean;
+        };
+        /** @description A user inside a service. */
+        ServiceUser: {
+            name: string;
+            /** @description read, write, owner, or custom for other rights in the values. */
+            access: string;
+            database: string;
+            /** @description main, listed for one in the values, or binding for an app's own. */
+            origin: string;
+            used_by: components["schemas"]["BoundApp"][];
+            rotated_at: string | null;
+            /** @description Two passwords work, until a rotation has finished. */
+            is_rotating: boolean;
+        };
+        /** @description The users of a service, the main one first. */
+        ServiceUsers: {
+            /** @description Why they cannot be changed now; empty when they can. */
+            refusal: string;
+            results: components["schemas"]["ServiceUser"][];
+            /** @description The access that a new one can have. */
+            levels: string[];
+            /** @description Those in the values, main one first. */
+            databases: string[];
+            /** @description What to know when everything is rotated. */
+            after_leak: string;
         };
         /** @description The signed-in user, the CSRF token, and the features that the portal allows. */
         Session: {
@@ -10082,7 +10388,7 @@ export interface components {
             name: string;
         };
         /** @enum {string} */
-        SubjectTypeEnum: "service" | "cluster" | "stack" | "volume" | "repository" | "backups" | "copies" | "standby" | "import" | "share" | "move" | "runs" | "model" | "set" | "verify" | "storage" | "none";
+        SubjectTypeEnum: "service" | "cluster" | "stack" | "volume" | "repository" | "backups" | "copies" | "standby" | "import" | "access" | "share" | "move" | "runs" | "model" | "set" | "verify" | "storage" | "none";
         /** @description A well-known repository. */
         Suggestion: {
             name: string;
@@ -15859,7 +16165,7 @@ export interface operations {
                 cluster?: string;
                 /** @description `next` or `previous` of a page, or the cursor in it. */
                 cursor?: string;
-                kind?: "accept_share" | "adopt" | "apply_set" | "autoscale" | "back_up" | "build_model" | "cancel_import" | "change" | "change_copies" | "change_stack" | "check_import" | "delete_scratch" | "delete_volume" | "drill" | "end_share" | "finish" | "finish_import" | "freeze_model" | "heal" | "import" | "install" | "install_stack" | "move" | "prepare_share" | "probe" | "procedure" | "promote_standby" | "publish" | "recover_backups" | "refresh" | "refresh_repository" | "register" | "remove" | "reopen_source" | "replace_credential" | "restart" | "resume" | "retry" | "rollback" | "scale" | "set_backup_storage" | "start_run" | "stop_run" | "suspend" | "test" | "undo_copies" | "uninstall" | "uninstall_stack" | "verify_cluster";
+                kind?: "accept_share" | "adopt" | "apply_set" | "autoscale" | "back_up" | "build_model" | "cancel_import" | "change" | "change_copies" | "change_stack" | "check_import" | "delete_database" | "delete_scratch" | "delete_volume" | "drill" | "end_share" | "finish" | "finish_import" | "freeze_model" | "heal" | "import" | "install" | "install_stack" | "make_public" | "move" | "prepare_share" | "probe" | "procedure" | "promote_standby" | "publish" | "recover_backups" | "refresh" | "refresh_repository" | "register" | "remove" | "reopen_source" | "replace_credential" | "restart" | "resume" | "retry" | "rollback" | "rotate" | "scale" | "set_backup_storage" | "start_run" | "stop_run" | "suspend" | "test" | "undo_copies" | "uninstall" | "uninstall_stack" | "verify_cluster";
                 /** @description Rows per page, 50 by default. More than 200 means 200; `limit` of the page is the value used. */
                 limit?: number;
                 /** @description An id or a name. */
@@ -15903,7 +16209,7 @@ export interface operations {
                 cluster?: string;
                 /** @description `next` or `previous` of a page, or the cursor in it. */
                 cursor?: string;
-                kind?: "accept_share" | "adopt" | "apply_set" | "autoscale" | "back_up" | "build_model" | "cancel_import" | "change" | "change_copies" | "change_stack" | "check_import" | "delete_scratch" | "delete_volume" | "drill" | "end_share" | "finish" | "finish_import" | "freeze_model" | "heal" | "import" | "install" | "install_stack" | "move" | "prepare_share" | "probe" | "procedure" | "promote_standby" | "publish" | "recover_backups" | "refresh" | "refresh_repository" | "register" | "remove" | "reopen_source" | "replace_credential" | "restart" | "resume" | "retry" | "rollback" | "scale" | "set_backup_storage" | "start_run" | "stop_run" | "suspend" | "test" | "undo_copies" | "uninstall" | "uninstall_stack" | "verify_cluster";
+                kind?: "accept_share" | "adopt" | "apply_set" | "autoscale" | "back_up" | "build_model" | "cancel_import" | "change" | "change_copies" | "change_stack" | "check_import" | "delete_database" | "delete_scratch" | "delete_volume" | "drill" | "end_share" | "finish" | "finish_import" | "freeze_model" | "heal" | "import" | "install" | "install_stack" | "make_public" | "move" | "prepare_share" | "probe" | "procedure" | "promote_standby" | "publish" | "recover_backups" | "refresh" | "refresh_repository" | "register" | "remove" | "reopen_source" | "replace_credential" | "restart" | "resume" | "retry" | "rollback" | "rotate" | "scale" | "set_backup_storage" | "start_run" | "stop_run" | "suspend" | "test" | "undo_copies" | "uninstall" | "uninstall_stack" | "verify_cluster";
                 /** @description Rows per page, 50 by default. More than 200 means 200; `limit` of the page is the value used. */
                 limit?: number;
                 /** @description An id or a name. */
@@ -19909,7 +20215,7 @@ export interface operations {
         };
         requestBody?: {
             content: {
-                "application/json": components["schemas"]["EmptyRequest"];
+                "application/json": components["schemas"]["RevealRequest"];
             };
         };
         responses: {
@@ -20134,6 +20440,84 @@ export interface operations {
         requestBody?: {
             content: {
                 "application/json": components["schemas"]["EmptyRequest"];
+            };
+        };
+        responses: {
+            202: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Operation"];
+                };
+            };
+            /** @description A refusal, with a stable code. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    databases_create: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description The same key with the same body replays the first response, for 24 hours. */
+                "Idempotency-Key"?: string;
+                /** @description The ETag of this resource or, for an action, of its parent resource. If the ETag has changed, the response is 412. */
+                "If-Match"?: string;
+            };
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["NamedRequest"];
+            };
+        };
+        responses: {
+            202: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Operation"];
+                };
+            };
+            /** @description A refusal, with a stable code. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    databases_delete: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description The same key with the same body replays the first response, for 24 hours. */
+                "Idempotency-Key"?: string;
+                /** @description The ETag of this resource or, for an action, of its parent resource. If the ETag has changed, the response is 412. */
+                "If-Match"?: string;
+            };
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["DeleteDatabaseRequest"];
             };
         };
         responses: {
@@ -22047,6 +22431,208 @@ export interface operations {
             };
         };
     };
+    public_show: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["PublicAccess"];
+                };
+            };
+            /** @description A refusal, with a stable code. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    public_open: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description The same key with the same body replays the first response, for 24 hours. */
+                "Idempotency-Key"?: string;
+                /** @description The ETag of this resource or, for an action, of its parent resource. If the ETag has changed, the response is 412. */
+                "If-Match"?: string;
+            };
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["MakePublicRequest"];
+            };
+        };
+        responses: {
+            202: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Operation"];
+                };
+            };
+            /** @description A refusal, with a stable code. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    public_close: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description The ETag of this resource or, for an action, of its parent resource. If the ETag has changed, the response is 412. */
+                "If-Match"?: string;
+            };
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            202: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Operation"];
+                };
+            };
+            /** @description A refusal, with a stable code. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    reports_list: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Reports"];
+                };
+            };
+            /** @description A refusal, with a stable code. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    reports_show: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: string;
+                name: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Report"];
+                };
+            };
+            /** @description A refusal, with a stable code. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    reports_cancel: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description The same key with the same body replays the first response, for 24 hours. */
+                "Idempotency-Key"?: string;
+                /** @description The ETag of this resource or, for an action, of its parent resource. If the ETag has changed, the response is 412. */
+                "If-Match"?: string;
+            };
+            path: {
+                id: string;
+                name: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["CancelRowRequest"];
+            };
+        };
+        responses: {
+            /** @description No response body */
+            204: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+            /** @description A refusal, with a stable code. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
     services_restart: {
         parameters: {
             query?: never;
@@ -23003,6 +23589,153 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["Updates"];
+                };
+            };
+            /** @description A refusal, with a stable code. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    users_list: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["ServiceUsers"];
+                };
+            };
+            /** @description A refusal, with a stable code. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    users_create: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description The same key with the same body replays the first response, for 24 hours. */
+                "Idempotency-Key"?: string;
+                /** @description The ETag of this resource or, for an action, of its parent resource. If the ETag has changed, the response is 412. */
+                "If-Match"?: string;
+            };
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["CreateUserRequest"];
+            };
+        };
+        responses: {
+            202: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Operation"];
+                };
+            };
+            /** @description A refusal, with a stable code. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    users_delete: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description The same key with the same body replays the first response, for 24 hours. */
+                "Idempotency-Key"?: string;
+                /** @description The ETag of this resource or, for an action, of its parent resource. If the ETag has changed, the response is 412. */
+                "If-Match"?: string;
+            };
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["NamedRequest"];
+            };
+        };
+        responses: {
+            202: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Operation"];
+                };
+            };
+            /** @description A refusal, with a stable code. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    users_rotate: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description The same key with the same body replays the first response, for 24 hours. */
+                "Idempotency-Key"?: string;
+                /** @description The ETag of this resource or, for an action, of its parent resource. If the ETag has changed, the response is 412. */
+                "If-Match"?: string;
+            };
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: {
+            content: {
+                "application/json": components["schemas"]["RotateRequest"];
+            };
+        };
+        responses: {
+            202: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Operation"];
                 };
             };
             /** @description A refusal, with a stable code. */

@@ -69,6 +69,8 @@ const always = [
   http.get('*/api/v1/services/:id/import/', () =>
     HttpResponse.json({ schemes: [], takes_files: false, refusal: 'It imports nothing.', latest: null }),
   ),
+  http.get('*/api/v1/services/:id/reports/', () => HttpResponse.json({ results: [] })),
+  http.get('*/api/v1/services/:id/public/', () => HttpResponse.json({ is_offered: false, is_clear_text: false })),
   http.get('*/api/v1/services/:id/standbys/', () => HttpResponse.json({ is_offered: false, refusal: '', results: [] })),
   http.get('*/api/v1/services/:id/major-upgrade/', () =>
     HttpResponse.json({ upgrade: null, rollback: null, needs_package: '', warnings: [] }),

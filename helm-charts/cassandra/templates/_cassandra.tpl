@@ -51,6 +51,10 @@
   "materialized_views_enabled" false
   "sasi_indexes_enabled" false
 -}}
+{{- if include "common.hasTls" . -}}
+{{- /* Cassandra looks for a renewed file every ten minutes. */ -}}
+{{- $_ := set $defaults "client_encryption_options" (dict "enabled" true "optional" true "keystore" "/tls/server.pem" "ssl_context_factory" (dict "class_name" "org.apache.cassandra.security.PEMBasedSslContextFactory")) -}}
+{{- end -}}
 {{- toYaml (merge (dict) $own $window .Values.settings.extra $defaults) -}}
 {{- end }}
 

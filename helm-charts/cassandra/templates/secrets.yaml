@@ -10,8 +10,13 @@ type: Opaque
 data:
   password: {{ $password | b64enc | quote }}
   admin-password: {{ include "cassandra.adminPassword" . | b64enc | quote }}
+  {{- $more := dict }}
+  {{- if include "common.hasTls" . }}
+  authority: {{ include "common.authority" . | b64enc | quote }}
+  {{- $more = dict "ca.crt" (include "common.authorityCertificate" .) }}
+  {{- end }}
 ---
-{{ include "common.binding" (dict "context" . "type" "cassandra" "entries" (dict
+{{ include "common.binding" (dict "context" . "type" "cassandra" "entries" (merge $more (dict
   "host" $host
   "contact-points" $host
   "port" "9042"
@@ -20,4 +25,4 @@ data:
   "keyspace-name" .Values.keyspace
   "local-datacenter" .Values.datacenter
   "uri" (printf "cassandra://%s:%s@%s:9042/%s?local-datacenter=%s" (urlquery $user) (urlquery $password) $host .Values.keyspace .Values.datacenter)
-)) }}
+))) }}

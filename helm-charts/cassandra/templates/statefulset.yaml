@@ -1,4 +1,5 @@
 {{- $server := dict "context" . -}}
+{{- $hasTls := include "common.hasTls" . -}}
 apiVersion: apps/v1
 kind: StatefulSet
 metadata:
@@ -43,7 +44,14 @@ spec:
       {{- include "common.spread" $server | nindent 6 }}
       {{- end }}
       terminationGracePeriodSeconds: {{ .Values.terminationGracePeriodSeconds }}
+      {{- if $hasTls }}
+      {{- include "common.jmxDownload" . | default "initContainers:" | nindent 6 }}
+        {{- include "common.certificateSidecar" . | nindent 8 }}
+          env:
+            - {name: POD_IP, valueFrom: {fieldRef: {fieldPath: status.podIP}}}
+      {{- else }}
       {{- include "common.jmxDownload" . | nindent 6 }}
+      {{- end }}
       containers:
         - name: cassandra
           {{- include "common.containerImage" $server | nindent 10 }}
@@ -95,6 +103,9 @@ spec:
             - {name: settings, mountPath: /settings, readOnly: true}
             - {name: auth, mountPath: /auth, readOnly: true}
             - {name: tmp, mountPath: /tmp}
+            {{- if $hasTls }}
+            - {name: tls, mountPath: /tls, readOnly: true}
+            {{- end }}
         {{- include "common.jmxExporter" . | nindent 8 }}
       volumes:
         - name: settings
@@ -106,3 +117,6 @@ spec:
             defaultMode: 0440
         - name: tmp
           emptyDir: {sizeLimit: 512Mi}
+        {{- if $hasTls }}
+        {{- include "common.certificateVolumes" . | nindent 8 }}
+        {{- end }}

@@ -41,6 +41,9 @@ metadata:
   {{- end }}
 spec:
   type: {{ default "ClusterIP" $service.type }}
+  {{- if and $service.allowedAddresses (eq $service.type "LoadBalancer") }}
+  loadBalancerSourceRanges: {{ toJson $service.allowedAddresses }}
+  {{- end }}
   selector:
     {{- include "common.selector" . | nindent 4 }}
     {{- with .selector }}

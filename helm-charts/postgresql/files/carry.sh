@@ -23,7 +23,7 @@ SELECT 'slot ' || slot_name FROM pg_replication_slots WHERE slot_type = 'logical
 SQL
 [ "$(ask postgres <<<"SELECT pg_is_in_recovery()")" = f ] || exit 0
 
-password "$APP_USER" password
+password "$(</etc/postgresql/auth/username)" password
 password postgres admin-password
 ask postgres <<<"SELECT format('subscription %I', subname) FROM pg_subscription WHERE subenabled"
 ask postgres <<<"SELECT datname FROM pg_database WHERE datallowconn AND datconnlimit <> -2" | while IFS= read -r database; do

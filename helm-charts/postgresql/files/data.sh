@@ -188,22 +188,30 @@ statements() {
 }
 text() { printf "'%s'" "${1//\'/\'\'}"; }
 name() { printf '"%s"' "${1//\"/\"\"}"; }
+# Takes a role, its password, and its attributes. Without a password it cannot log in.
 role() {
+  local login=NOLOGIN
+  [ -z "$2" ] || login="LOGIN PASSWORD $(text "$2")"
   echo "DO \$\$BEGIN IF NOT EXISTS (SELECT FROM pg_roles WHERE rolname = $(text "$1")) THEN CREATE ROLE $(name "$1"); END IF; END\$\$;"
-  echo "ALTER ROLE $(name "$1") LOGIN $3 PASSWORD $(text "$(cat "/etc/postgresql/auth/$2")");"
+  echo "ALTER ROLE $(name "$1") $login ${3:-};"
 }
 
 # Gives a running primary the roles and passwords of the Secret, and the database.
 prepare() {
-  local stale database
+  local stale database kind login user password auth=/etc/postgresql/auth
+  [ -e $auth/declarations ] || stop "the Secret is still that of an earlier version"
   stale=$({
-    role "$APP_USER" password "${APP_RIGHTS:-}"
-    role postgres admin-password ""
-    role replicator replication-password REPLICATION
+    while read -r kind login user password; do
+      [ "$kind $user" != "login $APP_USER" ] || role "$login" "$password" "${APP_RIGHTS:-}"
+    done <$auth/declarations
+    role postgres "$(<$auth/admin-password)"
+    role replicator "$(<$auth/replication-password)" REPLICATION
     # The privileges it needs to monitor the others and run pg_rewind.
     echo "SET client_min_messages = warning; GRANT pg_monitor, pg_checkpoint TO replicator;"
     echo "GRANT EXECUTE ON FUNCTION pg_ls_dir(text, boolean, boolean), pg_stat_file(text, boolean), pg_read_binary_file(text)," \
       "pg_read_binary_file(text, bigint, bigint, boolean) TO replicator;"
+    echo "SELECT 'CREATE EXTENSION IF NOT EXISTS pg_stat_statements SCHEMA public' FROM pg_available_extensions" \
+      "WHERE name = 'pg_stat_statements' AND to_regnamespace('public') IS NOT NULL \\gexec"
     echo "SELECT format('CREATE DATABASE %I OWNER %I', $(text "$APP_DATABASE"), $(text "$APP_USER"))" \
       "WHERE NOT EXISTS (SELECT FROM pg_database WHERE datname = $(text "$APP_DATABASE")) \\gexec"
     echo "SELECT datname FROM pg_database WHERE datallowconn AND datcollversion <> pg_database_collation_actual_version(oid);"

@@ -12,11 +12,24 @@ name_user
 
 # A password file: nothing secret is an argument or a variable.
 escaped() { sed 's/[\\:]/\\&/g' "$1"; }
-echo "*:*:*:replicator:$(escaped /etc/postgresql/auth/replication-password)" >"$PGPASSFILE"
+write_passfile() { echo "*:*:*:replicator:$(escaped /etc/postgresql/auth/replication-password)" >"$PGPASSFILE"; }
+write_passfile
 
 # WAL retained for replicas: up to a quarter of the volume for each disconnected one, and a little for one that has no slot yet.
 size=$(df -Pm "$VOLUME" | tail -1 | tr -s ' ' | cut -d' ' -f2)
 printf "max_slot_wal_keep_size = '%dMB'\nwal_keep_size = '%dMB'\n" $((size / 4)) $((size / 40 < 1024 ? size / 40 : 1024)) >$socket/disk.conf
+[ ! -e "/usr/lib/postgresql/$PG_MAJOR_WANTED/lib/pg_stat_statements.so" ] || echo "shared_preload_libraries = pg_stat_statements" >>$socket/disk.conf
+
+certificate=$socket/server.pem
+sign() { sh $settings/certificate.sh /etc/postgresql/auth/authority $settings/hosts $certificate; }
+if [ -e $settings/hosts ]; then
+  sign
+  printf "ssl = on\nssl_cert_file = '%s'\nssl_key_file = '%s'\n" $certificate $certificate >>$socket/disk.conf
+  touch /tmp/certificate-loaded
+  while sleep 10; do
+    if sign && [ $certificate -nt /tmp/certificate-loaded ] && own "SELECT pg_reload_conf()" >/dev/null; then touch /tmp/certificate-loaded; fi
+  done &
+fi
 
 slow bash $settings/major.sh select_data
 
@@ -58,8 +71,12 @@ prepare() {
   local servers=${HOSTNAME%-*}
   [ "$(cat $settings/replicas)" != 1 ] || own "SELECT pg_drop_replication_slot(slot_name) FROM pg_replication_slots
     WHERE slot_type = 'physical' AND NOT active AND slot_name ~ '^(server|${servers//[.-]/_})_[0-9]+\$'" >/dev/null || true
-  until bash $settings/data.sh prepare; do sleep 5; done
-  rm -f /tmp/busy
+  local applied='' now
+  while true; do
+    now=$(cat /etc/postgresql/auth/{*password,declarations} | sha256sum) || true
+    if [ "$now" != "$applied" ] && write_passfile && bash $settings/data.sh prepare; then applied=$now; rm -f /tmp/busy; fi
+    sleep 5
+  done
 }
 prepare &
 signal=INT

@@ -83,6 +83,8 @@ load() {
   empty
   "${dump[@]}" --schema-only "--snapshot=$1" | create_extensions_and_roles
   "${dump[@]}" "--snapshot=$1" "${left_out[@]}" | options="-c synchronous_commit=off" restore
+  # The declared extensions and rights went with the former database.
+  [ ! -e /etc/postgresql/conf/declare.sh ] || PGHOST=$HOST bash /etc/postgresql/conf/declare.sh inside "$APP_DATABASE"
   # Queries find their tables by the search path that the source's user had.
   path=$(theirs sql <<<"SELECT substr(setting, 13) FROM pg_db_role_setting, unnest(setconfig) setting WHERE setting LIKE 'search\\_path=%'
     AND setdatabase IN (0, (SELECT oid FROM pg_database WHERE datname = current_database())) AND setrole IN (0, quote_ident(session_user)::regrole)

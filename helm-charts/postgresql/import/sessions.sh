@@ -18,7 +18,8 @@ admin() {
     PGOPTIONS="$common $unlogged -c search_path=pg_catalog" "$@"
 }
 # Whatever the source has defined runs with these rights only.
-owner() { PGHOST=$HOST PGUSER=${login:-$APP_USER} PGPASSWORD=$(<"$auth/password") PGDATABASE=$APP_DATABASE PGOPTIONS="$common ${options:-}" "$@"; }
+own_login=$(cat "$auth/username" 2>/dev/null || echo "$APP_USER")
+owner() { PGHOST=$HOST PGUSER=${login:-$own_login} PGPASSWORD=$(<"$auth/password") PGDATABASE=$APP_DATABASE PGOPTIONS="$common ${options:-}" "$@"; }
 
 # Runs the statements of standard input. Terse errors quote no row.
 sql() { psql -XAtqw -v ON_ERROR_STOP=1 -v VERBOSITY=terse -v "name=$name" -v "app=$APP_USER" -v "db=$APP_DATABASE" "$@"; }

@@ -29,10 +29,9 @@
 
 {{/* The init containers that convert the data: pg_upgrade needs the programs of both versions, and an official image has one. */}}
 {{- define "postgresql.conversion" -}}
-{{- $previous := merge (dict "tag" .Values.upgrade.from) (omit .Values.image "tag" "digest") -}}
-{{- range list (list "previous" $previous "copy_programs") (list "convert" .Values.image "convert") }}
+{{- range list (list "previous" .Values.upgrade.from "copy_programs") (list "convert" "" "convert") }}
 - name: {{ first . }}
-  {{- include "common.containerImage" (dict "context" $ "image" (index . 1)) | nindent 2 }}
+  {{- include "postgresql.serverImage" (dict "context" $ "version" (index . 1)) | nindent 2 }}
   terminationMessagePolicy: FallbackToLogsOnError
   {{- include "common.containerSecurity" $ | nindent 2 }}
   command: [bash, /etc/postgresql/conf/major.sh, {{ last . }}]
@@ -46,5 +45,6 @@
     - {name: socket, mountPath: /var/run/postgresql}
     - {name: tmp, mountPath: /tmp}
     - {name: shared, mountPath: /dev/shm}
+    {{- include "postgresql.passwdMount" $ | nindent 4 }}
 {{- end }}
 {{- end }}

@@ -14,11 +14,28 @@
 {{- include "common.secretValue" (dict "context" . "key" "password" "given" .Values.auth.password) -}}
 {{- end }}
 {{- define "postgresql.adminPassword" -}}
-{{- include "common.secretValue" (dict "context" . "key" "admin-password" "given" .Values.auth.adminPassword) -}}
+{{- $given := include "common.rotated" (dict "context" . "key" "auth.adminPassword" "password" .Values.auth.adminPassword) -}}
+{{- include "common.secretValue" (dict "context" . "key" "admin-password" "given" $given) -}}
 {{- end }}
 
 {{- define "postgresql.replicationPassword" -}}
-{{- include "common.secretValue" (dict "context" . "key" "replication-password" "given" .Values.auth.replicationPassword) -}}
+{{- $given := include "common.rotated" (dict "context" . "key" "auth.replicationPassword" "password" .Values.auth.replicationPassword) -}}
+{{- include "common.secretValue" (dict "context" . "key" "replication-password" "given" $given) -}}
+{{- end }}
+
+{{/* The passwords whose change restarts the servers: those of the values, and a rotated one that Patroni or the exporter has read. */}}
+{{- define "postgresql.restartingPasswords" -}}
+{{- $replication := include "postgresql.replicationPassword" . -}}
+{{- if not (or .Values.metrics.enabled (include "postgresql.hasPatroni" .)) }}{{ $replication = default $replication .Values.auth.replicationPassword }}{{ end -}}
+{{- cat (include "postgresql.password" .) (default (include "postgresql.adminPassword" .) .Values.auth.adminPassword) $replication -}}
+{{- end }}
+
+{{- define "postgresql.hba" -}}
+{{- $rules := .Files.Get "files/pg_hba.conf" -}}
+{{- if .Values.tls.required -}}
+{{- $rules = printf "%shostnossl all all 127.0.0.1/32 scram-sha-256\n" (replace "\nhost    " "\nhostssl " $rules) -}}
+{{- end -}}
+{{- $rules -}}
 {{- end }}
 
 {{/* postgresql.conf. Nothing here may depend on the number of servers, or on which one is the primary. */}}
@@ -45,6 +62,8 @@
   "wal_sender_timeout" "30s"
   "wal_receiver_timeout" "20s"
   "wal_retrieve_retry_interval" "1s"
+  "pg_stat_statements.max" 1000
+  "pg_stat_statements.track_utility" "off"
 -}}
 {{- if or .Values.backup.enabled .Values.archive.prefix -}}
 {{- $own = merge $own (dict
@@ -53,7 +72,10 @@
   "archive_timeout" (int .Values.backup.archiveTimeout)
 ) -}}
 {{- end -}}
-{{- /* Written by start.sh: how much WAL may be retained on this disk. */}}
+{{- if eq (toString .Values.settings.extra.wal_level) "logical" -}}
+{{- $_ := set $own "sync_replication_slots" "on" -}}
+{{- end -}}
+{{- /* Written by start.sh: what depends on this disk, image and certificate. */}}
 include_if_exists = '/var/run/postgresql/disk.conf'
 {{- range $name, $value := merge (dict) .Values.settings.extra $own }}
 {{ $name }} = {{ if kindIs "string" $value }}'{{ $value | replace "'" "''" }}'{{ else if and (kindIs "float64" $value) (eq (floor $value) $value) }}{{ $value | int64 }}{{ else }}{{ $value }}{{ end }}
@@ -69,8 +91,8 @@ include_if_exists = '/var/run/postgresql/disk.conf'
 {{- end -}}
 {{- end -}}
 {{- include "common.refuseResize" . -}}
-{{- include "common.refuseChange" (dict "context" . "key" "database" "before" (include "common.bound" (dict "context" . "key" "database")) "value" .Values.auth.database "path" "auth.database" "why" "the tables would stay in the previous database. Keep the value, and create another database with SQL.") -}}
-{{- include "common.refuseChange" (dict "context" . "key" "username" "before" (include "common.bound" (dict "context" . "key" "username")) "value" .Values.auth.username "path" "auth.username" "why" "the data belongs to the previous user. Keep the value, and create another user with SQL.") -}}
+{{- include "common.refuseChange" (dict "context" . "key" "database" "before" (include "common.bound" (dict "context" . "key" "database")) "value" .Values.auth.database "path" "auth.database" "why" "the tables would stay in the previous database. Keep the value, and add another to databases.") -}}
+{{- include "common.refuseChange" (dict "context" . "key" "username" "before" (default (include "common.bound" (dict "context" . "key" "username")) (include "common.remembered" (dict "context" . "key" "username"))) "value" .Values.auth.username "path" "auth.username" "why" "the data belongs to the previous user. Keep the value, and add another to users.") -}}
 {{- include "postgresql.refuseDowngrade" . -}}
 {{- include "common.refuseBindings" (dict "context" . "types" (dict "objectStore" "s3")) -}}
 {{- include "postgresql.refuseStores" . -}}

@@ -6,7 +6,15 @@ data:
   postgresql.conf: |
     {{- include "postgresql.configuration" . | nindent 4 }}
   pg_hba.conf: |
-    {{- .Files.Get "files/pg_hba.conf" | nindent 4 }}
+    {{- include "postgresql.hba" . | nindent 4 }}
+  {{- if include "common.hasTls" . }}
+  {{- include "common.certificateFiles" . | nindent 2 }}
+  {{- end }}
+  {{- if .Values.pooler.enabled }}
+  pgbouncer.ini: |
+    {{- include "postgresql.poolerConfiguration" . | nindent 4 }}
+  {{- end }}
+  passwd: "postgres:x:999:999::/tmp:/bin/bash\n"
   replicas: {{ .Values.replicas | quote }}
   primary: {{ .Values.primary | quote }}
   {{- if .Values.restore.follow }}

@@ -26,8 +26,8 @@ spec:
         anywhere/patroni: {{ include "postgresql.scope" . }}
         {{- end }}
       annotations:
-        checksum/configuration: {{ include "common.checksum" (cat (include "postgresql.configuration" .) (.Files.Glob "files/*").AsConfig) }}
-        checksum/passwords: {{ include "common.checksum" (cat (include "postgresql.password" .) (include "postgresql.adminPassword" .) (include "postgresql.replicationPassword" .)) }}
+        checksum/configuration: {{ include "common.checksum" (cat (include "postgresql.configuration" .) (.Files.Glob "files/*").AsConfig (include "common.hasTls" .) .Values.tls.required (and .Values.pooler.enabled (include "postgresql.poolerConfiguration" .))) }}
+        checksum/passwords: {{ include "common.checksum" (include "postgresql.restartingPasswords" .) }}
         {{- include "common.metricsAnnotations" (dict "context" . "port" 9187) | nindent 8 }}
     spec:
       {{- if $patroni }}
@@ -51,7 +51,7 @@ spec:
       {{- end }}
       containers:
         - name: postgresql
-          {{- include "common.containerImage" (dict "context" .) | nindent 10 }}
+          {{- include "postgresql.serverImage" (dict "context" .) | nindent 10 }}
           {{- include "common.containerSecurity" . | nindent 10 }}
           command: [bash, /etc/postgresql/conf/start.sh]
           env:
@@ -116,9 +116,11 @@ spec:
             - {name: socket, mountPath: /var/run/postgresql}
             - {name: tmp, mountPath: /tmp}
             - {name: shared, mountPath: /dev/shm}
+            {{- include "postgresql.passwdMount" . | nindent 12 }}
             {{- if include "postgresql.stores" . }}
             {{- include "postgresql.storeMounts" . | nindent 12 }}
             {{- end }}
+        {{- include "postgresql.pooler" . | nindent 8 }}
         {{- include "postgresql.exporter" . | nindent 8 }}
       volumes:
         - name: configuration
@@ -132,7 +134,7 @@ spec:
           emptyDir: {sizeLimit: 1Mi}
         {{- if include "postgresql.converts" . }}
         - name: previous
-          emptyDir: {sizeLimit: 512Mi}
+          emptyDir: {sizeLimit: 1Gi}
         {{- end }}
         - name: tmp
           emptyDir: {sizeLimit: 256Mi}

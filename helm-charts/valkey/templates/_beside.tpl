@@ -1,7 +1,6 @@
 {{/* Creates the hosts file that server and sentinel consult before DNS. */}}
 {{- define "valkey.names" -}}
 {{- if include "valkey.replicated" . }}
-initContainers:
   - name: names
     {{- include "common.containerImage" (dict "context" .) | nindent 4 }}
     terminationMessagePolicy: FallbackToLogsOnError

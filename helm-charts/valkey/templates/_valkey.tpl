@@ -67,6 +67,32 @@
 +info +cluster|slots +cluster|shards +cluster|nodes
 {{- end }}
 
+{{/* The hashes of a user's passwords, of which it has two during a rotation. Takes what common.logins takes. */}}
+{{- define "valkey.hashes" -}}
+{{- range (include "common.logins" . | fromJson).open }} #{{ sha256sum . }}{{ end -}}
+{{- end }}
+
+{{/* "true" when a Job applies the users. Once it has run, it stays, since it also removes those that are no longer listed. */}}
+{{- define "valkey.declares" -}}
+{{- if or .Values.users .Values.logins (include "common.remembered" (dict "context" . "key" "declares")) }}true{{ end -}}
+{{- end }}
+
+{{/* The Service with the release's own name, and NAME-public if only TLS may come from outside. Takes the component that they lead to. */}}
+{{- define "valkey.clientServices" -}}
+{{- $root := .context -}}
+{{- $name := include "common.fullname" $root -}}
+{{- $named := printf "name: %s\n" (include "common.componentName" .) -}}
+{{- $ports := list (dict "name" "valkey" "port" 6379) -}}
+{{- if include "common.hasTls" $root }}{{ $ports = append $ports (dict "name" "tls" "port" 6380) }}{{ end -}}
+{{- $service := $root.Values.service -}}
+{{- if and $root.Values.tls.required (ne $service.type "ClusterIP") -}}
+{{ include "common.clientService" (merge (dict "ports" (rest $ports)) .) | replace $named (printf "name: %s-public\n" $name) }}
+---
+{{ $service = dict -}}
+{{- end -}}
+{{ include "common.clientService" (merge (dict "ports" $ports "service" $service) .) | replace $named (printf "name: %s\n" $name) }}
+{{- end }}
+
 {{/*
 The ACL users, with password hashes only. The servers and sentinels connect to each other as anywhere-node; anywhere-watch reads
 status information and no keys.
@@ -76,11 +102,11 @@ status information and no keys.
 {{- if ne .Values.auth.username "default" }}
 user default off
 {{- end }}
-user {{ .Values.auth.username }} on #{{ include "valkey.password" . | sha256sum }} ~* &* +@all
+user {{ .Values.auth.username }} on{{ include "valkey.hashes" (dict "context" . "name" .Values.auth.username "password" (include "valkey.password" .)) }} ~* &* +@all
 user anywhere-node on #{{ include "valkey.ownPassword" (dict "context" . "of" "node") | sha256sum }} ~* &* -@all +@connection +psync +replconf +replicaof +slaveof +info +role +publish +subscribe +multi +exec +config|rewrite +config|set +script|kill +acl|load +acl|setuser +acl|deluser +acl|users +bgsave +lastsave +restore{{ if .Values.cluster.enabled }} +cluster +asking +readonly +config|get +migrate +restore-asking{{ end }}
 user anywhere-watch on #{{ include "valkey.ownPassword" (dict "context" . "of" "watch") | sha256sum }} -@all +ping +info +cluster|info +client|setname +latency|latest +latency|histogram +slowlog|len +select +quit
 {{- range $user := .Values.users }}
-user {{ $user.name }} on #{{ include "valkey.userPassword" (dict "context" $root "user" $user) | sha256sum }}
+user {{ $user.name }} on{{ include "valkey.hashes" (dict "context" $root "name" $user.name "password" (include "valkey.userPassword" (dict "context" $root "user" $user))) }}
 {{- range $user.keys }} ~{{ . }}{{ end }}
 {{- range $user.channels }} &{{ . }}{{ end }} -@all {{ include "valkey.commands" (default "write" $user.commands) }}{{ if $root.Values.cluster.enabled }} {{ include "valkey.clusterCommands" . }}{{ end }}
 {{- end }}
@@ -106,6 +132,9 @@ user {{ $user.name }} on #{{ include "valkey.userPassword" (dict "context" $root
   "appendfsync" .Values.settings.fsync
   "tcp-keepalive" 60
 -}}
+{{- if include "common.hasTls" . -}}
+{{- $own = merge $own (dict "tls-port" 6380 "tls-cert-file" "/tls/server.pem" "tls-key-file" "/tls/server.pem" "tls-auth-clients" "no") -}}
+{{- end -}}
 {{- if .Values.cluster.enabled -}}
 {{- $own = merge $own (dict "cluster-enabled" "yes" "cluster-config-file" "nodes.conf" "cluster-node-timeout" (int .Values.settings.downAfter) "cluster-require-full-coverage" "no" "cluster-allow-replica-migration" "no" "cluster-preferred-endpoint-type" "hostname") -}}
 {{- end -}}

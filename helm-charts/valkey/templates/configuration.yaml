@@ -6,6 +6,9 @@ data:
   nodes: {{ .Values.replicas | quote }}
   valkey.conf: |
     {{- include "valkey.configuration" . | nindent 4 }}
+  {{- if include "common.hasTls" . }}
+  {{- include "common.certificateFiles" . | nindent 2 }}
+  {{- end }}
   {{- range $path, $_ := .Files.Glob "files/*" }}
   {{ base $path }}: |
     {{- $.Files.Get $path | nindent 4 }}

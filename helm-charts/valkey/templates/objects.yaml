@@ -3,7 +3,7 @@
 {{- $ports := dict "valkey" 6379 -}}
 {{- if $replicated }}{{ $_ := set $ports "sentinel" 26379 }}{{ else if .Values.cluster.enabled }}{{ $_ := set $ports "bus" (include "valkey.busPort" . | int) }}{{ end -}}
 {{- if not $replicated }}
-{{ include "common.clientService" (merge (dict "name" "valkey" "port" 6379) $server) }}
+{{ include "valkey.clientServices" $server }}
 ---
 {{- end }}
 {{ include "common.headlessService" (merge (dict "ports" $ports) $server) }}
@@ -11,9 +11,9 @@
 {{ include "common.disruptionBudget" $server }}
 {{- if .Values.networkPolicy.enabled }}
 ---
-{{ include "common.networkPolicy" (merge (dict "ports" ($replicated | ternary (list "valkey" "sentinel") (list "valkey")) "inner" (keys $ports | sortAlpha | reverse)) $server) }}
+{{ include "common.networkPolicy" (merge (dict "ports" (compact (list "valkey" (ternary "sentinel" "" $replicated) (and (include "common.hasTls" .) "tls"))) "inner" (keys $ports | sortAlpha | reverse)) $server) }}
 {{- end }}
-{{- if or $replicated .Values.cluster.enabled .Values.users }}
+{{- if or $replicated .Values.cluster.enabled (include "valkey.declares" .) }}
 ---
 {{ include "common.job" (dict "context" . "component" "users" "pod" (include "valkey.usersPod" .) "seconds" 1800) }}
 {{- end }}

@@ -2,7 +2,7 @@
 {{- $proxy := dict "context" . "component" "proxy" "values" .Values.proxy -}}
 {{- $named := printf "name: %s\n" (include "common.componentName" $proxy) -}}
 {{/* The Service with the release's own name routes to the proxy, NAME-read to its port for reads, NAME-sentinel to the sentinels. */}}
-{{ include "common.clientService" (merge (dict "ports" (list (dict "name" "valkey" "port" 6379))) $proxy) | replace $named (printf "name: %s\n" (include "common.fullname" .)) }}
+{{ include "valkey.clientServices" $proxy }}
 ---
 {{ include "common.clientService" (merge (dict "ports" (list (dict "name" "read" "port" 6379)) "service" dict) $proxy) | replace $named (printf "name: %s\n" (include "common.componentName" (dict "context" . "component" "read"))) }}
 ---
@@ -20,7 +20,7 @@ spec:
 {{ include "common.disruptionBudget" $proxy }}
 {{- if .Values.networkPolicy.enabled }}
 ---
-{{ include "common.networkPolicy" (merge (dict "ports" (list "valkey" "read")) $proxy) }}
+{{ include "common.networkPolicy" (merge (dict "ports" (compact (list "valkey" "read" (and (include "common.hasTls" .) "tls")))) $proxy) }}
 {{- end }}
 ---
 apiVersion: apps/v1
@@ -58,6 +58,7 @@ spec:
           ports:
             - {name: valkey, containerPort: 6379}
             - {name: read, containerPort: 6380}
+            - {name: tls, containerPort: 6381}
             - {name: {{ ternary "metrics" "health" .Values.metrics.enabled }}, containerPort: 8404}
           startupProbe:
             httpGet: {path: /healthz, port: 8404}

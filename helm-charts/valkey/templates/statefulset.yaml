@@ -1,5 +1,6 @@
 {{- $server := dict "context" . -}}
 {{- $several := ne (include "valkey.topology" .) "standalone" -}}
+{{- $hasTls := include "common.hasTls" . -}}
 apiVersion: apps/v1
 kind: StatefulSet
 metadata:
@@ -31,7 +32,13 @@ spec:
       {{- include "common.pod" (dict "context" . "uid" 999) | nindent 6 }}
       {{- include "common.spread" $server | nindent 6 }}
       terminationGracePeriodSeconds: {{ .Values.terminationGracePeriodSeconds }}
+      {{- if or $hasTls (include "valkey.replicated" .) }}
+      initContainers:
+        {{- if $hasTls }}
+        {{- include "common.certificateSidecar" . | nindent 8 }}
+        {{- end }}
       {{- include "valkey.names" . | nindent 6 }}
+      {{- end }}
       containers:
         - name: valkey
           {{- include "common.containerImage" $server | nindent 10 }}
@@ -42,6 +49,9 @@ spec:
             - {name: MEMORY, valueFrom: {resourceFieldRef: {resource: limits.memory}}}
           ports:
             - {name: valkey, containerPort: 6379}
+            {{- if $hasTls }}
+            - {name: tls, containerPort: 6380}
+            {{- end }}
             {{- if .Values.cluster.enabled }}
             - {name: bus, containerPort: {{ include "valkey.busPort" . }}}
             {{- end }}
@@ -75,6 +85,9 @@ spec:
             - {name: settings, mountPath: /settings, readOnly: true}
             - {name: auth, mountPath: /auth, readOnly: true}
             - {name: tmp, mountPath: /tmp}
+            {{- if $hasTls }}
+            - {name: tls, mountPath: /tls, readOnly: true}
+            {{- end }}
             {{- if include "valkey.replicated" . }}
             - {name: names, mountPath: /etc/hosts, subPath: hosts, readOnly: true}
             {{- end }}
@@ -88,6 +101,9 @@ spec:
         {{- include "valkey.auth" (dict "context" . "keys" (list "users.acl" "password" "node-password" "sentinel-password" "watch.json")) | nindent 8 }}
         - name: tmp
           emptyDir: {sizeLimit: 64Mi}
+        {{- if $hasTls }}
+        {{- include "common.certificateVolumes" . | nindent 8 }}
+        {{- end }}
         {{- if include "valkey.replicated" . }}
         - name: names
           emptyDir: {sizeLimit: 1Mi}

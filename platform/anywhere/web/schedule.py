@@ -43,6 +43,7 @@ BEAT_SCHEDULE = {
     "reapply-share-limits": {"task": "sharing.reapply_limits", "schedule": Every(60.0)},
     "sweep-identities": {"task": "signon.sweep", "schedule": Every(15.0)},
     "sweep-imports": {"task": "imports.sweep", "schedule": Every(15.0)},
+    "sweep-logins": {"task": "logins.sweep", "schedule": Every(30.0)},
     "sweep-standbys": {"task": "standbys.sweep", "schedule": Every(30.0)},
     "forget-old-actions": {"task": "policies.forget_old_actions", "schedule": Every(3600.0)},
     "forget-old-records": {"task": "accounts.forget_old_records", "schedule": Every(3600.0)},

@@ -26,12 +26,12 @@ def before_upgrade(run: Run, gateways: Gateways, service: Service) -> None:
     """Back up before another version is applied. A rollback takes none: it has to work on a broken service."""
     if run.operation.kind not in ("install", "rollback") and (last := upgraded_from(service)):
         failure = partial(failures.not_upgraded, service, last.number if last.status == "current" else None)
-        _back_up(run, service, failure, is_skipped=SKIP_BACKUP in (run.input.get("ways") or ()))
+        back_up_first(run, service, failure, is_skipped=SKIP_BACKUP in (run.input.get("ways") or ()))
 
 
 def before_deletion(run: Run, service: Service) -> None:
     """Back up before an uninstall that deletes the data, now or later: afterwards no pod has the volumes."""
-    _back_up(run, service, partial(failures.not_deleted, service), is_skipped=bool(run.input.get(SKIP_BACKUP)))
+    back_up_first(run, service, partial(failures.not_deleted, service), is_skipped=bool(run.input.get(SKIP_BACKUP)))
 
 
 def upgraded_from(service: Service) -> Revision | None:
@@ -44,19 +44,20 @@ def _versions(state: Revision | Service) -> tuple[object, str]:
     return state.version_id, server_version(state.version, state.plan, state.values)
 
 
-def _is_backed_up(service: Service) -> bool:
+def is_backed_up(service: Service) -> bool:
+    """Return whether the service's backups are on, and can be taken."""
     is_on = BackupSchedule.objects.filter(service=service, enabled=True).exists()
     return is_on and "unsupported" not in selectors.declared(selectors.as_applied(service))
 
 
-def _back_up(run: Run, service: Service, failure: Callable[[str], OperationFailed], *, is_skipped: bool) -> None:
+def back_up_first(run: Run, service: Service, failure: Callable[[str], OperationFailed], *, is_skipped: bool) -> None:
     """Return once a backup that began after the request has succeeded; the operation holds no worker meanwhile."""
 
     def not_taken(backup: Operation) -> OperationFailed:
         return failure("It was cancelled." if backup.state != State.FAILED else (backup.error or {})["detail"])
 
     has_begun = any(step["name"] == STEP for step in run.steps)
-    if run.is_done(STEP) or not (has_begun or _is_backed_up(service)):
+    if run.is_done(STEP) or not (has_begun or is_backed_up(service)):
         return
     following = next((step["name"] for step in run.steps if step["state"] == "pending"), "")
     run.insert_steps([(STEP, "Take a backup")], before=following)

@@ -17,12 +17,14 @@ from catalog.rules.validation import messages_by_path, problems
 from catalog.rules.values import MASK, find, holds, insert_secrets, is_masked, move_secrets, put, split_secrets
 from services.core import errors, extensions
 from services.core.models import ReleaseState, Revision, Service, ServiceState
-from services.core.rules import conditions, domains, edits, found_secrets, refusals, sizes
+from services.core.rules import conditions, domains, edits, found_secrets, logins, refusals, sizes
 from services.core.rules.edits import Intent
 from services.core.selectors import effective_values, service_details
 
 PLACEHOLDER = "a-secret-that-is-kept-or-will-be-made"  # replaces a secret during validation; never stored
-PLACEHOLDER_OF_KIND = {"uuid": "00000000-0000-4000-8000-000000000000", "authority": "a2V5.Y2VydGlmaWNhdGU="}
+PLACEHOLDER_OF_KIND = {
+    "uuid": "00000000-0000-4000-8000-000000000000", "authority": "a2V5.Y2VydGlmaWNhdGU=", "passwords": "{}",
+}  # fmt: skip
 
 
 @dataclass(frozen=True)
@@ -155,6 +157,8 @@ def choice_after_change(service: Service, body: Mapping[str, Any]) -> Choice:
         revision = _get_revision(service, number)
         values = _with_kept_values(service, revision.version, revision.plan, revision.values, None)
         secrets = dict(revision.secrets or {})
+        if "users" in revision.version.definition:  # a password that was rotated must not come back
+            secrets |= {path: text for path, text in (service.secrets or {}).items() if path == logins.PASSWORDS}
         return Choice(revision.version, revision.plan, values, secrets, revision.scaled or ())
     version = body.get("version") or service.version
     plan = body.get("plan") or service.plan
@@ -185,6 +189,16 @@ def choice_after_change(service: Service, body: Mapping[str, Any]) -> Choice:
         scaled = [path for path in scaled if path not in {one.path for one in against}]
     values = _with_kept_values(service, version, plan, values, given)
     return replace(validated_choice(version, plan, values, kept), scaled=scaled)
+
+
+def patched_choice(service: Service, patch: Mapping[str, Any]) -> Choice:
+    """Return the choice after a feature's merge patch, which may also change the logins."""
+    choice = choice_after_change(service, {"values": patch, "merge": True})
+    if logins.LOGINS not in patch:
+        return choice
+    others = {key: value for key, value in choice.values.items() if key != logins.LOGINS}
+    own = edits.patched({logins.LOGINS: logins.entries(service.values)}, {logins.LOGINS: patch[logins.LOGINS]})
+    return replace(choice, values=others | own)
 
 
 def _git_origin(values: Mapping[str, Any]) -> list[str]:
@@ -224,6 +238,8 @@ def _with_kept_values(
     service: Service, version: Version, plan: str, values: Mapping[str, Any], given: Mapping[str, Any] | None
 ) -> Mapping[str, Any]:
     """Return the values with what features keep, and each volume at least as large as it is now."""
+    if "users" in service.version.definition:
+        values = edits.patched(values, {logins.LOGINS: None}) | logins.kept(service.values)
     for keep in extensions.KEPT_VALUES:
         values = keep(service, values, given)
     now, after = effective_values.applied_values(service), effective_values.merged(version, plan, values)

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from contextlib import suppress
 from typing import Any
 
@@ -24,6 +24,7 @@ from services.core.actions.service_choices import (
     changed_fields,
     check_guards,
     choice_after_change,
+    patched_choice,
     secrets_of_predecessor,
     sizes_overriding_plan,
     validated_choice,
@@ -183,6 +184,17 @@ def request_change(service: Service, user: User, body: Mapping[str, Any]) -> Ope
     return _request_edit(row, user, "change", choice, summary)
 
 
+@transaction.atomic
+def request_patch(
+    service: Service, user: User | None, summary: str, patch: Callable[[Service], Mapping[str, Any]]
+) -> Operation:
+    """Return the operation that applies a feature's merge patch of the locked service's values; it supersedes none."""
+    row = lock_present(service)
+    choice = patched_choice(row, patch(row))
+    check_guards(row, choice)
+    return start_operation(row, user, "change", summary, supersede=False, changes=save_choice(row, choice))
+
+
 def check_resumable(service: Service) -> None:
     """Raise what a resumption would raise, as for a service that another one has replaced."""
     for check in extensions.OPERATION_CHECKS:
@@ -272,7 +284,7 @@ def request_procedure(service: Service, user: User | None, name: str) -> Operati
 
 
 @transaction.atomic
-def request_restart(service: Service, user: User) -> Operation:
+def request_restart(service: Service, user: User | None) -> Operation:
     """Return the operation that replaces the service's pods.
 
     Raise OperationInProgress while another is under way. Raise RestartRefused after an apply that failed: a restart

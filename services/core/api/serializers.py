@@ -182,6 +182,7 @@ class ServiceOut(Out):
     is_standby = serializers.SerializerMethodField()
     has_runs = serializers.SerializerMethodField()
     has_model_versions = serializers.SerializerMethodField()
+    has_access = serializers.SerializerMethodField()
     data_kept = KeptClaimOut(many=True)
     deletion_protection = serializers.BooleanField(required=False)
     restorable_until = serializers.SerializerMethodField()
@@ -214,6 +215,11 @@ class ServiceOut(Out):
     def get_has_model_versions(self, service: Service) -> bool:
         """Return whether it serves versions of a model."""
         return "promotion" in service.version.definition
+
+    def get_has_access(self, service: Service) -> bool:
+        """Return whether it has users, or lists its databases, topics, buckets or keyspaces."""
+        definition = service.version.definition
+        return "users" in definition or any(one["name"] == "databases" for one in definition.get("reports", ()))
 
     def get_is_standby(self, service: Service) -> bool:
         """Return whether it is a read-only standby of another service."""
@@ -639,6 +645,13 @@ class ConnectOut(Out):
     is_found = serializers.BooleanField(
         help_text="Whether the address and login were auto-detected because the package declares none."
     )
+
+
+class RevealIn(In):
+    """Whose credentials are wanted; by default those of the main user."""
+
+    user = serializers.CharField(max_length=63, default="", allow_blank=True)
+    database = serializers.CharField(max_length=63, default="", allow_blank=True, help_text="Chooses its first user.")
 
 
 class RevealOut(Out):

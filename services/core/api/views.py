@@ -466,12 +466,12 @@ class ServiceReveal(ApiView):
 
     keep_answers = "no"
 
-    @extend_schema(operation_id="services_reveal", request=EmptyIn, responses=shapes.RevealOut)
+    @extend_schema(operation_id="services_reveal", request=shapes.RevealIn, responses=shapes.RevealOut)
     def post(self, request: ApiRequest, id: UUID) -> Response:
         """Return the credentials; the request is audited."""
         service = access.get_service(request.user, id, to="reveal")
-        self.read(EmptyIn)
-        answer = Response({"credentials": connection.reveal(service, request.user)})
+        body = self.read(shapes.RevealIn)
+        answer = Response({"credentials": connection.reveal(service, request.user, body["user"], body["database"])})
         answer["Cache-Control"] = "no-store"
         return answer
 

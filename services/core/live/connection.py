@@ -17,7 +17,7 @@ from services.core import errors, extensions
 from services.core.models import Service
 from services.core.operations.release import ownership
 from services.core.operations.release.binding import read_own
-from services.core.rules import connection, domains, protocols
+from services.core.rules import connection, domains, logins, protocols
 from services.core.rules.conditions import in_force
 from services.core.selectors.effective_values import merged_values
 from services.core.selectors.service_details import binding_of, current_endpoints, domain_paths
@@ -69,11 +69,13 @@ def local_snippets(service: Service) -> list[dict[str, Any]]:
     return connection.snippets(entries, [], {**_facts(service), "host": "{host}", "port": "{port}"})
 
 
-def reveal(service: Service, user: User) -> dict[str, str]:
+def reveal(service: Service, user: User, login: str = "", database: str = "") -> dict[str, str]:
     """Return the current credentials from the cluster, and write an audit entry.
 
-    Raise BindingNotFound, ReleaseNotOwned or Unreachable.
+    They are those of the user `login`, else of the first user of `database`, else of the main user.
+    Raise BindingNotFound, UnknownUser, ReleaseNotOwned or Unreachable.
     """
+    chosen = _chosen_user(service, login, database)
     for check in extensions.BEFORE_REVEAL:
         check(service, user)
     binding = binding_of(service)
@@ -82,6 +84,7 @@ def reveal(service: Service, user: User) -> dict[str, str]:
     name = binding.get("secret")
     if not name:
         raise errors.binding_not_published()
+    name = logins.secret_of_user(name, chosen) if chosen else name
     with open_cluster(access_of(service.cluster)) as gateways:
         ownership.check_owner(gateways.helm, service)
         try:
@@ -90,6 +93,17 @@ def reveal(service: Service, user: User) -> dict[str, str]:
             raise errors.binding_secret_missing(name, service.namespace) from None
     write_audit(service.organization, user, "service.reveal_credentials", service, {"secret": name})
     return {key: b64decode(value).decode(errors="replace") for key, value in sorted((secret.get("data") or {}).items())}
+
+
+def _chosen_user(service: Service, login: str, database: str) -> str:
+    """Return the user that a request means; "" for the main one."""
+    if not (login or database):
+        return ""
+    known = logins.databases_by_user(merged_values(service)) if "users" in service.version.definition else {}
+    found = [name for name, own in known.items() if login in ("", name) and database in ("", own)]
+    if not found:
+        raise errors.unknown_user(service.name, login, database)
+    return "" if found[0] == next(iter(known)) else found[0]
 
 
 def _reveal_found(service: Service, user: User, login: Mapping[str, Mapping[str, str]]) -> dict[str, str]:

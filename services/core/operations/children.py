@@ -8,12 +8,13 @@ from __future__ import annotations
 from collections.abc import Callable, Iterator, Sequence
 from contextlib import contextmanager, suppress
 from typing import Any
+from uuid import UUID
 
 from django.db import transaction
 
-from anywhere.lib.errors import AppError
+from anywhere.lib.errors import AppError, UserFault
 from anywhere.operations import actions as operations
-from anywhere.operations.errors import Cancelled, NotCancellable, OperationFailed, WaitFor
+from anywhere.operations.errors import Cancelled, NotCancellable, OperationFailed, OperationInProgress, WaitFor
 from anywhere.operations.models import ACTIVE, Operation, State
 from anywhere.operations.run import Run
 
@@ -32,6 +33,20 @@ def delegate(
     if child := find(run, **match) or start(run, request):
         wait_for(run, step, child, failure)
     return child
+
+
+def delegate_in_turn(run: Run, step: str, request: Callable[[], Operation | None], **match: Any) -> Operation | None:
+    """Run a step by `delegate`, after the operation that its subject has now; a refusal is the step's failure."""
+    if run.is_done(step):
+        return find(run, **match)
+    with run.step(step):
+        try:
+            return delegate(run, step, request, **match)
+        except OperationInProgress as busy:
+            run.detail(step, "Waiting for the end of another operation")
+            raise WaitFor(UUID(str(busy.extra["operation"]))) from None
+        except UserFault as refusal:
+            raise as_failure(refusal) from refusal
 
 
 def start(run: Run, request: Callable[[], Operation | None]) -> Operation | None:

@@ -15,6 +15,17 @@ def qualified(secret: str, namespace: str) -> str:
     return f"{secret}.{namespace}"
 
 
+def original(name: str) -> str:
+    """Return the name of the Secret that a qualified name is a copy of."""
+    return name.rpartition(".")[0]
+
+
+def is_binding_of(main_secret: str, name: str) -> bool:
+    """Return whether a name is that of a service's binding Secret, or of one of its users'."""
+    is_of_user = name.startswith(f"{main_secret}-") and "." not in name and not name.endswith("-binding")
+    return bool(main_secret) and (name == main_secret or is_of_user)
+
+
 def qualified_names(values: Any) -> dict[str, str]:
     """Return {name: namespace} for each string in the values that may be a qualified name; namespaces have no dots."""
     found = {}

@@ -14,7 +14,8 @@ from anywhere.clusters.models import Cluster, ClusterState
 from anywhere.lib.ids import uuid_of
 from catalog.rules.values import keys_of
 from services.core.models import Service, ServiceState
-from services.core.rules.binding_names import qualified, qualified_names
+from services.core.rules import logins
+from services.core.rules.binding_names import is_binding_of, original, qualified, qualified_names
 from services.core.rules.connection import binding_secret
 from services.core.rules.stacks import bound_names
 from services.core.selectors import effective_values
@@ -41,7 +42,7 @@ def bound_to(service: Service) -> list[Service]:
     named = qualified_names(service.values)
     near = bound_names(effective_values.merged_values(service), _paths(service))
     rows = _others(service).filter(namespace__in={service.namespace, *named.values()}) if near or named else []
-    return [other for other in rows if _is_named(other, near if other.namespace == service.namespace else (), named)]
+    return bound_among(service, rows)
 
 
 def bound_by(service: Service) -> list[Service]:
@@ -49,28 +50,38 @@ def bound_by(service: Service) -> list[Service]:
     secret = secret_of(service)
     if not secret:
         return []
-    near, far = Q(namespace=service.namespace), Q(text__contains=qualified(secret, service.namespace))
+    near, far = Q(namespace=service.namespace), Q(text__contains=secret)
     rows = _others(service).alias(text=Cast("values", TextField())).filter(near | far)
-    return [
-        other
-        for other in rows
-        if qualified(secret, service.namespace) in qualified_names(other.values)
-        or other.namespace == service.namespace
-        and secret in bound_names(effective_values.merged_values(other), _paths(other))
-    ]
+    return [other for other in rows if secrets_used(other, service)]
 
 
 def bound_among(service: Service, others: Iterable[Service]) -> list[Service]:
     """Return those of the given services that this one is bound to."""
-    named = qualified_names(service.values)
-    near = bound_names(effective_values.merged_values(service), _paths(service))
     beside = (one for one in others if one != service and one.cluster_id == service.cluster_id)
-    return [one for one in beside if _is_named(one, near if one.namespace == service.namespace else (), named)]
+    return [one for one in beside if secrets_used(service, one)]
 
 
-def _is_named(other: Service, near: Iterable[str], far: Iterable[str]) -> bool:
-    secret = secret_of(other)
-    return bool(secret) and (secret in near or qualified(secret, other.namespace) in far)
+def secrets_used(service: Service, source: Service) -> set[str]:
+    """Return the names of the source's binding Secrets that a service's values refer to."""
+    secret = secret_of(source)
+    names = {original(name) for name, home in qualified_names(service.values).items() if home == source.namespace}
+    if secret and service.namespace == source.namespace:
+        names |= set(bound_names(effective_values.merged_values(service), _paths(service)))
+    return {name for name in names if is_binding_of(secret, name)}
+
+
+def own_secret(service: Service, source: Service) -> str:
+    """Return the Secret of the user that a service has as its own, in place of the source's main one; else ""."""
+    has_users = source.version.definition.get("users", {}).get("forBindings")
+    user = logins.user_of_app(source.values, service.namespace, service.name) if has_users else ""
+    return logins.secret_of_user(secret_of(source), user) if user else ""
+
+
+def with_own_copies(service: Service, named: Mapping[str, str]) -> dict[str, str]:
+    """Return qualified names, and for each service among them that of the service's own user there."""
+    sources = services_by_secret(service.cluster, named).values() if service.version.definition.get("ownLogins") else ()
+    own = {qualified(name, one.namespace): one.namespace for one in sources if (name := own_secret(service, one))}
+    return {**named, **own}
 
 
 def _others(service: Service) -> QuerySet[Service]:
@@ -102,25 +113,35 @@ def services_by_secret(cluster: Cluster, named: Mapping[str, str]) -> dict[str, 
     if not named:
         return {}
     rows = _present_services(cluster.organization, cluster).filter(namespace__in=set(named.values()))
-    found = {
-        qualified(secret, row.namespace): row
-        for row in rows.select_related("package", "version", "cluster", "organization").defer(*DEFERRED)
-        if (secret := secret_of(row))
+    related = rows.select_related("package", "version", "cluster", "organization").defer(*DEFERRED)
+    homes: dict[str, list[tuple[str, Service]]] = {}
+    for row in related:
+        homes.setdefault(row.namespace, []).append((secret_of(row), row))
+    return {
+        name: row
+        for name, namespace in named.items()
+        for secret, row in homes.get(namespace, ())
+        if is_binding_of(secret, original(name))
     }
-    return {name: found[name] for name in named if name in found}
 
 
-def namespaces_with_copies(service: Service) -> set[str]:
-    """Return the namespaces of the installed services that reference this service's Secret by its qualified name."""
+def copies_of(service: Service) -> set[tuple[str, str]]:
+    """Return (namespace, qualified name) for each of this service's Secrets that an installed service refers to."""
     secret = secret_of(service)
     if not secret:
         return set()
-    name = qualified(secret, service.namespace)
     rows = Service.objects.filter(
         organization=service.organization_id, cluster=service.cluster_id, state=ServiceState.PRESENT
     )
-    others = rows.exclude(pk=service.pk).alias(text=Cast("values", TextField())).filter(text__contains=name)
-    return {other.namespace for other in others if other.is_installed and name in qualified_names(other.values)}
+    others = rows.exclude(pk=service.pk).alias(text=Cast("values", TextField())).filter(text__contains=secret)
+    return {
+        (other.namespace, qualified(name, service.namespace))
+        for other in others
+        for named, home in qualified_names(other.values).items()
+        if other.is_installed and home == service.namespace and is_binding_of(secret, original(named))
+        for name in (original(named), own_secret(other, service))
+        if name
+    }
 
 
 def qualified_names_in(cluster: Cluster, namespace: str, without: Service | None = None) -> set[str]:
@@ -149,7 +170,7 @@ def clusters_with_copies() -> list[tuple[UUID, UUID]]:
 def services_with_copies(cluster: Cluster) -> list[Service]:
     """Return the services that the cluster's services in other namespaces are bound to."""
     values = list(_with_qualified_names().filter(cluster=cluster).values_list("values", flat=True))
-    return list(services_by_secret(cluster, qualified_names(values)).values())
+    return list(dict.fromkeys(services_by_secret(cluster, qualified_names(values)).values()))
 
 
 # services that can be bound to

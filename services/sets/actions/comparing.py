@@ -13,7 +13,7 @@ from catalog.rules.stack import plan_of
 from catalog.rules.values import MASK, find, insert_secrets, is_masked, overlay, put
 from services.core.actions import service_choices
 from services.core.models import Service, Stack
-from services.core.rules import edits, found_secrets
+from services.core.rules import edits, found_secrets, logins
 from services.core.selectors import effective_values
 from services.sets import errors
 from services.sets.actions import one_way
@@ -92,13 +92,15 @@ def in_document(member: str, changes: Changes) -> Changes:
 def _with_portal_values(
     service: Service, spec: ServiceSpec, version: Version, plan: str, values: dict[str, Any]
 ) -> dict[str, Any]:
-    """Return the values with those that no file has: a build's, the publisher's defaults, and a policy's choice.
+    """Return the values with those that no file has: a build's, logins, the publisher's defaults, a policy's choice.
 
     A policy's choice stays until the file changes the value beneath it or drops the policy. Only a promotion ends a
     standby, and no file undoes that.
     """
     if "build" in version.definition and "built" in service.values:
         values = {**values, "built": service.values["built"]}
+    if "users" in version.definition:
+        values = {**values, **logins.kept(service.values)}
     for path, default in corrections.leaves(version.definition.get("defaults") or {}):
         if edits.is_named(service.values, path) and not edits.is_named(values, path):
             values = overlay([put({}, path, default), values])

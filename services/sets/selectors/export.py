@@ -8,6 +8,7 @@ from typing import Any
 from catalog.rules.schema import generated_secrets
 from catalog.rules.values import MASKED, difference, find, insert_secrets, keys_of, put
 from services.core.models import Service, Stack
+from services.core.rules import logins
 from services.core.rules.binding_names import qualified
 from services.core.rules.edits import patched
 from services.core.selectors import bindings
@@ -66,6 +67,8 @@ def _own_values(service: Service) -> dict[str, Any]:
             values = put(values, override.path, override.own)
     if "build" in service.version.definition:
         values.pop("built", None)
+    if "users" in service.version.definition:
+        values.pop(logins.LOGINS, None)
     if "promotion" in service.version.definition and find(values, "promotion.model"):
         values.pop("models", None)
     return values

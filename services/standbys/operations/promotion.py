@@ -23,9 +23,9 @@ from anywhere.operations.errors import Cancelled, OperationFailed, WaitFor
 from anywhere.operations.models import ACTIVE, Operation, State
 from anywhere.operations.registry import handler
 from anywhere.operations.run import Run
-from catalog.rules.values import put
+from catalog.rules.values import difference, find, insert_secrets, put
 from services.core.actions import succession
-from services.core.actions.service_choices import choice_after_change
+from services.core.actions.service_choices import patched_choice
 from services.core.actions.service_requests import save_choice, start_operation
 from services.core.models import Service, ServiceState, Suspension
 from services.core.operations import children
@@ -196,7 +196,7 @@ def _promote(run: Run, standby: Standby) -> None:
             children.delegate(run, "promote", lambda: _request_change(run), kind="change")
             with servers_of(standby.service, run.connect) as target:
                 target.run("promote", seconds=PROMOTE_SECONDS)
-            if standby.source.secrets != standby.service.secrets:
+            if standby.source.secrets != _load(run).service.secrets:
                 run.log(failures.OTHER_SECRETS, level="warning", step="promote")
             _finish(run)
     except OperationFailed as failure:
@@ -216,15 +216,25 @@ def _finish(run: Run) -> None:
     _save(run, stage=Stage.PROMOTED)
 
 
-def _set_following(service: Service, *, follows: bool) -> list[dict[str, Any]]:
-    """Save the value that the package's guard keeps people from changing, and return the changes."""
-    values = put({}, service.version.definition["standby"]["enabled"], follows or None)
-    return save_choice(service, choice_after_change(service, {"values": values, "merge": True}))
+def _set_following(service: Service, *, follows: bool, source: Service | None = None) -> list[dict[str, Any]]:
+    """Save the value that the package's guard keeps people from changing, and return the changes.
+
+    From a source it takes over what has changed there since the standby was made, such as users and their passwords.
+    """
+    declared = service.version.definition["standby"]
+    values = put({}, declared["enabled"], follows or None)
+    if source and "takesOver" in source.version.definition["standby"]:
+        own, theirs = (insert_secrets(one.values, one.secrets or {}) for one in (service, source))
+        for path in declared.get("takesOver", ()):
+            change = difference({"": find(own, path)}, {"": find(theirs, path)})
+            values = put(values, path, change[""]) if change else values
+    return save_choice(service, patched_choice(service, values))
 
 
 def _request_change(run: Run) -> Operation:
-    service, parent = _locked(run).service, run.operation
-    changes = _set_following(service, follows=False)
+    standby = _locked(run)
+    service, parent = standby.service, run.operation
+    changes = _set_following(service, follows=False, source=standby.source)
     return start_operation(
         service, parent.requested_by, "change", "Promote", {"parent_probes": True}, parent=parent, changes=changes
     )

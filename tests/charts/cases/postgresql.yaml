@@ -8,10 +8,18 @@ restarts:
   - {replicas: 3, synchronous: {replicas: 1}}
   - {bindings: {objectStore: files-binding}, backup: {enabled: true}}
   - {archive: {secret: shop-archive, prefix: shop/orders}}
+  - {pooler: {enabled: true}}
+  - {extensions: [vector]}
 quiet:
+  - {users: [{name: shop}], databases: [{name: shop}], extensions: [pg_trgm]}
+  - {logins: {app: {slot: b}}, auth: {loginPasswords: '{"app.b": "A-new-one", "auth.adminPassword": "Another-one"}'}}
   - {networkPolicy: {clients: anywhere}}
   - {persistence: {size: 20Gi}}
 refused:
+  - {case: a user of an unknown database, values: {users: [{name: shop, database: shop}]}, words: Add it to databases}
+  - {case: two users of one Secret, values: {users: [{name: a_z}, {name: a-z}]}, words: declared twice}
+  - {case: a user named like a second login, values: {users: [{name: app_b}]}, words: /users/0/name}
+  - {case: TLS that is required and off, values: {tls: {required: true}}, words: tls.required needs tls.enabled}
   - {case: a standby of nothing, values: {restore: {follow: true}}, words: restore.follow replays the archive}
   - {case: a major version that is not packaged, values: {serverVersion: '16.4'}, words: /serverVersion}
   - {case: the superuser as user, values: {auth: {username: postgres}}, words: /auth/username}

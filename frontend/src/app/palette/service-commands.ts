@@ -50,6 +50,14 @@ export function serviceCommands(
       { to: '/o/$org/services/$id/connect', params },
       'Addresses and credentials',
     ),
+    ...('has_access' in service && service.has_access
+      ? [
+          one('access', `Users of ${name}`, 'key', ['users', 'databases', 'rotate', 'topics', 'buckets'], {
+            to: '/o/$org/services/$id/access',
+            params,
+          }),
+        ]
+      : []),
     one('logs', `Logs of ${name}`, 'eye', ['logs'], { to: '/o/$org/services/$id/logs', params }),
     one('metrics', `Metrics of ${name}`, 'meter', ['metrics', 'usage'], { to: '/o/$org/services/$id/metrics', params }),
     one('console', `Console of ${name}`, 'terminal', ['console', 'shell'], {

@@ -99,7 +99,7 @@ function SubjectLink({ operation, org }: { operation: Operation; org: string }):
         {name}
       </Link>
     )
-  return type === 'service' || type === 'import' ? (
+  return type === 'service' || type === 'import' || type === 'access' ? (
     <Link to="/o/$org/services/$id" params={{ org, id }}>
       {name}
     </Link>
@@ -179,7 +179,7 @@ function Done({ operation, org }: { operation: Operation; org: string }): ReactE
         Open the copies
       </ButtonLink>
     )
-  if (type === 'service' || type === 'standby' || type === 'import')
+  if (type === 'service' || type === 'standby' || type === 'import' || type === 'access')
     return (
       <ButtonLink variant="main" to="/o/$org/services/$id" params={{ org, id }}>
         Open the service

@@ -14,6 +14,7 @@ import { Credentials } from './components/credentials'
 import { LocalAccess } from './components/local-access'
 import { readsPasswordFile, snippets, worksInside } from './rules/connect'
 import { serviceTexts } from './rules/texts'
+import { ClearTextNote } from './settings/public-card'
 import { useService } from './use-service'
 
 /** Bindings: the services that this one is bound to, and those bound to it. */
@@ -96,6 +97,7 @@ function Ready({ connection }: { connection: Connection }): ReactElement {
   return (
     <div className="split">
       <div className="stack" style={{ '--gap': 'var(--aw-5)' }}>
+        {outside && <ClearTextNote />}
         {connection.credential_keys.length > 0 &&
           (mayChange ? (
             <Credentials service={service.id} keys={connection.credential_keys} open={connection.public} />

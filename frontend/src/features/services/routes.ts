@@ -34,6 +34,11 @@ const connectRoute = createRoute({
   path: '/connect',
   component: lazyRouteComponent(() => import('./connect-page'), 'ConnectPage'),
 })
+const accessRoute = createRoute({
+  getParentRoute: () => serviceRoute,
+  path: '/access',
+  component: lazyRouteComponent(() => import('./access/access-page'), 'AccessPage'),
+})
 const runsRoute = createRoute({
   getParentRoute: () => serviceRoute,
   path: '/runs',
@@ -123,6 +128,7 @@ export const serviceRoutes = [
   serviceRoute.addChildren([
     overviewRoute,
     connectRoute,
+    accessRoute,
     metricsRoute,
     logsRoute,
     runsRoute,

@@ -45,6 +45,7 @@ import { useDialog } from './use-dialog'
 const tabs = [
   { to: '/o/$org/services/$id', label: 'Overview' },
   { to: '/o/$org/services/$id/connect', label: 'Connect' },
+  { to: '/o/$org/services/$id/access', label: 'Access' },
   { to: '/o/$org/services/$id/runs', label: 'Runs' },
   { to: '/o/$org/services/$id/deployments', label: 'Deployments' },
   { to: '/o/$org/services/$id/versions', label: 'Versions' },
@@ -69,6 +70,7 @@ function useOptionalTabs(id: string, service: Service | undefined): OptionalTabs
     (service?.health.verdict === 'healthy' || service?.has_runs) && connection?.endpoints.length === 0
   return {
     Connect: isPresent && !hasNoAddress,
+    Access: isPresent && service.has_access === true,
     Runs: service?.has_runs === true,
     Versions: service?.has_model_versions === true,
     Console: isPresent,

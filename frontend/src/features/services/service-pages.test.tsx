@@ -25,6 +25,7 @@ const service: Service = {
   has_runs: false,
   has_deployments: false,
   has_model_versions: false,
+  has_access: false,
   stack: null,
   bound_to: [],
   availability: null,

@@ -17,6 +17,7 @@ import typer
 from rich.text import Text
 
 from anywhere.cli.arguments import ANY
+from anywhere.cli.connecting.public import CLEAR_TEXT
 from anywhere.cli.lib import errors, output
 from anywhere.cli.lib.client import Client
 from anywhere.cli.lib.completion import Namespace, ServiceName
@@ -28,6 +29,8 @@ if TYPE_CHECKING:
     from anywhere.cli.connecting.forward import Forwarder, PortListener
 
 NO_LOGIN = "No login was found in what the chart installed. If it needs one, set it in its values."
+AUTHORITY = "ca.crt"
+Login = dict[str, str]
 NAMED = re.compile(r"\{(\w+)\}")
 
 
@@ -40,6 +43,11 @@ def connect(
     namespace: Namespace = "",
     show: Annotated[
         bool, typer.Option("--show", help="Print the credentials too; this is recorded in the audit trail.")
+    ] = False,
+    user: Annotated[str, typer.Option(help="Sign in as this user of the service, not the main one.")] = "",
+    database: Annotated[str, typer.Option(help="Sign in to this database, as its first user by default.")] = "",
+    authority: Annotated[
+        bool, typer.Option("--authority", help="Print only the certificate that verifies the server.")
     ] = False,
     forward: Annotated[
         str,
@@ -59,16 +67,22 @@ def connect(
         raise errors.client_without_exec(program[0])
     client = connected()
     service = client.service(name, cluster, namespace)
+    login = {key: text for key, text in {"user": user, "database": database}.items() if text}
     if forward or execute:
-        return _Forwarding(client, service, endpoint, forward).run(program if execute else None)
-    _describe(client, service, show)
+        return _Forwarding(client, service, endpoint, forward, login).run(program if execute else None)
+    answer = client.get(f"services/{service['id']}/connect/")
+    if not authority:
+        _describe(client, service, answer, show, login)
+    elif AUTHORITY in answer["public"]:
+        output.file(answer["public"][AUTHORITY])
+    else:
+        raise errors.not_found("certificate authority for", name, "Turn tls.enabled on in its values.")
     return DONE
 
 
-def _describe(client: Client, service: dict[str, Any], show: bool) -> None:
-    answer = client.get(f"services/{service['id']}/connect/")
+def _describe(client: Client, service: dict[str, Any], answer: dict[str, Any], show: bool, login: Login) -> None:
     if (show or output.options.json) and answer["credential_keys"]:
-        answer["credentials"] = _credentials(client, service)
+        answer["credentials"] = _credentials(client, service, login)
     if output.options.json:
         output.document(answer)
         return
@@ -77,7 +91,11 @@ def _describe(client: Client, service: dict[str, Any], show: bool) -> None:
     for url in filter(None, (e["url"] for e in answer["endpoints"])):
         output.out.print(Text(url), soft_wrap=True)
     for key, value in (answer["credentials"] or {}).items():
-        output.out.print(Text(f"{key}: {value}"), soft_wrap=True)
+        shown = f"run `anywhere connect {service['name']} --authority`" if key == AUTHORITY else value
+        output.out.print(Text(f"{key}: {shown}"), soft_wrap=True)
+    is_outside = any(point["scope"] == "outside" and not point["url"] for point in answer["endpoints"])
+    if is_outside and client.get(f"services/{service['id']}/public/")["is_clear_text"]:
+        output.err.print(Text(CLEAR_TEXT.format(service["name"])), soft_wrap=True)
     if answer["credential_keys"] and not show:
         output.out.print("Credentials: run again with --show.")
     if answer.get("is_found") and not answer["credential_keys"]:
@@ -88,16 +106,16 @@ def _describe(client: Client, service: dict[str, Any], show: bool) -> None:
         output.out.print(Text(answer["port_forward"], "dim"), soft_wrap=True)
 
 
-def _credentials(client: Client, service: dict[str, Any]) -> dict[str, str]:
-    found: dict[str, str] = client.post(f"services/{service['id']}/connect/reveal/")["credentials"]
+def _credentials(client: Client, service: dict[str, Any], login: Login) -> dict[str, str]:
+    found: dict[str, str] = client.post(f"services/{service['id']}/connect/reveal/", login or None)["credentials"]
     return found
 
 
 class _Forwarding:
     """Port forwarding from this machine to a service."""
 
-    def __init__(self, client: Client, service: dict[str, Any], endpoint: str, port: str) -> None:
-        self.client, self.service = client, service
+    def __init__(self, client: Client, service: dict[str, Any], endpoint: str, port: str, login: Login) -> None:
+        self.client, self.service, self.login = client, service, login
         self.offer = client.get(f"services/{service['id']}/forward/")
         self.endpoint, self.port = endpoint, _port(port)
 
@@ -117,7 +135,7 @@ class _Forwarding:
             install = declared["install"] if declared else ""
             raise errors.client_not_installed(words[0], install, self.service["name"])
         entry = declared or next(iter(known.values()), None)
-        secrets = _credentials(self.client, self.service)
+        secrets = _credentials(self.client, self.service, self.login)
         with self._opened(self.endpoint or (entry or {}).get("endpoint", "")) as (forwarder, listeners):
             facts = _facts(listeners[0], secrets)
             with _file((entry or {}).get("file", ""), facts) as path:

@@ -114,10 +114,24 @@ def grow_disk(
     _add_or_change(client, address(client, name, cluster, namespace), "disk", spec, "path")
 
 
+@app.command("rotate")
+def rotate(
+    name: ServiceName,
+    days: Annotated[int, typer.Option(help="The days from one rotation to the next.")] = 30,
+    cluster: ClusterOfService = "",
+    namespace: Namespace = "",
+) -> None:
+    """Rotate the passwords of the services that are bound to this one regularly. This replaces the earlier setting."""
+    client = connected()
+    _add_or_change(client, address(client, name, cluster, namespace), "rotation", {"days": days}, "")
+
+
 def _add_or_change(client: Client, path: str, kind: str, spec: dict[str, Any], key: str) -> None:
     """Replace the policy of this kind whose spec has the same `key`, or add one."""
     checked = client.post(f"{path}preview/", {"kind": kind, "spec": spec})["spec"]
-    same = [one for one in client.get(path)["policies"] if one["kind"] == kind and one["spec"][key] == checked[key]]
+    same = [
+        one for one in client.get(path)["policies"] if one["kind"] == kind and one["spec"].get(key) == checked.get(key)
+    ]
     if same:
         show(client.save("PATCH", f"policies/{same[0]['id']}/", {"spec": checked}))
     else:

@@ -28,6 +28,7 @@ class SubjectOut(Out):
             "copies",
             "standby",
             "import",
+            "access",
             "share",
             "move",
             "runs",

@@ -63,7 +63,8 @@ def wait(
         run.detail(NAME, result.message)
         if is_first:
             run.extend_deadline(2 * seconds, NAME)
-            _refresh_mounts(gateways, service, values, result)
+            if result.pod and "command" in (probes.declared(service.version.definition, values) or {}):
+                refresh_mounts(gateways, service, result.pod)
             is_first = False
         if now - began >= HOLD_SECONDS and process_heartbeats.is_running("watcher"):
             run.begin_wait(NAME, end - now)
@@ -78,12 +79,11 @@ def wait(
     _report(run, service, result)
 
 
-def _refresh_mounts(gateways: Gateways, service: Service, values: Mapping[str, Any], result: ProbeResult) -> None:
-    """Annotate the pod of a failed command: the kubelet then mounts a changed password now, not a minute later."""
-    if result.pod and "command" in (probes.declared(service.version.definition, values) or {}):
-        patch = {"metadata": {"annotations": {PROBED_AT: timezone.now().isoformat(timespec="seconds")}}}
-        with suppress(GatewayError):
-            gateways.kubernetes.patch(Ref.named("Pod", result.pod, service.namespace), patch)
+def refresh_mounts(gateways: Gateways, service: Service, pod: str) -> None:
+    """Annotate a pod: the kubelet then mounts a changed password or setting now, not a minute later."""
+    patch = {"metadata": {"annotations": {PROBED_AT: timezone.now().isoformat(timespec="seconds")}}}
+    with suppress(GatewayError):
+        gateways.kubernetes.patch(Ref.named("Pod", pod, service.namespace), patch)
 
 
 def _report(run: Run, service: Service, result: ProbeResult) -> None:

@@ -10,6 +10,7 @@ from anywhere.kubernetes.errors import GatewayError
 from anywhere.kubernetes.gateway import ExecResult, KubernetesGateway, Object, Ref
 from anywhere.kubernetes.objects import is_condition_true, mappings_at, name_of, ordinal_key, text_at, value_at
 from anywhere.lib import redact
+from services.core.errors import CommandRefused
 from services.core.models import Service
 from services.core.rules.commands import CommandContext, workloads
 
@@ -98,6 +99,14 @@ class CommandTarget:
             self.namespace, name_of(pod), command, container=self._container(pod), seconds=seconds, on_line=on_line
         )
         return CommandResult(ran, self.secrets)
+
+    def ask(self, command: Sequence[str], seconds: float) -> str:
+        """Return what a command prints in the first ready pod; raise CommandRefused with its words if it fails."""
+        if not (pods := self.ready()):
+            raise CommandRefused(f"No pod of {self.workload} is ready.")
+        if (ran := self.run(pods[0], command, seconds)).exit_code:
+            raise CommandRefused(" ".join(ran.error_lines[-3:])[:600])
+        return ran.answer
 
     def stream(self, pod: Object, command: Sequence[str], seconds: float) -> Generator[bytes]:
         """Yield a command's standard output as it is; raise as `KubernetesGateway.stream` does."""

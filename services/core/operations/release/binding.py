@@ -120,12 +120,12 @@ def _node_address(gateways: Gateways) -> str:
 PUBLIC_KEYS = (
     "type", "provider", "host", "port", "database", "username", "bootstrap-servers", "security-protocol",
     "sasl-mechanism", "read-host", "contact-points", "local-datacenter", "keyspace-name", "bucket", "region",
-    "path-style", "model-name", "protocol", "version", "sentinel.master", "sentinel.nodes",
+    "path-style", "model-name", "protocol", "version", "sentinel.master", "sentinel.nodes", "ca.crt",
 )  # fmt: skip
 
 
 def public_facts(data: Mapping[str, str]) -> dict[str, str]:
-    """Return the decoded public entries: never a password, a URI or a certificate."""
+    """Return the decoded public entries: never a password or a URI."""
     return {
         connection.fact_name(key): b64decode(data[key]).decode(errors="replace") for key in PUBLIC_KEYS if key in data
     }

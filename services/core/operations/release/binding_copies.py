@@ -16,6 +16,7 @@ from anywhere.clusters.rules.findings import Finding
 from anywhere.kubernetes import kinds
 from anywhere.kubernetes.errors import Forbidden, NotFound
 from anywhere.kubernetes.gateway import Object, Ref
+from anywhere.kubernetes.objects import text_at
 from anywhere.lib.errors import AppError
 from anywhere.operations.errors import Cancelled, CheckAgain, OperationFailed
 from anywhere.operations.run import Run
@@ -23,8 +24,9 @@ from services.core.errors import ReleaseNotOwned, SecretNameTaken, secret_name_t
 from services.core.models import Service
 from services.core.operations.release import ownership
 from services.core.operations.release.desired_release import DesiredRelease
+from services.core.operations.release.uninstall_scope import RELEASE_NAME_ANNOTATION
 from services.core.rules import preflight_findings
-from services.core.rules.binding_names import qualified, qualified_names
+from services.core.rules.binding_names import original, qualified_names
 from services.core.selectors import bindings, effective_values
 
 logger = logging.getLogger(__name__)
@@ -55,9 +57,10 @@ def ensured_for_preflight(run: Run, gateways: Gateways, service: Service) -> Ite
 def ensure(run: Run, gateways: Gateways, service: Service, step: str) -> list[str]:
     """Create or update the copies that the service is bound to; return the names of the newly created copies."""
     made = []
-    for name, source in bindings.services_by_secret(service.cluster, qualified_names(service.values)).items():
-        secret = None if source.pk == service.pk else read_binding_secret(gateways, source)
-        done = _write_copy(gateways, source, secret, service.namespace) if secret is not None else ""
+    named = bindings.with_own_copies(service, qualified_names(service.values))
+    for name, source in bindings.services_by_secret(service.cluster, named).items():
+        secret = None if source.pk == service.pk else read_binding_secret(gateways, source, name)
+        done = _write_copy(gateways, source, secret, service.namespace, name) if secret is not None else ""
         if done:
             run.log(f"Copied the binding of {source.name} from {source.namespace} to {service.namespace}.", step=step)
         if done == CREATED:
@@ -70,13 +73,12 @@ def delete_unused(gateways: Gateways, service: Service, *, is_leaving: bool = Fa
 
     With `is_leaving` the service's own references are ignored.
     """
-    was_named = set(qualified_names(service.values))
-    for values in service.revisions.values_list("values", flat=True):
-        was_named |= set(qualified_names(values))
+    named = qualified_names(service.values)
+    was_named = named | qualified_names(list(service.revisions.values_list("values", flat=True)))
     if not was_named:
         return  # avoids reading the values of all services in the namespace
-    still = _names_used_by_others(service) | (set() if is_leaving else set(qualified_names(service.values)))
-    _delete(gateways, service, was_named - still)
+    still = _names_used_by_others(service) | set(() if is_leaving else bindings.with_own_copies(service, named))
+    _delete(gateways, service, set(bindings.with_own_copies(service, was_named)) - still)
 
 
 def _names_used_by_others(service: Service) -> set[str]:
@@ -100,16 +102,16 @@ def _delete(gateways: Gateways, service: Service, names: Iterable[str]) -> None:
 
 def update(gateways: Gateways, source: Service) -> list[str]:
     """Update the copies of a service's binding; return the namespaces in which a copy changed."""
-    namespaces = bindings.namespaces_with_copies(source)
-    secret = read_binding_secret(gateways, source) if namespaces else None
+    copies = sorted(bindings.copies_of(source))
+    secrets = {name: read_binding_secret(gateways, source, name) for name in {name for _, name in copies}}
     updated = []
-    for namespace in sorted(namespaces) if secret else ():
+    for namespace, name in copies:
         try:
-            if _write_copy(gateways, source, secret or {}, namespace):
+            if (secret := secrets[name]) and _write_copy(gateways, source, secret, namespace, name):
                 updated.append(namespace)
         except (SecretNameTaken, NotFound, Forbidden) as error:
             logger.warning("binding.not_copied", extra={"service": str(source.pk), "code": error.code})
-    return updated
+    return list(dict.fromkeys(updated))
 
 
 def update_all(cluster_id: UUID) -> None:
@@ -124,22 +126,23 @@ def update_all(cluster_id: UUID) -> None:
             logger.warning("bindings.not_refreshed", extra={"cluster": str(cluster.pk), "code": error.code})
 
 
-def read_binding_secret(gateways: Gateways, source: Service) -> Object | None:
-    """Return the binding Secret of a service; None when it has none, or its release has another owner."""
+def read_binding_secret(gateways: Gateways, source: Service, copy: str) -> Object | None:
+    """Return the original of a copy; None when the service has no such Secret, or its release has another owner."""
     try:
         if not ownership.check_owner(gateways.helm, source):
             return None
-        return gateways.kubernetes.find(Ref.named("Secret", bindings.secret_of(source), source.namespace))
+        found = gateways.kubernetes.find(Ref.named("Secret", original(copy), source.namespace))
     except (ReleaseNotOwned, Forbidden):
         return None
+    is_of_release = text_at(found, "metadata", "annotations", RELEASE_NAME_ANNOTATION) == source.name
+    return found if is_of_release or original(copy) == bindings.secret_of(source) else None
 
 
-def _write_copy(gateways: Gateways, source: Service, secret: Object, namespace: str) -> str:
+def _write_copy(gateways: Gateways, source: Service, secret: Object, namespace: str, name: str) -> str:
     """Write a copy; return CREATED, UPDATED, or "" when it was already up to date.
 
     Raise SecretNameTaken when a Secret of that name exists that the portal did not create.
     """
-    name = qualified(bindings.secret_of(source), source.namespace)
     there = gateways.kubernetes.find(Ref.named("Secret", name, namespace))
     if there is not None and not is_copy_for(there, source.organization):
         raise secret_name_taken(name, namespace)
@@ -183,13 +186,13 @@ def _will_exist(
     there = gateways.kubernetes.find(Ref.named("Secret", name, wanted.namespace))
     if there is not None and (COPY_OF_LABEL not in _labels(there) or is_copy_for(there, cluster.organization)):
         return True
-    return source is not None and read_binding_secret(gateways, source) is not None
+    return source is not None and read_binding_secret(gateways, source, name) is not None
 
 
 def explains_refusal(cluster: Cluster, gateways: Gateways, wanted: DesiredRelease, refusal: str) -> bool:
     """Return whether a chart refuses a release only for a Secret that will be copied before it is applied."""
     return any(
-        name in refusal and not _exists(gateways, wanted, name) and read_binding_secret(gateways, source) is not None
+        name in refusal and not _exists(gateways, wanted, name) and read_binding_secret(gateways, source, name)
         for name, source in _sources(cluster, wanted).items()
     )
 

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import json
 import secrets as randomness
 import string
 import uuid
@@ -118,7 +119,9 @@ def generate_missing(
 
 
 def make_secret(kind: str) -> str:
-    """Return a new random secret: a uuid, a seed, an authority, or a password for every other kind."""
+    """Return a new random secret: a uuid, a seed, an authority, JSON for passwords, or else a password."""
+    if kind == "passwords":
+        return json.dumps({"seed": make_secret("seed")})
     if kind == "uuid":
         return str(uuid.uuid4())
     if kind == "authority":

@@ -80,7 +80,7 @@ export function OperationFacts({ operation }: { operation: Operation }): ReactEl
   const now = useNow()
   const subject = subjectOf(operation)
   const isService =
-    ['service', 'backups', 'copies', 'standby', 'import', 'move', 'model', 'runs'].includes(subject.type) &&
+    ['service', 'backups', 'copies', 'standby', 'import', 'access', 'move', 'model', 'runs'].includes(subject.type) &&
     subject.id !== null
   const isStack = subject.type === 'stack' && subject.id !== null
   const { data: stack } = useQuery({ ...stackQuery(subject.id ?? ''), enabled: isStack })

@@ -1,9 +1,9 @@
 /** The import into a service: its state, its start, its file, its end, and the packages that have one. */
-import { queryOptions, useMutation, useQueryClient } from '@tanstack/react-query'
+import { queryOptions } from '@tanstack/react-query'
 import { api } from '../../../api/client'
-import type { Operation, ServiceImport } from '../../../api/types'
+import type { ServiceImport } from '../../../api/types'
 import { isActive } from '../../../lib/operations'
-import { invalidateSubject } from '../../../lib/subjects'
+import { useRequest } from './use-request'
 
 const REFRESH_MS = 3000
 const PART_BYTES = 8_000_000
@@ -23,11 +23,6 @@ export const importingPackagesQuery = (org: string) =>
     queryKey: ['org', org, 'import-packages'],
     queryFn: ({ signal }) => api.get('/organizations/{org}/import-packages/', { path: { org }, signal }),
   })
-
-function useRequest<Variables>(mutationFn: (variables: Variables) => Promise<Operation>) {
-  const queryClient = useQueryClient()
-  return useMutation({ mutationFn, onSuccess: (operation) => invalidateSubject(queryClient, operation) })
-}
 
 export const useInstallForImport = (org: string) =>
   useRequest((body: { package: string; name: string; cluster: string; plan?: string }) =>

@@ -4,6 +4,7 @@ import { Button } from '../../../components/button'
 import { CopyButton } from '../../../components/copy-button'
 import { Icon } from '../../../components/icon'
 import { ProblemPanel } from '../../../components/problem-panel'
+import { downloadText } from '../../../lib/download'
 import { revealCredentials } from '../api/reveal-credentials'
 import { credentialOrder, credentialTitle } from '../rules/connect'
 
@@ -11,12 +12,15 @@ const shownFor = 30_000
 
 export function Credentials({
   service,
+  user,
   keys,
   open,
   title = 'Credentials',
   children,
 }: {
   service: string
+  /** By default the main one. */
+  user?: string
   keys: string[]
   open: Record<string, string>
   title?: string
@@ -36,7 +40,7 @@ export function Credentials({
     setBusy(true)
     setProblem(null)
     try {
-      setShown(await revealCredentials(service))
+      setShown(await revealCredentials(service, user))
     } catch (error) {
       setProblem(error)
     }
@@ -45,7 +49,7 @@ export function Credentials({
   const copy = (key: string) => async () => {
     if (open[key] !== undefined) return open[key]
     try {
-      const credentials = shown ?? (await revealCredentials(service))
+      const credentials = shown ?? (await revealCredentials(service, user))
       return credentials[key] ?? ''
     } catch (error) {
       setProblem(error)
@@ -95,6 +99,15 @@ export function Credentials({
             />
           </div>
         ))}
+        {open['ca.crt'] && (
+          <div className="end-pt">
+            <span className="faint">Certificate authority</span>
+            <span className="dim">Clients verify the server with it.</span>
+            <Button small onClick={() => downloadText('ca.crt', open['ca.crt'] ?? '')}>
+              Download
+            </Button>
+          </div>
+        )}
         {children}
       </div>
       {problem ? (

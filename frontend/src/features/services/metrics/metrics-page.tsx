@@ -13,6 +13,7 @@ import { useSharedCursor } from '../../../lib/cursor'
 import { selectedSpan, spanQuery, type TimeSpan } from '../../../lib/time-span'
 import { metricsQuery } from '../api/get-metrics'
 import { AlertRulesCard } from '../components/alert-rules-card'
+import { ReportsCard } from '../reports/reports-card'
 import { useService } from '../use-service'
 import { CurrentUsageCard } from './components/current-usage-card'
 import { MarksCard } from './components/marks-card'
@@ -169,6 +170,7 @@ function MetricsTab({ service, org }: { service: Service; org: string }): ReactE
           </div>
         )}
       </QueryView>
+      {!query.isPending && <ReportsCard service={service.id} />}
       {!query.isPending && <AlertRulesCard service={service} org={org} />}
     </>
   )

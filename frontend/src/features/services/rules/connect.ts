@@ -60,11 +60,11 @@ export function credentialTitle(key: string): string {
   return label.charAt(0).toUpperCase() + label.slice(1)
 }
 
-/** The connection string, then the parts as users type them. Machine-only keys (type, provider) are omitted. */
+/** The connection string, then the parts as users type them. Machine-only keys and the authority are omitted. */
 export function credentialOrder(keys: string[]): string[] {
   const first = ['uri', 'username', 'user', 'password', 'database', 'host', 'port', 'jdbc-url']
   const place = (key: string) => (first.includes(key) ? first.indexOf(key) : first.length)
   return keys
-    .filter((key) => key !== 'type' && key !== 'provider')
+    .filter((key) => !['type', 'provider', 'ca.crt'].includes(key))
     .sort((a, b) => place(a) - place(b) || a.localeCompare(b))
 }

@@ -86,6 +86,8 @@ export const changeTexts = {
 
 /** Labels for common credential keys. */
 export const credentialTexts: Record<string, string> = {
+  'tls-uri': 'With verified TLS',
+  'pooled-uri': 'Through the pooler',
   username: 'User',
   password: 'Password',
   uri: 'Connection string',

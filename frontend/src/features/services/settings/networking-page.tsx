@@ -5,19 +5,23 @@ import { ButtonLink } from '../../../components/button'
 import { QueryView } from '../../../components/states'
 import { useMayChange } from '../../../lib/session'
 import { connectionQuery } from '../api/get-connection'
+import { publicAccessQuery } from '../api/public-access'
 import { AddressesCard } from '../components/addresses'
 import { useService } from '../use-service'
+import { PublicCard } from './public-card'
 
 export function NetworkingPage(): ReactElement {
   const { service, org } = useService()
   const query = useQuery(connectionQuery(service.id))
+  const access = useQuery(publicAccessQuery(service.id)).data
   const mayChange = useMayChange()
   return (
     <QueryView query={query} what="the addresses">
       {(connection) => (
         <>
           <AddressesCard connection={connection} />
-          {connection.endpoints.length > 0 && (
+          {access?.is_offered && <PublicCard access={access} />}
+          {connection.endpoints.length > 0 && access?.is_offered === false && (
             <section className="note">
               <p className="grow">
                 {connection.endpoints.some(({ scope }) => scope === 'outside')

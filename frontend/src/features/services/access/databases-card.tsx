@@ -1,0 +1,110 @@
+/** The databases, topics, buckets or keyspaces that the server has now. */
+import { useQuery } from '@tanstack/react-query'
+import { type ReactElement, useState } from 'react'
+import { Button } from '../../../components/button'
+import { ConfirmDialog } from '../../../components/dialog'
+import { Field } from '../../../components/field'
+import { FormProblem, fieldErrors } from '../../../components/form-problem'
+import { QueryView } from '../../../components/states'
+import { useFollow } from '../../../lib/follow'
+import { useMayChange } from '../../../lib/session'
+import { reportQuery } from '../api/reports'
+import { useCreateDatabase, useDeleteDatabase } from '../api/users'
+import { ReportTable } from '../reports/report-table'
+import { useService } from '../use-service'
+
+function CreateDialog({ onClose }: { onClose: () => void }): ReactElement {
+  const { service, org } = useService()
+  const [name, setName] = useState('')
+  const create = useCreateDatabase(service.id)
+  const follow = useFollow(org)
+  return (
+    <ConfirmDialog
+      title={`Create a database in ${service.name}`}
+      opened
+      verb="Create"
+      disabled={!name}
+      busy={create.isPending}
+      onClose={onClose}
+      onConfirm={() => follow(create.mutateAsync(name))}
+    >
+      <Field
+        label="Name"
+        autoComplete="off"
+        help="An app of the same name gets this database when you bind it. Otherwise create a user for it."
+        errors={fieldErrors(create.error).name}
+        value={name}
+        onChange={({ target }) => setName(target.value)}
+      />
+      <FormProblem error={create.error} fields={['name']} />
+    </ConfirmDialog>
+  )
+}
+
+function DeleteDialog({ name, onClose }: { name: string; onClose: () => void }): ReactElement {
+  const { service, org } = useService()
+  const [takesBackup, setTakesBackup] = useState(true)
+  const remove = useDeleteDatabase(service.id)
+  const follow = useFollow(org)
+  return (
+    <ConfirmDialog
+      title={`Delete the database ${name}`}
+      opened
+      danger
+      verb="Delete"
+      typeName={name}
+      busy={remove.isPending}
+      problem={remove.error}
+      onClose={onClose}
+      onConfirm={() => follow(remove.mutateAsync({ name, confirm: name, skip_backup: !takesBackup }))}
+    >
+      <p>Its sessions end, and only the restore of a backup brings its data back.</p>
+      <label className="row gap-top">
+        <input type="checkbox" checked={takesBackup} onChange={({ target }) => setTakesBackup(target.checked)} />
+        <span>Take a backup first</span>
+      </label>
+    </ConfirmDialog>
+  )
+}
+
+/** `main` is the main database, if databases can be created and deleted. */
+export function DatabasesCard({ title, main }: { title: string; main?: string }): ReactElement {
+  const { service } = useService()
+  const query = useQuery({ ...reportQuery(service.id, 'databases'), enabled: !service.cluster.is_practice })
+  const mayChange = useMayChange() && main !== undefined
+  const [isCreating, setCreating] = useState(false)
+  const [deleted, setDeleted] = useState<string>()
+  return (
+    <section className="card" aria-labelledby="databases">
+      <header>
+        <h2 id="databases">{title}</h2>
+        {mayChange && (
+          <Button small className="end" onClick={() => setCreating(true)}>
+            Create a database
+          </Button>
+        )}
+      </header>
+      {service.cluster.is_practice ? (
+        <p className="pad dim">A practice cluster runs no server that could list them.</p>
+      ) : (
+        <QueryView query={query} what={`the ${title.toLowerCase()}`}>
+          {(report) => (
+            <ReportTable
+              report={report}
+              action={({ cells: [name] }) =>
+                mayChange &&
+                name !== main && (
+                  <Button small variant="quiet" onClick={() => setDeleted(name)}>
+                    Delete<span className="vh"> {name}</span>
+                  </Button>
+                )
+              }
+            />
+          )}
+        </QueryView>
+      )}
+      {isCreating && <CreateDialog onClose={() => setCreating(false)} />}
+      {deleted && <DeleteDialog name={deleted} onClose={() => setDeleted(undefined)} />}
+    </section>
+  )
+}

@@ -1,0 +1,33 @@
+/** The users and databases inside a service. */
+import { queryOptions } from '@tanstack/react-query'
+import { api } from '../../../api/client'
+import { useRequest } from './use-request'
+
+export type Level = 'read' | 'write' | 'owner'
+
+export const usersQuery = (id: string) =>
+  queryOptions({
+    queryKey: ['service', id, 'users'],
+    queryFn: ({ signal }) => api.get('/services/{id}/users/', { path: { id }, signal }),
+  })
+
+export const useCreateUser = (id: string) =>
+  useRequest((body: { name: string; access: Level; database: string }) =>
+    api.post('/services/{id}/users/', { path: { id }, body }),
+  )
+
+export const useRotate = (id: string) =>
+  useRequest((body: { name: string; everything: boolean; overlap_minutes: number }) =>
+    api.post('/services/{id}/users/rotate/', { path: { id }, body }),
+  )
+
+export const useDeleteUser = (id: string) =>
+  useRequest((name: string) => api.post('/services/{id}/users/delete/', { path: { id }, body: { name } }))
+
+export const useCreateDatabase = (id: string) =>
+  useRequest((name: string) => api.post('/services/{id}/databases/', { path: { id }, body: { name } }))
+
+export const useDeleteDatabase = (id: string) =>
+  useRequest((body: { name: string; confirm: string; skip_backup: boolean }) =>
+    api.post('/services/{id}/databases/delete/', { path: { id }, body }),
+  )

@@ -1,0 +1,139 @@
+"""Commands for the users and databases inside a service."""
+
+from __future__ import annotations
+
+from enum import StrEnum
+from typing import Annotated, Any
+
+import typer
+
+from anywhere.cli.lib import output
+from anywhere.cli.lib.completion import ClusterOfService, Namespace, ServiceName
+from anywhere.cli.lib.session import connected
+from anywhere.cli.lib.waiting import Timeout, WaitForEnd
+from anywhere.cli.observing.reports import show_report
+
+app = typer.Typer(no_args_is_help=True)
+databases_app = typer.Typer(no_args_is_help=True)
+UserName = Annotated[str, typer.Argument(metavar="USER")]
+DatabaseName = Annotated[str, typer.Argument(metavar="DATABASE")]
+Yes = Annotated[bool, typer.Option("--yes", help="Do not ask for a confirmation.")]
+
+
+class AccessLevel(StrEnum):
+    """What a user may do."""
+
+    READ = "read"
+    WRITE = "write"
+    OWNER = "owner"
+
+
+def _row(user: dict[str, Any]) -> tuple[str, ...]:
+    rotated = "not finished" if user["is_rotating"] else output.age(user["rotated_at"]) if user["rotated_at"] else ""
+    return user["name"], user["access"], user["database"], ", ".join(one["name"] for one in user["used_by"]), rotated
+
+
+@app.command("list")
+def list_users(name: ServiceName, cluster: ClusterOfService = "", namespace: Namespace = "") -> None:
+    """List the users of a service, and which services are bound by each."""
+    client = connected()
+    found = client.get(f"services/{client.service(name, cluster, namespace)['id']}/users/")
+    output.listing(found["results"], ("USER", "ACCESS", "DATABASE", "USED BY", "ROTATED"), _row, found["refusal"])
+
+
+@app.command("create")
+def create_user(
+    name: ServiceName,
+    user: UserName,
+    access: Annotated[AccessLevel, typer.Option(help="An owner also creates and drops tables.")] = AccessLevel.WRITE,
+    database: Annotated[str, typer.Option(help="Its database; by default the main one.")] = "",
+    cluster: ClusterOfService = "",
+    namespace: Namespace = "",
+    wait: WaitForEnd = True,
+    timeout: Timeout = 900,
+) -> int:
+    """Create a user with a password of its own."""
+    client, body = connected(), {"name": user, "access": access.value, "database": database}
+    operation = client.post(f"services/{client.service(name, cluster, namespace)['id']}/users/", body)
+    return output.follow(
+        client, operation, wait, timeout, f"Its password: anywhere connect {name} --user {user} --show"
+    )
+
+
+@app.command("rotate")
+def rotate(
+    name: ServiceName,
+    user: Annotated[str, typer.Argument(metavar="[USER]", help="By default the main user.")] = "",
+    everything: Annotated[bool, typer.Option("--all", help="After a leak: all users and internal passwords.")] = False,
+    overlap: Annotated[int, typer.Option(help="Minutes for which both passwords work, for clients you change.")] = 0,
+    cluster: ClusterOfService = "",
+    namespace: Namespace = "",
+    wait: WaitForEnd = True,
+    timeout: Timeout = 3600,
+) -> int:
+    """Give a user a new password, restart the services that are bound by it, and end the former password."""
+    client, body = connected(), {"name": user, "everything": everything, "overlap_minutes": overlap}
+    operation = client.post(f"services/{client.service(name, cluster, namespace)['id']}/users/rotate/", body)
+    return output.follow(client, operation, wait, timeout + 60 * overlap)
+
+
+@app.command("delete")
+def delete_user(
+    name: ServiceName,
+    user: UserName,
+    cluster: ClusterOfService = "",
+    namespace: Namespace = "",
+    yes: Yes = False,
+    wait: WaitForEnd = True,
+    timeout: Timeout = 900,
+) -> int:
+    """Delete a user. What it has created stays."""
+    client = connected()
+    service = client.service(name, cluster, namespace)
+    if not yes:
+        output.confirm(f"Delete the user {user} of {service['name']}", "Its sessions end, and its password is lost.")
+    return output.follow(client, client.post(f"services/{service['id']}/users/delete/", {"name": user}), wait, timeout)
+
+
+@databases_app.command("list")
+def list_databases(name: ServiceName, cluster: ClusterOfService = "", namespace: Namespace = "") -> None:
+    """List the databases, topics, buckets or keyspaces that the server has now."""
+    client = connected()
+    show_report(client.get(f"services/{client.service(name, cluster, namespace)['id']}/reports/databases/"))
+
+
+@databases_app.command("create")
+def create_database(
+    name: ServiceName,
+    database: DatabaseName,
+    cluster: ClusterOfService = "",
+    namespace: Namespace = "",
+    wait: WaitForEnd = True,
+    timeout: Timeout = 900,
+) -> int:
+    """Create a database. An app of the same name gets it when it is bound to the service."""
+    client = connected()
+    service = client.service(name, cluster, namespace)
+    done = f"Give it a user: anywhere users create {name} USER --database {database} --access owner"
+    operation = client.post(f"services/{service['id']}/databases/", {"name": database})
+    return output.follow(client, operation, wait, timeout, done)
+
+
+@databases_app.command("delete")
+def delete_database(
+    name: ServiceName,
+    database: DatabaseName,
+    skip_backup: Annotated[bool, typer.Option("--skip-backup", help="Take no backup first.")] = False,
+    cluster: ClusterOfService = "",
+    namespace: Namespace = "",
+    yes: Yes = False,
+    wait: WaitForEnd = True,
+    timeout: Timeout = 3600,
+) -> int:
+    """Take a backup, and delete a database with its data."""
+    client, body = connected(), {"name": database, "confirm": database, "skip_backup": skip_backup}
+    service = client.service(name, cluster, namespace)
+    if not yes:
+        danger = "No backup is taken first." if skip_backup else "Only a restore of the backup brings its data back."
+        output.confirm(f"Delete the database {database} of {service['name']}", danger)
+    return output.follow(client, client.post(f"services/{service['id']}/databases/delete/", body), wait, timeout)

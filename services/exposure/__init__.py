@@ -1,0 +1,1 @@
+"""Makes a database public: a load balancer for allowed addresses, with TLS required."""

@@ -1,0 +1,184 @@
+"""Requests for users, databases and rotations. The simple ones are changes of the service."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Mapping
+from contextlib import suppress
+from typing import Any
+
+from django.db import transaction
+from django.db.models import Q, TextField
+from django.db.models.functions import Cast
+
+from anywhere.accounts.actions import write_audit
+from anywhere.accounts.models import User
+from anywhere.lib.errors import UserFault
+from anywhere.operations import actions as operations
+from anywhere.operations.models import ACTIVE, Operation, State
+from services.backups.operations.before_changes import is_backed_up
+from services.core import errors as core_errors
+from services.core.access import check_reach
+from services.core.actions import service_requests
+from services.core.models import Service, ServiceState
+from services.core.operations.release.desired_release import make_secret
+from services.core.rules import logins
+from services.core.selectors import bindings
+from services.core.selectors.effective_values import merged_values
+from services.logins import errors, rules, selectors
+
+
+def new_password() -> str:
+    """Return a random password."""
+    return make_secret("password")
+
+
+def passwords(service: Service) -> dict[str, str]:
+    """Return the passwords that the portal has set."""
+    return rules.passwords_of(service.secrets or {})
+
+
+def _checked(service: Service, part: str = "users") -> Service:
+    row = service_requests.lock_present(service)
+    if reason := selectors.why_not(row, part):
+        raise errors.AccessRefused(reason)
+    return row
+
+
+def _request_entry(service: Service, user: User, summary: str, patch: Mapping[str, Any]) -> Operation:
+    try:
+        return service_requests.request_patch(service, user, summary, lambda _: patch)
+    except core_errors.InvalidValues as error:
+        raise errors.InvalidName.of_field("name", error.detail.partition(": ")[2]) from None
+
+
+@transaction.atomic
+def request_user(service: Service, user: User, *, name: str, access: str, database: str = "") -> Operation:
+    """Return the change that creates a user."""
+    row = _checked(service)
+    levels, known = selectors.declared(row)["access"], selectors.databases(row)
+    if name.replace("_", "-") in {one.replace("_", "-") for one in selectors.users(row)}:
+        raise errors.InvalidName.of_field("name", f"{row.name} has a user of this name.")
+    if access not in levels:
+        raise errors.InvalidName.of_field("access", f"Choose one of {', '.join(levels)}.")
+    if database and database not in known:
+        way = f"Choose one of {', '.join(known)}, or create it first." if known else "It has no databases."
+        raise errors.InvalidName.of_field("database", way)
+    entry = {"name": name, **levels[access], **({"database": database} if database else {})}
+    patch = rules.created(passwords(row), name, new_password()) | {"users": [*merged_values(row)["users"], entry]}
+    return _request_entry(row, user, f"Create the user {name}", patch)
+
+
+@transaction.atomic
+def request_user_deletion(service: Service, user: User, *, name: str) -> Operation:
+    """Return the change that deletes a user, unless a service is bound by it."""
+    row = _checked(service)
+    apps = selectors.apps_by_user(row)
+    if name not in apps:
+        raise core_errors.unknown_user(row.name, name)
+    if name == next(iter(apps)):
+        raise errors.AccessRefused(f"{name} is the main user, and stays. Rotate its password instead.")
+    if apps[name]:
+        raise errors.in_use(f"The user {name}", (app.name for app in apps[name]), "Remove that binding first.")
+    left = [one for one in merged_values(row)["users"] if one["name"] != name]
+    patch = rules.deleted(passwords(row), [name]) | {"users": left or None}
+    return _request_entry(row, user, f"Delete the user {name}", patch)
+
+
+@transaction.atomic
+def request_database(service: Service, user: User, *, name: str) -> Operation:
+    """Return the change that creates a database."""
+    row = _checked(service, "databases")
+    if name in selectors.databases(row):
+        raise errors.InvalidName.of_field("name", f"{row.name} has a database of this name.")
+    listed = [*merged_values(row)["databases"], {"name": name}]
+    return _request_entry(row, user, f"Create the database {name}", {"databases": listed})
+
+
+@transaction.atomic
+def request_database_deletion(service: Service, user: User, *, name: str, confirm: str, skip_backup: bool) -> Operation:
+    """Return the operation that takes a backup and deletes a database."""
+    row = _checked(service, "databases")
+    check_deletable(row, name)
+    if confirm != name:
+        raise core_errors.confirmation_missing(name)
+    if not skip_backup and not is_backed_up(row):
+        raise errors.AccessRefused(errors.NO_BACKUP)
+    summary = f"Delete the database {name}" + (", without a backup" if skip_backup else "")
+    return _request(row, user, "delete_database", summary, {"name": name, "skip_backup": skip_backup})
+
+
+def check_deletable(service: Service, database: str) -> None:
+    """Raise AccessRefused for the main database, one that has users, and any of a protected service."""
+    if service.deletion_protection:
+        raise errors.AccessRefused(f"{service.name} is protected from deletion, and so are its databases.")
+    if database == selectors.databases(service)[0]:
+        raise errors.AccessRefused(f"{database} is the main database, and goes only with the service.")
+    if names := [name for name, own in selectors.users(service).items() if own == database]:
+        raise errors.in_use(f"The database {database}", names, "Delete these users first.")
+
+
+@transaction.atomic
+def request_rotation(
+    service: Service, user: User | None, *, name: str = "", everything: bool = False, overlap_minutes: int = 0
+) -> Operation:
+    """Return the operation that rotates one user, by default the main one, or everything after a leak."""
+    row = _checked(service)
+    known = list(selectors.users(row))
+    if name and (everything or name not in known):
+        both = errors.InvalidName.of_field("name", "Name a user, or rotate everything.")
+        raise both if everything else core_errors.unknown_user(row.name, name)
+    chosen = known if everything else [name or known[0]]
+    summary = "Rotate all passwords after a leak" if everything else f"Rotate the password of {chosen[0]}"
+    return _request(row, user, "rotate", summary, {"users": chosen, "is_leak": everything, "overlap": overlap_minutes})
+
+
+def unattended_users(service: Service) -> list[str]:
+    """Return the users that a schedule rotates: those that services are bound by, since those get the new password."""
+    return [name for name, apps in selectors.apps_by_user(service).items() if apps]
+
+
+def request_scheduled_rotation(service: Service) -> Operation:
+    """Return the operation that a schedule starts."""
+    given = {"users": unattended_users(_checked(service)), "is_leak": False, "overlap": 0}
+    return _request(service, None, "rotate", "Rotate the passwords of bound services", given)
+
+
+def _request(service: Service, user: User | None, kind: str, summary: str, given: Mapping[str, Any]) -> Operation:
+    check_reach(user, service)
+    operation = operations.request(
+        kind=kind, organization=service.organization, summary=summary, requested_by=user, input=given,
+        subject=("access", service.pk, service.name), supersede=False,
+    )  # fmt: skip
+    detail = {"summary": summary, "cluster": service.cluster.name, "operation": str(operation.pk)}
+    write_audit(service.organization, user, f"service.{kind}", service, detail)
+    return operation
+
+
+def remove_unused_logins() -> None:
+    """Request the deletion of the users whose binding is gone. A busy service has its turn at a later call."""
+    rows = Service.objects.filter(state=ServiceState.PRESENT, suspension="", values__has_key=logins.LOGINS)
+    rows = rows.filter(operation__state=State.SUCCEEDED).alias(text=Cast(f"values__{logins.LOGINS}", TextField()))
+    for service in rows.filter(text__contains='"app": "').select_related("version", "cluster").iterator(100):
+        if not selectors.why_not(service) and (unused := _unused(service)):
+            with suppress(UserFault):
+                summary = f"Delete the {'users' if unused[1:] else 'user'} {', '.join(unused)}: the binding is gone"
+                service_requests.request_patch(service, None, summary, _deletion_of(unused))
+
+
+def _deletion_of(unused: list[str]) -> Callable[[Service], rules.Patch]:
+    return lambda row: rules.deleted(passwords(row), [name for name in _unused(row) if name in unused])
+
+
+def _unused(service: Service) -> list[str]:
+    """Return the users of bindings that no pod can have any more: a failed change may have left the former pods."""
+    own = {entry["app"]: name for name, entry in logins.entries(service.values).items() if "app" in entry}
+    places = Q(pk=None)
+    for place in own:
+        namespace, _, name = place.partition("/")
+        places |= Q(namespace=namespace, name=name)
+    apps = Service.objects.filter(places, cluster=service.cluster_id, state=ServiceState.PRESENT)
+    for app in apps.select_related("version", "operation"):
+        is_settled = app.applied_generation >= app.generation and not (app.operation and app.operation.state in ACTIVE)
+        if not is_settled or bindings.secrets_used(app, service):
+            own.pop(f"{app.namespace}/{app.name}", None)
+    return sorted(own.values())

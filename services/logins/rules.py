@@ -1,0 +1,89 @@
+"""The patches of a service's values that create, rotate and delete users. Pure.
+
+A rotation has three phases, each a change of its own: the other login *opens* with a new password, the binding
+switches to it while the former one is *closing*, and the former one ends. `logins.USER.other` says which phase it is.
+"""
+
+from __future__ import annotations
+
+import hashlib
+import json
+from collections.abc import Callable, Collection, Mapping
+from typing import Any
+
+from catalog.rules.values import put
+from services.core.rules import logins
+
+OPENING, CLOSING = "opening", "closing"
+Values = Mapping[str, Any]
+Passwords = Mapping[str, str]
+Patch = dict[str, Any]
+
+
+def passwords_of(secrets: Mapping[str, str]) -> dict[str, str]:
+    """Return the passwords that rotations have set, by USER.SLOT or by the path of the value that they replace."""
+    return dict(json.loads(secrets.get(logins.PASSWORDS) or "{}"))
+
+
+def other_slot(entry: Mapping[str, str]) -> str:
+    """Return the login of a user that its binding does not have."""
+    return "a" if entry.get("slot") == "b" else "b"
+
+
+def access_of(entry: Values, levels: Mapping[str, Values]) -> str:
+    """Return the level that an entry of `users` has, "custom" if it has none of them."""
+    given = {key: value for key, value in entry.items() if key not in ("name", "database")}
+    return next((level for level, keys in levels.items() if given == keys), "custom" if given else "write")
+
+
+def binding_user(namespace: str, name: str, taken: Collection[str]) -> str:
+    """Return the name of a bound service's own user."""
+    wanted = f"app-{name}"
+    if len(wanted) <= 40 and not wanted.endswith("-binding") and wanted not in {one.replace("_", "-") for one in taken}:
+        return wanted
+    return f"{wanted[:33]}-{hashlib.sha256(f'{namespace}/{name}'.encode()).hexdigest()[:6]}"
+
+
+def _patch(entries: Mapping[str, Any], passwords: Passwords) -> Patch:
+    return put({logins.LOGINS: entries} if entries else {}, logins.PASSWORDS, json.dumps(passwords, sort_keys=True))
+
+
+def created(passwords: Passwords, user: str, password: str, entry: Mapping[str, str] | None = None) -> Patch:
+    """Return the patch that gives a new user a password that no earlier one of its name had."""
+    return _patch({user: entry} if entry else {}, {**passwords, f"{user}.a": password})
+
+
+def deleted(passwords: Passwords, users: Collection[str]) -> Patch:
+    """Return the patch that forgets the logins of users."""
+    left = {key: text for key, text in passwords.items() if key.rpartition(".")[0] not in users}
+    return _patch(dict.fromkeys(users), left)
+
+
+def opened(
+    values: Values, passwords: Passwords, users: Collection[str], new: Callable[[], str], *, anew: bool
+) -> Patch:
+    """Return the first phase. A user whose rotation was interrupted goes on with that, unless all begin `anew`."""
+    known = logins.entries(values)
+    due = [user for user in users if anew or "other" not in known.get(user, {})]
+    fresh = {f"{user}.{other_slot(known.get(user, {}))}": new() for user in due}
+    return _patch({user: {"other": OPENING} for user in due}, {**passwords, **fresh})
+
+
+def switched(values: Values, users: Collection[str]) -> Patch:
+    """Return the second phase."""
+    due = {user: entry for user, entry in logins.entries(values).items() if entry.get("other") == OPENING}
+    entries = {user: {"slot": other_slot(due[user]), "other": CLOSING} for user in users if user in due}
+    return {logins.LOGINS: entries} if entries else {}
+
+
+def closing(values: Values, users: Collection[str]) -> dict[str, str]:
+    """Return the former login of each of these users that still has one."""
+    known = logins.entries(values)
+    return {user: other_slot(known[user]) for user in users if known.get(user, {}).get("other") == CLOSING}
+
+
+def closed(values: Values, passwords: Passwords, users: Collection[str], now: str) -> Patch:
+    """Return the last phase."""
+    former = closing(values, users)
+    left = {key: text for key, text in passwords.items() if key not in {".".join(pair) for pair in former.items()}}
+    return _patch({user: {"other": None, "rotatedAt": now} for user in former}, left)

@@ -1,0 +1,104 @@
+"""Reads the users of a service, and which services use each."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from typing import Any
+
+from catalog.models import Version
+from catalog.rules.values import find
+from services.core.models import Service, ServiceState
+from services.core.rules import logins
+from services.core.rules.binding_names import qualified
+from services.core.selectors import bindings, effective_values, service_details
+from services.logins import errors, rules
+
+
+def declared(service: Service) -> dict[str, Any]:
+    """Return what the service's version declares about users; empty if it has none."""
+    return dict(service.version.definition.get("users") or {})
+
+
+def why_not(service: Service, part: str = "users") -> str:
+    """Return why the service's users, or its databases, cannot be changed; "" if they can."""
+    if part not in service.version.definition:
+        is_offered = part in service_details.definition_with(service, part)
+        return errors.NEEDS_UPDATE if is_offered else errors.NOT_DECLARED.format(part)
+    if effective_values.is_standby(service):
+        return errors.IS_STANDBY
+    is_running = service.state == ServiceState.PRESENT and service.is_installed and not service.suspension
+    return "" if is_running else errors.NOT_RUNNING
+
+
+def users(service: Service) -> dict[str, str]:
+    """Return the database of each user, the main user first."""
+    return logins.databases_by_user(effective_values.merged_values(service)) if declared(service) else {}
+
+
+def databases(service: Service) -> list[str]:
+    """Return the declared databases, the main one first."""
+    if "databases" not in service.version.definition:
+        return []
+    values = effective_values.merged_values(service)
+    return [find(values, "auth.database"), *(one["name"] for one in values["databases"])]
+
+
+def apps_by_user(service: Service) -> dict[str, list[Service]]:
+    """Return the bound services that log in as each user."""
+    main, names = bindings.secret_of(service), list(users(service))
+    by_secret = {logins.secret_of_user(main, name): name for name in names[1:]} | dict(zip([main], names, strict=False))
+    found: dict[str, list[Service]] = {name: [] for name in names}
+    for app in bindings.bound_by(service):
+        own = bindings.own_secret(app, service)
+        for secret in bindings.secrets_used(app, service):
+            if user := by_secret.get(own if own and secret == main else secret):
+                found[user].append(app)
+    return found
+
+
+def describe(service: Service) -> dict[str, Any]:
+    """Return the users with their access and bound services, and what can be created."""
+    levels, values = declared(service).get("access", {}), effective_values.merged_values(service)
+    listed = {one["name"]: rules.access_of(one, levels) for one in values.get("users") or []} if levels else {}
+    entries, apps = logins.entries(values), apps_by_user(service) if levels else {}
+    results = [
+        {
+            "name": name, "database": database, "access": listed.get(name, "owner"),
+            "origin": "listed" if name in listed else "binding" if number else "main",
+            "used_by": apps[name], "rotated_at": entries.get(name, {}).get("rotatedAt"),
+            "is_rotating": "other" in entries.get(name, {}),
+        }
+        for number, (name, database) in enumerate(users(service).items())
+    ]  # fmt: skip
+    return {
+        "refusal": why_not(service), "results": results, "levels": list(levels), "databases": databases(service),
+        "after_leak": declared(service).get("afterLeak", ""),
+    }  # fmt: skip
+
+
+def main_bindings(app: Service, merged: Mapping[str, Any]) -> dict[str, Service]:
+    """Return, by the key in `bindings`, the services whose main binding these values of the app name."""
+    named = {
+        key: name if "." in name else qualified(name, app.namespace)
+        for key, name in (merged.get("bindings") or {}).items()
+        if name
+    }
+    found = bindings.services_by_secret(app.cluster, {name: name.rpartition(".")[2] for name in named.values()})
+    return {
+        key: source
+        for key, name in named.items()
+        if (source := found.get(name)) and name == qualified(bindings.secret_of(source), source.namespace)
+    }
+
+
+def own_bindings(service_id: str, version: Version, merged: Mapping[str, Any]) -> dict[str, Any]:
+    """Return the values that bind a service by its own users, in place of the main ones that its values name."""
+    if not version.definition.get("ownLogins") or not any((merged.get("bindings") or {}).values()):
+        return {}
+    app = Service.objects.select_related("cluster__organization").filter(pk=service_id).first()
+    own = {
+        key: qualified(secret, source.namespace) if "." in merged["bindings"][key] else secret
+        for key, source in (main_bindings(app, merged) if app else {}).items()
+        if app and (secret := bindings.own_secret(app, source))
+    }
+    return {"bindings": own} if own else {}

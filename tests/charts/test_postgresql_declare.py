@@ -1,0 +1,106 @@
+"""The script that gives PostgreSQL its users, databases and extensions, on a real server."""
+
+from __future__ import annotations
+
+import subprocess
+from contextlib import closing
+
+import psycopg2
+import pytest
+
+from anywhere.launcher.paths import ROOT
+from tests.support.import_sources import PASSWORD, PROGRAMS, needs_postgresql, outside_server
+
+pytestmark = needs_postgresql
+MAIN = "database app app\nuser app app main\nlogin app app first\n"
+SHOP = "database shop shop_owner\nuser web shop owner\nlogin web web first\n"
+DENIED = psycopg2.errors.InsufficientPrivilege
+
+
+class Declared:
+    def __init__(self, server, folder):
+        self.server, self.folder = server, folder
+        (folder / "admin-password").write_text(PASSWORD)
+
+    def __call__(self, lines, code=0):
+        (self.folder / "declarations").write_text(lines)
+        environment = {
+            "PATH": f"{PROGRAMS}:/usr/bin:/bin", "PGHOST": self.server.host, "PGPORT": str(self.server.port),
+            "AUTH_FOLDER": str(self.folder), "PATIENCE": "0",
+        }  # fmt: skip
+        command = ["bash", ROOT / "helm-charts/postgresql/files/declare.sh", "all"]
+        done = subprocess.run(command, env=environment, capture_output=True, text=True, timeout=60, check=False)
+        assert (done.returncode, "first" in done.stderr) == (code, False), done.stderr
+        return done.stderr
+
+    def connect(self, user, database="app", password="first"):
+        connection = psycopg2.connect(
+            host=self.server.host, port=self.server.port, user=user, dbname=database, password=password
+        )
+        connection.autocommit = True
+        return connection
+
+    def sql(self, user, *statements, **login):
+        with closing(self.connect(user, **login)) as connection, connection.cursor() as cursor:
+            for statement in statements:
+                cursor.execute(statement)
+            return cursor.fetchall() if cursor.description else None
+
+
+@pytest.fixture
+def declare(tmp_path):
+    with outside_server("app") as server:
+        yield Declared(server, tmp_path)
+
+
+def test_a_reader_and_a_writer_have_their_rights_also_on_what_is_created_later(declare):
+    declare(MAIN)
+    declare.sql("app", "CREATE TABLE early (id serial)")
+    users = MAIN + "user bi app %s\nlogin bi bi first\nuser etl app write\nlogin etl etl first\n"
+    declare(users % "read")
+    declare.sql("app", 'CREATE SCHEMA "Late one"; CREATE TABLE "Late one".t (id serial)')
+    for table in ("early", '"Late one".t'):
+        declare.sql("etl", f"INSERT INTO {table} DEFAULT VALUES")
+        assert declare.sql("bi", f"SELECT id FROM {table}") == [(1,)]
+        for user, refused in (("bi", "INSERT INTO %s VALUES (2)"), ("bi", "DELETE FROM %s"), ("etl", "DROP TABLE %s")):
+            with pytest.raises(DENIED):
+                declare.sql(user, refused % table)
+    declare(users % "owner")
+    declare.sql("bi", "CREATE TABLE own ()")
+    declare(users % "read")
+    with pytest.raises(DENIED):
+        declare.sql("bi", "DROP TABLE own")
+
+
+def test_a_database_is_its_users_alone_and_outlasts_them_with_their_tables(declare):
+    declare(MAIN + SHOP + "extension pg_trgm\n")
+    made = ("DISCARD ALL", "CREATE TABLE kept AS SELECT similarity('a', 'a')", "SET ROLE NONE", "CREATE TABLE own ()")
+    declare.sql("web", *made, database="shop")
+    with pytest.raises(psycopg2.OperationalError, match="permission denied for database"):
+        declare.connect("app", "shop")
+    with closing(declare.connect("web", "shop")) as session:
+        declare(MAIN)
+        with pytest.raises(psycopg2.OperationalError):
+            session.cursor().execute("SELECT 1")
+    owners = "SELECT tablename, tableowner FROM pg_tables WHERE schemaname = 'public' ORDER BY 1"
+    assert declare.server.sql(owners, "postgres", "shop") == [("kept", "shop_owner"), ("own", "shop_owner")]
+    assert declare.server.sql("SELECT FROM pg_roles WHERE rolname = 'web'", "postgres") == []
+
+
+def test_the_second_login_is_the_user_with_its_settings_and_the_first_one_ends(declare):
+    declare(MAIN)
+    declare.sql("app", """ALTER ROLE app SET search_path = "Odd, one", public""")
+    with closing(declare.connect("app")) as session:
+        declare(MAIN + "login app_b app second\n")
+        session.cursor().execute("SELECT 1")
+        declare(MAIN.replace(" first", " ") + "login app_b app second\n")
+        with pytest.raises(psycopg2.OperationalError):
+            session.cursor().execute("SELECT 1")
+    seen = declare.sql("app_b", "DISCARD ALL", "SELECT current_user, current_setting('search_path')", password="second")
+    assert seen == [("app", '"Odd, one", public')]
+    with pytest.raises(psycopg2.OperationalError):
+        declare.connect("app")
+
+
+def test_an_extension_that_the_server_lacks_is_named(declare):
+    assert "has no extension pgvector. Remove it from extensions" in declare(MAIN + "extension pgvector\n", code=1)
