@@ -150,6 +150,7 @@ properties:
           pattern: ^[a-z][a-z0-9_-]{0,52}$
           words: at most 53 lowercase letters, digits, hyphens and underscores that begin with a letter, and no name that PostgreSQL uses
           not: {pattern: "^(postgres|pgbouncer|template[01]|pg)$|^pg_"}
+        app: {type: string, title: App, description: "[NAMESPACE/]NAME of the app that the portal gives this database when it is bound."}
   logins: {use: logins}
   extensions:
     type: array

@@ -156,7 +156,8 @@ users:
   sessions: [bash, /etc/postgresql/conf/report.sh, closing]
   internal: [auth.adminPassword, auth.replicationPassword]
   afterLeak: >-
-    With several servers or with metrics, the servers restart in turn for the new replication password. The certificate authority stays.
+    With several servers or with metrics, the servers restart in turn for the new replication password. Otherwise restart the service
+    to end open sessions of the superuser. The certificate authority stays.
 databases:
   delete: [bash, /etc/postgresql/conf/report.sh, drop]
 public: {endpoint: postgresql, uri: "postgresql://{username}@{host}:{port}/{database}?sslmode=verify-full&sslrootcert=ca.crt", requiresTlsInside: true}

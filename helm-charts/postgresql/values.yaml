@@ -27,7 +27,7 @@ auth:
   seed: ""                     # for rendering without cluster access: unset secrets are derived from it, the same on every render
 
 users: []                      # additional users: {name, access, database}; one that is removed is dropped
-databases: []                  # additional databases: {name}; one that is removed stays
+databases: []                  # additional databases: {name, app}; one that is removed stays
 logins: {}                     # written by the portal
 extensions: []                 # created in all these databases, such as vector, postgis or pg_trgm
 

@@ -49,8 +49,12 @@ def request_private(service: Service, user: User) -> Operation:
     def patch(row: Service) -> dict[str, Any]:
         if not selectors.is_outside(row):
             raise errors.NotPublishable(f"{row.name} is not public.")
-        is_open = find(row.values, "networkPolicy.clients") == "anywhere"
-        closed = {"networkPolicy": {"clients": None}} if is_open else {}
-        return {"service": dict.fromkeys(("type", "nodePort", "allowedAddresses")), **closed}
+        history = [row.values, *row.revisions.order_by("-number").values_list("values", flat=True)]
+        clients = (find(values, "networkPolicy.clients") for values in history)
+        before = next((one for one in clients if one != "anywhere"), None)
+        return {
+            "service": dict.fromkeys(("type", "nodePort", "allowedAddresses")),
+            "networkPolicy": {"clients": before},
+        }
 
     return service_requests.request_patch(service, user, "Make private", patch)

@@ -80,17 +80,19 @@ def request_user_deletion(service: Service, user: User, *, name: str) -> Operati
     if apps[name]:
         raise errors.in_use(f"The user {name}", (app.name for app in apps[name]), "Remove that binding first.")
     left = [one for one in merged_values(row)["users"] if one["name"] != name]
-    patch = rules.deleted(passwords(row), [name]) | {"users": left or None}
+    # A file or a rollback may list it again, and must not bring a password of before back.
+    unknown = rules.created(passwords(row), name, new_password())
+    patch = rules.deleted(passwords(row), [name]) | unknown | {"users": left or None}
     return _request_entry(row, user, f"Delete the user {name}", patch)
 
 
 @transaction.atomic
-def request_database(service: Service, user: User, *, name: str) -> Operation:
-    """Return the change that creates a database."""
+def request_database(service: Service, user: User, *, name: str, app: str = "") -> Operation:
+    """Return the change that creates a database; `app` gets it when it is bound."""
     row = _checked(service, "databases")
     if name in selectors.databases(row):
         raise errors.InvalidName.of_field("name", f"{row.name} has a database of this name.")
-    listed = [*merged_values(row)["databases"], {"name": name}]
+    listed = [*merged_values(row)["databases"], {"name": name} | ({"app": app} if app else {})]
     return _request_entry(row, user, f"Create the database {name}", {"databases": listed})
 
 
@@ -157,7 +159,8 @@ def _request(service: Service, user: User | None, kind: str, summary: str, given
 def remove_unused_logins() -> None:
     """Request the deletion of the users whose binding is gone. A busy service has its turn at a later call."""
     rows = Service.objects.filter(state=ServiceState.PRESENT, suspension="", values__has_key=logins.LOGINS)
-    rows = rows.filter(operation__state=State.SUCCEEDED).alias(text=Cast(f"values__{logins.LOGINS}", TextField()))
+    rows = rows.filter(operation__state=State.SUCCEEDED).exclude(operation__parent__state__in=ACTIVE)
+    rows = rows.alias(text=Cast(f"values__{logins.LOGINS}", TextField()))
     for service in rows.filter(text__contains='"app": "').select_related("version", "cluster").iterator(100):
         if not selectors.why_not(service) and (unused := _unused(service)):
             with suppress(UserFault):

@@ -1,4 +1,4 @@
-"""Refuses the changes that would undo a rotation, or that a rotation has made pointless."""
+"""Refuses the changes that would lock a bound service out or undo a rotation, or that a rotation has made pointless."""
 
 from __future__ import annotations
 
@@ -9,15 +9,23 @@ from services.core.actions.service_choices import Choice
 from services.core.models import Service
 from services.core.rules import logins
 from services.core.rules.guards import GuardRefusal
-from services.core.selectors.effective_values import merged_values
+from services.core.selectors.effective_values import merged, merged_values
 from services.logins import rules, selectors
 
-CODE = "access.rotated"
+CODE = "access.in_use"
 
 
 def refusals(service: Service, choice: Choice) -> Iterator[GuardRefusal]:
-    """Yield why a change of a service with rotated passwords or the logins of bindings is refused."""
-    if not selectors.declared(service) or not (entries := logins.entries(service.values)):
+    """Yield why a change of a service with users is refused."""
+    if not selectors.declared(service):
+        return
+    listed = [merged_values(service), merged(choice.version, choice.plan, choice.values)]
+    before, after = ({one["name"] for one in values.get("users") or []} for values in listed)
+    for name, apps in selectors.apps_by_user(service).items() if before - after else ():
+        if apps and name in before - after:
+            detail = f"{', '.join(app.name for app in apps)} is bound by the user {name}, which this would delete."
+            yield GuardRefusal(code=CODE, path="users", detail=detail, way="Keep the user, or remove that binding.")
+    if not (entries := logins.entries(service.values)):
         return
     if "users" not in choice.version.definition:
         detail = "That version knows neither rotated passwords nor the logins of bindings, so clients would be refused."

@@ -36,6 +36,12 @@ def access_of(entry: Values, levels: Mapping[str, Values]) -> str:
     return next((level for level, keys in levels.items() if given == keys), "custom" if given else "write")
 
 
+def database_of_app(merged: Values, home: str, namespace: str, name: str) -> str:
+    """Return the database that is meant for an app, or "". A plain name is in the namespace of that name, or `home`."""
+    names = {f"{namespace}/{name}", *([name] if namespace in (name, home) else [])}
+    return next((one["name"] for one in merged.get("databases") or [] if one.get("app") in names), "")
+
+
 def binding_user(namespace: str, name: str, taken: Collection[str]) -> str:
     """Return the name of a bound service's own user."""
     wanted = f"app-{name}"
@@ -59,12 +65,10 @@ def deleted(passwords: Passwords, users: Collection[str]) -> Patch:
     return _patch(dict.fromkeys(users), left)
 
 
-def opened(
-    values: Values, passwords: Passwords, users: Collection[str], new: Callable[[], str], *, anew: bool
-) -> Patch:
-    """Return the first phase. A user whose rotation was interrupted goes on with that, unless all begin `anew`."""
+def opened(values: Values, passwords: Passwords, users: Collection[str], new: Callable[[], str]) -> Patch:
+    """Return the first phase. A user whose rotation was interrupted goes on with that."""
     known = logins.entries(values)
-    due = [user for user in users if anew or "other" not in known.get(user, {})]
+    due = [user for user in users if "other" not in known.get(user, {})]
     fresh = {f"{user}.{other_slot(known.get(user, {}))}": new() for user in due}
     return _patch({user: {"other": OPENING} for user in due}, {**passwords, **fresh})
 
@@ -82,8 +86,8 @@ def closing(values: Values, users: Collection[str]) -> dict[str, str]:
     return {user: other_slot(known[user]) for user in users if known.get(user, {}).get("other") == CLOSING}
 
 
-def closed(values: Values, passwords: Passwords, users: Collection[str], now: str) -> Patch:
-    """Return the last phase."""
-    former = closing(values, users)
-    left = {key: text for key, text in passwords.items() if key not in {".".join(pair) for pair in former.items()}}
-    return _patch({user: {"other": None, "rotatedAt": now} for user in former}, left)
+def closed(values: Values, passwords: Passwords, users: Collection[str], new: Callable[[], str], now: str) -> Patch:
+    """Return the last phase. The former login gets a password that nobody knows, so its first one never returns."""
+    due = {user: entry for user, entry in logins.entries(values).items() if user in users and "other" in entry}
+    fresh = {f"{user}.{other_slot(entry)}": new() for user, entry in due.items()}
+    return _patch({user: {"other": None, "rotatedAt": now} for user in due}, {**passwords, **fresh})

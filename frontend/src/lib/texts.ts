@@ -50,8 +50,18 @@ export const operationVerbs = {
   rollback: { doing: 'Rolling back', done: 'is rolled back', undone: 'was not rolled back', noun: 'Roll back' },
   scale: { doing: 'Scaling', done: 'is scaled', undone: 'was not scaled', noun: 'Scale' },
   install_stack: { doing: 'Installing', done: 'is installed', undone: 'was not installed', noun: 'Install' },
-  rotate: { doing: 'Rotating passwords of', done: 'has new passwords', undone: 'did not finish its rotation', noun: 'Rotation' },
-  delete_database: { doing: 'Deleting a database of', done: 'has one database less', undone: 'still has the database', noun: 'Delete a database' },
+  rotate: {
+    doing: 'Rotating passwords of',
+    done: 'has new passwords',
+    undone: 'did not finish its rotation',
+    noun: 'Rotation',
+  },
+  delete_database: {
+    doing: 'Deleting a database of',
+    done: 'has one database less',
+    undone: 'still has the database',
+    noun: 'Delete a database',
+  },
   make_public: { doing: 'Opening', done: 'is public', undone: 'has no verified public address', noun: 'Make public' },
   check_import: {
     doing: 'Checking the source for',

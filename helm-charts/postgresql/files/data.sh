@@ -188,9 +188,9 @@ statements() {
 }
 text() { printf "'%s'" "${1//\'/\'\'}"; }
 name() { printf '"%s"' "${1//\"/\"\"}"; }
-# Takes a role, its password, and its attributes. Without a password it cannot log in.
+# Takes a role, its password, and its attributes. Without a password, its login stays as it is.
 role() {
-  local login=NOLOGIN
+  local login=
   [ -z "$2" ] || login="LOGIN PASSWORD $(text "$2")"
   echo "DO \$\$BEGIN IF NOT EXISTS (SELECT FROM pg_roles WHERE rolname = $(text "$1")) THEN CREATE ROLE $(name "$1"); END IF; END\$\$;"
   echo "ALTER ROLE $(name "$1") $login ${3:-};"
@@ -198,12 +198,11 @@ role() {
 
 # Gives a running primary the roles and passwords of the Secret, and the database.
 prepare() {
-  local stale database kind login user password auth=/etc/postgresql/auth
-  [ -e $auth/declarations ] || stop "the Secret is still that of an earlier version"
+  local stale database password='' auth=/etc/postgresql/auth
+  # From the first rotation on only declare.sh sets the user's logins, since this pod may be given the Secret late.
+  grep -qs "^login ${APP_USER:0:61}_b " $auth/declarations || password=$(<$auth/password)
   stale=$({
-    while read -r kind login user password; do
-      [ "$kind $user" != "login $APP_USER" ] || role "$login" "$password" "${APP_RIGHTS:-}"
-    done <$auth/declarations
+    role "$APP_USER" "$password" "${APP_RIGHTS:-}"
     role postgres "$(<$auth/admin-password)"
     role replicator "$(<$auth/replication-password)" REPLICATION
     # The privileges it needs to monitor the others and run pg_rewind.

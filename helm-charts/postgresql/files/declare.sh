@@ -47,19 +47,20 @@ COMMIT;
 SELECT format('CREATE DATABASE %I OWNER %I', name, owner) FROM databases WHERE name NOT IN (SELECT datname FROM pg_database) \gexec
 SELECT format('REVOKE ALL ON DATABASE %I FROM PUBLIC', name) FROM databases JOIN pg_database ON datname = name
   WHERE n > 1 AND datacl IS NULL AND datdba = quote_ident(owner)::regrole \gexec
--- One that was made by SQL has another owner, whose rights the declared owner needs.
-SELECT format('GRANT %I TO %I', rolname, owner) FROM databases JOIN pg_database ON datname = name JOIN pg_roles ON pg_roles.oid = datdba
-  WHERE n > 1 AND rolname <> owner AND NOT rolsuper \gexec
+SELECT format('DO $$BEGIN RAISE %L; END$$', format('The database %s was made by SQL. Roll back, or make %s the owner of it and of its tables.', name, owner))
+  FROM databases JOIN pg_database ON datname = name WHERE n > 1 AND datdba <> quote_ident(owner)::regrole \gexec
 SQL
 }
 
 # Takes a database: its extensions, and the rights of its readers and writers, also to what its owner creates later.
 inside() {
   sql "$1" <<'SQL'
-SELECT format('DO $$BEGIN RAISE %L; END$$', format('The server has no extension %s. %s', name, way)) FROM (
-  SELECT word[2], 'Remove it from extensions; that of pgvector is called vector.' FROM lines WHERE word[1] = 'extension'
-  UNION ALL SELECT extname, format('The database %s uses it: add it to extensions again.', current_database()) FROM pg_extension
-) AS needed(name, way) WHERE name NOT IN (SELECT name FROM pg_available_extensions) \gexec
+SELECT format('DO $$BEGIN RAISE %L; END$$', format('The server has no extension %s. Remove it from extensions; pgvector is called vector.', word[2]))
+  FROM lines WHERE word[1] = 'extension' AND word[2] NOT IN (SELECT name FROM pg_available_extensions) \gexec
+-- This pod has the image that the servers are getting.
+\set shipped `ls /usr/share/postgresql/*/extension/*.control 2>/dev/null || true`
+SELECT format('DO $$BEGIN RAISE %L; END$$', format('The database %s uses the extension %s. Add it to extensions again.', current_database(), extname))
+  FROM pg_extension WHERE :'shipped' <> '' AND strpos(:'shipped', '/' || extname || '.control') = 0 \gexec
 SELECT format('CREATE EXTENSION IF NOT EXISTS %I %s CASCADE', word[2], (SELECT 'SCHEMA public' FROM pg_available_extension_versions
   WHERE name = word[2] AND schema IS NULL LIMIT 1)) FROM lines WHERE word[1] = 'extension' ORDER BY n \gexec
 CREATE TEMP VIEW rights AS SELECT DISTINCT grouping, owner, CASE access WHEN 'read' THEN 'SELECT' ELSE 'SELECT, INSERT, UPDATE, DELETE' END AS tables,

@@ -103,8 +103,7 @@ class Duties:
             server.run("archive_again")
             self.led_timeline = status["timeline"]
         # Replicas restart first, and cannot log in with a new password until the primary has it.
-        files = sorted([*PASSWORDS.glob("*password"), *PASSWORDS.glob("declarations")])
-        passwords = [file.read_text() for file in files]
+        passwords = [file.read_text() for file in sorted(PASSWORDS.glob("*password"))]
         if is_new or passwords != self.passwords:
             self.passwords = passwords if server.run("prepare") else []
         if self.round % 3 == 0:

@@ -31,6 +31,16 @@ if [ -e $settings/hosts ]; then
   done &
 fi
 
+# PgBouncer checks a password only when its client connects. So the clients of a login that was closed or dropped are ended here.
+end_closed_clients() {
+  local open pooler=(psql -XAtq -F $'\t' -h "$socket" -p 6432 -U pgbouncer pgbouncer)
+  open=$(own "SELECT rolname FROM pg_roles WHERE rolcanlogin") || return
+  "${pooler[@]}" -P tuples_only=off -P footer=off -c "SHOW CLIENTS" 2>/dev/null | OPEN=$open$'\npgbouncer' perl -F'\t' -lane '
+    BEGIN { %open = map { $_ => 1 } split /\n/, $ENV{OPEN} } @at{@F} = 0 .. $#F, next if $. == 1;
+    print "KILL_CLIENT $1;" if !$open{$F[$at{user}]} && $F[$at{id}] =~ /^(\d+)$/' | "${pooler[@]}"
+}
+while [ -e $settings/pgbouncer.ini ] && sleep 10; do end_closed_clients || true; done &
+
 slow bash $settings/major.sh select_data
 
 touch "$VOLUME/fence.conf" || true  # PostgreSQL would log a missing file at each reload
@@ -73,7 +83,7 @@ prepare() {
     WHERE slot_type = 'physical' AND NOT active AND slot_name ~ '^(server|${servers//[.-]/_})_[0-9]+\$'" >/dev/null || true
   local applied='' now
   while true; do
-    now=$(cat /etc/postgresql/auth/{*password,declarations} | sha256sum) || true
+    now=$(cat /etc/postgresql/auth/*password | sha256sum) || true
     if [ "$now" != "$applied" ] && write_passfile && bash $settings/data.sh prepare; then applied=$now; rm -f /tmp/busy; fi
     sleep 5
   done

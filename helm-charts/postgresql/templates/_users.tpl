@@ -3,6 +3,17 @@
 {{- if or .Values.users .Values.databases .Values.logins .Values.extensions (include "common.remembered" (dict "context" . "key" "declares")) }}true{{ end -}}
 {{- end }}
 
+{{/* A JSON list of the databases' names, auth.database first. That of a binding's login stays while the login does. */}}
+{{- define "postgresql.databases" -}}
+{{- $names := list .Values.auth.database -}}
+{{- range .Values.databases -}}
+{{- if has .name $names }}{{ fail (printf "\n\nThe database %s is declared twice.\n" .name) }}{{ end -}}
+{{- $names = append $names .name -}}
+{{- end -}}
+{{- range .Values.logins }}{{ if and . .database }}{{ $names = append $names .database }}{{ end }}{{ end -}}
+{{- uniq $names | toJson -}}
+{{- end }}
+
 {{/*
 A JSON list of all users, that of auth.username first. Each has name, database, access, the keys of common.logins, and
 "login", the name of the role in its binding. "kept" is its password before any rotation.
@@ -13,11 +24,7 @@ A JSON list of all users, that of auth.username first. Each has name, database, 
 {{- range $name, $entry := .Values.logins -}}
 {{- if and $entry $entry.app }}{{ $listed = append $listed (dict "name" $name "access" "owner" "database" $entry.database) }}{{ end -}}
 {{- end -}}
-{{- $databases := list $main.database -}}
-{{- range .Values.databases -}}
-{{- if has .name $databases }}{{ fail (printf "\n\nThe database %s is declared twice.\n" .name) }}{{ end -}}
-{{- $databases = append $databases .name -}}
-{{- end -}}
+{{- $databases := include "postgresql.databases" . | fromJsonArray -}}
 {{- $seed := include "common.rotated" (dict "context" . "key" "seed" "password" (include "postgresql.adminPassword" .)) -}}
 {{- $found := list -}}
 {{- $taken := dict -}}
@@ -37,8 +44,8 @@ A JSON list of all users, that of auth.username first. Each has name, database, 
 {{/* The lines that files/declare.sh reads. */}}
 {{- define "postgresql.declarations" -}}
 database {{ .Values.auth.database }} {{ .Values.auth.username }}
-{{- range .Values.databases }}
-database {{ .name }} {{ .name }}_owner
+{{- range include "postgresql.databases" . | fromJsonArray | rest }}
+database {{ . }} {{ . }}_owner
 {{- end }}
 {{- range .Values.extensions }}
 extension {{ . }}

@@ -22,6 +22,17 @@ class CreateUserIn(NamedIn):
     database = serializers.CharField(max_length=63, default="", allow_blank=True, help_text="By default the main one.")
 
 
+class CreateDatabaseIn(NamedIn):
+    """A new database."""
+
+    app = serializers.RegexField(
+        r"^([a-z0-9-]{1,63}/)?[a-z0-9-]{1,63}$",
+        default="",
+        allow_blank=True,
+        help_text="[NAMESPACE/]NAME of the app whose next binding gets it, in place of the main database.",
+    )
+
+
 class RotateIn(In):
     """Whose password is rotated; by default the main user's."""
 

@@ -52,10 +52,10 @@ class DeleteUser(ApiView):
 class Databases(ApiView):
     """The databases of a service; the report `databases` lists them."""
 
-    @extend_schema(operation_id="databases_create", request=serializers.NamedIn, responses={202: OperationOut})
+    @extend_schema(operation_id="databases_create", request=serializers.CreateDatabaseIn, responses={202: OperationOut})
     def post(self, request: ApiRequest, id: UUID) -> Response:
         """Return the change that creates one."""
-        service, body = get_service(request.user, id, to="change"), self.read(serializers.NamedIn)
+        service, body = get_service(request.user, id, to="change"), self.read(serializers.CreateDatabaseIn)
         return self.accepted(OperationOut(actions.request_database(service, request.user, **body)).data)
 
 

@@ -28,11 +28,17 @@ def ensure_own_logins(run: Run, gateways: Gateways, service: Service) -> bool:
         step = f"login-{source.pk.hex[-12:]}"
         has_begun = any(one["name"] == step for one in run.steps)
         if has_begun or (before.get(key) != values["bindings"][key] and not _has_login(service, source)):
-            run.insert_steps([(step, f"Create its own login at {source.name}")], before="preflight")
+            title = f"Create its own login at {source.name}, for {_database(service, source) or 'the main database'}"
+            run.insert_steps([(step, title)], before="preflight")
             summary = f"Create a user for {service.namespace}/{service.name}"
             request = partial(_request, run, step, service, source, summary)
             children.delegate_in_turn(run, step, request, subject_id=source.pk, summary=summary)
     return bool(offering)
+
+
+def _database(service: Service, source: Service) -> str:
+    values = effective_values.merged_values(source)
+    return rules.database_of_app(values, source.namespace, service.namespace, service.name)
 
 
 def _has_login(service: Service, source: Service) -> bool:
@@ -43,7 +49,7 @@ def _has_login(service: Service, source: Service) -> bool:
 def _request(run: Run, step: str, service: Service, source: Service, summary: str) -> Operation | None:
     """Return the change of the source. If it takes none, the main user will do, unless the database is another."""
     has_user = bool(bindings.own_secret(service, source))
-    database = service.name if service.name in selectors.databases(source)[1:] else ""
+    database = _database(service, source)
 
     def patch(row: Service) -> rules.Patch:
         if bindings.own_secret(service, row):

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable
+from collections.abc import Callable, Sequence
 from functools import partial
 
 from django.utils import timezone
@@ -19,8 +19,10 @@ from services.core.actions.service_requests import request_patch, request_restar
 from services.core.errors import CommandRefused
 from services.core.models import Service
 from services.core.operations import children
+from services.core.operations.probing.probe_step import refresh_mounts
 from services.core.operations.procedures.pods import CommandTarget
 from services.core.operations.release.opened_release import opened_release
+from services.core.rules import logins
 from services.logins import actions, errors, rules, selectors
 
 STEPS = (
@@ -29,6 +31,7 @@ STEPS = (
     ("drain", "Wait until the former password is unused"),
     ("close", "End the former password"),
 )
+END_INTERRUPTED = ("end", "End the passwords of an interrupted rotation")
 DRAIN_SECONDS, DRAIN_SECONDS_AFTER_LEAK = 300, 30
 HOLD_SECONDS, RECHECK_SECONDS, ASK_SECONDS = 10, 10, 20
 
@@ -41,27 +44,31 @@ def rotate(run: Run) -> None:
     children.stop_if_requested(run)
     run.extend_deadline(60 * run.input["overlap"], "overlap")
 
-    def opened(row: Service) -> rules.Patch:
-        return rules.opened(row.values, actions.passwords(row), users, actions.new_password, anew=is_leak)
+    def closed(row: Service, internal: Sequence[str] = ()) -> rules.Patch:
+        passwords = actions.passwords(row) | {path: actions.new_password() for path in internal}
+        now = format_time(timezone.now(), numeric_offset=True)
+        return rules.closed(row.values, passwords, users, actions.new_password, now)
 
-    def closed(row: Service) -> rules.Patch:
-        fresh = {path: actions.new_password() for path in ("seed", *selectors.declared(row).get("internal", ()))}
-        passwords = actions.passwords(row) | (fresh if is_leak else {})
-        return rules.closed(row.values, passwords, users, format_time(timezone.now(), numeric_offset=True))
-
+    service = _service(run)
+    internal = ("seed", *selectors.declared(service).get("internal", ())) if is_leak else ()
+    is_interrupted = any("other" in entry for entry in logins.entries(service.values).values())
+    if is_leak and is_interrupted and not children.find(run):
+        run.insert_steps([END_INTERRUPTED], before="open")
     try:
-        _change(run, "open", opened)
+        if run.steps[0]["name"] == END_INTERRUPTED[0]:
+            _change(run, END_INTERRUPTED[0], closed)
+        _change(run, "open", lambda row: rules.opened(row.values, actions.passwords(row), users, actions.new_password))
         _change(run, "switch", lambda row: rules.switched(row.values, users))
         if not run.is_done("drain"):
             _restart_apps(run, _apps(run))
             with run.step("drain"):
                 _drain(run)
-        _change(run, "close", closed)
+        _change(run, "close", partial(closed, internal=internal))
     except OperationFailed as failure:
         error = failure.as_error()
         words = {key: error[key] for key in ("code", "title", "whose")}
         raise OperationFailed(error["detail"], kept=errors.BOTH_WORK, **words) from failure
-    if is_leak and (note := selectors.declared(_service(run)).get("afterLeak")):
+    if is_leak and (note := selectors.declared(service).get("afterLeak")):
         run.log(note, level="warning", step="close")
 
 
@@ -77,7 +84,7 @@ def _apps(run: Run) -> list[Service]:
 
 
 def _change(run: Run, step: str, patch: Callable[[Service], rules.Patch]) -> None:
-    summary = f"Rotation: {dict(STEPS)[step].lower()}"
+    summary = f"Rotation: {dict([*STEPS, END_INTERRUPTED])[step].lower()}"
     children.delegate_in_turn(run, step, lambda: request_patch(_service(run), None, summary, patch), summary=summary)
 
 
@@ -101,6 +108,9 @@ def _restart_apps(run: Run, apps: list[Service]) -> None:
 def _drain(run: Run) -> None:
     """Wait for the overlap, and for a limited time while the former password is in use."""
     if "drains_since" not in run.checkpoint:
+        with opened_release(run) as (service, gateways, _):  # its consoles and reports log in with mounted passwords
+            for pod in CommandTarget.of(gateways.kubernetes, service, "").all():
+                refresh_mounts(gateways, service, pod["metadata"]["name"])
         run.save_checkpoint(drains_since=timezone.now().isoformat())
     since, overlap = parse_time(run.checkpoint["drains_since"]) or timezone.now(), 60 * run.input["overlap"]
     if (left := overlap - (timezone.now() - since).total_seconds()) > 0:

@@ -7,6 +7,7 @@ import socket
 import ssl
 import threading
 from contextlib import closing, suppress
+from select import select
 from urllib.parse import urlsplit
 
 import psycopg2
@@ -128,7 +129,9 @@ def test_one_server_gets_users_databases_a_pooler_and_a_public_address(aw, kubec
     done(aw, "databases", "create", name, "shop")
     done(aw, "users", "create", name, "shop", "--access", "owner", "--database", "shop")
     assert "shop_owner" in aw.run("connect", name, "--database", "shop", "--exec", "psql", "-Atc", "SELECT user")
-    done(aw, "users", "rotate", name, "--all")
+    with closing(outside.connect(reader, port=6432)) as idle:
+        done(aw, "users", "rotate", name, "--all")
+        aw.wait_for(lambda: select([idle], [], [], 0)[0], 20, "the pooler ends the client of a closed login")
     assert [outside.answers(login, port=port) for login in (main, reader) for port in (5432, 6432)] == [None] * 4
     assert outside.sql(outside.login(), "SELECT current_user, id FROM later", port=6432) == [("app", 1)]
     assert outside.answers(outside.login("--user", "report_reader"), "SELECT id FROM later")

@@ -54,7 +54,7 @@ def test_no_request_fails_in_ten_rotations_and_the_login_goes_with_its_binding(a
         return {user["name"]: [app["name"] for app in user["used_by"]] for user in aw.json("users", "list", files)}
 
     (values := tmp_path / "values.json").write_text(json.dumps(VALUES))
-    done(aw, "install", "postgresql", files, *SMALL, "--set", f"databases[0].name={name}")
+    done(aw, "install", "postgresql", files, *SMALL, "--set", f"databases[0].name={name},databases[0].app={name}")
     server = kubectl("-n", files, "get", "pod", f"{files}-0", "-o", "jsonpath={.metadata.uid}")
     done(aw, "install", "webapp", name, *SMALL, "--values", str(values), "--bind", files)
     user, where = f"app-{name}", node_port(kubectl, name)

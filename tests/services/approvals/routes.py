@@ -19,6 +19,7 @@ from services.core.models import Service
 from services.imports.models import ServiceImport
 from services.standbys.models import Standby
 from tests.services.approvals.conftest import Company
+from tests.services.logins.conftest import with_users
 from tests.support import factories, fakes
 
 ORG, SERVICE, CLUSTER = "organizations/<slug:org>/", "services/<uuid:service>/", "clusters/<uuid:cluster>/"
@@ -144,6 +145,11 @@ def _importing(company: Company) -> None:
     company.declare(**{"import": [{"schemes": ["sql"], "files": [], "command": "import"}]})
 
 
+def _with_users(company: Company) -> None:
+    with_users(company.world.version)
+    _set(company, values={"users": [{"name": "bi"}], "service": {"type": "NodePort"}})
+
+
 def _copied(company: Company) -> None:
     ServiceImport.objects.create(service=company.db, stage="copied", source="sql://db.example.com/shop")
 
@@ -239,6 +245,13 @@ HELD: dict[Key, Call] = {
     (f"{SERVICE}model-versions/promote/", "post"): Call({"version": 1}, _model),
     (f"{SERVICE}import/", "post"): Call({"uri": "sql://shop:hunter2@db.example.com/shop"}, _importing),
     (f"{SERVICE}import/finish/", "post"): Call({}, _copied),
+    (f"{SERVICE}users/", "post"): Call({"name": "etl"}, _with_users),
+    (f"{SERVICE}users/rotate/", "post"): Call({}, _with_users),
+    (f"{SERVICE}users/delete/", "post"): Call({"name": "bi"}, _with_users),
+    (f"{SERVICE}databases/", "post"): Call({"name": "shop"}, _with_users),
+    (f"{SERVICE}databases/delete/", "post"): Call({"name": "a", "confirm": "a", "skip_backup": True}, _with_users),
+    (f"{SERVICE}public/", "post"): Call({"allowed": ["203.0.113.7"]}, _with_users),
+    (f"{SERVICE}public/", "delete"): Call({}, _with_users),
     (f"{SERVICE}standbys/", "post"): Call(TO_STAGING, Company.archive),
     (f"{SERVICE}standbys/promote/", "post"): Call({}, _at_standby),
     (f"{SERVICE}standbys/release/", "post"): Call(CONFIRM, _former_primary),
@@ -309,6 +322,7 @@ EXEMPT: dict[Key, str] = {
     (f"{SERVICE}model-versions/approve/", "post"): "the gate counts two people",
     (f"{SERVICE}deploy-on-push/webhook/", "post"): "turning it on and reading its secret are held",
     (f"{CLUSTER}releases/", "get"): "it lists Helm releases without their values",
+    (f"{SERVICE}reports/<slug:name>/cancel/", "post"): "it stops a statement, as a restart would",
     (f"{SERVICE}import/file/", "put"): "only an import that was approved waits for a file",
     (f"{ORG}uploads/", "post"): "an upload runs only once values name it",
     (f"{ORG}fetch/", "post"): "it reads a chart from a repository",

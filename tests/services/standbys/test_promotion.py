@@ -30,6 +30,7 @@ from services.standbys.operations import failures, lag
 from tests.catalog.archives import chart
 from tests.services.core.operations import conftest as core
 from tests.services.core.operations.conftest import Killed, World, cell, due, work, world  # noqa: F401
+from tests.services.logins.conftest import with_users
 from tests.support import factories, fakes
 
 pytestmark = pytest.mark.django_db(transaction=True)
@@ -157,6 +158,17 @@ def test_a_promotion_is_probed_once_the_standby_takes_writes(pair: Pair) -> None
     pair.failing.add("probe")
     ended = pair.end(pair.promote())
     assert (ended.error["code"], probed, pair.writers()) == ("probe.failed", [True], ["copy"])
+
+
+def test_a_promoted_standby_has_the_users_and_passwords_that_its_source_has_by_then(pair: Pair) -> None:
+    with_users(pair.world.version)
+    pair.world.version.definition["standby"]["takesOver"] = ["users", "logins", "auth.loginPasswords"]
+    pair.world.version.save()
+    for path, body in (("users", {"name": "bi"}), ("users/rotate", {})):
+        assert pair.end(pair.post(pair.source, path, **body)).state == "succeeded"
+    assert pair.end(pair.promote()).state == "succeeded"
+    theirs, own = ((one.values, one.secrets["auth.loginPasswords"]) for one in (pair.source, pair.standby))
+    assert (own, list(own[0]["logins"])) == (theirs, ["app"])
 
 
 def test_a_major_upgrade_warns_of_a_standby_until_it_is_promoted(pair: Pair) -> None:

@@ -106,17 +106,18 @@ def list_databases(name: ServiceName, cluster: ClusterOfService = "", namespace:
 def create_database(
     name: ServiceName,
     database: DatabaseName,
+    app: Annotated[str, typer.Option("--for", help="[NAMESPACE/]NAME of the app that gets it when it is bound.")] = "",
     cluster: ClusterOfService = "",
     namespace: Namespace = "",
     wait: WaitForEnd = True,
     timeout: Timeout = 900,
 ) -> int:
-    """Create a database. An app of the same name gets it when it is bound to the service."""
+    """Create a database."""
     client = connected()
     service = client.service(name, cluster, namespace)
     done = f"Give it a user: anywhere users create {name} USER --database {database} --access owner"
-    operation = client.post(f"services/{service['id']}/databases/", {"name": database})
-    return output.follow(client, operation, wait, timeout, done)
+    operation = client.post(f"services/{service['id']}/databases/", {"name": database, "app": app})
+    return output.follow(client, operation, wait, timeout, "" if app else done)
 
 
 @databases_app.command("delete")

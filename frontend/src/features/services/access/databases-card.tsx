@@ -16,6 +16,7 @@ import { useService } from '../use-service'
 function CreateDialog({ onClose }: { onClose: () => void }): ReactElement {
   const { service, org } = useService()
   const [name, setName] = useState('')
+  const [app, setApp] = useState('')
   const create = useCreateDatabase(service.id)
   const follow = useFollow(org)
   return (
@@ -26,17 +27,24 @@ function CreateDialog({ onClose }: { onClose: () => void }): ReactElement {
       disabled={!name}
       busy={create.isPending}
       onClose={onClose}
-      onConfirm={() => follow(create.mutateAsync(name))}
+      onConfirm={() => follow(create.mutateAsync({ name, app }))}
     >
       <Field
         label="Name"
         autoComplete="off"
-        help="An app of the same name gets this database when you bind it. Otherwise create a user for it."
         errors={fieldErrors(create.error).name}
         value={name}
         onChange={({ target }) => setName(target.value)}
       />
-      <FormProblem error={create.error} fields={['name']} />
+      <Field
+        label="For the app (optional)"
+        autoComplete="off"
+        help="Its name, or NAMESPACE/NAME. It gets this database when you bind it. Without an app, create a user next."
+        errors={fieldErrors(create.error).app}
+        value={app}
+        onChange={({ target }) => setApp(target.value)}
+      />
+      <FormProblem error={create.error} fields={['name', 'app']} />
     </ConfirmDialog>
   )
 }

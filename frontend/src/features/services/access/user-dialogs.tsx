@@ -100,7 +100,11 @@ export function UserCredentialsDialog({ user, onClose }: Closing & { user: Servi
 }
 
 /** Without a user, everything is rotated, as after a leak. */
-export function RotateDialog({ user, users, onClose }: Closing & { user?: ServiceUser; users: ServiceUsers }): ReactElement {
+export function RotateDialog({
+  user,
+  users,
+  onClose,
+}: Closing & { user?: ServiceUser; users: ServiceUsers }): ReactElement {
   const { service, org } = useService()
   const [overlap, setOverlap] = useState('0')
   const rotate = useRotate(service.id)

@@ -25,7 +25,7 @@ export const useDeleteUser = (id: string) =>
   useRequest((name: string) => api.post('/services/{id}/users/delete/', { path: { id }, body: { name } }))
 
 export const useCreateDatabase = (id: string) =>
-  useRequest((name: string) => api.post('/services/{id}/databases/', { path: { id }, body: { name } }))
+  useRequest((body: { name: string; app: string }) => api.post('/services/{id}/databases/', { path: { id }, body }))
 
 export const useDeleteDatabase = (id: string) =>
   useRequest((body: { name: string; confirm: string; skip_backup: boolean }) =>

@@ -33,7 +33,9 @@ function PublicDialog({ access, onClose }: Props & { onClose: () => void }): Rea
       onConfirm={() => follow(open.mutateAsync(allowed))}
     >
       <div className="stack">
-        <p>It gets a load balancer, which your cloud may charge for, and TLS is required. The servers may restart once.</p>
+        <p>
+          It gets a load balancer, which your cloud may charge for, and TLS is required. The servers may restart once.
+        </p>
         {access.requires_tls_inside && (
           <p>
             Clients inside the cluster then need TLS too. Most use it by themselves, but node-postgres does not. Running
