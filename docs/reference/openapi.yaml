@@ -11134,7 +11134,7 @@ paths:
         content:
           application/json:
             schema:
-              $ref: '#/components/schemas/NamedRequest'
+              $ref: '#/components/schemas/CreateDatabaseRequest'
         required: true
       security:
       - token: []
@@ -18944,6 +18944,26 @@ components:
       - disk
       - gpu
       type: string
+    CreateDatabaseRequest:
+      type: object
+      description: A new database.
+      properties:
+        name:
+          type: string
+          minLength: 1
+          maxLength: 63
+        app:
+          description: '[NAMESPACE/]NAME of the app whose next binding gets it, in
+            place of the main database.'
+          oneOf:
+          - type: string
+            default: ''
+            pattern: ^([a-z0-9-]{1,63}/)?[a-z0-9-]{1,63}$
+          - type: string
+            maxLength: 0
+      required:
+      - name
+      additionalProperties: false
     CreateStandbyRequest:
       type: object
       description: Where the standby runs. By default it has the name and namespace

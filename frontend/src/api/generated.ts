@@ -6154,6 +6154,12 @@ export interface components {
         };
         /** @enum {string} */
         CostUnitEnum: "cpu" | "memory" | "disk" | "gpu";
+        /** @description A new database. */
+        CreateDatabaseRequest: {
+            name: string;
+            /** @description [NAMESPACE/]NAME of the app whose next binding gets it, in place of the main database. */
+            app?: string;
+        };
         /** @description Where the standby runs. By default it has the name and namespace of its source. */
         CreateStandbyRequest: {
             /** @description Its id or name. */
@@ -20478,7 +20484,7 @@ export interface operations {
         };
         requestBody: {
             content: {
-                "application/json": components["schemas"]["NamedRequest"];
+                "application/json": components["schemas"]["CreateDatabaseRequest"];
             };
         };
         responses: {
