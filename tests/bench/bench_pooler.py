@@ -1,4 +1,4 @@
-"""pgbench with 1,000 clients through the pooler of the small plan, compared with a bare PgBouncer before the same server.
+"""pgbench with 1,000 clients through the pooler of the small plan, beside a bare PgBouncer for the same server.
 
 On the cluster of $KUBECONFIG, with Debian's packages postgresql and pgbouncer. Neither side uses TLS.
 """
