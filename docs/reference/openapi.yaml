@@ -11152,56 +11152,6 @@ paths:
               schema:
                 $ref: '#/components/schemas/Problem'
           description: A refusal, with a stable code.
-  /api/v1/services/{id}/databases/delete/:
-    post:
-      operationId: databases_delete
-      description: Return the operation that takes a backup and deletes it.
-      parameters:
-      - in: header
-        name: Idempotency-Key
-        schema:
-          type: string
-          minLength: 1
-          maxLength: 200
-          pattern: ^[ -~]+$
-        description: The same key with the same body replays the first response, for
-          24 hours.
-      - in: header
-        name: If-Match
-        schema:
-          type: string
-        description: The ETag of this resource or, for an action, of its parent resource.
-          If the ETag has changed, the response is 412.
-      - in: path
-        name: id
-        schema:
-          type: string
-          format: uuid
-        required: true
-      tags:
-      - logins
-      requestBody:
-        content:
-          application/json:
-            schema:
-              $ref: '#/components/schemas/DeleteDatabaseRequest'
-        required: true
-      security:
-      - token: []
-      - cookieAuth: []
-      responses:
-        '202':
-          content:
-            application/json:
-              schema:
-                $ref: '#/components/schemas/Operation'
-          description: ''
-        default:
-          content:
-            application/problem+json:
-              schema:
-                $ref: '#/components/schemas/Problem'
-          description: A refusal, with a stable code.
   /api/v1/services/{id}/delete-data/:
     post:
       operationId: services_delete_data
@@ -11236,6 +11186,56 @@ paths:
           application/json:
             schema:
               $ref: '#/components/schemas/DeleteDataRequest'
+        required: true
+      security:
+      - token: []
+      - cookieAuth: []
+      responses:
+        '202':
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/Operation'
+          description: ''
+        default:
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+          description: A refusal, with a stable code.
+  /api/v1/services/{id}/delete-database/:
+    post:
+      operationId: databases_delete
+      description: Return the operation that takes a backup and deletes it.
+      parameters:
+      - in: header
+        name: Idempotency-Key
+        schema:
+          type: string
+          minLength: 1
+          maxLength: 200
+          pattern: ^[ -~]+$
+        description: The same key with the same body replays the first response, for
+          24 hours.
+      - in: header
+        name: If-Match
+        schema:
+          type: string
+        description: The ETag of this resource or, for an action, of its parent resource.
+          If the ETag has changed, the response is 412.
+      - in: path
+        name: id
+        schema:
+          type: string
+          format: uuid
+        required: true
+      tags:
+      - logins
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: '#/components/schemas/DeleteDatabaseRequest'
         required: true
       security:
       - token: []

@@ -370,7 +370,7 @@ CASES: dict[tuple[str, str], str] = {
     ("services/<uuid:service>/users/rotate/", "post"): CHANGE,
     ("services/<uuid:service>/users/delete/", "post"): CHANGE,
     ("services/<uuid:service>/databases/", "post"): CHANGE,
-    ("services/<uuid:service>/databases/delete/", "post"): CHANGE,
+    ("services/<uuid:service>/delete-database/", "post"): CHANGE,
     ("services/<uuid:service>/reports/", "get"): VIEW,
     ("services/<uuid:service>/reports/<slug:name>/", "get"): VIEW,
     ("services/<uuid:service>/reports/<slug:name>/cancel/", "post"): OPERATE,

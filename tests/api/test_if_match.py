@@ -18,7 +18,10 @@ NOTHING_READABLE_CHANGES = (
     "/inspect/", "/received/", "/test/", "/names/", "/reveal/", "/open/", "/plan/", "/preflight/", "/corrections/",
     "/policies/preview/", "/recovery-key/", "/device/review/",
 )  # fmt: skip
-READ_FROM_A_CLUSTER = ("/adopt/", ">/practice/", "/healing/revert/", "/healing/accept/", "/healing/repair/")
+READ_FROM_A_CLUSTER = (
+    "/adopt/", ">/practice/", "/healing/revert/", "/healing/accept/", "/healing/repair/", "/import/file/",
+    "/reports/<slug:name>/cancel/",
+)  # fmt: skip
 BODIES = {
     "/move/": {"cluster": "west"},
     "/channel/": {"channel": ""},

@@ -20,7 +20,10 @@ ORGANIZATION = "organizations/<slug:org>/"
 WITH_A_LIMIT = {
     *((ORGANIZATION + path, "get") for path in ("", "clusters/", "stacks/", "backup-storage/", "verifications/")),
     *((ORGANIZATION + path, "get") for path in ("services/", "services/summaries/", "services/bindable/")),
-    *((ORGANIZATION + path, "get") for path in ("operations/", "operations/summaries/", "approvals/")),
+    *(
+        (ORGANIZATION + path, "get")
+        for path in ("operations/", "operations/summaries/", "approvals/", "import-packages/")
+    ),
     *((ORGANIZATION + path, "post") for path in ("services/", "stacks/", "preflight/", "fetch/", "uploads/")),
     (ORGANIZATION + "apply/", "post"),
 }

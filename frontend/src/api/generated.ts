@@ -3416,23 +3416,6 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
-    "/api/v1/services/{id}/databases/delete/": {
-        parameters: {
-            query?: never;
-            header?: never;
-            path?: never;
-            cookie?: never;
-        };
-        get?: never;
-        put?: never;
-        /** @description Return the operation that takes a backup and deletes it. */
-        post: operations["databases_delete"];
-        delete?: never;
-        options?: never;
-        head?: never;
-        patch?: never;
-        trace?: never;
-    };
     "/api/v1/services/{id}/delete-data/": {
         parameters: {
             query?: never;
@@ -3444,6 +3427,23 @@ export interface paths {
         put?: never;
         /** @description Return the operation that deletes the volumes and passwords of an uninstalled service now. */
         post: operations["services_delete_data"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/services/{id}/delete-database/": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** @description Return the operation that takes a backup and deletes it. */
+        post: operations["databases_delete"];
         delete?: never;
         options?: never;
         head?: never;
@@ -20507,7 +20507,7 @@ export interface operations {
             };
         };
     };
-    databases_delete: {
+    services_delete_data: {
         parameters: {
             query?: never;
             header?: {
@@ -20523,7 +20523,7 @@ export interface operations {
         };
         requestBody: {
             content: {
-                "application/json": components["schemas"]["DeleteDatabaseRequest"];
+                "application/json": components["schemas"]["DeleteDataRequest"];
             };
         };
         responses: {
@@ -20546,7 +20546,7 @@ export interface operations {
             };
         };
     };
-    services_delete_data: {
+    databases_delete: {
         parameters: {
             query?: never;
             header?: {
@@ -20562,7 +20562,7 @@ export interface operations {
         };
         requestBody: {
             content: {
-                "application/json": components["schemas"]["DeleteDataRequest"];
+                "application/json": components["schemas"]["DeleteDatabaseRequest"];
             };
         };
         responses: {

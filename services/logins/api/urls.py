@@ -9,5 +9,5 @@ urlpatterns = [
     path("services/<uuid:id>/users/rotate/", views.RotatePassword.as_view()),
     path("services/<uuid:id>/users/delete/", views.DeleteUser.as_view()),
     path("services/<uuid:id>/databases/", views.Databases.as_view()),
-    path("services/<uuid:id>/databases/delete/", views.DeleteDatabase.as_view()),
+    path("services/<uuid:id>/delete-database/", views.DeleteDatabase.as_view()),
 ]

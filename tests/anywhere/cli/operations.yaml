@@ -110,7 +110,7 @@ commands:
   databases create: [databases_create]
   databases delete: [databases_delete]
   databases list: [reports_show]
-  report: [reports_list, reports_show, reports_cancel]
+  report: [reports_list, reports_cancel]
   services public: [public_show, public_open, public_close]
   users create: [users_create]
   users delete: [users_delete]
@@ -143,7 +143,6 @@ commands:
   policies pause: [organizations_automation, organizations_pause_automation, clusters_automation,
     clusters_pause_automation]
   policies remove: [policies_remove]
-  policies rotate: [services_add_policy, services_preview_policy]
   policies schedule: [services_add_policy, services_preview_policy]
   prices list: [prices_list]
   prices remove: [prices_remove]

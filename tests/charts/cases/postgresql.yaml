@@ -11,8 +11,7 @@ restarts:
   - {pooler: {enabled: true}}
   - {extensions: [vector]}
 quiet:
-  - {users: [{name: shop}], databases: [{name: shop}], extensions: [pg_trgm]}
-  - {logins: {app: {slot: b}}, auth: {loginPasswords: '{"app.b": "A-new-one", "auth.adminPassword": "Another-one"}'}}
+  - {auth: {loginPasswords: '{"auth.adminPassword": "A-rotated-one", "auth.replicationPassword": "Another-one"}'}}
   - {networkPolicy: {clients: anywhere}}
   - {persistence: {size: 20Gi}}
 refused:

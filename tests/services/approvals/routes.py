@@ -249,7 +249,7 @@ HELD: dict[Key, Call] = {
     (f"{SERVICE}users/rotate/", "post"): Call({}, _with_users),
     (f"{SERVICE}users/delete/", "post"): Call({"name": "bi"}, _with_users),
     (f"{SERVICE}databases/", "post"): Call({"name": "shop"}, _with_users),
-    (f"{SERVICE}databases/delete/", "post"): Call({"name": "a", "confirm": "a", "skip_backup": True}, _with_users),
+    (f"{SERVICE}delete-database/", "post"): Call({"name": "a", "confirm": "a", "skip_backup": True}, _with_users),
     (f"{SERVICE}public/", "post"): Call({"allowed": ["203.0.113.7"]}, _with_users),
     (f"{SERVICE}public/", "delete"): Call({}, _with_users),
     (f"{SERVICE}standbys/", "post"): Call(TO_STAGING, Company.archive),

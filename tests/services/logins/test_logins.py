@@ -142,13 +142,13 @@ def test_a_database_is_deleted_only_without_users_and_after_its_name_and_a_word_
     db, ran = team.world.installed("db", values={"databases": [{"name": "shop"}]}), []
     team.post(db, "users", name="shop", database="shop")
     asked = {"name": "shop", "confirm": "shop", "skip_backup": True}
-    assert team.post(db, "databases/delete", **asked) == "access.not_possible"
+    assert team.post(db, "delete-database", **asked) == "access.not_possible"
     team.post(db, "users/delete", name="shop")
     refused = [asked | {"confirm": ""}, asked | {"skip_backup": False}, asked | {"name": "app", "confirm": "app"}]
-    assert all(isinstance(team.post(db, "databases/delete", **body), str) for body in refused)
+    assert all(isinstance(team.post(db, "delete-database", **body), str) for body in refused)
     with_pod(team)
     team.world.cell.commands = lambda namespace, pod, command: ran.append(command) or SimulatedResult(0, 0, [])
-    assert (team.post(db, "databases/delete", **asked).state, ran, db.values) == ("succeeded", [["drop", "shop"]], {})
+    assert (team.post(db, "delete-database", **asked).state, ran, db.values) == ("succeeded", [["drop", "shop"]], {})
 
 
 def test_a_schedule_rotates_only_the_users_of_bound_services(team):

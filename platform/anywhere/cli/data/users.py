@@ -137,4 +137,4 @@ def delete_database(
     if not yes:
         danger = "No backup is taken first." if skip_backup else "Only a restore of the backup brings its data back."
         output.confirm(f"Delete the database {database} of {service['name']}", danger)
-    return output.follow(client, client.post(f"services/{service['id']}/databases/delete/", body), wait, timeout)
+    return output.follow(client, client.post(f"services/{service['id']}/delete-database/", body), wait, timeout)

@@ -29,5 +29,5 @@ export const useCreateDatabase = (id: string) =>
 
 export const useDeleteDatabase = (id: string) =>
   useRequest((body: { name: string; confirm: string; skip_backup: boolean }) =>
-    api.post('/services/{id}/databases/delete/', { path: { id }, body }),
+    api.post('/services/{id}/delete-database/', { path: { id }, body }),
   )
