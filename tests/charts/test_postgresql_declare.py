@@ -8,6 +8,7 @@ from contextlib import closing
 import psycopg2
 import pytest
 
+from anywhere.kubernetes.objects import secret_entries
 from anywhere.launcher.paths import ROOT
 from tests.support.import_sources import PASSWORD, PROGRAMS, needs_postgresql, outside_server
 
@@ -100,6 +101,17 @@ def test_the_second_login_is_the_user_with_its_settings_and_the_first_one_ends(d
     assert seen == [("app", '"Odd, one", public')]
     with pytest.raises(psycopg2.OperationalError):
         declare.connect("app")
+
+
+@pytest.mark.parametrize(("slot", "open_login", "closed_login"), [("a", "app", "app_b"), ("b", "app_b", "app")])
+def test_the_chart_declares_a_former_login_as_closed(declare, packed, write_values, slot, open_login, closed_login):
+    values = {"logins": {"app": {"slot": slot}}, "auth": {"loginPasswords": '{"app.a": "first", "app.b": "first"}'}}
+    secrets = [
+        secret_entries(one) for one in packed("postgresql").render(write_values(values)) if one["kind"] == "Secret"
+    ]
+    declare(next(entries["declarations"] for entries in secrets if "declarations" in entries))
+    state = declare.server.sql("SELECT rolname, rolcanlogin, rolpassword IS NULL FROM pg_authid", "postgres")
+    assert {(open_login, True, False), (closed_login, False, True)} <= set(state)
 
 
 def test_an_extension_that_the_server_lacks_is_named(declare):

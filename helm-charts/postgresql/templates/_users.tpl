@@ -52,9 +52,9 @@ extension {{ . }}
 {{- end }}
 {{- range include "postgresql.users" . | fromJsonArray }}
 user {{ .name }} {{ .database }} {{ .access }}
-login {{ .name }} {{ .name }} {{ .open.a }}
+login {{ .name }} {{ .name }} {{ get .open "a" }}
 {{- if hasKey $.Values.logins .name }}
-login {{ trunc 61 .name }}_b {{ .name }} {{ .open.b }}
+login {{ trunc 61 .name }}_b {{ .name }} {{ get .open "b" }}
 {{- end }}
 {{- end }}
 {{ end }}
