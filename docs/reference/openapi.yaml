@@ -12142,6 +12142,11 @@ paths:
         required: true
       tags:
       - imports
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: '#/components/schemas/EmptyRequest'
       security:
       - token: []
       - cookieAuth: []

@@ -10,6 +10,7 @@ from rest_framework.response import Response
 
 from anywhere.accounts.access import get_organization
 from anywhere.lib.api import parsers
+from anywhere.lib.api.serializers import EmptyIn
 from anywhere.lib.api.views import ApiRequest, ApiView
 from anywhere.operations.api.serializers import OperationOut
 from services.core.access import get_service
@@ -68,10 +69,11 @@ class ImportFile(ApiView):
 class FinishImport(ApiView):
     """The end of an import."""
 
-    @extend_schema(operation_id="imports_finish", request=None, responses={202: OperationOut})
+    @extend_schema(operation_id="imports_finish", request=EmptyIn, responses={202: OperationOut})
     def post(self, request: ApiRequest, id: UUID) -> Response:
         """Return the operation that stops the source's writes, copies the rest and compares."""
         service = get_service(request.user, id, to="change")
+        self.read(EmptyIn)
         return self.accepted(OperationOut(actions.request_finish(service, request.user)).data)
 
 

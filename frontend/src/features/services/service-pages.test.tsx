@@ -1134,3 +1134,29 @@ test('a restart is confirmed first and sends the displayed generation as If-Matc
   await waitFor(() => expect(path()).toBe('/o/tern/operations/o9'))
   expect(calls.map((call) => call.headers.get('If-Match'))).toEqual(['"1"'])
 })
+
+describe('the Access tab', () => {
+  const main = { name: 'app', access: 'owner', database: 'app', origin: 'main', rotated_at: null, is_rotating: false }
+  const users = { refusal: '', levels: ['read', 'write'], databases: ['app'], after_leak: '' }
+
+  test('a rotation names the services that will restart, and the main user cannot be deleted', async () => {
+    given({ has_access: true })
+    answer('get', 'services/s1/users/', { ...users, results: [{ ...main, used_by: [{ id: 's2', name: 'shop' }] }] })
+    answer('get', 'services/s1/policies/', { policies: [], options: {}, actions: [], pause: null })
+    const sent: unknown[] = []
+    server.use(
+      http.post('*/api/v1/services/s1/users/rotate/', async ({ request }) => {
+        sent.push(await request.json())
+        return HttpResponse.json(problem(409, 'access.not_possible', 'This is not possible now'), { status: 409 })
+      }),
+    )
+    const { user } = await renderAt('/o/tern/services/s1/access')
+    await user.click(await screen.findByRole('button', { name: 'Rotate app' }))
+    const dialog = within(await screen.findByRole('dialog'))
+    expect(dialog.getByText(/shop will restart with it/)).toBeVisible()
+    await user.click(dialog.getByRole('button', { name: 'Rotate' }))
+    await dialog.findByText('This is not possible now')
+    expect(sent).toEqual([{ name: 'app', everything: false, overlap_minutes: 0 }])
+    expect(screen.queryByText('Delete')).toBeNull()
+  })
+})
