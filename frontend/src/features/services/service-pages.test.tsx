@@ -1147,11 +1147,11 @@ describe('the Access tab', () => {
     server.use(
       http.post('*/api/v1/services/s1/users/rotate/', async ({ request }) => {
         sent.push(await request.json())
-        return HttpResponse.json(problem(409, 'access.not_possible', 'This is not possible now'), { status: 409 })
+        return HttpResponse.json(problem('access.not_possible', 'This is not possible now', ''), { status: 409 })
       }),
     )
-    const { user } = await renderAt('/o/tern/services/s1/access')
-    await user.click(await screen.findByRole('button', { name: 'Rotate app' }))
+    const { user } = renderAt('/o/tern/services/s1/access')
+    await user.click(await screen.findByRole('button', { name: /^Rotate ?app/ }))
     const dialog = within(await screen.findByRole('dialog'))
     expect(dialog.getByText(/shop will restart with it/)).toBeVisible()
     await user.click(dialog.getByRole('button', { name: 'Rotate' }))
