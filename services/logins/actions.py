@@ -48,7 +48,7 @@ def _request_entry(service: Service, user: User, summary: str, patch: Mapping[st
     try:
         return service_requests.request_patch(service, user, summary, lambda _: patch)
     except core_errors.InvalidValues as error:
-        raise errors.InvalidName.of_field("name", error.detail.partition(": ")[2]) from None
+        raise errors.NameRefused.of_field("name", error.detail.partition(": ")[2]) from None
 
 
 @transaction.atomic
@@ -57,12 +57,12 @@ def request_user(service: Service, user: User, *, name: str, access: str, databa
     row = _checked(service)
     levels, known = selectors.declared(row)["access"], selectors.databases(row)
     if name.replace("_", "-") in {one.replace("_", "-") for one in selectors.users(row)}:
-        raise errors.InvalidName.of_field("name", f"{row.name} has a user of this name.")
+        raise errors.NameRefused.of_field("name", f"{row.name} has a user of this name.")
     if access not in levels:
-        raise errors.InvalidName.of_field("access", f"Choose one of {', '.join(levels)}.")
+        raise errors.NameRefused.of_field("access", f"Choose one of {', '.join(levels)}.")
     if database and database not in known:
         way = f"Choose one of {', '.join(known)}, or create it first." if known else "It has no databases."
-        raise errors.InvalidName.of_field("database", way)
+        raise errors.NameRefused.of_field("database", way)
     entry = {"name": name, **levels[access], **({"database": database} if database else {})}
     patch = rules.created(passwords(row), name, new_password()) | {"users": [*merged_values(row)["users"], entry]}
     return _request_entry(row, user, f"Create the user {name}", patch)
@@ -91,7 +91,7 @@ def request_database(service: Service, user: User, *, name: str, app: str = "") 
     """Return the change that creates a database; `app` gets it when it is bound."""
     row = _checked(service, "databases")
     if name in selectors.databases(row):
-        raise errors.InvalidName.of_field("name", f"{row.name} has a database of this name.")
+        raise errors.NameRefused.of_field("name", f"{row.name} has a database of this name.")
     listed = [*merged_values(row)["databases"], {"name": name} | ({"app": app} if app else {})]
     return _request_entry(row, user, f"Create the database {name}", {"databases": listed})
 
@@ -127,7 +127,7 @@ def request_rotation(
     row = _checked(service)
     known = list(selectors.users(row))
     if name and (everything or name not in known):
-        both = errors.InvalidName.of_field("name", "Name a user, or rotate everything.")
+        both = errors.NameRefused.of_field("name", "Name a user, or rotate everything.")
         raise both if everything else core_errors.unknown_user(row.name, name)
     chosen = known if everything else [name or known[0]]
     summary = "Rotate all passwords after a leak" if everything else f"Rotate the password of {chosen[0]}"

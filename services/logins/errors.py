@@ -22,7 +22,7 @@ class AccessRefused(ConflictFault):
     title = "This is not possible now"
 
 
-class InvalidName(UserFault):
+class NameRefused(UserFault):
     """The name of a user or database is taken or not allowed, or names none."""
 
     code = "access.invalid_name"

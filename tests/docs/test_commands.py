@@ -31,10 +31,11 @@ def wrong_in_anywhere(words):
             elif word == "--exec":
                 return  # the rest belongs to another program
         elif hasattr(command, "commands") and re.fullmatch(r"[a-z-]+", word):
-            if word not in command.commands:
+            known = "start" if isinstance(command, StartByDefault) and word not in command.commands else word
+            if known not in command.commands:
                 yield word
                 return
-            command = command.commands[word]
+            command = command.commands[known]
             options |= options_of(command)
 
 

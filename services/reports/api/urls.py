@@ -6,6 +6,6 @@ from services.reports.api import views
 
 urlpatterns = [
     path("services/<uuid:id>/reports/", views.Reports.as_view()),
-    path("services/<uuid:id>/reports/<slug:name>/", views.Report.as_view()),
+    path("services/<uuid:id>/reports/<slug:name>/", views.ReportOfService.as_view()),
     path("services/<uuid:id>/reports/<slug:name>/cancel/", views.CancelRow.as_view()),
 ]

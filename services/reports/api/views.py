@@ -22,7 +22,7 @@ class Reports(ApiView):
         return self.show(serializers.ReportsOut, {"results": live.offered(get_service(request.user, id))})
 
 
-class Report(ApiView):
+class ReportOfService(ApiView):
     """A report of a service."""
 
     @extend_schema(operation_id="reports_show", responses=serializers.ReportOut)
