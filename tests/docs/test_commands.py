@@ -8,6 +8,7 @@ import pytest
 import typer
 from django.core.management import get_commands
 
+from anywhere.cli.data.imports import StartByDefault
 from anywhere.cli.reference import app
 from tests.docs.pages import PAGES, ROOT, commands, name
 
