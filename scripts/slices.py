@@ -136,7 +136,8 @@ DATA_SAFETY = (
     Slice("upgrades", (f"{UPGRADES}*[1e0dbc52", f"{UPGRADES}*[9e9de19f"), PORTAL),  # the oldest is in every run
     Slice("postgresql-major", path("major_upgrade"), POSTGRESQL + core("apply checks/upgrade_check.py")),
     Slice("postgresql-failures", charts("postgresql_survives"), POSTGRESQL, "postgres-earlier"),
-    Slice("postgresql-failover", charts("postgresql_power", "postgresql_move", "one_namespace"), POSTGRESQL, "patroni"),
+    Slice("postgresql-failover", charts("postgresql_power", "postgresql_move", "one_namespace"), POSTGRESQL,
+          "patroni pgbouncer"),
     Slice("postgresql-others", charts("postgresql", "table_store") + plans("postgresql"),
           chart("postgresql table-store"), "postgres-exporter"),
     Slice("path-rebuild", path("rebuild"), app("healing") + chart("postgresql object-store"), "etcd"),

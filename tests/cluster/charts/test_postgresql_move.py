@@ -1,4 +1,4 @@
-"""A release of a chart from before Patroni moves to it in place while a client writes."""
+"""Releases of earlier charts move in place: to Patroni while a client writes, and to TLS, users and the pooler."""
 
 import os
 from collections.abc import Callable
@@ -8,8 +8,17 @@ from pathlib import Path
 import pytest
 
 from tests.cluster.charts.ledger import Ledger
-from tests.cluster.charts.postgresql_client import Writer, chart_at, numbers, primary, reachable, wait_for_copies
-from tests.cluster.charts.release import Release
+from tests.cluster.charts.postgresql_client import (
+    Writer,
+    answers,
+    chart_at,
+    numbers,
+    primary,
+    reachable,
+    rows,
+    wait_for_copies,
+)
+from tests.cluster.charts.release import Release, eventually
 
 pytestmark = [pytest.mark.cluster, pytest.mark.slow]
 # A package index that has what the test image has.
@@ -49,7 +58,8 @@ def test_the_data_the_address_and_the_passwords_stay(
 
     def kept() -> tuple:
         service = shop.api.read_namespaced_service(shop.name, shop.namespace)
-        return service.spec.cluster_ip, shop.binding(), shop.secret("auth"), shop.claims()
+        passwords = {key: text for key, text in shop.secret("auth").items() if key.endswith("password")}
+        return service.spec.cluster_ip, shop.binding(), passwords, shop.claims()
 
     before, pods = kept(), {pod.metadata.uid for pod in shop.pods()}
     ledger = Ledger(write=Writer(shop))
@@ -64,4 +74,23 @@ def test_the_data_the_address_and_the_passwords_stay(
     wait_for_copies(shop, 2)
     assert f"took over from {shop.name}-{ordinal}" in shop.procedure("test-failover")
     assert set(numbers(shop)) >= set(ledger.acknowledged)
+    shop.uninstall()
+
+
+@pytest.mark.parametrize("commit", ["9e4c5da", "1e0dbc52", "9e9de19f"])
+def test_a_released_service_takes_tls_users_and_the_pooler(release, tmp_path: Path, commit: str) -> None:
+    shop = release(f"one-{commit}", "postgresql")
+    values = {key: value for key, value in reachable(shop).items() if key != "patroni"}
+    replace(shop, chart=chart_at(commit, tmp_path)).bring_up(values)
+    eventually(lambda: answers(shop), "its address leads to it", 60)
+    rows(shop, "CREATE TABLE kept AS SELECT 1")
+    before = shop.binding()
+    more = {"tls": {"enabled": True}, "pooler": {"enabled": True}, "users": [{"name": "bi", "access": "read"}]}
+    shop.bring_up(values | more)
+    eventually(lambda: answers(shop), "its address leads to it", 60)
+    assert before.items() <= shop.binding().items()
+    assert rows(shop, "SELECT * FROM kept", sslmode="disable") == [(1,)]
+    (authority := tmp_path / "ca.crt").write_text((login := shop.secret("binding-bi"))["ca.crt"])
+    verified = {"user": "bi", "password": login["password"], "sslmode": "verify-ca", "sslrootcert": str(authority)}
+    assert rows(shop, "SELECT * FROM kept", f"{shop.name}-0", port="6432", **verified) == [(1,)]
     shop.uninstall()
