@@ -22,7 +22,7 @@ tls:
   required: false              # true: a NodePort or LoadBalancer is the Service NAME-public, with the TLS port alone
   hosts: []                    # more names and IP addresses for the certificate
   authority: ""                # BASE64-OF-KEY.BASE64-OF-CERTIFICATE, both PEM; empty: generated and kept
-  resources: {cpu: 5m, cpuLimit: "", memory: 16Mi}   # of the sidecar that signs the certificate
+  resources: {cpu: 5m, cpuLimit: 100m, memory: 16Mi}   # of the sidecar that signs the certificate
   image: {registry: docker.io, repository: library/python, tag: 3.13-slim, digest: ""}
 
 settings:

@@ -27,9 +27,9 @@ def test_a_load_balancers_address_is_shown_used_and_followed(aw: CommandLine, ku
     aw.json("install", "valkey", name, "--cluster", "real", "--plan", "small", "--wait")
     assert outside(aw, name) == []
     aw.json("services", "change", name, "--set", "service.type=LoadBalancer", *OPEN, "--wait")
-    [(host, port)] = wait_for(lambda: outside(aw, name), "an address is shown", SHOWN_WITHIN)
+    (host, port), with_tls = wait_for(lambda: outside(aw, name), "an address is shown", SHOWN_WITHIN)
     given = json.loads(kubectl("-n", name, "get", "service", name, "-o", "json"))["status"]["loadBalancer"]["ingress"]
-    assert (host, port) == (given[0]["ip"], 6379)
+    assert [(host, port), with_tls] == [(given[0]["ip"], 6379), (given[0]["ip"], 6380)]
     credentials = aw.json("services", "connect", name)["credentials"]
     client = redis.Redis(host=host, port=port, username=credentials["username"], password=credentials["password"])
     assert client.set("from", "outside") and client.get("from") == b"outside"
