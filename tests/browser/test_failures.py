@@ -62,7 +62,7 @@ def test_a_failed_install_names_its_cause_and_a_retry_fixes_it(
     heading = page.get_by_role("heading", level=1)
     expect(heading).to_have_text(operation_title("install", "sessions", "failed", applied=True), timeout=PATIENT)
     error = api.finished(failed)["error"]
-    code, cause, _ = images.read(f"{ANY}valkey{ANY}", "ErrImagePull", "not found")
+    code, cause, _ = images.read(f"{ANY}python{ANY}", "ErrImagePull", "not found")  # it signs the certificate first
     assert error["code"] == code == "image.not_found"
     expect(page.locator(".cause h2")).to_have_text(re.compile(f"^{like(cause).pattern}$"))
     assert [way["action"] for way in error["next"]] == ["change", "retry", "uninstall"]
