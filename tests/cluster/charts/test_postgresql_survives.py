@@ -198,7 +198,7 @@ def test_a_downgrade_and_another_major_version_are_refused_with_instructions(sho
     earlier = shop.release.apply({**shop.values, "serverVersion": "17.10"})
     assert "The data was used by PostgreSQL 17.12, and 17.10 is older" in earlier.stderr
     later = shop.release.apply({**shop.values, "serverVersion": "18.6"})
-    assert "Install 18 under another name, copy the data with pg_dump and pg_restore" in later.stderr
+    assert "README says under Versions how to change the major version" in later.stderr
 
 
 def test_the_servers_find_a_primary_after_all_were_stopped(shop: Shop) -> None:
