@@ -577,8 +577,9 @@ class UnknownUser(UserFault):
 
 def unknown_user(service: str, user: str, database: str = "") -> UnknownUser:
     """Return the error of naming a user, or the database of one, that does not exist."""
-    which = " ".join(filter(None, [user, database and f"of the database {database}"]))
-    return UnknownUser(f"{service} has no user {which}. See its Access tab, or run `anywhere users list {service}`.")
+    which = f"user {user}" + (f" of the database {database}" if database else "")
+    which = which if user else f"database {database} with a user"
+    return UnknownUser(f"{service} has no {which}. See its Access tab, or run `anywhere users list {service}`.")
 
 
 class CommandRefused(ConflictFault):

@@ -56,13 +56,14 @@ def request_user(service: Service, user: User, *, name: str, access: str, databa
     """Return the change that creates a user."""
     row = _checked(service)
     levels, known = selectors.declared(row)["access"], selectors.databases(row)
-    if name.replace("_", "-") in {one.replace("_", "-") for one in selectors.users(row)}:
-        raise errors.NameRefused.of_field("name", f"{row.name} has a user of this name.")
+    if taken := next((one for one in selectors.users(row) if one.replace("_", "-") == name.replace("_", "-")), ""):
+        alike = "" if taken == name else " Hyphens and underscores count as the same."
+        raise errors.NameRefused.of_field("name", f"{row.name} has the user {taken} already.{alike}")
     if access not in levels:
         raise errors.NameRefused.of_field("access", f"Choose one of {', '.join(levels)}.")
     if database and database not in known:
-        way = f"Choose one of {', '.join(known)}, or create it first." if known else "It has no databases."
-        raise errors.NameRefused.of_field("database", way)
+        way = f"Choose one of {', '.join(known)}, or create it first." if known else "Leave it out."
+        raise errors.NameRefused.of_field("database", f"{row.name} has no database {database}. {way}")
     entry = {"name": name, **levels[access], **({"database": database} if database else {})}
     patch = rules.created(passwords(row), name, new_password()) | {"users": [*merged_values(row)["users"], entry]}
     return _request_entry(row, user, f"Create the user {name}", patch)

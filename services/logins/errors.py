@@ -12,7 +12,7 @@ NEEDS_UPDATE = "Update it to the latest version of its package first."
 IS_STANDBY = "It is a standby, and has the users and databases of its source."
 NOT_RUNNING = "It is not running."
 BOTH_WORK = "The former password may still work, and so may the new one. Rotate again to finish."
-NO_BACKUP = "Its backups are off, so the data could not be brought back. Turn them on, or choose to skip the backup."
+NO_BACKUP = "Its backups are off, so the data would be lost. Turn them on, or skip the backup (--skip-backup)."
 
 
 class AccessRefused(ConflictFault):

@@ -25,6 +25,8 @@ def test_a_vector_index_answers_after_a_restore_and_a_major_upgrade(aw, name):
 
     done(aw, "install", "postgresql", name, *SMALL, "--set", "serverVersion=17.12,resources.memory=512Mi")
     first_backup(aw, name)
+    misspelt = aw.json("services", "change", name, "--set", "extensions={pgvector}", "--wait", code=1, seconds=150)
+    assert "has no extension pgvector" in str(misspelt["error"])
     done(aw, "services", "change", name, "--set", "extensions={vector,postgis}")
     sql(name, ITEMS)
     done(aw, "users", "rotate", name)

@@ -101,7 +101,7 @@ def _describe(client: Client, service: dict[str, Any], answer: dict[str, Any], s
     if answer.get("is_found") and not answer["credential_keys"]:
         output.out.print(NO_LOGIN, soft_wrap=True)
     if answer["port_forward"]:
-        command = f"anywhere connect {service['name']}"
+        command = f"anywhere connect {service['name']}" + "".join(f" --{key} {text}" for key, text in login.items())
         output.out.print(Text(f"On this machine: {command} --forward, or {command} --exec CLIENT"), soft_wrap=True)
         output.out.print(Text(answer["port_forward"], "dim"), soft_wrap=True)
 

@@ -186,8 +186,9 @@ def _of_container(obj: Raw, status: Raw, now: datetime | None) -> Cause | None:
         return _about(obj, status, "container.cannot_start", title, message, certain=True, rank=14, reason=waiting)
     now_ended = value_at(status, "state", "terminated")
     if isinstance(now_ended, dict) and number_at(now_ended, "exitCode") != 0:
-        # During its back-off an init container stays terminated; CrashLoopBackOff shows just before the next start.
-        is_looping = _is_init(obj, name) and number_at(status, "restartCount") >= TOLERATED_RESTARTS
+        # During its back-off an init container, or a job's, stays terminated; CrashLoopBackOff shows much later.
+        runs_once = _is_init(obj, name) or text_at(obj, "spec", "restartPolicy") == "OnFailure"
+        is_looping = runs_once and number_at(status, "restartCount") >= TOLERATED_RESTARTS
         return _crashed(obj, status, now_ended, now, backing_off=is_looping)
     last = value_at(status, "lastState", "terminated")
     if isinstance(last, dict) and number_at(last, "exitCode") != 0 and value_at(status, "ready") is not True:

@@ -149,7 +149,7 @@ def causes_of_workload(
     if value_at(workload, "metadata", "deletionTimestamp"):
         return
     if kind == "Job":
-        yield from _of_job(group, events, now)
+        yield from _of_job(group, events, now, others_starting)
         return
     seen = counts(workload)
     namespace = namespace_of(workload)
@@ -245,12 +245,12 @@ def _restarts(pod: Raw) -> int:
     return max((number_at(s, "restartCount") for key in both for s in value_at(pod, "status", key) or []), default=0)
 
 
-def _of_job(group: WorkloadPods, events: Sequence[Raw], now: datetime | None) -> Iterator[Cause]:
+def _of_job(group: WorkloadPods, events: Sequence[Raw], now: datetime | None, others: bool) -> Iterator[Cause]:
     workload, name = group.workload, name_of(group.workload)
     seen = job(workload, now)
     if seen.code == "job.complete":
         return
-    inner = [found for pod in group.active_pods for found in _of_pod(pod, events, now, False)]
+    inner = [found for pod in group.active_pods for found in _of_pod(pod, events, now, others)]
     if seen.verdict == FAILED:
         last = min(inner, key=lambda one: one.rank, default=None)
         tail = f" {last.title}." if last else ""
