@@ -82,6 +82,17 @@ def request_switchover(source: str | None, target: str | None) -> None:
     patch(f"configmaps/{SCOPE}-failover", annotations={"leader": source, "member": target})
 
 
+def switch_over(source: str, target: str | None, is_done: Callable[[], object], seconds: float) -> bool:
+    """Return whether the primary moved in time. The request is repeated: Patroni drops it while no replica is fit."""
+
+    def attempt() -> object:
+        if not (done := is_done()) and leader() == source:
+            request_switchover(source, target)
+        return done
+
+    return becomes_true(attempt, seconds)
+
+
 def becomes_true(condition: Callable[[], object], seconds: float) -> bool:
     """Return whether the condition holds within the time."""
     end = time.monotonic() + seconds

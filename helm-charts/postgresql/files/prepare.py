@@ -14,10 +14,11 @@ def keep(staying: list[str]) -> None:
     if (leader := cluster.leader()) in staying:
         return
     streaming = cluster.streaming()
-    if target := next((pod for pod in staying if pod in streaming), None):
-        cluster.request_switchover(leader, target)
-        if cluster.becomes_true(lambda: cluster.members().get(target, {}).get("role") == "primary", 120):
-            return
+    target = next((pod for pod in staying if pod in streaming), None)
+    if target and cluster.switch_over(
+        leader, target, lambda: cluster.members().get(target, {}).get("role") == "primary", 120
+    ):
+        return
     sys.exit(f"{leader} is the primary and cannot be removed: none of {', '.join(staying)} can take over.")
 
 

@@ -26,8 +26,7 @@ def test_failover() -> None:
         written.append(time.monotonic())
         return leader not in ("", former)
 
-    cluster.request_switchover(former, None)
-    if not cluster.becomes_true(successor_writes, 90):
+    if not cluster.switch_over(former, None, successor_writes, 90):
         sys.exit(f"No replica accepted writes in place of {former} within 90 seconds. Check the servers' logs.")
     pause = max(after - before for before, after in zip(written, written[1:], strict=False))
     print(f"{cluster.leader()} took over from {former}. Writes paused for {pause:.0f} s.", flush=True)

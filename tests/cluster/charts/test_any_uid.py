@@ -81,6 +81,7 @@ def platform(api: client.CoreV1Api, namespace: str) -> Iterator[None]:
     objects.create_cluster_custom_object(*POLICIES, {**head, "kind": "MutatingAdmissionPolicy", "spec": policy})
     bound = {"policyName": namespace}
     objects.create_cluster_custom_object(*BINDINGS, {**head, "kind": "MutatingAdmissionPolicyBinding", "spec": bound})
+    eventually(lambda: api.list_namespaced_service_account(namespace).items, "the namespace has its account", 60)
     eventually(lambda: given(tried(api, namespace)), "the platform gives ids", 60)
     yield
     objects.delete_cluster_custom_object(*BINDINGS, namespace)
