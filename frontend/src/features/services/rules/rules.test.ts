@@ -309,7 +309,6 @@ describe('connect', () => {
       'uri',
       'username',
       'password',
-      'ca.crt',
     ])
     expect(['uri', 'ca.crt', 'replication_password'].map(credentialTitle)).toEqual([
       credentialTexts.uri,
