@@ -37,7 +37,7 @@ def pack_stack(file: Path) -> bytes:
     stack = read_stack(file.read_bytes(), file.name)
     for member in stack["members"]:
         files = _files(folder / member["name"])
-        if code := {path: data.decode() for path, data in files.items() if "__pycache__" not in path}:
+        if code := {path: data.decode() for path, data in files.items()}:
             member["values"] = put(member.get("values", {}), "source.files", code)
     return yaml.safe_dump(stack, sort_keys=False).encode()
 
@@ -74,7 +74,7 @@ def _files(folder: Path) -> dict[str, bytes]:
     for path in sorted(folder.rglob("*")):
         parts = path.relative_to(folder).parts
         left_out = parts[0] in EXCLUDED and "/".join(parts) != REQUIRED_VALUES
-        if left_out or any(part.startswith(".") for part in parts) or path.is_symlink():
+        if left_out or any(part.startswith((".", "__pycache__")) for part in parts) or path.is_symlink():
             continue
         if path.is_file():
             found["/".join(parts)] = path.read_bytes()

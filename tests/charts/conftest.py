@@ -10,6 +10,8 @@ import yaml
 
 from tests.charts.chart import CHARTS, ROOT, Chart, find_helm
 
+COMPILED = shutil.ignore_patterns("__pycache__")
+
 
 @pytest.fixture(scope="session")
 def helm() -> str:
@@ -22,8 +24,8 @@ def packed(tmp_path_factory: pytest.TempPathFactory, helm: str) -> Callable[[str
     """Return a function that packs a chart by name, with the shared library vendored into charts/."""
     target = tmp_path_factory.mktemp("charts")
     for name in CHARTS:
-        shutil.copytree(ROOT / name, target / name)
-        shutil.copytree(ROOT / "common", target / name / "charts" / "common")
+        shutil.copytree(ROOT / name, target / name, ignore=COMPILED)
+        shutil.copytree(ROOT / "common", target / name / "charts" / "common", ignore=COMPILED)
     charts = {
         name: Chart(
             name=name,

@@ -122,3 +122,11 @@ def test_a_domain_has_only_the_values_that_arrive_in_the_ingress(host, domain):
     )
     values = "replicaCount: 1\ningress: {enabled: false, hostname: a.example, tls: []}"
     assert publish({"values.yaml": values, "templates/ingress.yaml": ingress}).definition.get("domain") == domain
+
+
+def test_compiled_python_does_not_change_a_packed_chart(tmp_path):
+    (tmp_path / "Chart.yaml").write_text("apiVersion: v2\nname: demo\nversion: 1.0.0\n")
+    before = bundled.pack_folder(tmp_path)
+    (compiled := tmp_path / "files/__pycache__").mkdir(parents=True)
+    (compiled / "s3.pyc").write_bytes(b"\xa7")
+    assert bundled.pack_folder(tmp_path) == before
