@@ -48,6 +48,9 @@ def test_what_a_namespace_refuses_is_reported_before_an_install(
     assert "capabilities" in found["preflight.pod_security"]["detail"]
     kubectl("-n", name, "create", "configmap", f"{name}-hours")
     assert preflight(aw, api, chart, name)["preflight.object_exists"]["level"] == "warning"
+    assert "0.1 cores are requested" in preflight(aw, api, "valkey", name)["preflight.quota"]["detail"], "its sidecar"
+    kubectl("-n", name, "patch", "quota", "cores", "--patch", '{"spec": {"hard": {"limits.cpu": "1"}}}')
+    kubectl("-n", name, "wait", "quota/cores", r"--for=jsonpath={.status.hard.limits\.cpu}=1")
     found = preflight(aw, api, "valkey", name)
     assert "must specify limits.cpu for: valkey" in found["preflight.quota"]["detail"]
     kubectl("-n", name, "delete", "quota", "cores")
