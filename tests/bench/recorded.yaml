@@ -41,6 +41,8 @@ install_throughput:
   install throughput: {noise: 0.15, ratio: 0.839}
 import:
   Copy of 500 MB: {noise: 0.25, ratio: 0.97}
+pooler:
+  pgbench with 1000 clients: {noise: 0.25, ratio: 0.81}
 kafka_backups:
   Backup of 2000 MB: {noise: 0.25, ratio: 0.15}
   Peak memory of the reader: {noise: 0.25, ratio: 1.0}
