@@ -216,6 +216,11 @@ class Service(Row):
         return is_installed(self.state, self.release, self.applied_generation)
 
     @property
+    def is_running(self) -> bool:
+        """Return whether it is present, installed and not suspended."""
+        return self.state == ServiceState.PRESENT and self.is_installed and not self.suspension
+
+    @property
     def was_ever_applied(self) -> bool:
         """Return whether this portal has ever asked Helm to install it, unlike one from another portal's backups."""
         return self.release != ReleaseState.NONE or self.applied_generation > 0

@@ -6,7 +6,7 @@ from typing import Any
 
 from anywhere.lib.addresses import host_in_url
 from catalog.rules.values import find, holds
-from services.core.models import Service, ServiceState
+from services.core.models import Service
 from services.core.rules.connection import expand
 from services.core.selectors import effective_values, service_details
 from services.exposure import errors
@@ -23,8 +23,7 @@ def why_not(service: Service) -> str:
         return errors.NOT_DECLARED
     if "public" not in service.version.definition:
         return errors.NEEDS_UPDATE
-    is_running = service.state == ServiceState.PRESENT and service.is_installed and not service.suspension
-    return "" if is_running else errors.NOT_RUNNING
+    return "" if service.is_running else errors.NOT_RUNNING
 
 
 def is_outside(service: Service) -> bool:

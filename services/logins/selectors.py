@@ -7,7 +7,7 @@ from typing import Any
 
 from catalog.models import Version
 from catalog.rules.values import find
-from services.core.models import Service, ServiceState
+from services.core.models import Service
 from services.core.rules import logins
 from services.core.rules.binding_names import qualified
 from services.core.selectors import bindings, effective_values, service_details
@@ -26,8 +26,7 @@ def why_not(service: Service, part: str = "users") -> str:
         return errors.NEEDS_UPDATE if is_offered else errors.NOT_DECLARED.format(part)
     if effective_values.is_standby(service):
         return errors.IS_STANDBY
-    is_running = service.state == ServiceState.PRESENT and service.is_installed and not service.suspension
-    return "" if is_running else errors.NOT_RUNNING
+    return "" if service.is_running else errors.NOT_RUNNING
 
 
 def users(service: Service) -> dict[str, str]:
