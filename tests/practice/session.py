@@ -76,6 +76,11 @@ class Session:
         """Return the pods of a namespace."""
         return self.get(f"/api/v1/namespaces/{namespace}/pods")["items"]
 
+    def has_ready_endpoints(self, namespace: str = "default") -> bool:
+        """Return whether a pod is ready behind a Service; one that only runs is listed too."""
+        slices = self.get(f"/apis/discovery.k8s.io/v1/namespaces/{namespace}/endpointslices")["items"]
+        return any(point["conditions"]["ready"] for one in slices for point in one["endpoints"])
+
     def events(self, reason: str, namespace: str = "default") -> list[str]:
         """Return the messages of the events with a reason."""
         return [

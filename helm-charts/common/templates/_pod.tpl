@@ -131,6 +131,8 @@ The pod of `helm test`. Takes (dict "context" $ "uid" 999 "memory" "128Mi" "scri
 "image" for another image than the server's, "env" for a list of variables, "suffix" for the name of a second test pod.
 */}}
 {{- define "common.testPod" -}}
+{{- /* A Service refuses connections for a moment after its first pod is ready. Not every image has bash. */ -}}
+{{- $routed := "timeout 20 bash -c 'cd /binding; until : <>/dev/tcp/$(<host)/$(<port); do [ -e port ] && sleep 1 || exit; done' 2>/dev/null || sleep 3\n" -}}
 apiVersion: v1
 kind: Pod
 metadata:
@@ -151,7 +153,7 @@ spec:
       {{- include "common.containerImage" . | nindent 6 }}
       terminationMessagePolicy: FallbackToLogsOnError
       {{- include "common.containerSecurity" . | nindent 6 }}
-      {{- include "common.script" .script | nindent 6 }}
+      {{- include "common.script" (print $routed .script) | nindent 6 }}
       {{- with .env }}
       env:
         {{- toYaml . | nindent 8 }}

@@ -75,8 +75,7 @@ def web(service: Service, install: Any, practice: Session) -> Service:
     point = {"name": "http", "host": "web.default.svc", "port": 80, "scope": "inside", "service": "web"}
     service.binding = {"endpoints": [point]}
     service.save(update_fields=["binding"])
-    slices = "/apis/discovery.k8s.io/v1/namespaces/default/endpointslices"
-    wait_for(lambda: any(one["endpoints"] for one in practice.call("GET", slices).body["items"]))
+    wait_for(practice.has_ready_endpoints)
     return service
 
 

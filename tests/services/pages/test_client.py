@@ -13,18 +13,12 @@ from tests.support.waiting import wait_for
 pytestmark = [pytest.mark.django_db(transaction=True), pytest.mark.usefixtures("_database")]
 
 
-def has_ready_pods(practice, namespace: str) -> bool:
-    """Return whether a pod is ready behind a Kubernetes Service of the namespace."""
-    slices = practice.get(f"/apis/discovery.k8s.io/v1/namespaces/{namespace}/endpointslices")["items"]
-    return any(point["conditions"]["ready"] for one in slices for point in one["endpoints"])
-
-
 async def test_a_page_is_read_from_a_ready_pod(service, install, practice):
     await sync_to_async(install)()
     spec = {"selector": {"app": "web"}, "ports": [{"name": "http", "port": 80, "targetPort": 3000}]}
     made = {"apiVersion": "v1", "kind": "Service", "metadata": {"name": "web"}, "spec": spec}
     await sync_to_async(practice.make)(f"/api/v1/namespaces/{service.namespace}/services", made)
-    await sync_to_async(wait_for)(lambda: has_ready_pods(practice, service.namespace))
+    await sync_to_async(wait_for)(lambda: practice.has_ready_endpoints(service.namespace))
     point = {"name": "http", "service": "web", "port": 80, "scope": "inside", "protocol": "http"}
     service.binding = {"endpoints": [point], "secret": "none"}
     target = await sync_to_async(target_of)(service, "web-80")
