@@ -1,6 +1,7 @@
 """A real Cassandra client outside the cluster, which reaches the nodes by the addresses of their pods."""
 
 import re
+import ssl
 from collections.abc import Iterator
 from contextlib import contextmanager
 
@@ -34,7 +35,7 @@ CHEAP = {
 
 
 @contextmanager
-def connected(release: Release, only: str = "", **login: str) -> Iterator[Session]:
+def connected(release: Release, only: str = "", *, tls: bool = False, **login: str) -> Iterator[Session]:
     """Open a session with the binding's credentials and keyspace. A slow request is also sent to another node.
 
     With `only`, a node's address, every request goes to that node, which answers from its own data.
@@ -49,6 +50,9 @@ def connected(release: Release, only: str = "", **login: str) -> Iterator[Sessio
     )
     if only:
         profile = ExecutionProfile(WhiteListRoundRobinPolicy([only]), consistency_level=ConsistencyLevel.LOCAL_ONE)
+    context = ssl.create_default_context(cadata=binding["ca.crt"]) if tls else None
+    if context:
+        context.check_hostname = False  # the certificate has no address of a pod
     cluster = Cluster(
         [only] if only else [pod.status.pod_ip for pod in release.pods() if pod.status.pod_ip],
         port=int(binding["port"]),
@@ -60,6 +64,7 @@ def connected(release: Release, only: str = "", **login: str) -> Iterator[Sessio
         idle_heartbeat_interval=5,
         idle_heartbeat_timeout=5,
         protocol_version=5,
+        ssl_context=context,
     )
     try:
         yield cluster.connect(binding["keyspace-name"])

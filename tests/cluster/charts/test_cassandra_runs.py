@@ -3,6 +3,7 @@
 import re
 import urllib.request
 from collections.abc import Callable
+from dataclasses import replace
 
 import pytest
 from cassandra import Unauthorized
@@ -10,6 +11,7 @@ from cassandra.cluster import NoHostAvailable
 
 from tests.cluster.charts import maven
 from tests.cluster.charts.cassandra_client import CHEAP, connected
+from tests.cluster.charts.postgresql_client import chart_at
 from tests.cluster.charts.release import Release
 
 pytestmark = [pytest.mark.cluster, pytest.mark.slow]
@@ -135,3 +137,19 @@ def test_metrics_exist_for_every_alert(rows: Release) -> None:
     texts = [(rows.chart / "monitoring" / name).read_text() for name in asked]
     names = {name for text in texts for name in re.findall(r"\b(cassandra_\w+)\{", text)}
     assert names and names <= values.keys()
+
+
+@pytest.mark.parametrize("commit", ["9e4c5da", "1e0dbc52", "9e9de19f"])
+def test_a_released_service_takes_tls(release, tmp_path, commit: str) -> None:
+    ring = release(f"ring-{commit}", "cassandra")
+    replace(ring, chart=chart_at(commit, tmp_path, "cassandra")).bring_up(CHEAP)
+    with connected(ring) as session:
+        session.execute("CREATE TABLE kept (id int PRIMARY KEY)")
+        session.execute("INSERT INTO kept (id) VALUES (1)")
+    before = ring.binding()
+    ring.bring_up({**CHEAP, "tls": {"enabled": True}})
+    assert before.items() <= ring.binding().items()
+    for tls in (False, True):
+        with connected(ring, tls=tls) as session:
+            assert [row.id for row in session.execute("SELECT id FROM kept")] == [1]
+    ring.uninstall()

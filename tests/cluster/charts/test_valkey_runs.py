@@ -3,10 +3,12 @@
 import urllib.request
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager
+from dataclasses import replace
 
 import pytest
 import redis
 
+from tests.cluster.charts.postgresql_client import chart_at
 from tests.cluster.charts.release import Release, eventually
 
 pytestmark = pytest.mark.cluster
@@ -165,3 +167,24 @@ def test_with_another_user_the_default_one_is_switched_off(sessions: Release) ->
         assert store.get("word") == "second"
     with connected(sessions, username="default") as store, pytest.raises(redis.AuthenticationError):
         store.get("word")
+
+
+@pytest.mark.parametrize("commit", ["9e4c5da", "1e0dbc52", "9e9de19f"])
+def test_a_released_service_takes_tls_and_users(release, tmp_path, commit: str) -> None:
+    cache = release(f"cache-{commit}", "valkey")
+    replace(cache, chart=chart_at(commit, tmp_path, "valkey")).bring_up()
+    with connected(cache) as store:
+        store.set("word", "kept")
+    before = cache.binding()
+    cache.bring_up({"tls": {"enabled": True}, "users": [{"name": "bi", "access": "read"}]})
+    assert before.items() <= cache.binding().items()
+    with connected(cache) as store:
+        assert store.get("word") == "kept"
+    login = cache.secret("binding-bi")
+    verified = {"ssl": True, "ssl_ca_data": login["ca.crt"], "ssl_check_hostname": False}
+    with (
+        cache.forwarded(6380, f"pod/{cache.name}-0") as port,
+        redis.Redis(port=port, username="bi", password=login["password"], **verified) as store,
+    ):
+        assert store.get("word") == b"kept"
+    cache.uninstall()
