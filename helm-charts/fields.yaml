@@ -342,7 +342,7 @@ binding:
 env:
   type: object
   title: Variables
-  description: Environment variables. Everybody who sees the service can read them.
+  description: "Environment variables. Everybody who sees the service can read them. ${PGPASSWORD} stands for that variable of a binding."
   maxProperties: 200
   propertyNames: {pattern: "^[A-Za-z_][A-Za-z0-9_]{0,127}$", words: "a name of letters, digits and underscores that starts with no digit, such as LOG_LEVEL"}
   additionalProperties: {type: [string, number, boolean], pattern: "^[^\\x00]*$", words: a text without NUL characters}
@@ -472,8 +472,34 @@ source:
       type: string
       title: Builder
       description: "auto: chosen by the files of the source."
-      enum: [auto, dockerfile, python, node, go, static]
+      enum: [auto, dockerfile, python, node, go, java, static]
       form: {group: Basics, level: advanced}
+    version:
+      type: string
+      title: Language version
+      description: "Such as 3.12 of Python or 22 of Node.js. Empty: the one that the source asks for."
+      pattern: ^$|^[0-9]{1,2}(\.[0-9]{1,2})?$
+      words: a version such as 3.12 or 22
+      form: {group: Basics, level: advanced}
+    installCommand:
+      type: string
+      title: Install command
+      description: "Installs the dependencies. Empty: that of the source's package manager."
+      maxLength: 10000
+      form: {group: Basics, level: advanced}
+    buildCommand:
+      type: string
+      title: Build command
+      description: "Runs after the install command. Empty: the one that the source has, if any."
+      maxLength: 10000
+      form: {group: Basics, level: advanced}
+    buildSecrets:
+      type: array
+      title: Secrets of the build
+      description: The secrets and the variables of bindings that the build may read. It gets no others.
+      maxItems: 50
+      items: {type: string, pattern: "^[A-Za-z_][A-Za-z0-9_]{0,99}$", words: "the name of a variable, such as DATABASE_URL"}
+      form: {group: Security, level: advanced, widget: list}
     dockerfile:
       type: string
       title: Dockerfile
@@ -493,7 +519,7 @@ built:
     pullSecret: {type: string, title: Pull secret}
     commit: {type: string, title: Commit}
     builder: {type: string, title: Builder}
-    processes: {type: object, title: Commands of the Procfile, additionalProperties: {type: string}}
+    processes: {type: object, title: Commands that the source names, additionalProperties: {type: string}}
     user: {type: integer, title: User of the image, minimum: 1}
     port: {type: integer, title: Port of the image, minimum: 1, maximum: 65535}
 

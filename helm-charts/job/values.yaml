@@ -6,6 +6,10 @@ source:                        # the portal builds an image from it; with Helm a
   files: {}
   folder: ""
   builder: auto
+  version: ""
+  installCommand: ""
+  buildCommand: ""
+  buildSecrets: []
   dockerfile: Dockerfile
 built: {}                      # written by the portal
 

@@ -6,6 +6,10 @@ source:                        # what the portal builds; with Helm alone, set im
   files: {}
   folder: ""
   builder: auto
+  version: ""
+  installCommand: ""
+  buildCommand: ""
+  buildSecrets: []
   dockerfile: Dockerfile
 built: {}                      # written by the portal
 

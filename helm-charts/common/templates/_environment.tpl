@@ -45,6 +45,7 @@ app:
 {{/*
 `envFrom` and `env` of a container. Takes (dict "context" $), with "name" of the Secret if it is not NAME-env, "defaults" (dict "HOME" "/tmp")
 and "more", a list of entries. The user's variables win over those of bindings and the defaults; of two bindings, the first by name wins.
+In the user's, ${NAME} stands for a variable of a binding or a default. Kubernetes expands only earlier entries, so those come last.
 */}}
 {{- define "common.environment" -}}
 {{- $values := .context.Values -}}
@@ -58,17 +59,27 @@ and "more", a list of entries. The user's variables win over those of bindings a
 {{- $_ := set $entries $name (printf "valueFrom: {secretKeyRef: {name: %q, key: %s, optional: true}}" (get $values.bindings $binding) $key) -}}
 {{- end -}}
 {{- end -}}
-{{- range $name, $text := $values.env }}{{ $_ := set $entries $name (printf "value: %s" (include "common.verbatim" (include "common.setting" $text))) }}{{ end -}}
-{{- range keys $values.secrets }}{{ $_ := unset $entries . }}{{ end -}}
-{{- range .more }}{{ $_ := unset $entries .name }}{{ end -}}
+{{- $given := keys $entries -}}
+{{- $last := dict -}}
+{{- range $name, $text := $values.env -}}
+{{- $plain := include "common.verbatim" (include "common.setting" $text) -}}
+{{- $expanded := $plain -}}
+{{- range without $given $name }}{{ $expanded = replace (printf "$${%s}" .) (printf "$(%s)" .) $expanded }}{{ end -}}
+{{- $_ := set (ternary $entries $last (eq $expanded $plain)) $name (printf "value: %s" $expanded) -}}
+{{- end -}}
+{{- range keys $values.secrets $last }}{{ $_ := unset $entries . }}{{ end -}}
+{{- range .more }}{{ $_ := unset $entries .name }}{{ $_ := unset $last .name }}{{ end -}}
 envFrom:
   - secretRef: {name: {{ default (printf "%s-env" (include "common.fullname" .context)) .name }}}
-{{- if or $entries .more }}
+{{- if or $entries $last .more }}
 env:
   {{- range .more }}
   - {{ toJson . }}
   {{- end }}
   {{- range $name, $entry := $entries }}
+  - {name: {{ quote $name }}, {{ $entry }}}
+  {{- end }}
+  {{- range $name, $entry := $last }}
   - {name: {{ quote $name }}, {{ $entry }}}
   {{- end }}
 {{- end }}

@@ -12,7 +12,7 @@ echo "Only the portal builds a source. With Helm alone, set image instead." >&2;
 {{- .Values.command | trimPrefix "\ufeff" | replace "\r\n" "\n" -}}
 {{- else if dig "processes" "job" "" .Values.built -}}
 {{- .Values.built.processes.job -}}
-{{- else if has .Values.built.builder (list "dockerfile" "go") -}}
+{{- else if has .Values.built.builder (list "dockerfile" "go" "java") -}}
 {{- else if .Values.built.image -}}
 echo "There is nothing to run. Set command, or add a line job: COMMAND to the Procfile." >&2; exit 1
 {{- else if and (eq .Values.image.repository "library/python") (not .Values.arguments) -}}

@@ -28,12 +28,15 @@
 {{- default "" .command | trim | default (dig "processes" .name "" .context.Values.built) | replace "\r\n" "\n" -}}
 {{- end }}
 
-{{/* A shell passes on no SIGTERM. So a single program replaces it, and for other commands it signals their process group. Takes the text. */}}
+{{/*
+A shell passes on no SIGTERM, and npm ends before its script. So a single program replaces the shell. For other commands, the shell
+signals their process group, and as the container's first process stays until all others have ended. Takes the text.
+*/}}
 {{- define "webapp.shell" -}}
-{{- if and (regexMatch "^[A-Za-z0-9_./-]+( [^;&|\n]*)?$" .) (not (regexMatch "^(exec|exit|eval|cd|[.])( |$)" .)) -}}
+{{- if and (regexMatch "^[A-Za-z0-9_./-]+( [^;&|\n]*)?$" .) (not (regexMatch "^(exec|exit|eval|cd|[.]|npm|npx|pnpm|yarn)( |$)" .)) -}}
 [/bin/sh, -c, {{ include "common.verbatim" (print "exec " .) }}]
 {{- else -}}
-[/bin/sh, -c, {{ quote `/bin/sh -c "trap exit TERM; $1" & trap 'trap "" TERM; kill -TERM 0; wait' TERM; wait $!` }}, sh, {{ include "common.verbatim" . }}]
+[/bin/sh, -c, {{ quote `/bin/sh -c "trap exit TERM; $1" & trap 'trap "" TERM; kill -TERM 0; wait; while [ $$$$ = 1 ] && kill -0 -1 2>&-; do sleep 0.1; done' TERM; wait $!` }}, sh, {{ include "common.verbatim" . }}]
 {{- end -}}
 {{- end }}
 
@@ -52,6 +55,10 @@ and "secret" for another Secret than NAME-env.
 {{- $pod := include "common.pod" (dict "context" $root "uid" ($values.user | default $values.built.user | default 1000 | int) "sysctls" $sysctls) | fromYaml -}}
 {{- if $allowRoot }}{{ $_ := set $pod "securityContext" (omit $pod.securityContext "runAsNonRoot" "runAsUser" "runAsGroup") }}{{ end -}}
 {{- $defaults := ternary dict (dict "HOME" "/tmp") (or $allowRoot (hasKey $values.built "user")) -}}
+{{- with and $values.ingress.enabled $values.ingress.host -}}
+{{- $url := printf "%s://%s%s" (ternary "http" "https" (empty (or $values.ingress.tls $values.ingress.gateway))) . (trimSuffix "/" $values.ingress.path) -}}
+{{- $_ := merge $defaults (dict "APP_HOST" . "APP_URL" $url) -}}
+{{- end -}}
 {{- $command := include "webapp.command" . -}}
 {{- if include "webapp.awaitsBuild" $root }}{{ $command = "echo 'Only the portal builds a source. With Helm alone, set image instead.'; exit 1" }}{{ end -}}
 {{ toYaml $pod }}
@@ -73,7 +80,7 @@ containers:
         {{- if $allowRoot }}
         add: [CHOWN, DAC_OVERRIDE, FOWNER, KILL, NET_BIND_SERVICE, SETGID, SETUID]
         {{- end }}
-    {{- include "common.environment" (dict "context" $root "name" .secret "defaults" (merge $defaults (dict "PORT" $port "PYTHONUNBUFFERED" "1"))) | nindent 4 }}
+    {{- include "common.environment" (dict "context" $root "name" .secret "defaults" (merge $defaults (dict "PORT" $port "PYTHONUNBUFFERED" "1" "FORWARDED_ALLOW_IPS" "*"))) | nindent 4 }}
     {{- include "common.resources" $part | nindent 4 }}
     volumeMounts:
       - {name: tmp, mountPath: /tmp}
