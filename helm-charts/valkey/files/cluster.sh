@@ -97,11 +97,16 @@ balance() {
     open=$(for number in $(seq 0 $((count - 1))); do table "$(server "$number")"; done | awk '{open += $7} END {print open + 0}')
     # shellcheck disable=SC2086
     if { [ "$open" = 0 ] || { close_slots "$count" && cluster_tool $until fix; }; } &&
-      cluster_tool $until rebalance --cluster-replace --cluster-threshold 1 --cluster-pipeline 100 $options; then return 0; fi
+      cluster_tool $until rebalance --cluster-replace --cluster-threshold 1 --cluster-pipeline 100 $options &&
+      is_even "$count"; then return 0; fi
     sleep 3
   done
   say "The slots could not be moved: $(tail -n 3 /tmp/cluster.output)"
   return 1
+}
+# The tool can succeed and leave the slots uneven. Its threshold allows each primary one percent more or less.
+is_even() {
+  survey "$1" | awk '$3 > 0 {all += $3; if ($3 > most) most = $3; if (!least || $3 < least) least = $3} END {exit all != '$ALL' || least < most * 0.97}'
 }
 # Closes slots that are open on one side only, which the tool does not do: on a replica, or where no key has arrived yet. A command to a
 # primary propagates to its replicas.
