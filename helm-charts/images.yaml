@@ -187,13 +187,29 @@ images:
     architectures: [amd64, arm64]
     user: 59000
     license: MIT
-  - image: docker.io/library/python
+  - &python
+    image: docker.io/library/python
     tags: ["3.13-slim"]
-    used_by: [builds, agent, Dockerfile, job, postgresql, kafka, backups, model-server, registry, webapp, table-store, valkey, cassandra]
+    used_by: [agent, Dockerfile, job, postgresql, kafka, backups, model-server, registry, webapp, table-store, valkey, cassandra]
     published: https://github.com/docker-library/official-images/blob/master/library/python
     dockerfile: https://github.com/docker-library/python/blob/master/Dockerfile-linux.template
     architectures: [amd64, arm64]
     license: PSF-2.0
+  - {<<: *python, tags: ["3.13"], used_by: [builds]}
+  - image: docker.io/library/maven
+    tags: ["3-eclipse-temurin-21"]
+    used_by: [builds]
+    published: https://github.com/docker-library/official-images/blob/master/library/maven
+    dockerfile: https://github.com/carlossg/docker-maven/blob/main/eclipse-temurin-21-noble/Dockerfile
+    architectures: [amd64, arm64]
+    license: Apache-2.0
+  - image: docker.io/library/eclipse-temurin
+    tags: ["21-jre"]
+    used_by: [builds]
+    published: https://github.com/docker-library/official-images/blob/master/library/eclipse-temurin
+    dockerfile: https://github.com/adoptium/containers/blob/main/21/jre/ubuntu/noble/Dockerfile
+    architectures: [amd64, arm64]
+    license: GPL-2.0-only WITH Classpath-exception-2.0
   - image: docker.io/library/buildpack-deps
     tags: ["trixie-scm"]
     used_by: [builds]
@@ -202,10 +218,10 @@ images:
     architectures: [amd64, arm64]
     license: GPL-2.0-only
   - image: docker.io/library/node
-    tags: ["24-slim"]
+    tags: ["24"]
     used_by: [builds]
     published: https://github.com/docker-library/official-images/blob/master/library/node
-    dockerfile: https://github.com/nodejs/docker-node/blob/main/Dockerfile-slim.template
+    dockerfile: https://github.com/nodejs/docker-node/blob/main/Dockerfile-debian.template
     architectures: [amd64, arm64]
     license: MIT
   - image: docker.io/library/golang

@@ -4767,6 +4767,50 @@ paths:
               schema:
                 $ref: '#/components/schemas/Problem'
           description: A refusal, with a stable code.
+  /api/v1/organizations/{org}/build-plan/:
+    post:
+      operationId: builds_plan
+      description: Return the plan. The portal reads a few files of the source, and
+        runs and stores nothing.
+      parameters:
+      - in: header
+        name: Idempotency-Key
+        schema:
+          type: string
+          minLength: 1
+          maxLength: 200
+          pattern: ^[ -~]+$
+        description: The same key with the same body replays the first response, for
+          24 hours.
+      - in: path
+        name: org
+        schema:
+          type: string
+        required: true
+      tags:
+      - builds
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: '#/components/schemas/BuildPlanRequest'
+        required: true
+      security:
+      - token: []
+      - cookieAuth: []
+      responses:
+        '200':
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/BuildPlan'
+          description: ''
+        default:
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+          description: A refusal, with a stable code.
   /api/v1/organizations/{org}/build-settings/:
     get:
       operationId: builds_settings
@@ -17389,6 +17433,90 @@ components:
       - name
       - title
       - verdict
+    BuildPlan:
+      type: object
+      description: How a source would be built and started.
+      properties:
+        commit:
+          type: string
+        rows:
+          type: array
+          items:
+            $ref: '#/components/schemas/BuildPlanRow'
+          description: Empty when the portal cannot read the source; a note says why.
+        notes:
+          type: array
+          items:
+            type: string
+        variables:
+          type: array
+          items:
+            $ref: '#/components/schemas/BuildPlanVariable'
+        problem:
+          type: string
+          description: Why the build would fail, and what to change.
+      required:
+      - commit
+      - notes
+      - problem
+      - rows
+      - variables
+    BuildPlanRequest:
+      type: object
+      description: A source and the settings of the service that it would become.
+      properties:
+        package:
+          type: string
+          minLength: 1
+          default: webapp
+          maxLength: 200
+        values:
+          oneOf:
+          - type: object
+            additionalProperties: {}
+          - type: string
+            description: The text of a values file.
+          description: As for an install, with `source`.
+      required:
+      - values
+      additionalProperties: false
+    BuildPlanRow:
+      type: object
+      description: One choice of a build plan.
+      properties:
+        title:
+          type: string
+        value:
+          type: string
+        file:
+          type: string
+          description: 'The file that says so. Empty: it is the default.'
+        setting:
+          type: string
+          description: The path of the value that changes it.
+      required:
+      - file
+      - setting
+      - title
+      - value
+    BuildPlanVariable:
+      type: object
+      description: A variable that the source asks for and the values lack.
+      properties:
+        name:
+          type: string
+        value:
+          type: string
+        is_generated:
+          type: boolean
+          description: It should be a random secret.
+        file:
+          type: string
+      required:
+      - file
+      - is_generated
+      - name
+      - value
     BuildSettings:
       type: object
       description: How an organization builds, without secrets.

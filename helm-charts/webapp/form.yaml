@@ -81,6 +81,18 @@ properties:
         timeZone: {type: string, title: Time zone, description: "Empty: UTC.", pattern: "^[A-Za-z][A-Za-z0-9_+/-]*$", words: "a time zone, such as Europe/Berlin"}
         timeoutSeconds: {type: integer, title: Time limit, description: "In seconds. Empty: one hour.", minimum: 10, maximum: 604800}
     form: {group: Basics, level: advanced, widget: list}
+  persistence:
+    use: persistence
+    properties:
+      path:
+        type: string
+        title: Volume path
+        description: "A folder of the web process that outlasts its pod, such as /app/src/uploads. Then there is one pod, and a deployment pauses it."
+        pattern: ^$|^(/\.?[A-Za-z0-9_][A-Za-z0-9._-]*)+/?$
+        words: an absolute path, such as /app/src/uploads
+        form: {group: Storage}
+      size: {description: It can be expanded later if the storage class allows it; it cannot shrink., form: {showIf: &hasVolume {path: persistence.path, not: ""}}}
+      storageClass: {form: {showIf: *hasVolume}}
   health:
     type: object
     title: Health check

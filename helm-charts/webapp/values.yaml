@@ -31,6 +31,8 @@ env: {}
 secrets: {}
 bindings: {database: "", cache: "", objectStore: "", kafka: "", cassandra: "", spark: "", tableStore: "", mlflow: "", model: "", llm: "", app: ""}
 
+persistence: {path: "", size: 5Gi, storageClass: ""}   # with a path, the web process has a volume there
+
 health:
   path: ""
   startSeconds: 120

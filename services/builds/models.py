@@ -43,7 +43,7 @@ class BuildSettings(Row):
 
 
 class SourceUpload(Row):
-    """A folder as a .tar.gz archive. Only a build's pod unpacks it."""
+    """A folder as a .tar.gz archive. Only a build's pod writes its files to a disk."""
 
     organization = models.ForeignKey(Organization, on_delete=models.CASCADE, related_name="+")
     archive = models.BinaryField()

@@ -56,6 +56,11 @@ def container_not_running(pod: str, container: str, state: str) -> ConsoleUnavai
     return ConsoleUnavailable(f"The container {container} of {pod} is not running ({state}). Its logs show why.")
 
 
+def no_one_off(why: str) -> ConsoleUnavailable:
+    """Return the error of a command for which there is no pod of its own."""
+    return ConsoleUnavailable(f"No pod could be started for the command. {why}")
+
+
 def container_without_shell(pod: str, container: str) -> ConsoleUnavailable:
     """Return the error of an image without `sh`."""
     return ConsoleUnavailable(

@@ -38,6 +38,7 @@ class ConsoleInput:
     size: tuple[int, int] | None = None
     is_end: bool = False
     stays: bool = False
+    command: object = None  # the first message of a one-off console
 
 
 class Person(Protocol):

@@ -10,10 +10,12 @@ from typing import Any
 from catalog.rules.values import fill_in, holds
 from services.core.rules.commands import facts_of, workloads
 from services.core.rules.containers import Container
+from services.core.rules.meshes import NATIVE_SIDECAR
 
 SHELL = "shell"
 _MARK = "CONSOLE_OF_ANYWHERE"
 _POD = r"-(\d+|[a-z0-9]+-[a-z0-9]{5}|[a-z0-9]{5})"  # the suffix after the workload's name
+_OF_SERVERS = ("args", "ports", "lifecycle", "startupProbe", "readinessProbe", "livenessProbe")
 
 # Every process started from the console inherits the marker variable, background processes too. Command history is
 # disabled.
@@ -63,6 +65,34 @@ class Console:
 
 
 SHELL_CONSOLE = Console(SHELL, "Shell", "A shell in a container", _SHELL)
+
+
+def one_off(command: object) -> Console:
+    """Return the console of a command that a person has sent as a list of words; a shell for anything else."""
+    words = tuple(map(str, command)) if isinstance(command, list) else ()
+    if len(words) == 1 and " " in words[0]:
+        words = ("sh", "-c", *words)
+    return Console("run", "One-off command", "", words or _SHELL)
+
+
+def one_off_job(deployment: Mapping[str, Any], name: str, namespace: str, seconds: int) -> dict[str, Any]:
+    """Return a Job with the first container of a Deployment. It gets no requests and no volume."""
+    template = deployment["spec"]["template"]
+    pod = {key: value for key, value in template["spec"].items() if key != "topologySpreadConstraints"}
+    volumes = [one for one in pod.get("volumes", ()) if "persistentVolumeClaim" not in one]
+    container = {key: value for key, value in pod["containers"][0].items() if key not in _OF_SERVERS}
+    container["volumeMounts"] = [
+        mount for mount in container.get("volumeMounts", ()) if any(one["name"] == mount["name"] for one in volumes)
+    ]
+    container["command"] = ["sh", "-c", f"while sleep 30 && grep -qs {_MARK}= /proc/[0-9]*/environ; do :; done"]
+    pod |= {"containers": [container], "volumes": volumes, "restartPolicy": "Never", "terminationGracePeriodSeconds": 1}
+    limits = {"backoffLimit": 0, "activeDeadlineSeconds": seconds, "ttlSecondsAfterFinished": 60}
+    return {
+        "apiVersion": "batch/v1",
+        "kind": "Job",
+        "metadata": {"name": name, "namespace": namespace},
+        "spec": {**limits, "template": {"metadata": {"annotations": NATIVE_SIDECAR}, "spec": pod}},
+    }
 
 
 def guard(id_: str, seconds: int) -> list[str]:

@@ -327,6 +327,7 @@ CASES: dict[tuple[str, str], str] = {
     ("services/<uuid:service>/volume-backups/restore/plan/", "post"): CHANGE,
     ("organizations/<slug:org>/build-settings/", "get"): VIEW,
     ("organizations/<slug:org>/build-settings/", "put"): OWN,
+    ("organizations/<slug:org>/build-plan/", "post"): CHANGE,
     ("organizations/<slug:org>/uploads/", "post"): CHANGE,
     ("services/<uuid:service>/deployments/", "get"): VIEW,
     ("services/<uuid:service>/deployments/", "post"): CHANGE,

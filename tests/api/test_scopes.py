@@ -25,6 +25,7 @@ WITH_A_LIMIT = {
         for path in ("operations/", "operations/summaries/", "approvals/", "import-packages/")
     ),
     *((ORGANIZATION + path, "post") for path in ("services/", "stacks/", "preflight/", "fetch/", "uploads/")),
+    (ORGANIZATION + "build-plan/", "post"),
     (ORGANIZATION + "apply/", "post"),
 }
 

@@ -70,8 +70,7 @@ def measure() -> Iterator[Result]:
 
         def pgbench(host: str, port: int, *options: str) -> str:
             login = {"PGUSER": "app", "PGPASSWORD": password, "PGSSLMODE": "disable"}
-            # Else pgbench outranks the pod, and spends a third of the cores on polling its sockets for single replies.
-            command = ["nice", "-n19", PROGRAMS / "pgbench", f"--host={host}", f"--port={port}", *options, "app"]
+            command = [PROGRAMS / "pgbench", f"--host={host}", f"--port={port}", *options, "app"]
             return subprocess.run(command, env=login, check=True, capture_output=True, text=True, timeout=300).stdout
 
         def rate(host: str, port: int) -> float:

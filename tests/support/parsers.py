@@ -5,6 +5,7 @@ from __future__ import annotations
 import gzip
 import io
 import tarfile
+import zlib
 from collections.abc import Callable
 from contextlib import suppress
 from dataclasses import dataclass
@@ -35,6 +36,8 @@ from catalog.rules import (
 from catalog.rules.faults import ArchiveRefused
 from services.alerting.rules import annotations
 from services.backups.rules import reports
+from services.builds.rules.planning import git_objects, planner, tree
+from services.builds.rules.recipes import Recipe
 from services.core.rules import admission, refused_apply
 from services.logs.rules import cursor, levels
 from tests.catalog.archives import chart, raw_entry
@@ -64,6 +67,23 @@ def _archive(header: str) -> object:
     return archive.scan(gzip.compress(raw_entry(tarfile.XHDTYPE, header.encode()) + gzip.decompress(chart())))
 
 
+def _planned(file: str, sample: str, tokens: tuple[str, ...], beside: str = "main.py") -> Parser:
+    def read(text: str) -> object:
+        contents = {beside: b"", file: text.encode(errors="replace")}
+        return planner.make(tree.SourceTree(frozenset(contents), contents), Recipe())
+
+    return Parser(read, sample, tokens, (tree.BadSource,))
+
+
+def _pack(delta: str) -> object:
+    """Read a pack of one file and a delta against it."""
+    base, packed = b"\x34" + zlib.compress(b"base"), delta.encode("latin-1", "replace")
+    size = bytes([0xE0 | len(packed) & 15, *(128 | len(packed) >> shift & 127 for shift in (4, 11, 18)), 0])
+    return git_objects.objects(b"PACK\0\0\0\2\0\0\0\2" + base + size + bytes([len(base)]) + zlib.compress(packed))
+
+
+JSON = ('"k§": 1, ', "[", "{", '"', "null", "[]", "1", " ", ">=1 ", "||", " - ")
+TOML = ("k§ = 1\n", "[t§]\n", "[", '"', "{", "1", " ", ".")
 YAML = ("k§: 1\n", "k: 1\n", "- a\n", "  ", "\n", "[", "{", "&a§ ", "*a ", "<<: ", "---\n", "!!", '"', "? ", "1_")
 INDEX = "apiVersion: v1\nentries:\n  web:\n  - name: web\n    version: 1.0.0\n    urls:\n    - web-1.0.0.tgz\n"
 ENTRIES = ("  p§:\n  - name: p\n    version: 1.0.§\n", "  - version: 1.0.§\n", *YAML)
@@ -235,6 +255,28 @@ PARSERS = {
         lambda text: reports.snapshots(text.splitlines()),
         f"snapshot {'a' * 64} 2030-01-31T08:00:00.5+01:00 20",
         ("snapshot ", "a", "9", ".", " ", "\n"),
+    ),
+    "Procfile": _planned("Procfile", "web: serve\n", ("p§: a\n", ":", " ", "\n", "a", "#")),
+    "Dockerfile": _planned("Dockerfile", "FROM a\nEXPOSE 80\n", ("FROM a\n", "EXPOSE ", "9", "--mount=", "from=", " ")),
+    "package.json": _planned(
+        "package.json", '{"engines": {"node": "22"}, "packageManager": "yarn@4.1.0", "scripts": {"start": "a"}}', JSON
+    ),
+    "app.json": _planned("app.json", '{"addons": ["heroku-redis"], "env": {"A": {"value": 1}, "B": "b"}}', JSON),
+    "railway.json": _planned("railway.json", '{"deploy": {"startCommand": "a", "preDeployCommand": ["b"]}}', JSON),
+    "render.yaml": _planned(
+        "render.yaml", "services:\n- {type: web, rootDir: ., envVars: [{key: A, value: 1}]}\n", YAML
+    ),
+    "Compose file": _planned(
+        "compose.yaml", "services:\n  a: {build: {context: a}, image: redis}\n", YAML, "a/Dockerfile"
+    ),
+    "pyproject.toml": _planned("pyproject.toml", '[project]\nrequires-python = ">=3.9"\ndependencies = ["a"]\n', TOML),
+    "Python program": _planned(
+        "app.py", "app = Flask()\n", ("a", " ", "\n", ":", "= ", "port=", "1", "if __name__ ==")
+    ),
+    "go.mod": _planned("go.mod", "module a/v2\ngo 1.30\nrequire b v1\n", ("\tm§ v1\n", " ", "\n", "a", "/v1", "9")),
+    "pom.xml": _planned("pom.xml", "<java.version>17</java.version>", ("<artifactId>", "a", "9", " ", "<")),
+    "delta of a pack": Parser(
+        _pack, "\x04\x05\x90\x04\x01!", ("\x90\x04", "\xff", "\x80", "\x00", "\x01a"), (tree.NotRead,)
     ),
     "cursor of a log": Parser(cursor.parse_cursor, "1700000000.abcdef01-1700000000-2", (".", "-", "9", "a", "~", "_")),
     "denial of a cluster": Parser(

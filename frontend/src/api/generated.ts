@@ -1630,6 +1630,23 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/organizations/{org}/build-plan/": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** @description Return the plan. The portal reads a few files of the source, and runs and stores nothing. */
+        post: operations["builds_plan"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/organizations/{org}/build-settings/": {
         parameters: {
             query?: never;
@@ -5584,6 +5601,42 @@ export interface components {
             name: string;
             title: string;
             verdict: components["schemas"]["VerdictEnum"];
+        };
+        /** @description How a source would be built and started. */
+        BuildPlan: {
+            commit: string;
+            /** @description Empty when the portal cannot read the source; a note says why. */
+            rows: components["schemas"]["BuildPlanRow"][];
+            notes: string[];
+            variables: components["schemas"]["BuildPlanVariable"][];
+            /** @description Why the build would fail, and what to change. */
+            problem: string;
+        };
+        /** @description A source and the settings of the service that it would become. */
+        BuildPlanRequest: {
+            /** @default webapp */
+            package?: string;
+            /** @description As for an install, with `source`. */
+            values: {
+                [key: string]: unknown;
+            } | string;
+        };
+        /** @description One choice of a build plan. */
+        BuildPlanRow: {
+            title: string;
+            value: string;
+            /** @description The file that says so. Empty: it is the default. */
+            file: string;
+            /** @description The path of the value that changes it. */
+            setting: string;
+        };
+        /** @description A variable that the source asks for and the values lack. */
+        BuildPlanVariable: {
+            name: string;
+            value: string;
+            /** @description It should be a random secret. */
+            is_generated: boolean;
+            file: string;
         };
         /** @description How an organization builds, without secrets. */
         BuildSettings: {
@@ -15301,6 +15354,43 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["BackupSummaryPage"];
+                };
+            };
+            /** @description A refusal, with a stable code. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    builds_plan: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description The same key with the same body replays the first response, for 24 hours. */
+                "Idempotency-Key"?: string;
+            };
+            path: {
+                org: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["BuildPlanRequest"];
+            };
+        };
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["BuildPlan"];
                 };
             };
             /** @description A refusal, with a stable code. */

@@ -9,6 +9,7 @@ type Schemas = Parsed<components['schemas']>
 export type Json = string | number | boolean | null | Json[] | { [key: string]: Json }
 export type Values = { [key: string]: Json }
 
+export type BuildPlan = Schemas['BuildPlan']
 export type BuildSettings = Schemas['BuildSettings']
 export type ClusterShare = Schemas['ClusterShare']
 export type HeldRequest = Schemas['HeldRequest']

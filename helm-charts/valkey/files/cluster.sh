@@ -3,6 +3,8 @@
 #
 # Each key belongs to one of 16384 slots, each slot to one primary, and each primary has COPIES replicas. The servers elect a new
 # primary themselves. This script joins the servers, assigns the slots, and gives every primary its replicas.
+# The image's sh has `local` and HOSTNAME, lib.sh sets `me`, and what is left unquoted is numbers and IDs.
+# shellcheck disable=SC3043,SC3028,SC2154,SC2086,SC2034,SC2094
 set -eu
 . /settings/lib.sh
 ALL=16384

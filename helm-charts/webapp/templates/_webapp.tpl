@@ -42,7 +42,7 @@ signals their process group, and as the container's first process stays until al
 
 {{/*
 The pod spec of a process. It ends inside its container, to which the caller may add. Takes (dict "context" $ "name" "web" "command" …),
-and "secret" for another Secret than NAME-env.
+"secret" for another Secret than NAME-env, and "volume" for the path of the volume.
 */}}
 {{- define "webapp.pod" -}}
 {{- $root := .context -}}
@@ -65,6 +65,9 @@ and "secret" for another Secret than NAME-env.
 terminationGracePeriodSeconds: {{ $values.terminationGracePeriodSeconds }}
 volumes:
   - {name: tmp, emptyDir: {}}
+  {{- if .volume }}
+  - {name: data, persistentVolumeClaim: {claimName: data-{{ include "common.fullname" $root }}}}
+  {{- end }}
   {{- include "common.bindingVolumes" $part | nindent 2 }}
 containers:
   - name: {{ quote .name }}
@@ -84,6 +87,9 @@ containers:
     {{- include "common.resources" $part | nindent 4 }}
     volumeMounts:
       - {name: tmp, mountPath: /tmp}
+      {{- with .volume }}
+      - {name: data, mountPath: {{ quote . }}}
+      {{- end }}
       {{- include "common.bindingMounts" $part | nindent 6 }}
 {{- end }}
 

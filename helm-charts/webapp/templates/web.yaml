@@ -30,7 +30,12 @@ spec:
   minReadySeconds: 3
   {{- end }}
   strategy:
+    {{- if .Values.persistence.path }}
+    type: Recreate
+    {{- else }}
+    type: RollingUpdate
     rollingUpdate: {maxUnavailable: 0, maxSurge: 25%}
+    {{- end }}
   selector:
     matchLabels:
       {{- include "common.selector" $part | nindent 6 }}
@@ -45,7 +50,7 @@ spec:
         {{- include "common.environmentChecksum" . | nindent 8 }}
     spec:
       {{- include "common.spread" $part | nindent 6 }}
-      {{- include "webapp.pod" (dict "context" . "name" "web" "command" .Values.command) | nindent 6 }}
+      {{- include "webapp.pod" (dict "context" . "name" "web" "command" .Values.command "volume" .Values.persistence.path) | nindent 6 }}
           ports:
             - {name: http, containerPort: {{ include "webapp.port" . }}}
           startupProbe: {{ merge (dict "periodSeconds" 1 "timeoutSeconds" 5 "failureThreshold" .Values.health.startSeconds) $started | toJson }}

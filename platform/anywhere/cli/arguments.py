@@ -9,9 +9,14 @@ ANY = "any"  # the value of `--forward` without a port
 
 
 def split_arguments(arguments: Sequence[str]) -> tuple[list[str], list[str]]:
-    """Split a command line into our arguments (`--forward` may have no value) and the client's, from --exec on."""
+    """Split a command line into our arguments (`--forward` may have no value) and the client's, from --exec on.
+
+    What follows `run … --` is the app's command.
+    """
     given: list[str] = list(arguments)
     rest: list[str] = []
+    if "--" in given and "run" in given[: given.index("--")] and "--exec" not in given[: given.index("--")]:
+        return given[: given.index("--")], given[given.index("--") :]
     if "connect" not in given:
         return given, rest
     if "--exec" in given[given.index("connect") :]:

@@ -144,6 +144,41 @@ class SourceUploadOut(Out):
     bytes = serializers.IntegerField()
 
 
+class BuildPlanIn(In):
+    """A source and the settings of the service that it would become."""
+
+    package = serializers.CharField(max_length=200, default="webapp")
+    values = ValuesField(help_text="As for an install, with `source`.")
+
+
+class BuildPlanRowOut(Out):
+    """One choice of a build plan."""
+
+    title = serializers.CharField()
+    value = serializers.CharField()
+    file = serializers.CharField(allow_blank=True, help_text="The file that says so. Empty: it is the default.")
+    setting = serializers.CharField(allow_blank=True, help_text="The path of the value that changes it.")
+
+
+class BuildPlanVariableOut(Out):
+    """A variable that the source asks for and the values lack."""
+
+    name = serializers.CharField()
+    value = serializers.CharField(allow_blank=True)
+    is_generated = serializers.BooleanField(help_text="It should be a random secret.")
+    file = serializers.CharField()
+
+
+class BuildPlanOut(Out):
+    """How a source would be built and started."""
+
+    commit = serializers.CharField(allow_blank=True)
+    rows = BuildPlanRowOut(many=True, help_text="Empty when the portal cannot read the source; a note says why.")
+    notes = serializers.ListField(child=serializers.CharField())
+    variables = BuildPlanVariableOut(many=True)
+    problem = serializers.CharField(allow_blank=True, help_text="Why the build would fail, and what to change.")
+
+
 class DeployIn(In):
     """What to change with the deployment."""
 

@@ -6,6 +6,7 @@ from services.builds.api import views
 
 urlpatterns = [
     path("organizations/<slug:org>/build-settings/", views.OrganizationBuildSettings.as_view()),
+    path("organizations/<slug:org>/build-plan/", views.SourcePlan.as_view()),
     path("organizations/<slug:org>/uploads/", views.SourceUploads.as_view()),
     path("services/<uuid:id>/deployments/", views.ServiceDeployments.as_view()),
     path("services/<uuid:id>/deployments/<int:number>/log/", views.DeploymentLog.as_view()),

@@ -18,13 +18,18 @@ from anywhere.lib.api.views import ApiRequest, ApiView, GenerationView
 from anywhere.operations.api.serializers import OperationOut
 from anywhere.operations.errors import not_a_whole_number
 from anywhere.operations.models import ACTIVE
+from catalog import access as catalog
+from catalog.rules.values import insert_secrets
 from services.builds import actions, errors, selectors
 from services.builds.api import serializers
 from services.builds.models import BuildSettings, PushTrigger
-from services.builds.rules import network, pushes
+from services.builds.operations import previews
+from services.builds.rules import network, pushes, recipes
 from services.core.access import get_service
 from services.core.actions.preconditions import require_unchanged
+from services.core.actions.service_choices import validated_choice
 from services.core.api.views import ACCEPTED, IF_MATCH
+from services.core.selectors import effective_values
 
 AFTER = OpenApiParameter("after", int, description="The number of lines to skip.")
 
@@ -74,6 +79,24 @@ class SourceUploads(ApiView):
         organization = get_organization(request.user, org, to="change", applies_limit=True)
         archive = self.read(serializers.SourceUploadIn)["archive"].read()
         return self.show(serializers.SourceUploadOut, actions.save_upload(organization, archive), 201)
+
+
+class SourcePlan(ApiView):
+    """How a source would be built."""
+
+    is_read_only = True
+
+    @extend_schema(operation_id="builds_plan", request=serializers.BuildPlanIn, responses=serializers.BuildPlanOut)
+    def post(self, request: ApiRequest, org: str) -> Response:
+        """Return the plan. The portal reads a few files of the source, and runs and stores nothing."""
+        organization = get_organization(request.user, org, to="change", applies_limit=True)
+        body = self.read(serializers.BuildPlanIn)
+        version = catalog.get_offered(request.user, catalog.get_package(request.user, body["package"]), "")
+        choice = validated_choice(version, None, body["values"])
+        values = insert_secrets(effective_values.merged(version, choice.plan, choice.values), choice.secrets)
+        if (recipe := recipes.of_values(version.definition, values)) is None:
+            raise errors.no_source("This")
+        return self.show(serializers.BuildPlanOut, previews.preview(organization.pk, recipe, values))
 
 
 class ServiceDeployments(GenerationView):

@@ -28,6 +28,10 @@ _WAYS_OUT = {
     ),
     r"(UNAUTHORIZED|DENIED): ": "An owner can renew the registry's login, or add one for base images, "
     + _IN_SETTINGS.format("--login USER@HOST"),
+    r"(?i)\b(DATABASE_URL|REDIS_URL|[A-Z_]*(SECRET|TOKEN|_KEY)[A-Z_]*)\b.{0,40}(not set|missing|required|undefined)"
+    r"|(not found|missing|KeyError).{0,40}\b(DATABASE_URL|REDIS_URL|[A-Z_]*(SECRET|TOKEN|_KEY)[A-Z_]*)\b": (
+        "A build gets no secret and no binding unless you name it: add --build-secret NAME."
+    ),
     r"ephemeral local storage": "An owner can request more disk " + _IN_SETTINGS.format("--disk-gib 10"),
 }
 
@@ -52,9 +56,9 @@ def no_registry(cluster: str) -> OperationFailed:
     return _failure("build.no_registry", "There is no registry for the image", detail)
 
 
-def upload_gone() -> OperationFailed:
-    """Return the failure for an upload that was deleted, or is another organization's."""
-    return _failure("build.failed", _TITLES["source"], "The uploaded folder is no longer stored. Deploy it again.")
+def bad_source(why: str) -> OperationFailed:
+    """Return the failure for a source that has no plan."""
+    return _failure("build.failed", _TITLES["source"], why)
 
 
 def step_failed(pod: str, container: str, reason: str, lines: Sequence[str]) -> OperationFailed:
@@ -82,7 +86,7 @@ def needs_baseline(namespace: str) -> OperationFailed:
     """Return the failure of a Dockerfile under restricted Pod Security."""
     detail = (
         f"A Dockerfile is built as root, which the Pod Security level of {namespace} forbids. Choose the builder "
-        "python, node, go or static, use a namespace with the level baseline, or deploy an image built elsewhere."
+        "of its language, use a namespace with the level baseline, or deploy an image built elsewhere."
     )
     return _failure(NEEDS_BASELINE, "A Dockerfile cannot be built in this namespace", detail)
 

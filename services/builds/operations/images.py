@@ -2,14 +2,13 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
-from contextlib import suppress
+from collections.abc import Iterator, Mapping
+from contextlib import contextmanager, suppress
 from dataclasses import replace
 from functools import partial
 from typing import Any
 
 from django.conf import settings
-from django.core.exceptions import ValidationError
 from django.utils import timezone
 from django.utils.module_loading import import_string
 
@@ -22,11 +21,14 @@ from anywhere.lib import redact
 from anywhere.operations.errors import Cancelled, OperationFailed
 from anywhere.operations.run import Run
 from services.builds import actions, selectors
-from services.builds.models import Build, BuildSettings, SourceUpload
-from services.builds.operations import failures, registries
+from services.builds.models import Build, BuildSettings
+from services.builds.operations import build_secrets, failures, registries, sources
 from services.builds.operations.job_run import BuildRun, delete_jobs
-from services.builds.rules import jobs, network, runtimes, variables
-from services.builds.rules.recipes import Recipe, archive_of
+from services.builds.rules import jobs, network, variables
+from services.builds.rules.planning import planner, summary, tree
+from services.builds.rules.planning.plan import BuildPlan, Choice
+from services.builds.rules.planning.tree import BadSource, NotRead
+from services.builds.rules.recipes import Recipe
 from services.builds.rules.registries import ImageRegistry, auths_of
 from services.builds.rules.reports import BuildReport
 from services.core.models import Service
@@ -69,7 +71,7 @@ def build_image(run: Run, gateways: Gateways, build: Build, recipe: Recipe, step
     service, kubernetes = build.service, gateways.kubernetes
     run.extend_deadline(jobs.JOB_SECONDS, step)
     _save(run, build, key=recipe.key, ref=recipe.ref, log=[])
-    try:
+    with _recorded_stop(run, build):
         registry = registries.find(kubernetes, service)
         if registry is None:
             raise failures.no_registry(service.cluster.name)
@@ -82,20 +84,30 @@ def build_image(run: Run, gateways: Gateways, build: Build, recipe: Recipe, step
         if withheld := sorted(shared.keys() - job.variables.keys()):
             _write_log(run, build, step, [f"This build does not get the secret variables {', '.join(withheld)}."])
         ensure_namespace(run, gateways, service.cluster, service.namespace)
-        built = _run_job(run, kubernetes, build, job, step)
-    except (OperationFailed, Cancelled, Stopped) as stop:
-        problem = redact.text(stop.detail, run.secrets) if isinstance(stop, OperationFailed) else ""
-        _save(run, build, problem=problem, finished_at=timezone.now())
-        # The run's own connection refuses every call once it is cancelled.
-        with suppress(GatewayError), import_string(settings.CONNECTOR)(access_of(service.cluster)) as other:
-            delete_jobs(other.kubernetes, service.namespace, str(service.pk))
-        raise
+        built = _run_job(run, gateways, build, job, step)
     registries.save_pull_secret(kubernetes, service, registry.auths)
     built |= {"id": str(build.pk), "key": build.key, "pullSecret": registries.pull_secret(service).name}
     _write_log(run, build, step, [f"Image: {built['image']}"])
     _save(run, build, built=built, registry=registry.identity, finished_at=timezone.now())
     delete_jobs(kubernetes, service.namespace, str(service.pk))
     run.detail(step, "")
+
+
+@contextmanager
+def _recorded_stop(run: Run, build: Build) -> Iterator[None]:
+    """Save why a build has stopped, and delete its job."""
+    try:
+        try:
+            yield
+        except (BadSource, NotRead) as error:
+            raise failures.bad_source(redact.text(str(error), run.secrets)) from None
+    except (OperationFailed, Cancelled, Stopped) as stop:
+        problem = redact.text(stop.detail, run.secrets) if isinstance(stop, OperationFailed) else ""
+        _save(run, build, problem=problem, finished_at=timezone.now())
+        # The run's own connection refuses every call once it is cancelled.
+        with suppress(GatewayError), import_string(settings.CONNECTOR)(access_of(build.service.cluster)) as other:
+            delete_jobs(other.kubernetes, build.service.namespace, str(build.service_id))
+        raise
 
 
 def delete_objects(gateways: Gateways, service: Service) -> None:
@@ -114,17 +126,16 @@ def _shared_variables(own: BuildSettings, registry: ImageRegistry) -> dict[str, 
 def _describe_job(
     kubernetes: KubernetesGateway, build: Build, recipe: Recipe, registry: ImageRegistry, own: BuildSettings
 ) -> jobs.BuildJob:
+    """Return the job, as yet without a plan."""
     service = build.service
-    last = selectors.builds(service).exclude(built={}).first()
     is_proven = service.cluster.is_practice or selectors.recent_images(service, registry.identity).exists()
     is_pruned = registry.is_pruned and "build" in service.version.definition  # revisions then name the images in use
-    runtime = build.runtime or runtimes.guess(recipe, last.runtime if last else "")
     values = masked_merged(service)
     pull_secrets = value_at(values, "global", "imagePullSecrets") or ()
     return jobs.BuildJob(
-        name=_job_name(build, runtime), namespace=service.namespace, owner=str(service.pk),
-        repository=f"{service.namespace}.{service.name}", recipe=recipe, runtime=runtime, registry=registry,
-        archive=_archive(service, recipe), values=values,
+        name=_job_name(build, "plan"), namespace=service.namespace, owner=str(service.pk),
+        repository=f"{service.namespace}.{service.name}", recipe=recipe, plan=None, registry=registry,
+        archive=b"" if recipe.url else sources.archive(service.organization_id, recipe), values=values,
         variables=variables.of_build(recipe, _shared_variables(own, registry), values),
         ca=own.ca, logins=auths_of(own.logins or {}), disk_gib=own.disk_gib,
         pull_secrets=registries.in_pull_secrets(kubernetes, service, pull_secrets),
@@ -137,60 +148,65 @@ def _job_name(build: Build, runtime: str) -> str:
     return f"build-{build.number}-{build.pk.hex[:10]}-{runtime.replace('.', '')}"
 
 
-def _archive(service: Service, recipe: Recipe) -> bytes:
-    if recipe.url:
-        return b""
-    if not recipe.upload:
-        return archive_of(recipe.files)
-    try:
-        return bytes(SourceUpload.objects.get(organization=service.organization_id, pk=recipe.upload).archive)
-    except (SourceUpload.DoesNotExist, ValidationError):
-        raise failures.upload_gone() from None
-
-
-def _run_job(run: Run, kubernetes: KubernetesGateway, build: Build, job: jobs.BuildJob, step: str) -> dict[str, Any]:
-    """Return the values of the image. A job for the wrong runtime is replaced once it has seen the source."""
-
-    def again(runtime: str) -> dict[str, Any]:
-        return _run_job(run, kubernetes, build, replace(job, name=_job_name(build, runtime), runtime=runtime), step)
-
-    write, report = partial(_write_log, run, build, step), BuildReport()
-    running = BuildRun(run, step, kubernetes, job, write)
+def _make_plan(
+    run: Run, kubernetes: KubernetesGateway, build: Build, job: jobs.BuildJob, step: str
+) -> tuple[BuildPlan, str]:
+    """Return the plan and its commit. What the portal cannot read, a job fetches and prints."""
+    recipe, service = job.recipe, build.service
+    if service.cluster.is_practice and recipe.builder != "script":
+        return BuildPlan(Choice("static")), ""
+    with suppress(NotRead):
+        return sources.plan_of(service.organization_id, recipe)
+    running, report = BuildRun(run, step, kubernetes, job, partial(_write_log, run, build, step)), BuildReport()
     running.start()
-    try:
-        ended = running.wait("source")
-    except OperationFailed as failure:
-        if failure.code != failures.NEEDS_BASELINE or build.runtime:
-            raise
-        return again(runtimes.FIRST_GUESS)  # the source may no longer have a Dockerfile
-    report.read(text_at(ended, "message"))
-    runtime = report.runtime if ended["exitCode"] else job.runtime
-    _save(run, build, runtime=runtime, commit=report.commit, message=redact.text(report.message, run.secrets, 200))
+    report.read(text_at(running.wait("source"), "message"))
+    source = tree.of_archive(running.printed_files(), tree.read_pattern(recipe.folder, recipe.dockerfile))
+    return planner.make(source, recipe), report.commit
+
+
+def _run_job(run: Run, gateways: Gateways, build: Build, job: jobs.BuildJob, step: str) -> dict[str, Any]:
+    """Return the values of the image."""
+    write, report = partial(_write_log, run, build, step), BuildReport()
+    plan, commit = _make_plan(run, gateways.kubernetes, build, job, step)
+    _save(run, build, runtime=plan.runtime, commit=commit or build.commit)
+    if plan.builder.value != "script":
+        write([redact.text(line, run.secrets) for line in summary.lines(plan, job.values)])
+        for note in summary.notes(plan, job.values):
+            run.log(note, level="warning", step=step)
+        summary.require_start(plan, job.values)
+    chosen = build_secrets.read(run, gateways, build.service, job.values) if plan.builder.value != "script" else {}
+    job = replace(
+        job, name=_job_name(build, plan.runtime), plan=plan, recipe=replace(job.recipe, ref=commit or job.recipe.ref),
+        variables={**job.variables, **chosen}, secret_names=tuple(chosen),
+    )  # fmt: skip
+    running = BuildRun(run, step, gateways.kubernetes, job, write)
+    running.start()
+    report.read(text_at(running.wait("source"), "message"))
+    _save(run, build, commit=report.commit, message=redact.text(report.message, run.secrets, 200))
     if same := _same_image(build, job):
         write([f"This commit is not built again: {same.service.name} has its image."])
         return dict(same.built)
-    if runtime != job.runtime:
-        return again(runtime)
-    running.wait("restore")
-    running.wait("build")
+    for container in ("restore", *(["assets"] if plan.assets else []), "build"):
+        running.wait(container)
     report.read(text_at(running.wait("push"), "message"))
     if not report.digest:
         raise failures.interrupted("Its job reported no image.")
     if job.has_probe:
         running.wait("probe")
     _save(run, build, commit=report.commit)
+    numbers = {"user": report.user, "port": plan.port.value or report.port}  # its own port wins over its base's
     return {
         "image": f"{job.registry.pull}/{job.repository}@{report.digest}",
         "commit": report.commit,
-        "builder": runtimes.builder_of(runtime),
-        "processes": report.processes,
-        **{name: int(text) for name, text in (("user", report.user), ("port", report.port)) if text},
+        "builder": plan.builder.value,
+        "processes": {name: one.value for name, one in summary.processes(plan, job.values).items()},
+        **{name: int(text) for name, text in numbers.items() if text},
     }
 
 
 def _same_image(build: Build, job: jobs.BuildJob) -> Build | None:
     """Return a recent build of the commit that a new service has just fetched; only a script reads no `env`."""
-    if build.trigger != "install" or job.runtime != "script" or not build.commit or job.values.get("nodeSelector"):
+    if build.trigger != "install" or build.runtime != "script" or not build.commit or job.values.get("nodeSelector"):
         return None
     recent = selectors.recent_images(build.service, job.registry.identity)
     return recent.filter(key=build.key, commit=build.commit, is_expired=False).first()

@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+import re
+from base64 import b64decode
 from collections.abc import Callable, Mapping, Sequence
 from typing import Any
 
@@ -17,6 +19,7 @@ HEAD_LINES, HEAD_BYTES, TAIL_LINES = 2000, 150_000, 200  # of each container
 DOING = {
     "source": "Fetching the source",
     "restore": "Restoring the cache",
+    "assets": "Building the assets",
     "build": "Building",
     "push": "Pushing the image",
     "probe": "Checking that a node can pull it",
@@ -62,6 +65,11 @@ class BuildRun:
                 read_at = self.run.clock.now()
             self._wait.pause(0.3, 2)
 
+    def printed_files(self) -> bytes:
+        """Return the archive that a job without a plan has printed."""
+        lines = cluster_jobs.log(self.kubernetes, self._pod, "source", HEAD_LINES)
+        return b"".join(b64decode(line[7:]) for line in lines if re.fullmatch(r"files: ([\w+/=]{4})+", line, re.ASCII))
+
     def _read_pod(self) -> Object:
         self._pod = cluster_jobs.last_pod(self.kubernetes, self._wait.job)
         if not self._pod and ((job := self.kubernetes.find(self._wait.job)) is None or cluster_jobs.has_ended(job)):
@@ -72,7 +80,7 @@ class BuildRun:
 
     def _ended(self, container: str, ended: Mapping[str, Any]) -> Mapping[str, Any]:
         # The probe's image was pulled even if it lacks the command.
-        if container == "probe" or (container == "source" and ended["exitCode"] == jobs.OTHER_RUNTIME):
+        if container == "probe" or not (self.job.plan or ended["exitCode"]):
             return ended
         lines = self._copy_log(container)
         if self._is_cut:
@@ -99,7 +107,7 @@ class BuildRun:
     def _check_progress(self, container: str, pod: Object) -> None:
         """Show what the container does or waits for; raise when it has been held up for too long."""
         why, is_final = self._wait.obstacle(pod)
-        if "violates PodSecurity" in why and self.job.runtime == "dockerfile":
+        if "violates PodSecurity" in why and self.job.is_dockerfile:
             raise failures.needs_baseline(self.job.namespace)
         self.run.detail(self.step, why or DOING[container])
         if is_final:

@@ -2,21 +2,18 @@
 
 from __future__ import annotations
 
-from base64 import b64encode
 from datetime import datetime, timedelta
 from uuid import UUID
 
 from django.db.models import Q
 
-from anywhere.lib.http_client import HttpClient, RequestError
+from anywhere.lib.http_client import RequestError
 from services.builds import actions, selectors
 from services.builds.models import PushTrigger
-from services.builds.rules import pushes
-from services.builds.rules.recipes import Recipe
+from services.builds.operations.sources import GitHost
 from services.core.models import ServiceState
 
 INTERVAL = timedelta(seconds=55)
-LISTING_BYTES = 16 << 20
 
 
 def claim_due(now: datetime) -> list[tuple[UUID, UUID]]:
@@ -40,19 +37,6 @@ def check(service_id: UUID) -> None:
     elif row.poll and (recipe := selectors.recipe_of(row.service)) and recipe.url:
         ca = selectors.settings_of(row.service.organization_id).ca
         try:
-            actions.notice_commit(row.service, _newest_commit(recipe, ca), "poll")
+            actions.notice_commit(row.service, GitHost(recipe, ca).commit(), "poll")
         except RequestError as error:
             rows.update(problem=str(error))
-
-
-def _newest_commit(recipe: Recipe, ca: str) -> str:
-    url = f"{recipe.url.rstrip('/')}/info/refs?service=git-upload-pack"
-    login = b64encode(f"{recipe.username or 'x-access-token'}:{recipe.token}".encode()).decode()
-    headers = {"User-Agent": "git/2 (Anywhere)"} | ({"Authorization": f"Basic {login}"} if recipe.token else {})
-    with HttpClient(seconds=20, redirects=3, ca=ca).request("GET", url, headers, limit=LISTING_BYTES) as response:
-        if response.status != 200:
-            raise RequestError(url, f"answered {response.status}. Check the repository's address and access token.")
-        commit = pushes.listed_commit(response.read_all().decode(errors="replace"), recipe.ref)
-    if not commit:
-        raise RequestError(url, f"lists no branch or tag {recipe.ref or 'HEAD'} in the repository.")
-    return commit

@@ -1,67 +1,84 @@
 #!/bin/sh
-# build.sh BUILDER installs and compiles in /app/src, and writes /app/start. The source's own code runs here, without credentials.
+# build.sh BUILDER runs the commands of the plan in /app/src, and writes /app/start. The source's own code runs here.
 # shellcheck disable=SC2016
 set -eu
 fail() { echo "error: $*" >&2; exit 1; }
-run() { echo "+ $*"; "$@"; }
+run() { [ -z "$1" ] || { echo "+ $1"; bash -ec "$1"; }; }
 start() { printf '%s\n' 'export PORT="${PORT:-8080}"' "$@" >/app/start; }
 
 build_python() {
   export PIP_DISABLE_PIP_VERSION_CHECK=1 PIP_NO_CACHE_DIR=1 PIP_PROGRESS_BAR=off PYTHONUNBUFFERED=1
-  python=/app/venv/bin/python
   [ -d /app/venv ] || python -m venv --without-pip /app/venv
-  if [ -f requirements.txt ]; then
-    run pip --python $python install -r requirements.txt
-  elif [ -f uv.lock ]; then
-    pip install -q --target /tmp/uv uv
-    run env UV_PROJECT_ENVIRONMENT=/app/venv /tmp/uv/bin/uv sync --frozen --no-dev --link-mode copy --python $python
-  elif [ -f Pipfile ] || [ -f poetry.lock ]; then
-    fail "The locks of Pipenv and Poetry are not read. Export them to requirements.txt, or add a Dockerfile."
-  elif [ -f pyproject.toml ]; then
-    run pip --python $python install .
+  if [ -n "$PLAN_MANAGER" ]; then
+    python -m venv --without-pip /tmp/manager
+    pip --python /tmp/manager/bin/python install -q "$PLAN_MANAGER"
   fi
-  for file in app.py main.py; do [ ! -f $file ] || start "exec python $file \"\$@\""; done
-  if [ ! -f Procfile ] && grep -qsiE '^(flask|fastapi)' requirements.txt; then
-    echo 'Warning: an app that starts no server itself needs a Procfile, such as "web: gunicorn app:app" or "web: uvicorn main:app --host 0.0.0.0 --port $PORT".'
-  fi
-  [ -f manage.py ] || return 0
-  if grep -rqs --include='*.py' '^STATIC_ROOT' .; then
+  # The environment has no pip of its own; uv, Poetry and Pipenv install into the active one.
+  mkdir /tmp/pip
+  printf '#!/bin/sh\nexec %s --python /app/venv/bin/python "$@"\n' "$(command -v pip)" | tee /tmp/pip/pip3 >/tmp/pip/pip
+  chmod +x /tmp/pip/*
+  export PATH="/app/venv/bin:/tmp/pip:/tmp/manager/bin:$PATH" VIRTUAL_ENV=/app/venv PIPENV_VERBOSITY=-1
+  export UV_PROJECT_ENVIRONMENT=/app/venv UV_PYTHON=/app/venv/bin/python UV_LINK_MODE=copy POETRY_NO_INTERACTION=1
+  run "$PLAN_INSTALL"
+  if [ -f manage.py ]; then
     # Settings often insist on these.
     for name in ${APP_SECRET_NAMES:-}; do printenv "$name" >/dev/null || export "$name=not-known-to-builds"; done
-    export DATABASE_URL=sqlite://:memory:
-    run $python manage.py collectstatic --noinput || echo "Warning: the static files were not collected."
+    export DATABASE_URL="${DATABASE_URL:-sqlite://:memory:}"
   fi
-  project=$(printf '%s\n' */wsgi.py | sed -nE 's,^(\w+)/wsgi.py$,\1,p' | head -1)
-  if [ -n "$project" ] && ! grep -qs 'web *:' Procfile; then
-    [ -f /app/venv/bin/gunicorn ] || run pip --python $python install gunicorn
-    start "exec gunicorn $project.wsgi"
+  run "$PLAN_BUILD"
+  if [ -f manage.py ] && grep -rqsE --include='*.py' '^ *(STATIC_ROOT|django_heroku\.settings)' .; then
+    run "python manage.py collectstatic --noinput" || echo "Warning: the static files were not collected."
   fi
 }
 
 build_node() {
   export npm_config_cache=/cache/npm npm_config_update_notifier=false npm_config_fund=false npm_config_audit=false CI=true
-  if [ -f package-lock.json ] || [ -f npm-shrinkwrap.json ]; then
-    run npm ci --include=dev --prefer-offline
-  elif [ -f pnpm-lock.yaml ]; then
-    run npx --yes pnpm@10 install --frozen-lockfile --store-dir /cache/pnpm
-  elif [ -f .yarnrc.yml ]; then
-    fail "Yarn 2 and later need a Dockerfile."
-  elif [ -f yarn.lock ]; then
-    run npx --yes yarn@1 install --frozen-lockfile --cache-folder /cache/yarn
-  else
-    run npm install --include=dev
-  fi
-  if grep -q '"build"' package.json; then run npm run build --if-present; fi
-  start 'exec npm start -- "$@"'
+  export PATH="/app/src/$PLAN_WORKDIR/node_modules/.bin:/app/src/node_modules/.bin:/app/bin:$PATH"
+  case $PLAN_MANAGER in
+    pnpm*) export npm_config_store_dir=/cache/pnpm pnpm_config_store_dir=/cache/pnpm ;;
+    yarn*) export YARN_CACHE_FOLDER=/cache/yarn ;;
+    @yarnpkg*) export YARN_ENABLE_GLOBAL_CACHE=false YARN_NPM_REGISTRY_SERVER="${npm_config_registry:-https://registry.npmjs.org}" \
+      YARN_HTTPS_PROXY="${https_proxy:-}" ;;
+  esac
+  [ -z "$PLAN_MANAGER" ] || run "npm install --global --prefix /app $PLAN_MANAGER"
+  # An app's own NODE_ENV would leave out the tools that build it.
+  (unset NODE_ENV; run "$PLAN_INSTALL")
+  cd "./$PLAN_WORKDIR"
+  run "$PLAN_BUILD"
 }
 
 build_go() {
-  export CGO_ENABLED=0 GOPATH=/cache/go GOCACHE=/cache/build GOBIN=/app/bin GOFLAGS="-modcacherw ${GOFLAGS:-}"
-  run go install -trimpath ./...
+  export GOPATH=/cache/go GOCACHE=/cache/build GOBIN=/app/bin GOFLAGS="-modcacherw ${GOFLAGS:-}"
+  run "$PLAN_INSTALL"
+  run "$PLAN_BUILD"
   set -- /app/bin/*
-  [ -f "$1" ] || fail "The module has no main package."
+  [ -f "$1" ] || [ -n "$PLAN_START" ] || fail "The module has no main package."
   [ -e bin ] || ln -s /app/bin bin
-  [ $# -gt 1 ] || start 'exec /app/bin/* "$@"'
+  [ $# -gt 1 ] || [ ! -f "$1" ] || start 'exec /app/bin/* "$@"'
+}
+
+# Maven reads neither a proxy nor authorities from the usual variables.
+build_java() {
+  export MAVEN_OPTS="-Duser.home=/tmp ${MAVEN_OPTS:-}" MAVEN_ARGS="-B -ntp -Dmaven.repo.local=/cache/maven ${MAVEN_ARGS:-}"
+  mkdir /tmp/.m2
+  {
+    echo '<settings>'
+    [ -z "${MAVEN_MIRROR_URL:-}" ] || echo '<mirrors><mirror><id>own</id><mirrorOf>*</mirrorOf><url>${env.MAVEN_MIRROR_URL}</url></mirror></mirrors>'
+    echo "${https_proxy:-}" | sed -nE 's,^https?://(([^:]*):(.*)@)?([^:]+):([0-9]+)/?$,<proxies><proxy><host>\4</host><port>\5</port><username>\2</username><password>\3</password></proxy></proxies>,p'
+    echo '</settings>'
+  } >/tmp/.m2/settings.xml
+  if [ -f /build-trust/ca.pem ]; then
+    cat "$JAVA_HOME/lib/security/cacerts" >/tmp/cacerts
+    for file in /build-trust/own-*; do
+      keytool -importcert -noprompt -keystore /tmp/cacerts -storepass changeit -alias "$file" -file "$file" >/dev/null 2>&1
+    done
+    MAVEN_OPTS="$MAVEN_OPTS -Djavax.net.ssl.trustStore=/tmp/cacerts -Djavax.net.ssl.trustStorePassword=changeit"
+  fi
+  run "$PLAN_INSTALL"
+  run "$PLAN_BUILD"
+  # The one with its dependencies is the largest.
+  largest=$(find /app/src -regex '.*/target/[^/]*\.[jw]ar' -printf '%s %p\n' | sort -n | tail -1 | cut -d' ' -f2-)
+  [ -z "$largest" ] || ln -s "$largest" /app/app.jar
 }
 
 # serve FALLBACK FOLDER…: keeps only the first folder that has an index.html.
@@ -73,7 +90,7 @@ serve() {
   echo "Serving the folder $folder"
   mv "$(realpath "$folder")" /app/site
   cd /app
-  rm -rf src
+  rm -rf src bin lib
   mv site src
   cat >nginx.conf <<CONF
 daemon off;
@@ -100,11 +117,11 @@ CONF
   start 'sed "s/PORT/$PORT/" /app/nginx.conf >/tmp/nginx.conf' 'exec nginx -e stderr -c /tmp/nginx.conf'
 }
 
-start 'echo "error: There is no command to start. Add a Procfile with a line such as: web: COMMAND" >&2' 'exit 1'
+if [ -n "$PLAN_START" ]; then start "$PLAN_START"
+else start 'echo "error: There is no command to start. Add a Procfile with a line such as: web: COMMAND" >&2' 'exit 1'; fi
 case $1 in
-  python) build_python ;;
-  node) build_node ;;
-  go) build_go ;;
+  assets) build_node; rm -rf /app/bin /app/lib ;;
   static) serve '=404' . public ;;
-  site) build_node; serve /index.html dist dist/*/browser build out _site public ;;
+  site) build_node; serve /index.html dist dist/*/browser dist/* build out _site public ;;
+  *) "build_$1" ;;
 esac

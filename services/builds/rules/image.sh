@@ -1,7 +1,7 @@
 #!/bin/sh
 # image.sh restore | push [OPTION of crane mutate…]: the steps that have the registry's login. BASE is empty for a Dockerfile.
 # /cache, or with CACHED_IN=/ the folder /app/venv, is kept under the tag `cache`.
-# It is used while the base and the files that name dependencies stay the same.
+# It is used while the base, the install command and the files that name dependencies stay the same.
 set -eu
 registry() { crane --insecure="$INSECURE" "$@"; }
 forget() { [ "$PRUNE" = false ] || registry delete "$REPOSITORY@${1#*@}" >/dev/null 2>&1 || true; }
@@ -30,7 +30,7 @@ restore() {
     platform=linux/$(uname -m | sed 's/x86_64/amd64/; s/aarch64/arm64/')
     crane digest --insecure="$INSECURE_BASE" --platform "$platform" --full-ref "$BASE" >/meta/base
   fi
-  cat /meta/base /meta/dependencies | sha256sum | cut -c1-64 >/meta/key
+  { cat /meta/base /meta/dependencies; echo "$INSTALL"; } | sha256sum | cut -c1-64 >/meta/key
   if ! registry manifest "$REPOSITORY:cache" >/tmp/manifest 2>/dev/null || ! grep -qf /meta/key /tmp/manifest; then
     echo "No cache for these dependencies"
     return
@@ -87,7 +87,6 @@ push() {
     sed 's/.*@/digest /' /tmp/pushed
     grep -oE '"User":"[0-9]{1,9}[":]' /tmp/config | sed 's/[^0-9]//g; s/^/user /'
     grep -oE '"[0-9]{1,5}/tcp":' /tmp/config | sed 's/[^0-9]//g' | sort -n | sed 's/^/port /; q'
-    grep '^port ' /meta/facts || true  # the Dockerfile's own wins over those of its base
   } >/dev/termination-log
 }
 

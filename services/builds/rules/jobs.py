@@ -11,6 +11,8 @@ from typing import Any
 
 from anywhere.kubernetes.objects import text_at, value_at
 from services.builds.rules import network, runtimes
+from services.builds.rules.planning.plan import BuildPlan
+from services.builds.rules.planning.tree import read_pattern
 from services.builds.rules.recipes import Recipe
 from services.builds.rules.registries import Auths, ImageRegistry, auths_to_push
 from services.builds.rules.variables import PROXIES
@@ -20,7 +22,6 @@ Object = dict[str, Any]
 LABEL = "anywhere/build"
 LOGINS = ".dockerconfigjson"
 JOB_SECONDS = 3600
-OTHER_RUNTIME = 42  # an exit code of source.sh
 PART_BYTES = 900_000  # a Secret holds 1 MiB
 _KANIKO_CAPABILITIES = ["CHOWN", "DAC_OVERRIDE", "FOWNER", "SETUID", "SETGID", "SETFCAP", "FSETID", "KILL"]
 _TMP = "/tmp"  # noqa: S108
@@ -29,14 +30,18 @@ _TRUST = "/build-trust"  # source.sh writes the bundle there
 
 @dataclass(frozen=True)
 class BuildJob:
-    """All that decides a build's objects. `owner` is the id of the service, and `values` are its merged values."""
+    """All that decides a build's objects. `owner` is the id of the service, and `values` are its merged values.
+
+    Without a `plan`, the job only prints the files that one is made from. `secret_names` are those of the variables
+    that a Dockerfile can mount but not read with ARG, which may leave them in the image.
+    """
 
     name: str
     namespace: str
     owner: str
     repository: str
     recipe: Recipe
-    runtime: str
+    plan: BuildPlan | None
     registry: ImageRegistry
     archive: bytes = field(default=b"", repr=False)
     values: Mapping[str, Any] = field(default_factory=dict, repr=False)
@@ -49,6 +54,12 @@ class BuildJob:
     ca: str = field(default="", repr=False)
     logins: Auths = field(default_factory=dict, repr=False)  # the organization's, for pulling
     pull_secrets: Auths = field(default_factory=dict, repr=False)  # those in the service's own pull Secrets
+    secret_names: Collection[str] = ()
+
+    @property
+    def is_dockerfile(self) -> bool:
+        """Return whether kaniko builds it."""
+        return self.plan is not None and self.plan.builder.value == "dockerfile"
 
     @property
     def base_mirror(self) -> str:
@@ -101,14 +112,15 @@ def job(build: BuildJob) -> Object:
 
 
 def _pod(build: BuildJob) -> Object:
-    is_kaniko = build.runtime == "dockerfile"
-    steps = [
-        _source(build),
-        _crane(build, "restore"),
-        _kaniko(build) if is_kaniko else _layer(build),
-        _crane(build, "push", *runtimes.image_options(build.recipe, build.runtime)),
-    ]
-    if build.has_probe:
+    is_kaniko, plan, steps = build.is_dockerfile, build.plan, [_source(build)]
+    if plan:
+        steps += [
+            _crane(build, plan, "restore"),
+            *([_layer(build, plan.assets, "assets")] if plan.assets else []),
+            _kaniko(build, plan) if is_kaniko else _layer(build, plan, "build"),
+            _crane(build, plan, "push", *runtimes.image_options(build.recipe, plan)),
+        ]
+    if plan and build.has_probe:
         image = f"{build.registry.pull}/{build.repository}:{build.name}"
         steps.append(_container(build, "probe", "", ["true"], ()) | {"image": image})
     user: Object = {"runAsUser": 0} if is_kaniko else {"runAsNonRoot": True}
@@ -137,11 +149,12 @@ def _pod(build: BuildJob) -> Object:
 
 
 def _source(build: BuildJob) -> Object:
-    recipe, folders = build.recipe, ["app", "meta", *(["upload"] if build.archive else [])]
+    recipe, plan, folders = build.recipe, build.plan, ["app", "meta", *(["upload"] if build.archive else [])]
     container = _container(build, "source", runtimes.GIT, _script("source.sh"), folders)
     container["env"] += _env(
-        GIT_URL=recipe.url, GIT_REF=recipe.ref, FOLDER=recipe.folder, BUILDER=recipe.builder,
-        DOCKERFILE=recipe.dockerfile, RUNTIMES=" ".join(runtimes.names_of(build.runtime)),
+        GIT_URL=recipe.url, GIT_REF=recipe.ref, FOLDER=plan.folder if plan else "",
+        DOCKERFILE=plan.dockerfile if plan else "",
+        PRINT="" if plan else read_pattern(recipe.folder, recipe.dockerfile),
     )  # fmt: skip
     login = recipe.secret or build.name
     container["env"] += [_from_secret(f"GIT_{key.upper()}", login, key) for key in ("username", "password")]
@@ -149,7 +162,7 @@ def _source(build: BuildJob) -> Object:
     return container
 
 
-def _crane(build: BuildJob, verb: str, *options: str) -> Object:
+def _crane(build: BuildJob, plan: BuildPlan, verb: str, *options: str) -> Object:
     command = [*_script("image.sh"), verb, *options]
     container = _container(build, verb, runtimes.CRANE, command, ("app", "cache", "meta", "login"))
     container["env"] += _env(
@@ -159,27 +172,32 @@ def _crane(build: BuildJob, verb: str, *options: str) -> Object:
         PRIVATE=json.dumps(build.registry.must_be_private),
         EXPIRED=" ".join(build.expired),
         TAG=build.name,
+        INSTALL=plan.install.value,
         INSECURE=json.dumps(build.registry.is_insecure),
-        BASE=runtimes.mirrored(runtimes.images(build.recipe, build.runtime)[1], build.base_mirror),
+        BASE=runtimes.mirrored(runtimes.images(build.recipe, plan)[1], build.base_mirror),
         INSECURE_BASE=json.dumps(build.mirror.startswith("http://")),
-        CACHED_IN="/" if runtimes.builder_of(build.runtime) == "python" else "/cache",
+        CACHED_IN="/" if plan.builder.value == "python" else "/cache",
     )
     return container
 
 
-def _layer(build: BuildJob) -> Object:
-    builder, image = runtimes.builder_of(build.runtime), runtimes.images(build.recipe, build.runtime)[0]
+def _layer(build: BuildJob, plan: BuildPlan, name: str) -> Object:
+    builder, image = "assets" if name == "assets" else plan.builder.value, runtimes.images(build.recipe, plan)[0]
     command = ["sh", "-ec", build.recipe.script] if builder == "script" else [*_script("build.sh"), builder]
-    return _container(build, "build", image, command, ("app", "cache")) | {"workingDir": "/app/src"}
+    container = _container(build, name, image, command, ("app", "cache"))
+    container["env"] += _env(**runtimes.build_variables(plan))
+    return container | {"workingDir": "/app/src"}
 
 
-def _kaniko(build: BuildJob) -> Object:
+def _kaniko(build: BuildJob, plan: BuildPlan) -> Object:
+    arguments = [name for name in (*build.variables, *_trust(build, build.variables)) if name not in build.secret_names]
     command = [
-        "/kaniko/executor", "--context=/build-app/src", f"--dockerfile=/build-app/src/{build.recipe.dockerfile}",
+        "/kaniko/executor", "--context=/build-app/src", f"--dockerfile=/build-app/src/{plan.dockerfile}",
         "--no-push", "--destination=image", "--tar-path=/build-app/image.tar", "--log-format=text",
         "--cache", "--cache-repo=oci:/build-cache/layers", "--compressed-caching=false",
         # Without a value, it is read from the environment.
-        *(f"--build-arg={name}" for name in (*build.variables, *_trust(build, build.variables))),
+        *(f"--build-arg={name}" for name in arguments),
+        *(f"--secret=id={name},env={name}" for name in build.secret_names),
     ]  # fmt: skip
     if build.base_mirror:
         command += [f"--registry-mirror={build.base_mirror}", "--skip-default-registry-fallback"]
@@ -197,7 +215,7 @@ def _kaniko(build: BuildJob) -> Object:
 
 
 def _container(build: BuildJob, name: str, image: str, command: Sequence[str], folders: Sequence[str]) -> Object:
-    variables = [key for key in build.variables if name == "build" or key.lower() in PROXIES]
+    variables = [key for key in build.variables if name in ("assets", "build") or key.lower() in PROXIES]
     limits = {"memory": f"{build.memory_gib}Gi"}
     if text_at(build.values, "resources", "cpuLimit"):  # a quota may ask for one
         limits["cpu"] = "1"

@@ -31,12 +31,16 @@ class Recipe:
     username: str = ""
     token: str = field(default="", repr=False)
     secret: str = ""
+    version: str = ""
+    install_command: str = ""
+    build_command: str = ""
 
     @property
     def key(self) -> str:
         """Return a digest of what decides the image, besides the commit. A new login needs no new build."""
         method = [self.folder, self.builder, self.dockerfile, self.base, self.script, dict(self.env)]
-        return self.source_key + _digest(method)
+        commands = [self.version, self.install_command, self.build_command]
+        return self.source_key + _digest(method + commands if any(commands) else method)
 
     @property
     def source_key(self) -> str:
@@ -54,7 +58,8 @@ def of_values(definition: Mapping[str, Any], values: Mapping[str, Any]) -> Recip
     if declared is None or not holds(declared, values):
         return None
     given: dict[str, Any] = {key: text_at(source, "git", key) for key in ("url", "ref", "username", "token", "secret")}
-    given |= {key: text_at(source, key) for key in ("upload", "folder", "builder", "dockerfile")}
+    given |= {key: text_at(source, key) for key in ("upload", "folder", "builder", "dockerfile", "version")}
+    given |= {f"{step}_command": text_at(source, f"{step}Command").strip() for step in ("install", "build")}
     given["files"] = {name: str(text) for name, text in mapping_at(source, "files").items()}
     if "script" in declared and given["builder"] != "dockerfile":
         base = _image(find(values, declared["image"]), text_at(values, "serverVersion"))

@@ -4,12 +4,11 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterable, Sequence
-from dataclasses import dataclass, field
+from dataclasses import dataclass
 
 _FACTS = {
     "commit": r"[0-9a-f]{40,64}",
     "message": r"[^\x00]{1,200}",
-    "runtime": r"[a-z]{1,12}(-[0-9.]{1,6})?",
     "digest": r"sha256:[0-9a-f]{64}",
     "user": r"[1-9][0-9]{0,8}",
     "port": r"[1-9][0-9]{0,4}",
@@ -30,19 +29,15 @@ class BuildReport:
 
     commit: str = ""
     message: str = ""
-    runtime: str = ""
     digest: str = ""
     user: str = ""
     port: str = ""
-    processes: dict[str, str] = field(default_factory=dict)
 
     def read(self, message: str) -> None:
         """Take the well-formed facts of a message."""
         for line in message.split("\n"):
             name, _, value = line.strip().partition(" ")
-            if name == "process" and " " in value:
-                process, _, self.processes[process] = value.partition(" ")
-            elif name in _FACTS and re.fullmatch(_FACTS[name], value):
+            if name in _FACTS and re.fullmatch(_FACTS[name], value):
                 setattr(self, name, value)
 
 

@@ -2,12 +2,15 @@
 
 Binary messages carry the input and, prefixed with a byte that identifies the stream, the output. Text messages are
 JSON. The client sends {cols, rows}, {end: true} for the end of the input, {stay: true} and {here: true}. The server
-sends {event: …}, including the event `here`, which the client answers.
+sends {event: …}, including the event `here`, which the client answers. With one_off=true the
+console gets a pod of its own, and the client first sends {command: [WORD, …]}.
 """
 
 from __future__ import annotations
 
 import json
+from contextlib import AsyncExitStack
+from functools import partial
 from typing import Any
 
 from django.conf import settings
@@ -20,12 +23,13 @@ from anywhere.lib.errors import AppError
 from anywhere.operations.api.access_watch import AccessWatch
 from anywhere.operations.api.changes import in_thread
 from anywhere.operations.api.stream import authenticated_user
-from services.consoles import access, actions, errors, rules, selectors
+from services.consoles import access, actions, errors, one_off, rules, selectors
 from services.consoles.live import ConsoleEnd, ConsoleInput, ConsoleRequest, OpenTerminal
 from services.consoles.models import OpenConsole
 from services.consoles.rules import Console
 from services.core.api.socket_requests import Receive, Scope, Send, SocketSender, query_of, request_of
 from services.core.live.pods import LogTarget, ServicePods
+from services.core.rules.containers import Container
 from services.core.selectors.service_details import switched_off
 
 NAME = "console"  # served at services/{id}/console/
@@ -85,7 +89,8 @@ def _control(text: str) -> ConsoleInput:
     if not isinstance(control, dict):
         return ConsoleInput()
     size = _size(control.get("cols"), control.get("rows")) if "cols" in control else None
-    return ConsoleInput(size=size, is_end=control.get("end") is True, stays=control.get("stay") is True)
+    is_end, stays = control.get("end") is True, control.get("stay") is True
+    return ConsoleInput(size=size, is_end=is_end, stays=stays, command=control.get("command"))
 
 
 def _size(columns: Any, rows: Any) -> tuple[int, int]:
@@ -119,14 +124,16 @@ async def _serve(scope: Scope, id_: str, person: SocketPerson) -> ConsoleEnd:
     query = query_of(scope)
     pod, container = query.get("pod", ""), query.get("container", "")
     target, user, console = await in_thread(_begin, scope, id_, query.get("console", ""), container)
-    async with ClusterStream(target.access) as cluster:
-        pods = ServicePods(cluster, target.service)
-        await pods.read()
-        place = rules.choose(console, pods.containers.values(), pod, container)
-        if place is None:
-            raise errors.no_place_for_console(pod, container)
-        if place.state != "running":
-            raise errors.container_not_running(place.pod, place.name, place.reason or place.state)
+    longest = settings.CONSOLE_HOURS * 3600
+    async with ClusterStream(target.access) as cluster, AsyncExitStack() as stack:
+        if query.get("one_off") == "true":
+            if (first := await person.read()) is None:
+                return ConsoleEnd("left")
+            await in_thread(actions.require_room, user)
+            console, beat = rules.one_off(first.command), partial(person.send_event, "starting")
+            place = await stack.enter_async_context(one_off.pod_for(target, longest + one_off.START_SECONDS, beat))
+        else:
+            place = await _running_place(ServicePods(cluster, target.service), console, pod, container)
         opened = await in_thread(actions.open_console, target.service, user, console.name, place.pod, place.name)
         wanted = ConsoleRequest(
             console=console,
@@ -135,9 +142,19 @@ async def _serve(scope: Scope, id_: str, person: SocketPerson) -> ConsoleEnd:
             tty=query.get("tty") != "false",
             size=_size(query.get("cols"), query.get("rows")),
             idle_seconds=settings.CONSOLE_IDLE_MINUTES * 60,
-            longest_seconds=settings.CONSOLE_HOURS * 3600,
+            longest_seconds=longest,
         )
         return await _run(scope, opened, wanted, person, cluster)
+
+
+async def _running_place(pods: ServicePods, console: Console, pod: str, container: str) -> Container:
+    await pods.read()
+    place = rules.choose(console, pods.containers.values(), pod, container)
+    if place is None:
+        raise errors.no_place_for_console(pod, container)
+    if place.state != "running":
+        raise errors.container_not_running(place.pod, place.name, place.reason or place.state)
+    return place
 
 
 async def _run(

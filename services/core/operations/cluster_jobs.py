@@ -68,6 +68,16 @@ def log(kubernetes: KubernetesGateway, pod: Object, container: str, tail: int) -
         return []
 
 
+def why_no_pod(kubernetes: KubernetesGateway, job: Ref) -> str:
+    """Return the cluster's refusal of a Job's pod, if there is one."""
+    events = []
+    with suppress(Forbidden):
+        selector = f"involvedObject.name={job.name}"
+        events = kubernetes.list(kinds.collection("Event"), job.namespace, field_selector=selector)
+    refusals = (one for one in events_about(events, "Job", job.name) if one.get("reason") == "FailedCreate")
+    return text_at(next(refusals, {}), "message")
+
+
 class JobWait:
     """The wait for one Job, which knows for how long the Job has been held up."""
 
@@ -83,7 +93,7 @@ class JobWait:
         """
         now, containers = self.run.clock.now(), states(pod).values()
         waiting = next(filter(None, (text_at(state, "waiting", "message") for state in containers)), "")
-        refusal = waiting if pod else self._why_no_pod()
+        refusal = waiting if pod else why_no_pod(self.kubernetes, self.job)
         if not refusal or self._refused_since is None:
             self._refused_since = now
         message = refusal or text_at(condition(pod, "PodScheduled"), "message")
@@ -112,11 +122,3 @@ class JobWait:
     def pause(self, at_first: float, later: float) -> None:
         """Sleep between two looks: briefly during the first minute, then longer."""
         self.run.sleep(at_first if self.run.clock.now() - self._began < 60 else later)
-
-    def _why_no_pod(self) -> str:
-        name, events = self.job.name, []
-        with suppress(Forbidden):
-            selector = f"involvedObject.name={name}"
-            events = self.kubernetes.list(kinds.collection("Event"), self.job.namespace, field_selector=selector)
-        refusals = (one for one in events_about(events, "Job", name) if one.get("reason") == "FailedCreate")
-        return text_at(next(refusals, {}), "message")

@@ -167,6 +167,21 @@ def test_express_is_deployed_again_when_polling_finds_a_commit(aw, app, name, so
     assert "Restored the cache" in app.log()
 
 
+def test_a_build_reads_only_the_secrets_that_are_named_and_the_cluster_can_make_the_plan(aw, app, name, sources):
+    check = 'test -n "$KEY" || { echo "Error: KEY is not set"; exit 1; }; echo "got $KEY $REDIS_URL"'
+    package = {
+        "scripts": {"build": check, "start": "node -e 'http.createServer((_, r) => r.end(`Hello`)).listen(8080)'"}
+    }
+    commit = sources.commit("keys", {"package.json": json.dumps(package)})
+    done(aw, "install", "valkey", "cache", "--namespace", name, "--plan", "small")
+    # The portal cannot resolve an abbreviated commit.
+    source = ("--git", sources.url("keys"), "--ref", commit[:10], "--bind", f"{name}/cache")
+    assert "KEY is not set" in app.failure(*source, "--set", "secrets.KEY=canary-of-the-key")["detail"]
+    app.deploy("--build-secret", "KEY", "--build-secret", "REDIS_URL")
+    app.shows("Hello")
+    assert "Start: npm start" in app.log() and not any(text in app.log() for text in ("canary", "redis://"))
+
+
 def test_a_dockerfile_needs_baseline_and_caches_its_layers(app, sources):
     sources.commit("docker", {"Dockerfile": DOCKERFILE})
     assert app.failure("--git", sources.url("docker"))["code"] == "build.needs_baseline"

@@ -324,6 +324,7 @@ EXEMPT: dict[Key, str] = {
     (f"{CLUSTER}releases/", "get"): "it lists Helm releases without their values",
     (f"{SERVICE}reports/<slug:name>/cancel/", "post"): "it stops a statement, as a restart would",
     (f"{SERVICE}import/file/", "put"): "only an import that was approved waits for a file",
+    (f"{ORG}build-plan/", "post"): "it only reads a source",
     (f"{ORG}uploads/", "post"): "an upload runs only once values name it",
     (f"{ORG}fetch/", "post"): "it reads a chart from a repository",
     (f"{ORG}clusters/", "post"): "a new registration needs its own credential",

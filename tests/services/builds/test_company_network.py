@@ -25,7 +25,8 @@ import pytest
 
 from services.builds.operations import failures
 from services.builds.rules import jobs, network, reports
-from services.builds.rules.recipes import Recipe
+from services.builds.rules.planning import planner, tree
+from services.builds.rules.recipes import Recipe, archive_of
 from services.builds.rules.registries import ImageRegistry, auths_in, auths_of
 from tests.support.build_sources import TOKEN, run, serving_sources
 from tests.support.company_proxy import company_proxy
@@ -36,7 +37,7 @@ pytestmark = [pytest.mark.long, pytest.mark.skipif(not shutil.which("crane"), re
 USERS = {"images": "pusher", "mirror": "reader", "open": ""}
 MIRROR_LOGIN = auths_of({"mirror.company.test": {"username": "reader", "password": "hush"}})
 FILES = "https://files.company.test"
-BASES = ("library/python:3.13-slim", "library/node:24-slim", "curlimages/curl:8.22.0")
+BASES = ("library/python:3.13", "library/node:24", "library/buildpack-deps:trixie-scm")
 
 
 def zipped(path: Path, files: dict[str, str]) -> None:
@@ -68,7 +69,7 @@ class Company:
             "GOPROXY": f"{FILES}/go", "GOFLAGS": "-mod=mod", "GOTOOLCHAIN": "local", "npm_config_registry": FILES,
         }  # fmt: skip
         self.build = jobs.BuildJob(
-            "build", "shop", "owner", "shop", Recipe(url=f"{FILES}/git/private", token=TOKEN), "python",
+            "build", "shop", "owner", "shop", Recipe(url=f"{FILES}/git/private", token=TOKEN), None,
             self.registry("images"), variables=network.proxy_variables(proxy, "") | indexes,
             mirror="mirror.company.test", ca=network.certificates_in(ca.decode()), logins=MIRROR_LOGIN,
         )  # fmt: skip
@@ -103,12 +104,13 @@ class Company:
             "main.go": 'package main\nimport _ "company.test/lib"\nfunc main() {}\n',
         }  # fmt: skip
         self.sources.commit("private", source)
+        self.source = tree.of_archive(archive_of(source), ".")
 
     def run(self, runtime: str = "python", **changes: Any) -> tuple[str, str]:
         """Run a build into a new repository; return the repository, and the failure's detail if there is one."""
         repository = f"shop{next(self.numbers)}"
         recipe, root = replace(self.build.recipe, builder=runtime), self.root / repository
-        build = replace(self.build, repository=repository, runtime=runtime, recipe=recipe, **changes)
+        build = replace(self.build, repository=repository, plan=planner.make(self.source, recipe), **changes)
         pod, secret = jobs.job(build)["spec"]["template"]["spec"], jobs.secrets(build)[0]
         entries = {key: b64decode(value).decode() for key, value in secret["data"].items()}
         for name in ("app", "cache", "meta", "tmp", "dev", "login", "build-trust"):

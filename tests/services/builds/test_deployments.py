@@ -199,15 +199,6 @@ def test_a_token_does_not_follow_the_source_to_another_host(app, sources):
         assert (TOKEN in Service.objects.get(pk=app.row.pk).secret_texts) is is_kept
 
 
-def test_a_former_dockerfile_is_no_reason_to_refuse_a_restricted_namespace(app, practice):
-    app.work()
-    app.row.builds.update(runtime="dockerfile")
-    labels = {"metadata": {"labels": {"pod-security.kubernetes.io/enforce": "restricted"}}}
-    practice.call("PATCH", "/api/v1/namespaces/default", labels, "application/merge-patch+json")
-    app.call("post", "deployments/")
-    assert app.work() == ["live", "superseded"] and app.row.builds.get(number=2).runtime == "python"
-
-
 class SlowerSkippingClock(SkippingClock):
     """Counts whole seconds for each wait, and leaves the practice cluster's controllers a moment."""
 

@@ -2,16 +2,20 @@
 
 from __future__ import annotations
 
+import gzip
 import json
 import os
 import re
 import subprocess
+from base64 import b64decode
 from importlib.resources import files
 
 import pytest
 
 from anywhere.cli.apps import source_folder
 from services.builds.rules import jobs, pushes, reports, variables
+from services.builds.rules.planning import tree
+from services.builds.rules.planning.plan import BuildPlan, Choice
 from services.builds.rules.recipes import Recipe, archive_of
 from services.builds.rules.registries import ImageRegistry
 from tests.support.build_sources import TOKEN, run, serving_sources
@@ -19,7 +23,7 @@ from tests.support.build_sources import TOKEN, run, serving_sources
 
 @pytest.fixture
 def fetch(tmp_path):
-    """Return a function that runs source.sh below a folder, and returns its report and its failing line."""
+    """Return a function that runs source.sh below a folder, and returns its report, its failing line and its output."""
     script = files("services.builds.rules").joinpath("source.sh").read_text()
     script = re.sub(r"/(app|meta|upload|tmp|dev(?=/term))\b", rf"{tmp_path}/\1", script)
     for name in ("app", "meta", "upload", "tmp", "dev"):
@@ -28,40 +32,21 @@ def fetch(tmp_path):
 
     def fetch(archive=b"", **variables):
         (tmp_path / "upload/part-00").write_bytes(archive)
-        env = dict.fromkeys(("GIT_URL", "GIT_REF", "FOLDER", "RUNTIMES"), "")
-        env |= {"PATH": os.environ["PATH"], "HOME": str(tmp_path), "BUILDER": "auto", "DOCKERFILE": "Dockerfile"}
+        env = dict.fromkeys(("GIT_URL", "GIT_REF", "FOLDER", "PRINT"), "")
+        env |= {"PATH": os.environ["PATH"], "HOME": str(tmp_path), "DOCKERFILE": "Dockerfile"}
         done = subprocess.run(["sh", "-c", script], env=env | variables, capture_output=True, text=True, check=False)
         (report := reports.BuildReport()).read(message.read_text())
-        return report, reports.failing_line(done.stderr.splitlines())
+        return report, reports.failing_line(done.stderr.splitlines()), done.stdout.splitlines()
 
     return fetch
 
 
-@pytest.mark.parametrize(
-    ("source", "runtime"),
-    [
-        ({"Dockerfile": "", "requirements.txt": ""}, "dockerfile"),
-        ({"requirements.txt": "", "package.json": "{}", ".python-version": "\ufeff3.12.1\r\n"}, "python-3.12"),
-        ({"train.py": ""}, "python"),
-        ({"package.json": "{}", ".nvmrc": "v22.1"}, "node-22"),
-        ({"package.json": '{"scripts": {"build": "vite build"}}', "index.html": ""}, "site"),
-        ({"package.json": '{"start": "react-scripts start", "build": "x"}', "public/index.html": ""}, "site"),
-        ({"package.json": '{"start": "node bin/www"}', "public/index.html": ""}, "node"),
-        ({"go.mod": ""}, "go"),
-        ({"public/index.html": ""}, "static"),
-        ({"README": ""}, ""),
-    ],
-)
-def test_the_files_choose_the_runtime(fetch, source, runtime):
-    assert fetch(archive_of(source))[0].runtime == runtime
-
-
-def test_a_procfile_from_windows_is_read_as_text(fetch):
-    source = {"my app/a.py": "", "my app/Procfile": "\ufeffweb: serve $(id) :$PORT\r\n# old: x\r\nrelease:migrate"}
-    assert fetch(archive_of(source), FOLDER="my app")[0].processes == {
-        "web": "serve $(id) :$PORT",
-        "release": "migrate",
-    }
+def test_a_job_without_a_plan_prints_what_the_portal_would_have_read(fetch):
+    source = {"my app/Procfile": "web: serve", "my app/a.py": "private", "other/Procfile": "web: other"}
+    pattern = tree.read_pattern("my app", "Dockerfile")
+    printed = b"".join(b64decode(line[7:]) for line in fetch(archive_of(source), PRINT=pattern)[2] if "files: " in line)
+    assert tree.of_archive(printed, pattern) == tree.of_archive(archive_of(source), pattern)
+    assert b"private" not in gzip.decompress(printed)
 
 
 @pytest.mark.parametrize(
@@ -76,7 +61,7 @@ def test_a_procfile_from_windows_is_read_as_text(fetch):
 def test_a_private_commit_is_fetched_or_the_cause_is_named(fetch, tmp_path, variables, problem):
     with serving_sources(tmp_path, "127.0.0.1") as sources:
         first, _ = (sources.commit("private", {"a.py": text}) for text in "12")
-        report, line = fetch(
+        report, line, _ = fetch(
             GIT_URL=sources.url("private"), **{"GIT_PASSWORD": TOKEN, "GIT_REF": first[:8]} | variables
         )
     assert problem in line and report.commit == ("" if problem else first)
@@ -112,14 +97,23 @@ def test_an_annotated_tag_stands_for_its_commit():
 @pytest.mark.parametrize("runtime", ["python", "dockerfile"])
 def test_the_code_of_the_source_runs_without_credentials(runtime):
     registry = ImageRegistry("", "r.example", "r.example", "ci", TOKEN)
-    job = jobs.job(jobs.BuildJob("b", "n", "o", "r", Recipe(url="https://g.example/a", token=TOKEN), runtime, registry))
+    recipe = Recipe(url="https://g.example/a", token=TOKEN)
+    job = jobs.job(jobs.BuildJob("b", "n", "o", "r", recipe, BuildPlan(Choice(runtime)), registry))
     (build,) = (one for one in job["spec"]["template"]["spec"]["initContainers"] if one["name"] == "build")
     assert {mount["name"] for mount in build["volumeMounts"]} <= {"app", "cache", "tmp-build"}
     assert "secretKeyRef" not in json.dumps(build) and TOKEN not in json.dumps(job)
 
 
-def test_the_port_is_the_first_of_the_last_stage(fetch):
-    assert fetch(archive_of({"Dockerfile": "FROM a\nEXPOSE 1\nFROM b\nEXPOSE 80 443\nEXPOSE 9"}))[0].port == "80"
+def test_a_dockerfile_can_mount_a_chosen_secret_but_not_bake_it_in():
+    build = jobs.BuildJob(
+        "b", "n", "o", "r", Recipe(), BuildPlan(Choice("dockerfile")), ImageRegistry("", "r.example", "r.example"),
+        variables={"KEY": TOKEN, "MODE": "fast"}, secret_names=("KEY",),
+    )  # fmt: skip
+    command = jobs.job(build)["spec"]["template"]["spec"]["initContainers"][-1]["command"]
+    assert [word for word in command if "KEY" in word or "MODE" in word] == [
+        "--build-arg=MODE",
+        "--secret=id=KEY,env=KEY",
+    ]
 
 
 def test_the_repository_of_a_notebook_gets_no_secret_variable():

@@ -10,7 +10,7 @@ from typing import Annotated, Any
 import typer
 from rich.text import Text
 
-from anywhere.cli.apps import source_folder
+from anywhere.cli.apps import build_plan, source_folder
 from anywhere.cli.apps.variables import assignments, read_dotenv
 from anywhere.cli.lib import errors, files, output
 from anywhere.cli.lib.client import Client, reference_of
@@ -40,9 +40,20 @@ def deploy(
         bool, typer.Option("--token-stdin", help="Read the repository's access token from standard input.")
     ] = False,
     subfolder: Annotated[str | None, typer.Option(help="The part of the source to build.")] = None,
-    builder: Annotated[str | None, typer.Option(help="auto, dockerfile, python, node, go or static.")] = None,
+    builder: Annotated[str | None, typer.Option(help="auto, dockerfile, python, node, go, java or static.")] = None,
+    language_version: Annotated[str | None, typer.Option(help="Such as 3.12 of Python or 22 of Node.js.")] = None,
+    install: Annotated[str | None, typer.Option(help="The command that installs the dependencies.")] = None,
+    build: Annotated[str | None, typer.Option(help="The command that builds.")] = None,
+    release: Annotated[str | None, typer.Option(help="The command that runs before a new version starts.")] = None,
+    command: Annotated[str | None, typer.Option(help="The command that starts it.")] = None,
+    worker: Annotated[list[str] | None, typer.Option(help="A process of the Procfile to run. Repeatable.")] = None,
+    build_secret: Annotated[
+        list[str] | None, typer.Option(help="A secret or a binding's variable that the build may read. Repeatable.")
+    ] = None,
+    dry_run: Annotated[bool, typer.Option("--dry-run", help="Only show how the source would be built.")] = False,
     port: Annotated[int | None, typer.Option(help="The port on which it listens, if it ignores $PORT.")] = None,
     domain: Annotated[str, typer.Option(help="The host name under which the cluster's ingress serves it.")] = "",
+    volume: Annotated[str | None, typer.Option(help="A folder that is kept, such as /app/src/uploads.")] = None,
     bind: Binds = None,
     env: Annotated[list[str] | None, typer.Option(help="A variable, as NAME=VALUE. Repeatable.")] = None,
     secrets_file: Annotated[str, typer.Option(help="A .env file of secret variables.")] = "",
@@ -57,10 +68,11 @@ def deploy(
     """Deploy an app from a folder, a git repository or an image. Without any of them, build its source again."""
     client = connected()
     service = _existing(client, name, cluster, namespace)
-    if sum(map(bool, (folder, git, image))) not in ((0, 1) if service else (1,)):
+    if sum(map(bool, (folder, git, image))) not in ((0, 1) if service and not dry_run else (1,)):
         raise CliError("Name one source", f"Run: anywhere deploy {name} FOLDER | --git URL | --image REF", REFUSED)
     if service:
-        form = client.form(reference_of(service["package"]), service["desired"]["version"])
+        package = reference_of(service["package"])
+        form = client.form(package, service["desired"]["version"])
         place = {"cluster": service["cluster"]["id"], "namespace": service["namespace"]}
     else:
         form = client.form(package, client.package(package)["version"])
@@ -72,7 +84,10 @@ def deploy(
     values = ValueOptions(value_files, sets).read(lambda: form) or {}
     login = _given(ref=ref, token=files.read_password() if token_stdin else None)
     options = _given(
-        source=_given(git=login, folder=subfolder, builder=builder), port=port, env=assignments(env or (), "--env"),
+        source=_given(git=login, folder=subfolder, builder=builder, version=language_version, installCommand=install,
+                      buildCommand=build, buildSecrets=build_secret or None),
+        port=port, command=command, release=_given(command=release), env=assignments(env or (), "--env"),
+        persistence=_given(path=volume), workers=_workers(client, service, worker) if worker else None,
         secrets=read_dotenv(secrets_file) if secrets_file else None,
         ingress={"enabled": True, "host": domain} if domain else None,
     )  # fmt: skip
@@ -80,6 +95,10 @@ def deploy(
         values = binds.with_bindings(client, form, place, bind, values)
     for more in (_source(client, service, folder, git, image), options):
         helm_yaml.merge_values(values, more)
+    if dry_run or not (service or image):
+        build_plan.review(client, package, values, is_dry_run=dry_run, has_notes=dry_run or not wait)
+    if dry_run:
+        return errors.DONE
     if service:
         operation = _redeploy(client, service, values)
     else:
@@ -93,6 +112,13 @@ def deploy(
 
 def _given(**options: Any) -> dict[str, Any]:
     return {key: value for key, value in options.items() if value not in (None, {})}
+
+
+def _workers(client: Client, service: Any, names: list[str]) -> list[dict[str, Any]]:
+    """Return the workers that the app has, and one pod of each of these that it lacks."""
+    present = client.get(f"services/{service['id']}/values/")["values"].get("workers", []) if service else []
+    known = {one["name"] for one in present}
+    return [*present, *({"name": name, "replicas": 1} for name in dict.fromkeys(names) if name not in known)]
 
 
 def _existing(client: Client, name: str, cluster: str, namespace: str) -> Any:

@@ -1,4 +1,4 @@
-"""`anywhere console`: a program in a container of a service, at this terminal or with piped input."""
+"""`anywhere console` and `anywhere run`: a program in a container of a service, at a terminal or in a pipe."""
 
 from __future__ import annotations
 
@@ -47,13 +47,33 @@ def console(
     It is signed in already. Input can be piped: echo 'select 1' | anywhere console orders psql. The exit code is the
     program's.
     """
+    return _open(name, cluster, namespace, {"console": program, "pod": pod, "container": container})
+
+
+def run(
+    name: ServiceName,
+    command: Annotated[list[str] | None, typer.Argument(help="After --. By default, a shell.")] = None,
+    cluster: Cluster = "",
+    namespace: Namespace = "",
+) -> int:
+    """Run a command in a new pod with the app's image, variables and bindings, also when the app cannot start.
+
+    The pod has no volume, and ends with the command, whose exit code is returned.
+    """
+    return _open(name, cluster, namespace, {"one_off": "true"}, command or [])
+
+
+def _open(name: str, cluster: str, namespace: str, query: dict[str, Any], command: list[str] | None = None) -> int:
     client = connected()
     service = client.service(name, cluster, namespace)
     is_terminal = sys.stdin.isatty() and sys.stdout.isatty()
     if is_terminal and os.name != "posix":
         raise errors.no_terminal_here()
-    query = {"console": program, "pod": pod, "container": container, "tty": str(is_terminal).lower(), **_size()}
-    return _Session(client, f"services/{service['id']}/console/", query).run()
+    query |= {"tty": str(is_terminal).lower(), **_size()}
+    session = _Session(client, f"services/{service['id']}/console/", query)
+    if command is not None:
+        session.send_control(command=command)
+    return session.run()
 
 
 def _size() -> dict[str, int]:

@@ -7,10 +7,13 @@ import { buildSettingsQuery } from '../../../lib/build-settings'
 import { getPath, isTree, setPath } from '../../../lib/form/values'
 import { imagePaths, imageText, parseImage, type SourceKind } from '../rules/source'
 import type { InstallFormState } from '../use-install-form'
+import { BuildPlan } from './build-plan'
 
 function GitFields({ org, state }: { org: string; state: InstallFormState }): ReactElement {
   const { values, secrets, fieldErrors, setValues } = state
   const settings = useQuery(buildSettingsQuery(org)).data
+  const [isTyping, setTyping] = useState(false)
+  const typing = { onFocus: () => setTyping(true), onBlur: () => setTyping(false) }
   const cluster = state.checked?.cluster
   const lacksRegistry = settings?.registry === '' && !settings.services.some((one) => one.cluster === cluster?.name)
   const field = (path: string, label: string, help: string) => (
@@ -20,13 +23,14 @@ function GitFields({ org, state }: { org: string; state: InstallFormState }): Re
       errors={fieldErrors[path]}
       spellCheck={false}
       autoComplete="off"
+      {...typing}
       value={String(getPath(values, path) ?? '')}
       onChange={(event) => setValues(setPath(values, path, event.target.value.trim()), secrets)}
     />
   )
   return (
     <>
-      {field('source.git.url', 'Repository URL', 'With a Dockerfile, or in Python, Node.js or Go, or a static site.')}
+      {field('source.git.url', 'Repository URL', 'Python, Node.js, Go, Java, a static site or a Dockerfile.')}
       <div className="fields">
         {field('source.git.ref', 'Branch', 'Empty: the default branch.')}
         <Field
@@ -34,11 +38,13 @@ function GitFields({ org, state }: { org: string; state: InstallFormState }): Re
           help="Only for a private repository."
           type="password"
           autoComplete="new-password"
+          {...typing}
           errors={fieldErrors['source.git.token']}
           value={secrets['source.git.token'] ?? ''}
           onChange={(event) => setValues(values, { ...secrets, 'source.git.token': event.target.value.trim() })}
         />
       </div>
+      {Boolean(getPath(values, 'source.git.url')) && <BuildPlan org={org} state={state} isTyping={isTyping} />}
       {lacksRegistry && cluster && !cluster.is_practice && (
         <div className="note v-degraded" role="status">
           <p className="grow">{cluster.name} has no registry for the built image.</p>

@@ -9,6 +9,10 @@ export const imagePaths = ['image.registry', 'image.repository', 'image.tag', 'i
 export const buildPaths = [
   'source.folder',
   'source.builder',
+  'source.version',
+  'source.installCommand',
+  'source.buildCommand',
+  'source.buildSecrets',
   'source.dockerfile',
   'source.git.username',
   'source.git.secret',

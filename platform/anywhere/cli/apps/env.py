@@ -1,0 +1,88 @@
+"""Commands for the variables of an app or a job. A change restarts it, and builds nothing."""
+
+from __future__ import annotations
+
+from typing import Annotated, Any
+
+import typer
+
+from anywhere.cli.apps.variables import TITLE, assignments
+from anywhere.cli.lib import files, output
+from anywhere.cli.lib.client import Client
+from anywhere.cli.lib.completion import ClusterOfService, Namespace, ServiceName
+from anywhere.cli.lib.errors import REFUSED, CliError
+from anywhere.cli.lib.session import connected
+from anywhere.cli.lib.waiting import Timeout, Wait
+
+app = typer.Typer(no_args_is_help=True)
+KINDS = ("env", "secrets")
+
+
+@app.command("list")
+def list_variables(name: ServiceName, cluster: ClusterOfService = "", namespace: Namespace = "") -> None:
+    """List the variables. Secrets are masked."""
+    client = connected()
+    present = _present(client, client.service(name, cluster, namespace))
+    found = [
+        {"name": key, "value": value, "is_secret": kind == "secrets"}
+        for kind in KINDS
+        for key, value in present[kind].items()
+    ]
+    output.listing(
+        sorted(found, key=lambda one: one["name"]), ("NAME", "VALUE"), lambda one: (one["name"], one["value"]),
+        f"{name} has no variables of its own. Set one: anywhere env set {name} NAME=VALUE",
+    )  # fmt: skip
+
+
+@app.command("set")
+def set_variables(
+    name: ServiceName,
+    variables: Annotated[
+        list[str] | None, typer.Argument(metavar="[NAME=VALUE]...", help="'${PGHOST}' is that variable of a binding.")
+    ] = None,
+    secret: Annotated[str, typer.Option(help="The name of a secret, whose value is read from standard input.")] = "",
+    cluster: ClusterOfService = "",
+    namespace: Namespace = "",
+    wait: Wait = False,
+    timeout: Timeout = 900,
+) -> int:
+    """Set variables. One that is a secret stays a secret."""
+    given = assignments(variables or (), "Argument")
+    if secret:
+        given[secret] = files.read_password()
+    if not given:
+        raise CliError(TITLE, "Give NAME=VALUE, or --secret NAME.", REFUSED)
+    client = connected()
+    service = client.service(name, cluster, namespace)
+    present = _present(client, service)
+    patch: dict[str, dict[str, str | None]] = {}
+    for key, value in given.items():
+        patch.setdefault("secrets" if key == secret or key in present["secrets"] else "env", {})[key] = value
+    if secret in present["env"]:
+        patch.setdefault("env", {})[secret] = None
+    return output.follow(client, client.call("PATCH", f"services/{service['id']}/", {"values": patch}), wait, timeout)
+
+
+@app.command("unset")
+def unset_variables(
+    name: ServiceName,
+    variables: Annotated[list[str], typer.Argument(metavar="NAME...", help="Variables or secrets.")],
+    cluster: ClusterOfService = "",
+    namespace: Namespace = "",
+    wait: Wait = False,
+    timeout: Timeout = 900,
+) -> int:
+    """Remove variables."""
+    client = connected()
+    service = client.service(name, cluster, namespace)
+    present = _present(client, service)
+    if unknown := [key for key in variables if not any(key in present[kind] for kind in KINDS)]:
+        detail = f"{name} has no variable {unknown[0].partition('=')[0]}. See: anywhere env list {name}"
+        raise CliError("Nothing was removed", detail, REFUSED)
+    patch = {kind: dict.fromkeys(keys) for kind in KINDS if (keys := present[kind].keys() & variables)}
+    return output.follow(client, client.call("PATCH", f"services/{service['id']}/", {"values": patch}), wait, timeout)
+
+
+def _present(client: Client, service: Any) -> dict[str, dict[str, Any]]:
+    values = client.get(f"services/{service['id']}/values/")["values"]
+    return {kind: values.get(kind) or {} for kind in KINDS}

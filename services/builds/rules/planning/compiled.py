@@ -1,0 +1,73 @@
+"""The plans of Go and Java sources."""
+
+from __future__ import annotations
+
+import re
+
+from services.builds.rules.planning.plan import BuildPlan, Choice, WantedVariable
+from services.builds.rules.planning.tree import BadSource, SourceTree
+
+GO_SERIES, JAVA_SERIES, JAVA_DEFAULT = "1.27", (8, 11, 17, 21, 25), 21
+_SPRING_DATABASE = {
+    "SPRING_DATASOURCE_URL": "jdbc:postgresql://${PGHOST}:${PGPORT}/${PGDATABASE}",
+    "SPRING_DATASOURCE_USERNAME": "${PGUSER}",
+    "SPRING_DATASOURCE_PASSWORD": "${PGPASSWORD}",
+}
+
+
+def fill_go(plan: BuildPlan, tree: SourceTree) -> None:
+    """Add the commands and the needs. All programs are built; the one at the top or a server in cmd/ is started."""
+    text, file = tree.text("go.mod"), tree.path("go.mod")
+    wanted = re.search(r"(?m)^go +1\.([0-9]{1,2})\b", text)
+    is_newer = wanted and int(wanted[1]) > int(GO_SERIES[2:])
+    plan.version = Choice(f"1.{wanted[1]}", file) if wanted and is_newer else Choice(GO_SERIES)
+    plan.build = Choice("go install -trimpath ./...", file)
+    plan.add_needs(go_dependencies(tree))
+    module = re.search(r'(?m)^module +"?([\w./-]{1,300})', text)
+    name = _without_major(module[1]).rpartition("/")[2] if module else ""
+    programs = {path.split("/")[1]: path for path in tree.find(r"cmd/[\w-]+/\w+\.go")}
+    if name and (main := tree.first("main.go", "server.go", "app.go")) and "package main" in tree.text(main):
+        plan.start_with(f"/app/bin/{name}", tree.path(main))
+    for one in (*(programs if len(programs) == 1 else ()), "server", "web", "api", "app", name):
+        if one in programs:
+            plan.start_with(f"/app/bin/{one}", tree.path(programs[one]))
+    if len(programs) < 2:
+        plan.start_with("/bin/sh /app/start", "")  # the only program, wherever it is
+
+
+def go_dependencies(tree: SourceTree) -> dict[str, str]:
+    """Return each required module, with the file that names it."""
+    modules = re.findall(r"(?m)^(?:require)?[ \t]+([\w./-]+) v\S+$", tree.text("go.mod"))
+    return dict.fromkeys(map(_without_major, modules), tree.path("go.mod"))
+
+
+def _without_major(module: str) -> str:
+    return re.sub(r"/v[0-9]{1,3}$", "", module)
+
+
+def fill_java(plan: BuildPlan, tree: SourceTree) -> None:
+    """Add the version, the commands and the needs of a Maven project."""
+    if not tree.first("pom.xml"):
+        raise BadSource("The builder java needs a pom.xml. For Gradle, add a Dockerfile.")
+    plan.version = Choice(str(JAVA_DEFAULT))
+    properties = r"(?:java\.version|maven\.compiler\.(?:release|target))>|java\.runtime\.version *= *"
+    for file in ("pom.xml", "system.properties"):
+        if wanted := re.search(rf"(?:{properties})(?:1\.)?([0-9]{{1,2}})\b", tree.text(file)):
+            series = next((one for one in JAVA_SERIES if one >= int(wanted[1])), wanted[1])
+            plan.version = Choice(str(series), tree.path(file))
+    file, found = tree.path("pom.xml"), java_dependencies(tree)
+    plan.build = Choice("mvn package -DskipTests", file)
+    plan.start_with("java -Dserver.port=$PORT -jar /app/app.jar", file)
+    plan.add_needs(found)
+    if "database" in plan.needs and "spring-boot-maven-plugin" in found:
+        plan.variables |= {
+            name: WantedVariable(file, text, needs_database=True) for name, text in _SPRING_DATABASE.items()
+        }
+        for file in tree.find(r"src/main/resources/application-postgres(ql)?\.\w+")[:1]:
+            profile = file.rpartition("-")[2].partition(".")[0]
+            plan.variables["SPRING_PROFILES_ACTIVE"] = WantedVariable(tree.path(file), profile, needs_database=True)
+
+
+def java_dependencies(tree: SourceTree) -> dict[str, str]:
+    """Return each artifact of the pom.xml, with that file."""
+    return dict.fromkeys(re.findall(r"<artifactId>([\w.-]+)<", tree.text("pom.xml")), tree.path("pom.xml"))

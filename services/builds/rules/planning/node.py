@@ -1,0 +1,128 @@
+"""The plan of a Node.js source: a server, or a site that is built and then served as files."""
+
+from __future__ import annotations
+
+import re
+import shlex
+
+from anywhere.kubernetes.objects import mapping_at, text_at
+from services.builds.rules.planning import versions
+from services.builds.rules.planning.plan import BuildPlan, Choice
+from services.builds.rules.planning.tree import SourceTree
+
+SERIES = ("24", "22", "20", "18", "16", "14", "26")  # the default first
+FILE = "package.json"
+_LOCKS = {
+    "package-lock.json": "npm", "npm-shrinkwrap.json": "npm", "pnpm-lock.yaml": "pnpm@10", "yarn.lock": "yarn@1",
+    "bun.lock": "bun@1", "bun.lockb": "bun@1",
+}  # fmt: skip
+_BERRY = "@yarnpkg/cli-dist"  # Yarn 2 and later
+_DEVELOPMENT = re.compile(
+    r"react-scripts|ng serve|vite(?! preview)|astro dev|vue-cli-service|webpack|parcel|gatsby|docusaurus"
+)
+_SITE_FILES = r"((public|src)/)?index\.html|(astro|docusaurus)\.config\.\w+|gatsby-config\.\w+"
+# By a dependency: what its build leaves to be started.
+_SERVERS = {
+    "nuxt": "node .output/server/index.mjs",
+    "@sveltejs/adapter-node": "node build",
+    "@astrojs/node": "node dist/server/entry.mjs",
+    "next": "next start",
+}
+
+
+def fill(plan: BuildPlan, tree: SourceTree) -> None:
+    """Add the version, the commands and the needs. A member of a workspace is installed from its top."""
+    top = tree.at("")
+    is_member = top.first("pnpm-workspace.yaml") or (tree.folder and "workspaces" in top.data(FILE))
+    if tree.folder and is_member and not tree.first(*_LOCKS):
+        plan.folder, plan.workdir = "", tree.folder
+    add_commands(plan, tree)
+    plan.add_needs(dependencies(tree))
+    for file in tree.find(r"([^/]+/)?schema\.prisma"):
+        if re.search(r'provider *= *"postgres', tree.text(file)):
+            plan.needs.setdefault("database", Choice("postgresql", tree.path(file)))
+            if tree.find(r"([^/]+/)?migrations/migration_lock\.toml"):
+                plan.migration = Choice("prisma migrate deploy", tree.path(file))
+    if plan.builder.value == "node":
+        _start(plan, tree)
+
+
+def add_commands(plan: BuildPlan, tree: SourceTree) -> None:
+    """Add the version, the package manager, and the commands that install and build."""
+    top = tree.at("") if plan.workdir else tree
+    plan.version = _version(tree) or _version(top) or Choice(SERIES[0])
+    plan.manager, lock = _manager(top), top.first(*_LOCKS)
+    tool = "yarn" if plan.manager.value.startswith(_BERRY) else plan.manager.value.partition("@")[0] or "npm"
+    is_locked = any(top.first(name) for name, manager in _LOCKS.items() if manager.startswith(tool))
+    command = f"{tool} install"
+    if tool == "npm":
+        command = f"npm {'ci' if is_locked else 'install'} --include=dev --prefer-offline"
+    elif is_locked:
+        command += " --immutable" if plan.manager.value.startswith(_BERRY) else " --frozen-lockfile"
+    plan.install = Choice(command, top.path(lock or FILE))
+    if script := build_script(tree):
+        command, name = f"{tool} run {script}", text_at(tree.data(FILE), "name")
+        if plan.workdir and top.first("turbo.json"):
+            command = f"turbo run {script} --filter={shlex.quote(name)}"
+        elif plan.workdir and tool == "pnpm":
+            command = f"pnpm --filter {shlex.quote(name + '...')} run {script}"
+        plan.build = Choice(command, tree.path(FILE))
+
+
+def build_script(tree: SourceTree) -> str:
+    """Return the name of the script that builds, else ""."""
+    return next((name for name in ("heroku-postbuild", "build") if _script(tree, name)), "")
+
+
+def dependencies(tree: SourceTree) -> dict[str, str]:
+    """Return the name of each dependency, with the file that names it."""
+    package = tree.data(FILE)
+    return dict.fromkeys(
+        (*mapping_at(package, "dependencies"), *mapping_at(package, "devDependencies")), tree.path(FILE)
+    )
+
+
+def is_site(tree: SourceTree) -> bool:
+    """Return whether the result is files alone, with nothing to start but a development server."""
+    found, start = dependencies(tree), _script(tree, "start")
+    if "next" in found:
+        return any(re.search(r"output: *.export", tree.text(file)) for file in tree.find(r"next\.config\.\w+"))
+    if tree.first("server.js") or found.keys() & _SERVERS.keys():
+        return False
+    has_pages = tree.find(_SITE_FILES) or "@sveltejs/adapter-static" in found
+    return bool(has_pages and (not start or _DEVELOPMENT.search(start) or "vite" in start))
+
+
+def _script(tree: SourceTree, name: str) -> str:
+    return text_at(tree.data(FILE), "scripts", name)
+
+
+def _version(tree: SourceTree) -> Choice:
+    wanted = text_at(tree.data(FILE), "engines", "node")
+    pinned = versions.pinned(tree, (".nvmrc", ".node-version"), "nodejs", "[0-9]{2}")
+    return pinned or versions.fitting(wanted, SERIES, tree.path(FILE))
+
+
+def _manager(tree: SourceTree) -> Choice:
+    """Return the package of npm's registry that is the package manager; no value for npm itself."""
+    named = re.match(r"(pnpm|yarn|bun)@([0-9]{1,3})\.[0-9.]{1,12}", text_at(tree.data(FILE), "packageManager"))
+    if named:
+        is_berry = named[1] == "yarn" and named[2] != "1"
+        return Choice(named[0].replace("yarn", _BERRY) if is_berry else named[0], tree.path(FILE))
+    lock = tree.first(*_LOCKS)
+    manager = f"{_BERRY}@4" if lock == "yarn.lock" and tree.first(".yarnrc.yml") else _LOCKS.get(lock, "npm")
+    return Choice() if manager == "npm" else Choice(manager, tree.path(lock))
+
+
+def _start(plan: BuildPlan, tree: SourceTree) -> None:
+    run = "yarn" if plan.manager.value.startswith(_BERRY) else "npm"  # only Yarn finds what it has installed
+    found, file = dependencies(tree), tree.path(FILE)
+    if "@nestjs/core" in found and _script(tree, "start:prod"):
+        plan.start_with(f"{run} run start:prod", file)
+    if _script(tree, "start") and not re.search(r"\b(next|nuxt|astro|vite) dev", _script(tree, "start")):
+        plan.start_with(f"{run} start", file)
+    for name in filter(found.__contains__, _SERVERS):
+        plan.start_with(_SERVERS[name], file)
+    main = text_at(tree.data(FILE), "main").removeprefix("./")
+    if entry := tree.first("server.js", main or "index.js", "index.js", "app.js", "main.js"):
+        plan.start_with(f"node {shlex.quote(entry)}", tree.path(entry))

@@ -1,0 +1,80 @@
+"""A build plan: each choice with the file that led to it."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from dataclasses import dataclass, field
+
+SETTINGS = "your settings"  # in the place of a file
+# By the name of a binding: the clients of that service, as packages of any language are called.
+_CLIENTS = {
+    "database": (
+        "psycopg", "psycopg2", "psycopg2-binary", "asyncpg", "pg8000", "dj-database-url", "django-heroku", "pg",
+        "postgres", "pg-promise", "github.com/lib/pq", "github.com/jackc/pgx", "gorm.io/driver/postgres", "postgresql",
+    ),
+    "cache": ("redis", "valkey", "django-redis", "rq", "ioredis", "bull", "bullmq", "github.com/redis/go-redis",
+              "spring-boot-starter-data-redis"),
+    "kafka": ("kafka-python", "confluent-kafka", "aiokafka", "kafkajs", "github.com/segmentio/kafka-go",
+              "spring-kafka"),
+}  # fmt: skip
+
+
+@dataclass(frozen=True)
+class Choice:
+    """What was decided, and the file that says so; without a file, it is the default."""
+
+    value: str = ""
+    file: str = ""
+
+    def __bool__(self) -> bool:
+        return bool(self.value)
+
+
+@dataclass(frozen=True)
+class WantedVariable:
+    """A variable that a source asks for: with its value, as a random secret, or for a person to give."""
+
+    file: str
+    value: str = ""
+    is_generated: bool = False
+    needs_database: bool = False
+
+
+@dataclass
+class BuildPlan:
+    """How a source becomes an image, and how that starts.
+
+    `folder` becomes /app/src, and commands run in its `workdir`. `manager` is a package of npm or PyPI that the
+    commands need. `assets` is built first, with its own image. `migration` serves where no release command is named.
+    """
+
+    builder: Choice
+    folder: str = ""
+    workdir: str = ""
+    dockerfile: str = "Dockerfile"
+    version: Choice = Choice()
+    manager: Choice = Choice()
+    install: Choice = Choice()
+    build: Choice = Choice()
+    port: Choice = Choice()
+    migration: Choice = Choice()
+    assets: BuildPlan | None = None
+    processes: dict[str, Choice] = field(default_factory=dict)
+    needs: dict[str, Choice] = field(default_factory=dict)
+    variables: dict[str, WantedVariable] = field(default_factory=dict)
+    notes: list[str] = field(default_factory=list)
+
+    @property
+    def runtime(self) -> str:
+        """Return the builder with its version, such as python-3.12."""
+        return "-".join(filter(None, (self.builder.value, self.version.value)))
+
+    def add_needs(self, dependencies: Mapping[str, str]) -> None:
+        """Note the services whose clients are among the dependencies, which are given with their files."""
+        for binding, clients in _CLIENTS.items():
+            for name in filter(dependencies.__contains__, clients):
+                self.needs.setdefault(binding, Choice(name, dependencies[name]))
+
+    def start_with(self, command: str, file: str) -> None:
+        """Set the start command, unless there is one."""
+        self.processes.setdefault("web", Choice(command, file))

@@ -1,0 +1,132 @@
+"""Makes the plan of a source. A person's settings win over its manifests, and those over what its language implies."""
+
+from __future__ import annotations
+
+import re
+from dataclasses import replace
+from posixpath import dirname
+
+from services.builds.rules.planning import compiled, manifests, node, python
+from services.builds.rules.planning.plan import SETTINGS, BuildPlan, Choice
+from services.builds.rules.planning.tree import BadSource, SourceTree
+from services.builds.rules.recipes import Recipe
+
+# The first file that exists decides. A package.json comes late, since other languages have one for their assets.
+_MARKERS = {
+    "requirements.txt": "python", "pyproject.toml": "python", "Pipfile": "python", "go.mod": "go", "pom.xml": "java",
+    "composer.json": "PHP", "config.ru": "Ruby", "build.gradle": "Java with Gradle",
+    "build.gradle.kts": "Java with Gradle", "mix.exs": "Elixir", "Cargo.toml": "Rust", "package.json": "node",
+    "index.html": "static", "public/index.html": "static", "Gemfile": "Ruby", "index.php": "PHP",
+}  # fmt: skip
+_LANGUAGES = {
+    "python": python.fill, "node": node.fill, "site": node.fill, "go": compiled.fill_go, "java": compiled.fill_java,
+}  # fmt: skip
+_DEPENDENCIES = (python.dependencies, node.dependencies, compiled.go_dependencies, compiled.java_dependencies)
+_FIXED_PORT = re.compile(
+    r'(?i)(?:\.listen\( ?|\bport ?[=:] ?|(?:Serve|Run|Start|Listen)\("(?:0\.0\.0\.0)?:)([1-9][0-9]{3})\b'
+)
+LONGEST_COMMAND = 10_000
+
+
+def make(source: SourceTree, recipe: Recipe) -> BuildPlan:
+    """Return the plan; raise BadSource when nothing can be built."""
+    tree = source.at(recipe.folder)
+    if not tree.find(".*"):
+        raise BadSource(f"The source has no folder {recipe.folder}." if tree.folder else "The source has no files.")
+    plan = _begin(tree, recipe)
+    tree = tree.at(plan.folder)
+    manifests.read(plan, tree)
+    if plan.builder.value == "node" and recipe.builder == "auto" and not tree.first("Procfile") and node.is_site(tree):
+        plan.builder = replace(plan.builder, value="static")
+    if plan.builder.value == "static" and (node.build_script(tree) or recipe.build_command):
+        plan.builder = replace(plan.builder, value="site")
+    if plan.builder.value == "dockerfile":
+        _fill_dockerfile(plan, tree)
+    elif plan.builder.value in _LANGUAGES:
+        _fill_language(plan, tree, recipe)
+    if plan.builder.value in ("dockerfile", "static", "site"):  # other platforms run these in their own images
+        plan.processes = {name: one for name, one in plan.processes.items() if one.file.endswith("Procfile")}
+    for choice in (plan.install, plan.build, *plan.processes.values()):
+        if len(choice.value) > LONGEST_COMMAND or len(plan.processes) > 50:
+            raise BadSource(f"The commands of {choice.file} are too long. Move them into scripts.")
+    return plan
+
+
+def _begin(tree: SourceTree, recipe: Recipe) -> BuildPlan:
+    """Return a plan with its builder and its folder."""
+    begun = BuildPlan(Choice(recipe.builder, SETTINGS), tree.folder, dockerfile=recipe.dockerfile)
+    if recipe.builder != "auto":
+        return begun
+    if tree.first(recipe.dockerfile) or recipe.dockerfile != "Dockerfile":
+        return replace(begun, builder=Choice("dockerfile", tree.path(recipe.dockerfile)))
+    marker = tree.first(*_MARKERS) or next(iter(tree.find(r"[^/]+\.py")), "")
+    builder = _MARKERS.get(marker, "python")
+    if marker and builder.islower():
+        return replace(begun, builder=Choice(builder, tree.path(marker)))
+    built = manifests.compose_builds(tree)
+    if len(places := set(built.values())) == 1:
+        ((folder, dockerfile),) = places
+        return BuildPlan(Choice("dockerfile", tree.path(tree.first(*manifests.COMPOSE))), folder, dockerfile=dockerfile)
+    if marker:
+        way = " To build only its package.json, choose --builder node." if tree.first(node.FILE) else ""
+        raise BadSource(f"This is {builder} ({tree.path(marker)}), which needs a Dockerfile here. Add one.{way}")
+    raise BadSource(_why_nothing(tree))
+
+
+def _why_nothing(tree: SourceTree) -> str:
+    names = "|".join(map(re.escape, ("Dockerfile", *_MARKERS)))
+    folders = dict.fromkeys(tree.path(dirname(file)) for file in tree.find(rf"([\w-][\w. -]*/){{1,2}}({names})"))
+    if folders:
+        options = ", ".join(f"--subfolder {folder}" for folder in list(folders)[:6])
+        return f"The top of the source has nothing to build, but its folders have. Deploy each app: {options}."
+    return (
+        "Nothing to build: the folder has no Dockerfile, requirements.txt, package.json, go.mod, pom.xml or index.html."
+    )
+
+
+def _fill_language(plan: BuildPlan, tree: SourceTree, recipe: Recipe) -> None:
+    declared = plan.build
+    _LANGUAGES[plan.builder.value](plan, tree)
+    plan.version = Choice(recipe.version, SETTINGS) or plan.version
+    plan.install = Choice(recipe.install_command, SETTINGS) or plan.install
+    plan.build = Choice(recipe.build_command, SETTINGS) or declared or plan.build
+    plan.port = _fixed_port(plan, tree)
+
+
+def _fill_dockerfile(plan: BuildPlan, tree: SourceTree) -> None:
+    if not tree.first(plan.dockerfile):
+        raise BadSource(f"The folder has no file {plan.dockerfile}.")
+    last_stage = re.split(r"(?im)^FROM ", tree.text(plan.dockerfile))[-1]
+    if exposed := re.search(r"(?im)^EXPOSE +([1-9][0-9]{0,4})\b", last_stage):
+        plan.port = Choice(exposed[1], tree.path(plan.dockerfile))
+    for number, line in enumerate(tree.text(plan.dockerfile).split("\n"), 1):
+        mounts = re.findall(r"--mount=(\S+)", line)
+        if any("from=" in mount and "type=cache" not in mount for mount in mounts) and len(plan.notes) < 5:
+            where = f"Line {number} of {tree.path(plan.dockerfile)}"
+            plan.notes.append(f"{where} mounts from another stage, which kaniko leaves out. Use COPY --from.")
+    plan.build = Choice()
+    for dependencies in _DEPENDENCIES:
+        try:
+            plan.add_needs(dependencies(tree))
+        except BadSource as error:
+            plan.notes.append(str(error))
+
+
+def _fixed_port(plan: BuildPlan, tree: SourceTree) -> Choice:
+    """Return the port in the code of a program that starts its own server and reads no PORT."""
+    command = plan.processes.get("web", Choice()).value
+    ending = {"python": "py", "node": "[cm]?[jt]s", "go": "go"}.get(plan.builder.value)
+    if not ending or re.search(r"PORT|gunicorn|next", command) or tree.find(r"next\.config\.\w+"):
+        return Choice()
+    if given := re.search(r"(?:--port[ =]|0\.0\.0\.0:)([1-9][0-9]{3})\b", command):
+        return Choice(given[1], plan.processes["web"].file)
+    texts = {file: tree.text(file) for file in tree.find(rf"(src/|cmd/\w+/)?(main|app|server|index)\.{ending}")}
+    ports = {match[1]: file for file, text in texts.items() for match in _FIXED_PORT.finditer(text)}
+    for known in ("5432", "3306", "6379", "9092"):  # it connects to these
+        ports.pop(known, None)
+    if len(ports) != 1 or any(
+        "PORT" in re.sub(r"\bPORT ?=", "", text) and "env" in text.lower() for text in texts.values()
+    ):
+        return Choice()
+    ((port, file),) = ports.items()
+    return Choice(port, tree.path(file))

@@ -1,0 +1,107 @@
+"""What a plan means for one service, in rows and sentences for people."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from dataclasses import dataclass
+from typing import Any
+
+from anywhere.kubernetes.objects import mapping_at, mappings_at, text_at, value_at
+from services.builds.rules.planning.plan import SETTINGS, BuildPlan, Choice
+from services.builds.rules.planning.tree import BadSource
+
+_LANGUAGES = {
+    "dockerfile": "Dockerfile", "python": "Python", "node": "Node.js", "go": "Go", "java": "Java",
+    "static": "Static files", "site": "Static files, built by Node.js",
+}  # fmt: skip
+_SERVICES = {"database": "PostgreSQL", "cache": "Valkey or Redis", "kafka": "Kafka"}
+
+
+@dataclass(frozen=True)
+class PlanRow:
+    """One choice. `setting` is the path of the value that changes it."""
+
+    title: str
+    value: str
+    file: str
+    setting: str
+
+
+def processes(plan: BuildPlan, values: Mapping[str, Any]) -> dict[str, Choice]:
+    """Return the commands for the chart. An app that has run without a release command is given no migration."""
+    has_run_without = text_at(values, "built", "image") and not text_at(values, "built", "processes", "release")
+    if not plan.migration or has_run_without:
+        return plan.processes
+    migration = Choice(f'[ -z "$DATABASE_URL" ] || {plan.migration.value}', plan.migration.file)
+    return {"release": migration, **plan.processes}
+
+
+def require_start(plan: BuildPlan, values: Mapping[str, Any]) -> None:
+    """Raise BadSource for an app that would be built and then have nothing to run."""
+    is_own = plan.builder.value in ("dockerfile", "static", "site", "script")
+    if _is_app(values) and not (is_own or "web" in plan.processes or text_at(values, "command").strip()):
+        way = "Add the line `web: COMMAND` to a file Procfile, or set the start command (--command)."
+        raise BadSource(f"This is {_LANGUAGES[plan.builder.value]}, but no file says how it starts. {way}")
+
+
+def _is_app(values: Mapping[str, Any]) -> bool:
+    return "release" in values  # a job has none, and no port
+
+
+def rows(plan: BuildPlan, values: Mapping[str, Any]) -> list[PlanRow]:
+    """Return the choices that apply with these merged values."""
+
+    def own(*path: str) -> Choice:
+        return Choice(str(value_at(values, *path) or ""), SETTINGS)
+
+    language = f"{_LANGUAGES.get(plan.builder.value, '')} {plan.version.value}".strip()
+    assets, commands = plan.assets or BuildPlan(Choice()), processes(plan, values)
+    choices = [
+        ("Language", Choice(language, plan.version.file or plan.builder.file),
+         "source.version" if plan.version else "source.builder"),
+        ("Package manager", plan.manager, ""),
+        ("Assets", assets.build, "source.builder"),
+        ("Install", plan.install, "source.installCommand"),
+        ("Build", plan.build, "source.buildCommand"),
+    ]  # fmt: skip
+    if _is_app(values):
+        choices += [
+            ("Release", own("release", "command") or commands.get("release", Choice()), "release.command"),
+            ("Start", own("command") or commands.get("web", Choice()), "command"),
+            *((f"Process {name}", one, "workers") for name, one in commands.items() if name not in ("web", "release")),
+            ("Port", own("port") or plan.port or Choice("$PORT" if plan.builder.value != "dockerfile" else ""), "port"),
+        ]
+    for binding, client in plan.needs.items():
+        choices.append(("Needs", Choice(f"{_SERVICES[binding]} ({client.value})", client.file), f"bindings.{binding}"))
+    return [PlanRow(title, choice.value, choice.file, setting) for title, choice, setting in choices if choice]
+
+
+def notes(plan: BuildPlan, values: Mapping[str, Any]) -> list[str]:
+    """Return what the source asks for and these merged values do not give."""
+    given = {*mapping_at(values, "env"), *mapping_at(values, "secrets")}
+    found = list(plan.notes)
+    for binding, variable in (("database", "DATABASE_URL"), ("cache", "REDIS_URL"), ("kafka", "")):
+        if binding in plan.needs and not text_at(values, "bindings", binding) and variable not in given:
+            found.append(f"It seems to need {_SERVICES[binding]}, and is bound to none. Bind one (--bind SERVICE).")
+    running = {
+        "web",
+        "release",
+        "job",
+        *(one.get("name") for key in ("workers", "cron") for one in mappings_at(values, key)),
+    }
+    for name in plan.processes.keys() - running if _is_app(values) else ():
+        found.append(f"The process {name} does not run. To start it, add it to the workers (--worker {name}).")
+    if missing := [
+        name for name, one in plan.variables.items() if not (name in given or one.value or one.is_generated)
+    ]:
+        found.append(f"{plan.variables[missing[0]].file} asks for values of {', '.join(missing)}.")
+    if plan.migration and "release" not in processes(plan, values) and not text_at(values, "release", "command"):
+        found.append(
+            f"Migrations do not run. To run them, set the release command (--release '{plan.migration.value}')."
+        )
+    return found
+
+
+def lines(plan: BuildPlan, values: Mapping[str, Any]) -> list[str]:
+    """Return the plan for a log."""
+    return [f"{row.title}: {row.value}{f'  ({row.file})' if row.file else ''}" for row in rows(plan, values)]

@@ -1,0 +1,204 @@
+"""What a plan makes of the files of a source, and how the portal gets at them."""
+
+from __future__ import annotations
+
+import json
+import zlib
+
+import pytest
+import yaml
+
+from catalog.publishing.actions import publish_archive
+from services.builds.operations.sources import GitHost
+from services.builds.rules.planning import git_objects, node, planner, python, summary, tree, versions
+from services.builds.rules.recipes import Recipe, archive_of
+from tests.catalog.archives import chart
+from tests.charts.chart import ROOT
+from tests.support import factories
+from tests.support.build_sources import TOKEN, run, serving_sources
+
+DEFAULTS = yaml.safe_load((ROOT / "webapp/values.yaml").read_text())
+DJANGO = {"manage.py": "", "shop/wsgi.py": ""}
+MIGRATE = "python manage.py migrate --noinput"
+
+
+def package(**content):
+    return {"package.json": json.dumps(content)}
+
+
+def plan(source, **settings):
+    recipe = Recipe(**settings)
+    return planner.make(
+        tree.of_archive(archive_of(source), tree.read_pattern(recipe.folder, recipe.dockerfile)), recipe
+    )
+
+
+def shown(source, **settings):
+    return {row.title: row.value for row in summary.rows(plan(source, **settings), DEFAULTS)}
+
+
+@pytest.mark.parametrize(
+    ("source", "runtime"),
+    [
+        ({"Dockerfile": "", "requirements.txt": ""}, "dockerfile"),
+        ({"requirements.txt": "", "package.json": "{}", ".python-version": "\ufeff3.12.1\r\n"}, "python-3.12"),
+        ({"train.py": ""}, "python-3.13"),
+        ({"Pipfile": '[requires]\npython_version = "3.11"'}, "python-3.11"),
+        ({"package.json": "{}", ".nvmrc": "v22.1"}, "node-22"),
+        ({"package.json": "{}", ".tool-versions": "ruby 3.3.1\nnodejs 20.1.0"}, "node-20"),
+        ({**package(scripts={"build": "vite build"}), "index.html": ""}, "site-24"),
+        ({**package(scripts={"start": "react-scripts start", "build": "x"}), "public/index.html": ""}, "site-24"),
+        ({**package(scripts={"start": "node bin/www"}), "public/index.html": ""}, "node-24"),
+        ({**package(dependencies={"next": "1"}, scripts={"build": "x"}),
+          "next.config.js": "output: 'export'"}, "site-24"),
+        ({"go.mod": "go 1.21"}, "go-1.27"),
+        ({"pom.xml": "<java.version>1.8</java.version>"}, "java-8"),
+        ({"public/index.html": ""}, "static"),
+        ({"compose.yaml": "services: {web: {build: ./web}}", "web/Dockerfile": ""}, "dockerfile"),
+    ],
+)  # fmt: skip
+def test_the_files_choose_the_runtime(source, runtime):
+    assert plan(source).runtime == runtime
+
+
+@pytest.mark.parametrize(
+    ("wanted", "series"),
+    [
+        ("22.x", "22"), (">=18", "24"), ("^20.11 || ^22", "22"), (">= 16 <21", "20"), ("18 - 20", "20"),
+        ("~18.2", "18"), ("*", ""), (">=3.9", "3.13"), (">=3.10,<3.13", "3.12"), ("~=3.11.2", "3.11"),
+        ("~=3.11", "3.13"), ("^3.14", "3.14"), ("==3.10.*", "3.10"), (">3.13", "3.14"), ("<3.12.4", "3.12"),
+    ],
+)  # fmt: skip
+def test_a_range_gets_the_default_version_or_the_nearest(wanted, series):
+    assert versions.fitting(wanted, python.SERIES if "3." in wanted else node.SERIES, "").value == series
+
+
+@pytest.mark.parametrize(
+    ("source", "rows"),
+    [
+        ({**DJANGO, "requirements.txt": "Django\npsycopg[binary]>=3"},
+         {"Start": "gunicorn shop.wsgi", "Release": f'[ -z "$DATABASE_URL" ] || {MIGRATE}',
+          "Install": "pip install -r requirements.txt && pip install gunicorn", "Needs": "PostgreSQL (psycopg)"}),
+        ({**DJANGO, "poetry.lock": "", "pyproject.toml": '[tool.poetry.dependencies]\ngunicorn = "*"'},
+         {"Start": f"{MIGRATE} && gunicorn shop.wsgi", "Install": "poetry install --only main --no-root"}),
+        ({"pyproject.toml": '[project]\ndependencies = ["fastapi>=1", "uvicorn"]', "app/main.py": "api = FastAPI()"},
+         {"Start": "uvicorn app.main:api --host 0.0.0.0 --port $PORT",
+          "Install": "pip install -- 'fastapi>=1' uvicorn"}),
+        ({"app.py": "app = Flask(1)\nif __name__ == '__main__':\n  app.run()"}, {"Start": "gunicorn app:app"}),
+        ({"app.py": "app = Flask(1)\nif __name__ == '__main__':\n  app.run('0.0.0.0', os.environ['PORT'])"},
+         {"Start": "python app.py"}),
+        ({"requirements.txt": "flask", "shop/__init__.py": "def create_app():"},
+         {"Start": "gunicorn 'shop:create_app()'"}),
+        ({**DJANGO, **package(scripts={"build": "vite build"}), "requirements.txt": ""}, {"Assets": "npm run build"}),
+        ({**package(packageManager="yarn@4.1.0+sha1.a", scripts={"start": "x"}), "yarn.lock": ""},
+         {"Package manager": "@yarnpkg/cli-dist@4.1.0", "Install": "yarn install --immutable", "Start": "yarn start"}),
+        (package(dependencies={"next": "16"}, scripts={"start": "next dev"}), {"Start": "next start"}),
+        ({"package.json": "{}", "index.js": "app.listen(3000)"}, {"Start": "node index.js", "Port": "3000"}),
+        ({"package.json": "{}", "index.js": "const port = 3000; app.listen(process.env.PORT || port)"},
+         {"Port": "$PORT"}),
+        ({"go.mod": "module a/b/v2", "cmd/tool/main.go": "", "cmd/server/main.go": ""}, {"Start": "/app/bin/server"}),
+        ({"go.mod": "module a/b/v2", "main.go": "package main"}, {"Start": "/app/bin/b"}),
+        ({"Dockerfile": "FROM a\nEXPOSE 1\nFROM b\nEXPOSE 80 443\nEXPOSE 9"}, {"Port": "80"}),
+        ({"a.py": "", "Procfile": "\ufeffweb: serve $(id) :$PORT\r\n# old: x\r\nrelease:migrate"},
+         {"Start": "serve $(id) :$PORT", "Release": "migrate"}),
+        ({"a.py": "", "railway.json": '{"deploy": {"startCommand": "a", "preDeployCommand": ["b"]}}'},
+         {"Start": "a", "Release": "b"}),
+        ({"a.py": "", "render.yaml": "services: [{type: web, startCommand: a, buildCommand: b}, {type: keyvalue}]"},
+         {"Start": "a", "Build": "b", "Needs": "Valkey or Redis (keyvalue)"}),
+    ],
+)  # fmt: skip
+def test_the_commands_follow_from_the_files(source, rows):
+    assert rows.items() <= shown(source).items()
+
+
+def test_settings_win_and_a_member_of_a_workspace_is_installed_from_its_top():
+    source = {
+        "pnpm-workspace.yaml": "",
+        "pnpm-lock.yaml": "",
+        "web/package.json": '{"name": "w", "scripts": {"build": "x"}}',
+    }
+    made = plan(source, folder="web/")
+    assert (made.folder, made.workdir, made.build.value) == ("", "web", "pnpm --filter w... run build")
+    changed = shown(source, folder="web", version="20", build_command="make")
+    assert (changed["Language"], changed["Build"]) == ("Node.js 20", "make")
+
+
+@pytest.mark.parametrize(
+    ("source", "words"),
+    [
+        ({"composer.json": "{}", "package.json": "{}"}, "This is PHP"),
+        ({"Gemfile": ""}, "This is Ruby"),
+        ({"api/go.mod": "", "apps/web/package.json": ""}, "--subfolder api, --subfolder apps/web"),
+        ({"package.json": '{\n"a": 1,\n}'}, "of package.json is not valid JSON"),
+        ({"pyproject.toml": "[project]\nname = shop"}, "line 2"),
+        ({"requirements.txt": "requests"}, "`web: COMMAND`"),
+        ({"README": ""}, "Nothing to build"),
+    ],
+)
+def test_what_cannot_run_is_refused_with_the_way_forward(source, words):
+    with pytest.raises(tree.BadSource, match=words):
+        summary.require_start(plan(source), DEFAULTS)
+
+
+def test_what_is_left_out_is_said():
+    source = {"main.py": "", "Procfile": "worker: work\nweb serve", "render.yaml": "a: [", "requirements.txt": "rq"}
+    notes = " ".join(summary.notes(plan(source), DEFAULTS))
+    assert all(
+        words in notes for words in ("Line 2 of Procfile", "render.yaml is not valid", "--worker worker", "--bind")
+    )
+    given = {"workers": [{"name": "worker"}], "bindings": {"cache": "c"}}
+    assert len(summary.notes(plan(source), DEFAULTS | given)) == 2
+
+
+def test_an_app_that_has_run_without_migrations_is_not_migrated_unasked():
+    made, ran = plan({**DJANGO, "requirements.txt": "psycopg2"}), DEFAULTS | {"built": {"image": "a"}}
+    assert "release" not in summary.processes(made, ran) and "--release" in summary.notes(made, ran)[-1]
+    assert "release" in summary.processes(made, DEFAULTS | {"built": {"image": "a", "processes": {"release": "b"}}})
+
+
+@pytest.fixture
+def sources(tmp_path, settings):
+    settings.ALLOW_LOOPBACK_CLUSTERS = True
+    with serving_sources(tmp_path, "127.0.0.1") as served:
+        yield served
+
+
+@pytest.mark.parametrize("can_filter", ["true", "false"])
+def test_the_portal_reads_the_same_files_from_git_as_from_an_upload(sources, can_filter):
+    similar = {f"{name}/main.py": "".join(f"line {number}\n" for number in range(300)) + name for name in "abc"}
+    source = {**similar, "Procfile": "web: é", "data/large": "x" * 300_000}
+    commit = sources.commit("private", source)
+    run("git", "config", "uploadpack.allowFilter", can_filter, cwd=sources.folder("private"))
+    pattern = tree.read_pattern("", "Dockerfile")
+    read = GitHost(Recipe(url=sources.url("private"), token=TOKEN), "").read(pattern)
+    assert read == (commit, tree.of_archive(archive_of(source), pattern)) and len(read[1].contents) == 4
+
+
+@pytest.mark.parametrize("header", [b"\x31", b"\xbf\xff\xff\xff\x7f"], ids=["understated", "huge"])
+def test_a_pack_is_not_unpacked_beyond_its_limit(header):
+    with pytest.raises(tree.NotRead):
+        git_objects.objects(b"PACK\0\0\0\2\0\0\0\1" + header + zlib.compress(bytes(100 << 20)))
+
+
+@pytest.mark.django_db
+def test_the_api_shows_a_plan_or_why_there_is_none(sources):
+    organization = factories.organization(owner=(owner := factories.user()))
+    version = publish_archive(
+        provider := factories.provider(organization), chart({"values.yaml": "release: {}\n"}, "app")
+    )
+    version.definition["build"] = {}
+    version.save(update_fields=["definition"])
+
+    def ask(name, **values):
+        body = {"package": f"{provider.slug}/app", "values": {"source": {"git": {"url": sources.url(name)}}, **values}}
+        response = factories.client(owner).post(f"/api/v1/organizations/{organization.slug}/build-plan/", body)
+        assert response.status_code == 200, response.text
+        return response.json()
+
+    wanted = {"env": {"KEY": {"generator": "secret"}, "MODE": {"value": "fast"}, "MAIL": {}}}
+    commit = sources.commit("shop", {"requirements.txt": "", "app.json": json.dumps(wanted)})
+    first, second = ask("shop"), ask("shop", command="serve", env={"MODE": "slow"})
+    assert (first["commit"], "--command" in first["problem"], second["problem"]) == (commit, True, "")
+    assert [(one["name"], one["is_generated"]) for one in second["variables"]] == [("KEY", True)]
+    assert second["notes"] == ["app.json asks for values of MAIL."]
+    assert "answered 401" in ask("private")["notes"][0]
