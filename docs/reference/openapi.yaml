@@ -2596,7 +2596,8 @@ paths:
           description: A refusal, with a stable code.
     patch:
       operationId: clusters_rename
-      description: Rename the cluster, or set the URL of its log store.
+      description: Rename the cluster, or set the URL of its log store or the domain
+        of its apps.
       parameters:
       - in: header
         name: If-Match
@@ -18391,6 +18392,12 @@ components:
         log_link:
           type: string
           description: The address of an outside log store, with placeholders.
+        app_domain:
+          type: string
+          description: The domain below which new apps get their names.
+        app_issuer:
+          type: string
+          description: The ClusterIssuer of their certificates.
         inventory:
           allOf:
           - $ref: '#/components/schemas/Inventory'
@@ -18413,6 +18420,8 @@ components:
           format: date-time
       required:
       - access
+      - app_domain
+      - app_issuer
       - created_at
       - credential
       - id
@@ -20872,6 +20881,10 @@ components:
           additionalProperties:
             type: string
             maxLength: 63
+        use_app_domain:
+          type: boolean
+          description: Share it below the cluster's `app_domain`, if there is one
+            and the values name no host.
       required:
       - cluster
       - name
@@ -26330,8 +26343,8 @@ components:
       - size
     RenameRequest:
       type: object
-      description: A cluster's new name, or the URL template of its log store; an
-        empty template removes the link.
+      description: A cluster's new name, the URL template of its log store, or the
+        domain of its apps; an empty text removes one.
       properties:
         name:
           type: string
@@ -26339,6 +26352,20 @@ components:
         log_link:
           type: string
           maxLength: 2000
+        app_domain:
+          oneOf:
+          - type: string
+            maxLength: 180
+            pattern: ^(\*\.)?[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?(\.[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?)+$
+          - type: string
+            maxLength: 0
+        app_issuer:
+          oneOf:
+          - type: string
+            maxLength: 253
+            pattern: ^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?(\.[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?)*$
+          - type: string
+            maxLength: 0
       minProperties: 1
       additionalProperties: false
     RepairRequest:

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import json
 from collections.abc import Callable
 from typing import Any
 
@@ -10,6 +11,7 @@ import yaml
 from playwright.sync_api import Page, expect
 
 from tests.support.browser import Seat, open_tab
+from tests.support.build_sources import serving_sources
 
 SECRET = "canary-of-the-form"
 
@@ -72,6 +74,34 @@ def test_an_app_from_git_is_deployed_again_and_rolled_back(sit: Callable[..., Se
     page.go_back()
     expect(page.get_by_role("row").filter(has_text="#1")).to_contain_text("Live")
     assert seat.faults() == []
+
+
+def test_the_plan_is_shown_first_and_the_app_gets_its_variables_and_a_url(sit, api: Any, tmp_path) -> None:
+    cluster = api.practice(org := api.organization("planned"), "playground")
+    seat = sit()
+    page = seat.open(f"/o/{org}/clusters/{cluster}/settings")
+    page.get_by_role("button", name="Set the domain").click()
+    page.get_by_label("Domain", exact=True).fill("*.apps.test")
+    page.get_by_role("button", name="Save").click()
+    expect(page.get_by_text("http://NAME.apps.test")).to_be_visible()
+    with serving_sources(tmp_path, "127.0.0.1") as sources:
+        wanted = json.dumps({"env": {"KEY": {"generator": "secret"}, "MODE": {"value": "fast"}}})
+        sources.commit("shop", {"requirements.txt": "psycopg2", "app.py": "app = Flask(1)", "app.json": wanted})
+        sources.commit("rails", {"config.ru": ""})
+        new(page, "From git")
+        plan = page.get_by_role("region", name="Build plan")
+        for name, text in (("rails", "This is Ruby"), ("shop", "gunicorn app:app")):
+            page.get_by_label("Repository URL").fill(sources.url(name))
+            page.get_by_label("Repository URL").blur()
+            expect(plan).to_contain_text(text)
+            assert_accessible(seat)
+        plan.get_by_role("button", name="Add the variables").click()
+        expect(plan).not_to_contain_text("asks for")
+        expect(page.get_by_label("Give it a URL below apps.test")).to_be_checked()
+        page.get_by_role("button", name="Install", exact=True).click()
+        values = api.call("GET", f"services/{succeeded(page, api)}/values/")["values"]
+    assert (values["env"], list(values["secrets"])) == ({"MODE": "fast"}, ["KEY"])
+    assert values["ingress"]["host"].endswith(".apps.test") and seat.faults() == []
 
 
 def test_secrets_of_an_app_from_an_image_are_added_kept_and_removed(

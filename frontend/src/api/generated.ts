@@ -945,7 +945,7 @@ export interface paths {
         delete: operations["clusters_remove"];
         options?: never;
         head?: never;
-        /** @description Rename the cluster, or set the URL of its log store. */
+        /** @description Rename the cluster, or set the URL of its log store or the domain of its apps. */
         patch: operations["clusters_rename"];
         trace?: never;
     };
@@ -5960,6 +5960,10 @@ export interface components {
             insecure_tls: boolean;
             /** @description The address of an outside log store, with placeholders. */
             log_link: string;
+            /** @description The domain below which new apps get their names. */
+            app_domain: string;
+            /** @description The ClusterIssuer of their certificates. */
+            app_issuer: string;
             readonly inventory: components["schemas"]["Inventory"] | null;
             services_count: number;
             readonly shared: components["schemas"]["Shared"] | null;
@@ -6936,6 +6940,8 @@ export interface components {
             labels?: {
                 [key: string]: string;
             };
+            /** @description Share it below the cluster's `app_domain`, if there is one and the values name no host. */
+            use_app_domain?: boolean;
         };
         /** @description The cluster's last inventory; lists that the portal may not read are empty and named in `unseen`. */
         Inventory: {
@@ -9097,10 +9103,12 @@ export interface components {
             made_at: string | null;
             note: string;
         };
-        /** @description A cluster's new name, or the URL template of its log store; an empty template removes the link. */
+        /** @description A cluster's new name, the URL template of its log store, or the domain of its apps; an empty text removes one. */
         RenameRequest: {
             name?: string;
             log_link?: string;
+            app_domain?: string;
+            app_issuer?: string;
         };
         /** @description The playbook to run. For a sign with a node, `confirm` is the name of that node, which must be off. */
         RepairRequest: {

@@ -158,15 +158,23 @@ def rename(cluster: Cluster, user: User, *, name: str) -> Cluster:
     return cluster
 
 
-def change(cluster: Cluster, user: User, *, name: str | None = None, log_link: str | None = None) -> Cluster:
-    """Update the cluster's name and log store URL and return the cluster; None leaves a field unchanged."""
+_TEXT_ACTIONS = {
+    "log_link": "cluster.set_log_link",
+    "app_domain": "cluster.set_app_domain",
+    "app_issuer": "cluster.set_app_issuer",
+}
+
+
+def change(cluster: Cluster, user: User, *, name: str | None = None, **texts: str) -> Cluster:
+    """Update the cluster's name, `log_link`, `app_domain` and `app_issuer`, as far as given, and return it."""
     with transaction.atomic():
         if name is not None:
             rename(cluster, user, name=name)
-        if log_link is not None and log_link != cluster.log_link:
-            cluster.log_link = log_link
-            cluster.save(update_fields=["log_link"])
-            write_audit(cluster.organization, user, "cluster.set_log_link", cluster, {"log_link": log_link})
+        for field, action in _TEXT_ACTIONS.items():
+            if (text := texts.get(field, getattr(cluster, field))) != getattr(cluster, field):
+                setattr(cluster, field, text)
+                cluster.save(update_fields=[field])
+                write_audit(cluster.organization, user, action, cluster, {field: text})
     return cluster
 
 

@@ -51,6 +51,8 @@ class Cluster(Row):
     identity = models.CharField(max_length=64, blank=True)  # the UID of its kube-system namespace, if readable
     practice_id = models.CharField(max_length=64, blank=True)
     log_link = models.CharField(max_length=2000, blank=True, default="", db_default="")  # see rules/log_link.py
+    app_domain = models.CharField(max_length=180, blank=True, default="", db_default="")  # new apps get names below it
+    app_issuer = models.CharField(max_length=253, blank=True, default="", db_default="")  # of their certificates
     prometheus = models.JSONField(null=True, blank=True)  # an existing Prometheus: {namespace, service, port}
     needs_approval = models.BooleanField(default=False, db_default=False)  # see services/approvals
     # For a guest of a shared cluster: the registration whose endpoint and agent it uses.

@@ -375,6 +375,10 @@ class InstallIn(In):
     values = ValuesField(required=False)
     hook_seconds = _hook_seconds()
     labels = serializers.DictField(child=serializers.CharField(allow_blank=True, max_length=63), required=False)
+    use_app_domain = serializers.BooleanField(
+        required=False,
+        help_text="Share it below the cluster's `app_domain`, if there is one and the values name no host.",
+    )
 
 
 class RetryIn(In):

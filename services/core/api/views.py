@@ -29,6 +29,7 @@ from services.core.actions.preconditions import require_unchanged
 from services.core.api import serializers as shapes
 from services.core.live import connection, nodes, uninstall_preview
 from services.core.models import Revision, Service, ServiceState, Verdict
+from services.core.rules.domains import with_name_below
 from services.core.selectors import (
     availability,
     bindings,
@@ -97,15 +98,20 @@ class Services(ApiView):
         cluster = clusters.get_cluster_by_name(organization, body["cluster"])
         version = catalog.get_chart(request.user, body["package"], body.get("version", ""))
         namespace = body.get("namespace") or access.only_namespace(request.user)
+        namespace = namespace or name_suggestions.namespace_for(cluster, body["name"], version.package)
+        values = body.get("values") or {}
+        if body.get("use_app_domain"):
+            below = cluster.app_domain, cluster.app_issuer
+            values = with_name_below(*below, version.definition, values, body["name"], namespace)
         _, operation = service_requests.request_install(
             organization,
             request.user,
             cluster=cluster,
             version=version,
             name=body["name"],
-            namespace=namespace or name_suggestions.namespace_for(cluster, body["name"], version.package),
+            namespace=namespace,
             plan=body.get("plan"),
-            values=body.get("values"),
+            values=values,
             hook_seconds=body.get("hook_seconds"),
             labels=body.get("labels"),
         )

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import hashlib
 from collections.abc import Mapping, Sequence
 from ipaddress import ip_address
 from typing import Any
@@ -10,6 +11,8 @@ from anywhere.clusters.rules.findings import Finding
 from catalog.rules.values import find, keys_of, overlay, path_of, put
 from services.core.rules import preflight_findings
 from services.core.rules.ingresses import ISSUER_ANNOTATIONS
+
+LABEL_LENGTH = 63  # of a part of a host name
 
 
 def patch(
@@ -37,6 +40,27 @@ def patch(
         named = {key: issuer if issuer and kind == one else None for one, key in ISSUER_ANNOTATIONS.items()}
         changes.append(put({}, paths["annotations"], named))
     return overlay(changes)
+
+
+def with_name_below(
+    domain: str, issuer: str, definition: Mapping[str, Any], values: Mapping[str, Any], service: str, namespace: str
+) -> Mapping[str, Any]:
+    """Return a new service's values with a host below a cluster's domain, unless they decide that themselves."""
+    paths = definition.get("domain") or {}
+    if not (domain and paths) or any(
+        find(values, paths[key]) is not None for key in paths.keys() & {"host", "enabled"}
+    ):
+        return values
+    label = service if service == namespace else f"{service}-{namespace}"
+    if len(label) > LABEL_LENGTH:
+        label = f"{label[: LABEL_LENGTH - 9]}-{hashlib.sha256(label.encode()).hexdigest()[:8]}"
+    added = patch(paths, service, {"host": f"{label}.{domain}", "issuer": issuer})
+    return overlay([_without_nulls(added), values])
+
+
+def _without_nulls(tree: Mapping[str, Any]) -> dict[str, Any]:
+    cleaned = {key: _without_nulls(value) if isinstance(value, Mapping) else value for key, value in tree.items()}
+    return {key: value for key, value in cleaned.items() if value not in (None, {})}
 
 
 def _host_patch(paths: Mapping[str, str], host: str | None, values: Mapping[str, Any]) -> dict[str, Any]:

@@ -6,6 +6,7 @@ import httpx2 as httpx
 import pytest
 
 from tests.cluster.path.test_backups import SMALL, done, first_backup, store  # noqa: F401
+from tests.support import ingress
 
 pytestmark = [pytest.mark.cluster, pytest.mark.slow, pytest.mark.timeout(600)]
 APP = ("--image", "python:3.13-slim", "--set", "networkPolicy.clients=anywhere")
@@ -20,7 +21,12 @@ def get(kubectl, namespace: str, app: str, path: str) -> str:
 def test_variables_reach_the_app_and_a_command_runs_when_the_app_does_not(aw, kubectl, name):
     done(aw, "install", "valkey", "cache", "--namespace", name, *SMALL)
     serve = 'echo "$WORD" >/tmp/word; cd /tmp; exec python -m http.server $PORT'
-    done(aw, "deploy", name, *APP, "--command", serve, "--bind", f"{name}/cache", "--env", "WORD=first")
+    aw.run("clusters", "set", "real", "--app-domain", "apps.test")
+    options = ("--command", serve, "--bind", f"{name}/cache", "--env", "WORD=${APP_URL}", "--wait")
+    assert f"http://{name}.apps.test" in aw.run("deploy", name, *APP, *options)
+    aw.run("clusters", "set", "real", "--app-domain", "")
+    url, host = f"http://{ingress.gateway(kubectl, name)}/word", {"Host": f"{name}.apps.test"}
+    aw.wait_for(lambda: httpx.get(url, headers=host, trust_env=False).text == f"http://{name}.apps.test\n", 30)
     done(aw, "env", "set", name, "WORD=second $(HOME) ${OTHER}", "BROKER=${REDIS_URL}?db=1")
     aw.run("env", "set", name, "--secret", "KEY", "--wait", stdin="canary-of-the-key")
     assert get(kubectl, name, name, "/word") == "second $(HOME) ${OTHER}\n"

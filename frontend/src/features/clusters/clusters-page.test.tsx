@@ -20,6 +20,8 @@ const cluster: Cluster = {
   is_guest: false,
   needs_approval: false,
   log_link: '',
+  app_domain: '',
+  app_issuer: '',
   shared: null,
   services_count: 2,
   operation: null,

@@ -3,6 +3,7 @@ import type { ReactElement } from 'react'
 import { AutomationSwitchCard } from '../../components/automation-switch'
 import { ButtonLink } from '../../components/button'
 import { useOrg } from '../../lib/session'
+import { AppDomainCard } from './components/app-domain-card'
 import { ApprovalRuleCard } from './components/approval-rule-card'
 import { SettingCard } from './components/setting-card'
 import { useCluster } from './use-cluster'
@@ -20,6 +21,7 @@ export function SettingsPage(): ReactElement {
           Replace it when it has expired, or to update the permissions of its account.
         </SettingCard>
       )}
+      <AppDomainCard cluster={cluster} />
       <ApprovalRuleCard cluster={cluster} />
       {!cluster.is_practice && (
         <section className="card" aria-labelledby="sharing">

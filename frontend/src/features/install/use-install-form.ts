@@ -21,10 +21,11 @@ import { takesBindings } from '../../lib/form/fields'
 import { type ReportParseError, useParseErrors } from '../../lib/form/parse-errors'
 import { type SecretValues, withSecrets } from '../../lib/form/secrets'
 import { type FieldErrors, validateValues } from '../../lib/form/validate'
-import { mergeValues, prune } from '../../lib/form/values'
+import { getPath, mergeValues, prune } from '../../lib/form/values'
 import { hookTimeoutBody, hookTimeoutError } from '../../lib/hook-timeout'
 import { referenceOf } from '../../lib/packages'
 import { preflightQuery, valuesRefusal } from '../../lib/preflight'
+import { clusterQuery } from '../../lib/subjects'
 import { useInstall } from './api/install'
 import { nameCheckQuery } from './api/name-check'
 import { canInstallOn, chooseCluster, choosePlan, clusterRefusal, pickedCluster } from './rules/choice'
@@ -80,6 +81,8 @@ export interface InstallFormState {
   setValues: (values: Values, secrets: SecretValues) => void
   setWithout: (members: string[]) => void
   setHookTimeout: (text: string) => void
+  /** Null unless the app can get a URL below its cluster's domain. */
+  appDomain: { domain: string; isUsed: boolean; setUsed: (isUsed: boolean) => void } | null
   checkAgain: () => void
   submit: () => void
 }
@@ -179,6 +182,10 @@ export function useInstallForm({
   if (meant && meant.cluster.id !== chosen) setChosen(meant.cluster.id)
   const options = useQuery(clusterOptionsQuery(meant?.cluster.id ?? null)).data ?? null
   const bindable = useQuery(bindableQuery(org, binds ? (meant?.cluster.id ?? null) : null, namespace)).data ?? null
+  const [isUsed, setUsed] = useState(true)
+  const canHaveUrl = meant !== null && needsSource(base) && !getPath(values, 'ingress.host')
+  const domain = useQuery({ ...clusterQuery(meant?.cluster.id ?? ''), enabled: canHaveUrl }).data?.app_domain
+  const appDomain = canHaveUrl && domain ? { domain, isUsed, setUsed } : null
   const refused = meant ? valuesRefusal(meant.findings) : undefined
   const refusal = refused && valid ? refused.detail || refused.title : null
 
@@ -223,6 +230,7 @@ export function useInstallForm({
           name,
           cluster: fitting.cluster.id,
           ...(namespace ? { namespace } : {}),
+          ...(appDomain?.isUsed && { use_app_domain: true }),
           values: withSecrets(values, secrets),
         },
       },
@@ -258,6 +266,7 @@ export function useInstallForm({
     nameChecking: names.isFetching || draft.name !== typed,
     options,
     bindable,
+    appDomain,
     fieldErrors: { ...fromChart, ...pathErrors },
     pathErrors,
     ownErrors: fromServer.own,

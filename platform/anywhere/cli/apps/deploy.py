@@ -52,7 +52,9 @@ def deploy(
     ] = None,
     dry_run: Annotated[bool, typer.Option("--dry-run", help="Only show how the source would be built.")] = False,
     port: Annotated[int | None, typer.Option(help="The port on which it listens, if it ignores $PORT.")] = None,
-    domain: Annotated[str, typer.Option(help="The host name under which the cluster's ingress serves it.")] = "",
+    domain: Annotated[
+        str, typer.Option(help="Its host name; by default, one below the cluster's domain for apps.")
+    ] = "",
     volume: Annotated[str | None, typer.Option(help="A folder that is kept, such as /app/src/uploads.")] = None,
     bind: Binds = None,
     env: Annotated[list[str] | None, typer.Option(help="A variable, as NAME=VALUE. Repeatable.")] = None,
@@ -102,7 +104,10 @@ def deploy(
     if service:
         operation = _redeploy(client, service, values)
     else:
-        operation = client.post(f"{client.org}services/", {"package": package, "name": name, "values": values, **place})
+        operation = client.post(
+            f"{client.org}services/",
+            {"package": package, "name": name, "values": values, **place, "use_app_domain": True},
+        )
     code = output.follow(client, operation, wait, timeout)
     if wait and code == errors.DONE and not output.options.json:
         with suppress(CliError):  # it is deployed, also when the portal does not answer now

@@ -132,6 +132,8 @@ def _print(cluster: dict[str, Any]) -> None:
         c["name"] + (" (default)" if c["is_default"] else "") for c in inventory.get("storage_classes") or []
     )
     output.out.print(f"Storage classes: {classes or 'none'}")
+    if cluster.get("app_domain"):
+        output.out.print(Text(f"Domain of apps: {cluster['app_domain']}"))
     if cluster.get("log_link"):
         output.out.print(Text(f"Log link: {cluster['log_link']}"), soft_wrap=True)
 
@@ -158,19 +160,31 @@ def _of(node: dict[str, Any], key: str, unit: int, name: str) -> str:
 def set_(
     name: ClusterName,
     log_link: Annotated[
-        str,
+        str | None,
         typer.Option(
             help="The address of its log store, with {namespace}, {service}, {pod}, {container}, {from}, {to}, "
             "{from_ms} and {to_ms} in it. Empty: none."
         ),
-    ],
+    ] = None,
+    app_domain: Annotated[
+        str | None, typer.Option(help="The domain below which new apps get their URLs. Empty: none.")
+    ] = None,
+    app_issuer: Annotated[
+        str | None, typer.Option(help="The ClusterIssuer of cert-manager for those URLs. Empty: plain HTTP.")
+    ] = None,
 ) -> None:
     """Change the settings of a cluster."""
+    given = {"log_link": log_link, "app_domain": app_domain, "app_issuer": app_issuer}
+    if not (changes := {key: text for key, text in given.items() if text is not None}):
+        raise typer.BadParameter("Give --log-link, --app-domain or --app-issuer.")
     client = connected()
-    cluster = client.save("PATCH", f"clusters/{client.cluster(name)['id']}/", {"log_link": log_link})
-    output.result(
-        cluster, f"The logs of {name} link to {log_link}" if log_link else f"The logs of {name} link nowhere."
-    )
+    cluster, said = client.save("PATCH", f"clusters/{client.cluster(name)['id']}/", changes), []
+    if log_link is not None:
+        said.append(f"The logs of {name} link to {log_link}" if log_link else f"The logs of {name} link nowhere.")
+    if changes.keys() - {"log_link"}:
+        url = f"http{'s' if cluster['app_issuer'] else ''}://NAME.{cluster['app_domain']}"
+        said.append(f"New apps on {name} get {url if cluster['app_domain'] else 'no URL by themselves'}")
+    output.result(cluster, "\n".join(said))
 
 
 class SimulatedFailure(StrEnum):

@@ -18,6 +18,7 @@ from anywhere.operations.api.serializers import OperationOut
 
 _NAME = re.compile(r"[A-Za-z0-9](?:[A-Za-z0-9 ._-]{0,61}[A-Za-z0-9])?\Z")
 _NAMESPACE = re.compile(r"[a-z0-9](?:[a-z0-9-]{0,61}[a-z0-9])?\Z")
+_LABEL = r"[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
 _UUID = re.compile(r"[0-9a-fA-F]{8}-(?:[0-9a-fA-F]{4}-){3}[0-9a-fA-F]{12}\Z")
 FORBIDDEN_NAMESPACES = frozenset({"kube-system", "kube-public", "kube-node-lease"})
 
@@ -143,10 +144,22 @@ def is_log_link(value: str) -> None:
 
 
 class RenameIn(PartialIn):
-    """A cluster's new name, or the URL template of its log store; an empty template removes the link."""
+    """A cluster's new name, the URL template of its log store, or the domain of its apps; an empty text removes one."""
 
     name = serializers.CharField(required=False, validators=[is_name])
     log_link = serializers.CharField(required=False, allow_blank=True, max_length=2000, validators=[is_log_link])
+    app_domain = serializers.RegexField(
+        rf"^(\*\.)?{_LABEL}(\.{_LABEL})+$", required=False, allow_blank=True, max_length=180,
+        error_messages={"invalid": "Write it in lowercase and without https://, such as apps.example.org."},
+    )  # fmt: skip
+    app_issuer = serializers.RegexField(
+        rf"^{_LABEL}(\.{_LABEL})*$", required=False, allow_blank=True, max_length=253,
+        error_messages={"invalid": "Enter the name of a ClusterIssuer, such as letsencrypt."},
+    )  # fmt: skip
+
+    def validate_app_domain(self, text: str) -> str:
+        """Return the domain of a wildcard."""
+        return text.removeprefix("*.")
 
 
 class RemoveIn(In):
@@ -433,6 +446,8 @@ class ClusterOut(Out):
     credential = serializers.SerializerMethodField()
     insecure_tls = serializers.BooleanField(source="insecure_skip_tls_verify")
     log_link = serializers.CharField(help_text="The address of an outside log store, with placeholders.")
+    app_domain = serializers.CharField(allow_blank=True, help_text="The domain below which new apps get their names.")
+    app_issuer = serializers.CharField(allow_blank=True, help_text="The ClusterIssuer of their certificates.")
     inventory = serializers.SerializerMethodField()
     services_count = serializers.IntegerField()
     shared = serializers.SerializerMethodField()

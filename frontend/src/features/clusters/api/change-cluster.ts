@@ -1,9 +1,9 @@
-/** Changes a cluster's name or log store URL. */
+/** Changes a cluster's name, log store URL, or the domain of its apps. */
 import { useMutation, useQueryClient } from '@tanstack/react-query'
 import type { Cluster } from '../../../api/types'
 import { saveForm } from '../../../lib/save-form'
 
-export type ClusterText = 'name' | 'log_link'
+export type ClusterText = 'name' | 'log_link' | 'app_domain' | 'app_issuer'
 
 export function useChangeCluster(opened: Cluster, field: ClusterText) {
   const queryClient = useQueryClient()

@@ -10,6 +10,7 @@ export type InstallRequest = ({ package: string; hook_seconds?: number } | { sta
   name: string
   cluster: string
   namespace?: string
+  use_app_domain?: boolean
   values: Values
 }
 

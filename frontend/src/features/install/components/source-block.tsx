@@ -96,6 +96,7 @@ export function SourceBlock({
   state: InstallFormState
   onKind: (kind: SourceKind) => void
 }): ReactElement {
+  const { appDomain } = state
   const choice = (next: SourceKind, label: string) => (
     <button type="button" className="chip" aria-pressed={kind === next} onClick={() => onKind(next)}>
       {label}
@@ -110,6 +111,16 @@ export function SourceBlock({
           {choice('image', 'Image')}
         </div>
         {kind === 'git' ? <GitFields org={org} state={state} /> : <ImageField state={state} />}
+        {appDomain && (
+          <label className="row nowrap-row">
+            <input
+              type="checkbox"
+              checked={appDomain.isUsed}
+              onChange={(event) => appDomain.setUsed(event.target.checked)}
+            />
+            <span className="break">Give it a URL below {appDomain.domain}</span>
+          </label>
+        )}
       </div>
     </fieldset>
   )
