@@ -493,6 +493,11 @@ source:
       description: "Runs after the install command. Empty: the one that the source has, if any."
       maxLength: 10000
       form: {group: Basics, level: advanced}
+    usePlan:
+      type: boolean
+      title: Use the build plan
+      description: An app that release 0.3.0 or an earlier one has built keeps the rules of that release until this is set.
+      form: {group: Advanced}
     buildSecrets:
       type: array
       title: Secrets of the build

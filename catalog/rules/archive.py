@@ -60,7 +60,7 @@ class _Budget:
             raise ArchiveRefused("archive.too_many_files", f"It has more than {MAX_ENTRIES} files.")
 
 
-class _Entry(tarfile.TarInfo):
+class CheckedEntry(tarfile.TarInfo):
     """Checks a PAX header before Python reads it, which takes quadratic time for an odd one (CVE-2024-6232)."""
 
     def _proc_member(self, reader: Any) -> Any:
@@ -98,7 +98,7 @@ def _scan(data: bytes, budget: _Budget, level: int) -> ChartFiles:
     tar = _unpack(data, budget.bytes)
     archive = ChartFiles("")
     try:
-        with tarfile.open(fileobj=io.BytesIO(tar), mode="r:", tarinfo=_Entry) as reader:
+        with tarfile.open(fileobj=io.BytesIO(tar), mode="r:", tarinfo=CheckedEntry) as reader:
             for member in reader:
                 budget.take(member.size)
                 if member.isdir():

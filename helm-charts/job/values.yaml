@@ -9,6 +9,7 @@ source:                        # the portal builds an image from it; with Helm a
   version: ""
   installCommand: ""
   buildCommand: ""
+  usePlan: false
   buildSecrets: []
   dockerfile: Dockerfile
 built: {}                      # written by the portal

@@ -9,6 +9,7 @@ source:                        # what the portal builds; with Helm alone, set im
   version: ""
   installCommand: ""
   buildCommand: ""
+  usePlan: false
   buildSecrets: []
   dockerfile: Dockerfile
 built: {}                      # written by the portal

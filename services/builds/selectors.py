@@ -9,7 +9,7 @@ from django.db.models import OuterRef, QuerySet, Subquery
 from django.utils import timezone
 
 from anywhere.operations.models import ACTIVE, State
-from catalog.rules.values import insert_secrets
+from catalog.rules.values import find, insert_secrets
 from services.builds.models import Build, BuildSettings, PushTrigger
 from services.builds.rules import network, recipes
 from services.core.models import Service, ServiceState
@@ -37,6 +37,13 @@ def recipe_of(service: Service) -> recipes.Recipe | None:
     """Return what the desired state says to build."""
     values = insert_secrets(effective_values.merged_values(service), service.secrets or {})
     return recipes.of_values(service.version.definition, values)
+
+
+def predates_plans(service: Service) -> bool:
+    """Return whether a service's last image was built without a plan, and the service has not asked for one."""
+    last = builds(service).exclude(built={}).first()
+    key = last.built.get("key") if last else find(service.values, "built.key")  # a moved service has only its values
+    return bool(key) and not str(key).endswith(recipes.PLANNED) and not find(service.values, "source.usePlan")
 
 
 def registry_services(organization: UUID) -> QuerySet[Service]:

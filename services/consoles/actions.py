@@ -18,19 +18,14 @@ from services.core.models import Service
 LOST_AFTER = timedelta(seconds=60)  # without a heartbeat
 
 
-def require_room(user: User) -> None:
-    """Raise TooManyRequests when the user has as many consoles open as one may."""
-    most = settings.CONSOLES_PER_PERSON
-    if OpenConsole.objects.filter(user=user, seen_at__gt=timezone.now() - LOST_AFTER).count() >= most:
-        raise errors.too_many_consoles(most)
-
-
 def open_console(service: Service, user: User, name: str, pod: str, container: str) -> OpenConsole:
     """Record and return a new open console; raise TooManyRequests when the user has reached the limit."""
     now = timezone.now()
     with transaction.atomic():
         User.objects.select_for_update().get(pk=user.pk)  # serializes concurrent checks of the limit
-        require_room(user)
+        most = settings.CONSOLES_PER_PERSON
+        if OpenConsole.objects.filter(user=user, seen_at__gt=now - LOST_AFTER).count() >= most:
+            raise errors.too_many_consoles(most)
         made = OpenConsole.objects.create(
             service=service, user=user, name=name, pod=pod, container=container, seen_at=now
         )

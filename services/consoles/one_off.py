@@ -8,6 +8,8 @@ from contextlib import asynccontextmanager, suppress
 from datetime import UTC, datetime
 from uuid import uuid4
 
+from django.conf import settings
+
 from anywhere.clusters.gateways import Gateways, open_cluster
 from anywhere.kubernetes.errors import GatewayError
 from anywhere.kubernetes.gateway import Object, Ref
@@ -23,12 +25,16 @@ from services.core.rules.containers import Container, containers_of
 START_SECONDS, REFUSED_SECONDS = 300, 10
 
 
+def new_job(target: LogTarget) -> Ref:
+    """Return the reference of a Job that does not exist yet."""
+    return Ref.named("Job", f"{target.service.name[:40]}-run-{uuid4().hex[:8]}", target.service.namespace)
+
+
 @asynccontextmanager
-async def pod_for(target: LogTarget, seconds: int, beat: Callable[[], Awaitable[None]]) -> AsyncIterator[Container]:
+async def pod_of(target: LogTarget, job: Ref, beat: Callable[[], Awaitable[None]]) -> AsyncIterator[Container]:
     """Yield the running container, and delete its Job afterwards. `beat` is called while it starts."""
-    job = Ref.named("Job", f"{target.service.name[:40]}-run-{uuid4().hex[:8]}", target.service.namespace)
     try:
-        await in_thread(_create, target, job, seconds)
+        await in_thread(_create, target, job, settings.CONSOLE_HOURS * 3600 + START_SECONDS)
         clock = asyncio.get_running_loop().time
         began = clock()
         while (place := await in_thread(_running, target, job, clock() - began)) is None:

@@ -57,7 +57,7 @@ The pod spec of a process. It ends inside its container, to which the caller may
 {{- $defaults := ternary dict (dict "HOME" "/tmp") (or $allowRoot (hasKey $values.built "user")) -}}
 {{- with and $values.ingress.enabled $values.ingress.host -}}
 {{- $url := printf "%s://%s%s" (ternary "http" "https" (empty (or $values.ingress.tls $values.ingress.gateway))) . (trimSuffix "/" $values.ingress.path) -}}
-{{- $_ := merge $defaults (dict "APP_HOST" . "APP_URL" $url) -}}
+{{- $_ := merge $defaults (dict "ANYWHERE_APP_HOST" . "ANYWHERE_APP_URL" $url) -}}
 {{- end -}}
 {{- $command := include "webapp.command" . -}}
 {{- if include "webapp.awaitsBuild" $root }}{{ $command = "echo 'Only the portal builds a source. With Helm alone, set image instead.'; exit 1" }}{{ end -}}
@@ -83,7 +83,7 @@ containers:
         {{- if $allowRoot }}
         add: [CHOWN, DAC_OVERRIDE, FOWNER, KILL, NET_BIND_SERVICE, SETGID, SETUID]
         {{- end }}
-    {{- include "common.environment" (dict "context" $root "name" .secret "defaults" (merge $defaults (dict "PORT" $port "PYTHONUNBUFFERED" "1" "FORWARDED_ALLOW_IPS" "*"))) | nindent 4 }}
+    {{- include "common.environment" (dict "context" $root "name" .secret "defaults" (merge $defaults (dict "PORT" $port "PYTHONUNBUFFERED" "1"))) | nindent 4 }}
     {{- include "common.resources" $part | nindent 4 }}
     volumeMounts:
       - {name: tmp, mountPath: /tmp}

@@ -28,7 +28,7 @@ from services.builds.rules import jobs, network, variables
 from services.builds.rules.planning import planner, summary, tree
 from services.builds.rules.planning.plan import BuildPlan, Choice
 from services.builds.rules.planning.tree import BadSource, NotRead
-from services.builds.rules.recipes import Recipe
+from services.builds.rules.recipes import PLANNED, Recipe
 from services.builds.rules.registries import ImageRegistry, auths_of
 from services.builds.rules.reports import BuildReport
 from services.core.models import Service
@@ -69,6 +69,7 @@ def new_build(run: Run, service: Service, trigger: str, commit: str = "") -> Bui
 def build_image(run: Run, gateways: Gateways, build: Build, recipe: Recipe, step: str) -> None:
     """Run a build, of its commit if it has one, and save how it ended. Another attempt follows the same job."""
     service, kubernetes = build.service, gateways.kubernetes
+    recipe = replace(recipe, predates_plans=selectors.predates_plans(service))
     run.extend_deadline(jobs.JOB_SECONDS, step)
     _save(run, build, key=recipe.key, ref=recipe.ref, log=[])
     with _recorded_stop(run, build):
@@ -86,7 +87,11 @@ def build_image(run: Run, gateways: Gateways, build: Build, recipe: Recipe, step
         ensure_namespace(run, gateways, service.cluster, service.namespace)
         built = _run_job(run, gateways, build, job, step)
     registries.save_pull_secret(kubernetes, service, registry.auths)
-    built |= {"id": str(build.pk), "key": build.key, "pullSecret": registries.pull_secret(service).name}
+    built |= {
+        "id": str(build.pk),
+        "key": build.key + ("" if recipe.predates_plans else PLANNED),
+        "pullSecret": registries.pull_secret(service).name,
+    }
     _write_log(run, build, step, [f"Image: {built['image']}"])
     _save(run, build, built=built, registry=registry.identity, finished_at=timezone.now())
     delete_jobs(kubernetes, service.namespace, str(service.pk))
@@ -199,7 +204,7 @@ def _run_job(run: Run, gateways: Gateways, build: Build, job: jobs.BuildJob, ste
         "image": f"{job.registry.pull}/{job.repository}@{report.digest}",
         "commit": report.commit,
         "builder": plan.builder.value,
-        "processes": {name: one.value for name, one in summary.processes(plan, job.values).items()},
+        "processes": {name: one.value for name, one in summary.processes(plan).items()},
         **{name: int(text) for name, text in numbers.items() if text},
     }
 

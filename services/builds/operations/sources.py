@@ -78,9 +78,7 @@ class GitHost:
         wanted = {path: files[path] for path in tree.chosen(filter(files.get, files), pattern)}
         if missing := set(wanted.values()) - found.keys():
             found = found | self._fetch(f"want {name}" for name in missing)
-        contents = {path: found.get(name, b"") for path, name in wanted.items()}
-        small = {path: content for path, content in contents.items() if len(content) <= tree.FILE_BYTES}
-        return commit, SourceTree(frozenset(files), small)
+        return commit, tree.of_files(files, {path: found.get(name, b"") for path, name in wanted.items()})
 
     def _fetch(self, arguments: Iterable[str]) -> dict[str, bytes]:
         packets = [

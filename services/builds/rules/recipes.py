@@ -13,6 +13,8 @@ from typing import Any
 from anywhere.kubernetes.objects import mapping_at, text_at
 from catalog.rules.values import find, holds
 
+PLANNED = "-planned"  # ends `built.key`, the only place for it that the charts of earlier releases accept
+
 
 @dataclass(frozen=True)
 class Recipe:
@@ -34,6 +36,7 @@ class Recipe:
     version: str = ""
     install_command: str = ""
     build_command: str = ""
+    predates_plans: bool = False
 
     @property
     def key(self) -> str:

@@ -24,7 +24,7 @@ BUILDERS = {
 }
 _PATH = "/app/bin:/opt/java/openjdk/bin:/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin"
 _ENV = {
-    "python": {"PYTHONUNBUFFERED": "1"},
+    "python": {"PYTHONUNBUFFERED": "1", "FORWARDED_ALLOW_IPS": "*"},
     "node": {"NODE_ENV": "production", "npm_config_update_notifier": "false", "HOST": "0.0.0.0"},  # noqa: S104
     "java": {"JDK_JAVA_OPTIONS": "-XX:MaxRAMPercentage=60"},
 }

@@ -7,7 +7,7 @@ import re
 from collections.abc import Mapping
 from typing import Any
 
-from anywhere.kubernetes.objects import mapping_at
+from anywhere.kubernetes.objects import mapping_at, text_at, value_at
 from anywhere.lib import redact
 from services.builds.rules.recipes import Recipe
 
@@ -40,4 +40,10 @@ def of_build(recipe: Recipe, shared: Mapping[str, str], values: Mapping[str, Any
         for name, value in mapping_at(values, "env").items()
         if NAME.fullmatch(name) and name.lower() not in ("path", "home", *PROXIES)
     }
+    if text_at(values, "ingress", "host") and value_at(values, "ingress", "enabled"):
+        host, path = (text_at(values, "ingress", key) for key in ("host", "path"))
+        is_secure = text_at(values, "ingress", "tls") or text_at(values, "ingress", "gateway")
+        url = f"http{'s' if is_secure else ''}://{host}{path.removesuffix('/')}"  # as the chart makes it
+        for name, text in {"ANYWHERE_APP_HOST": host, "ANYWHERE_APP_URL": url}.items():
+            own = {name: text} | {key: value.replace(f"${{{name}}}", text) for key, value in own.items()}
     return {**own, **shared, "APP_SECRET_NAMES": " ".join(filter(NAME.fullmatch, mapping_at(values, "secrets")))}

@@ -124,17 +124,19 @@ async def _serve(scope: Scope, id_: str, person: SocketPerson) -> ConsoleEnd:
     query = query_of(scope)
     pod, container = query.get("pod", ""), query.get("container", "")
     target, user, console = await in_thread(_begin, scope, id_, query.get("console", ""), container)
-    longest = settings.CONSOLE_HOURS * 3600
     async with ClusterStream(target.access) as cluster, AsyncExitStack() as stack:
         if query.get("one_off") == "true":
             if (first := await person.read()) is None:
                 return ConsoleEnd("left")
-            await in_thread(actions.require_room, user)
-            console, beat = rules.one_off(first.command), partial(person.send_event, "starting")
-            place = await stack.enter_async_context(one_off.pod_for(target, longest + one_off.START_SECONDS, beat))
+            console, job = rules.one_off(first.command), one_off.new_job(target)
+            opened = await in_thread(actions.open_console, target.service, user, console.name, job.name, "")
+            stack.push_async_callback(in_thread, actions.close_console, opened, "refused")  # unless it has run
+            place = await stack.enter_async_context(
+                one_off.pod_of(target, job, partial(_still_starting, person, opened))
+            )
         else:
             place = await _running_place(ServicePods(cluster, target.service), console, pod, container)
-        opened = await in_thread(actions.open_console, target.service, user, console.name, place.pod, place.name)
+            opened = await in_thread(actions.open_console, target.service, user, console.name, place.pod, place.name)
         wanted = ConsoleRequest(
             console=console,
             place=place,
@@ -142,9 +144,14 @@ async def _serve(scope: Scope, id_: str, person: SocketPerson) -> ConsoleEnd:
             tty=query.get("tty") != "false",
             size=_size(query.get("cols"), query.get("rows")),
             idle_seconds=settings.CONSOLE_IDLE_MINUTES * 60,
-            longest_seconds=longest,
+            longest_seconds=settings.CONSOLE_HOURS * 3600,
         )
         return await _run(scope, opened, wanted, person, cluster)
+
+
+async def _still_starting(person: SocketPerson, opened: OpenConsole) -> None:
+    await person.send_event("starting")
+    await in_thread(actions.keep_console, opened)
 
 
 async def _running_place(pods: ServicePods, console: Console, pod: str, container: str) -> Container:

@@ -124,7 +124,7 @@ commands:
   standbys list: [standbys_list]
   standbys promote: [standbys_promote]
   standbys release: [standbys_release]
-  deploy: [builds_upload, builds_deploy]
+  deploy: [builds_upload, builds_plan, builds_deploy]
   deployments list: [builds_deployments]
   deployments log: [builds_log]
   deployments on-push: [builds_on_push, builds_set_on_push, builds_webhook_secret]

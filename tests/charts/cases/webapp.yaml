@@ -10,11 +10,12 @@ restarts:
   - {secrets: {SECRET_KEY: another}}
   - {bindings: {database: orders-binding}}
   - {port: 3000}
+  - {ingress: {enabled: true, host: shop.example.org}}
 quiet:
   - {replicas: 3}
   - {autoscaling: {enabled: true}}
-  - {ingress: {enabled: true, host: shop.example.org}}
 refused:
+  - {case: a volume for two pods, values: {replicas: 2, persistence: {path: /data}}, words: A volume serves one pod}
   - {case: nothing to run, values: {image: {repository: ""}}, words: There is nothing to run}
   - {case: an image without a version, values: {image: {tag: ""}}, words: Set image.tag or image.digest}
   - {case: a variable that is a secret too, values: {env: {A: a}, secrets: {A: b}}, words: A is both in env and in secrets}

@@ -22,7 +22,7 @@ def test_variables_reach_the_app_and_a_command_runs_when_the_app_does_not(aw, ku
     done(aw, "install", "valkey", "cache", "--namespace", name, *SMALL)
     serve = 'echo "$WORD" >/tmp/word; cd /tmp; exec python -m http.server $PORT'
     aw.run("clusters", "set", "real", "--app-domain", "apps.test")
-    options = ("--command", serve, "--bind", f"{name}/cache", "--env", "WORD=${APP_URL}", "--wait")
+    options = ("--command", serve, "--bind", f"{name}/cache", "--env", "WORD=${ANYWHERE_APP_URL}", "--wait")
     assert f"http://{name}.apps.test" in aw.run("deploy", name, *APP, *options)
     aw.run("clusters", "set", "real", "--app-domain", "")
     url, host = f"http://{ingress.gateway(kubectl, name)}/word", {"Host": f"{name}.apps.test"}

@@ -8,11 +8,10 @@ import zlib
 import pytest
 import yaml
 
-from catalog.publishing.actions import publish_archive
+from services.builds import selectors
 from services.builds.operations.sources import GitHost
 from services.builds.rules.planning import git_objects, node, planner, python, summary, tree, versions
-from services.builds.rules.recipes import Recipe, archive_of
-from tests.catalog.archives import chart
+from services.builds.rules.recipes import PLANNED, Recipe, archive_of
 from tests.charts.chart import ROOT
 from tests.support import factories
 from tests.support.build_sources import TOKEN, run, serving_sources
@@ -20,6 +19,7 @@ from tests.support.build_sources import TOKEN, run, serving_sources
 DEFAULTS = yaml.safe_load((ROOT / "webapp/values.yaml").read_text())
 DJANGO = {"manage.py": "", "shop/wsgi.py": ""}
 MIGRATE = "python manage.py migrate --noinput"
+OF_FILE = f'[ -n "$DATABASE_URL" ] || {MIGRATE}'
 
 
 def package(**content):
@@ -77,10 +77,10 @@ def test_a_range_gets_the_default_version_or_the_nearest(wanted, series):
     ("source", "rows"),
     [
         ({**DJANGO, "requirements.txt": "Django\npsycopg[binary]>=3"},
-         {"Start": "gunicorn shop.wsgi", "Release": f'[ -z "$DATABASE_URL" ] || {MIGRATE}',
+         {"Start": f"{OF_FILE} && gunicorn shop.wsgi", "Release": f'[ -z "$DATABASE_URL" ] || {MIGRATE}',
           "Install": "pip install -r requirements.txt && pip install gunicorn", "Needs": "PostgreSQL (psycopg)"}),
         ({**DJANGO, "poetry.lock": "", "pyproject.toml": '[tool.poetry.dependencies]\ngunicorn = "*"'},
-         {"Start": f"{MIGRATE} && gunicorn shop.wsgi", "Install": "poetry install --only main --no-root"}),
+         {"Install": "poetry install --only main --no-root"}),
         ({"pyproject.toml": '[project]\ndependencies = ["fastapi>=1", "uvicorn"]', "app/main.py": "api = FastAPI()"},
          {"Start": "uvicorn app.main:api --host 0.0.0.0 --port $PORT",
           "Install": "pip install -- 'fastapi>=1' uvicorn"}),
@@ -93,10 +93,19 @@ def test_a_range_gets_the_default_version_or_the_nearest(wanted, series):
         ({**package(packageManager="yarn@4.1.0+sha1.a", scripts={"start": "x"}), "yarn.lock": ""},
          {"Package manager": "@yarnpkg/cli-dist@4.1.0", "Install": "yarn install --immutable", "Start": "yarn start"}),
         (package(dependencies={"next": "16"}, scripts={"start": "next dev"}), {"Start": "next start"}),
+        ({**DJANGO, "requirements.txt": "-r requirements/a.txt", "requirements/a.txt": "mysqlclient"},
+         {"Start": "gunicorn shop.wsgi"}),
+        ({"requirements.txt": "fastapi", "requirements-dev.txt": "streamlit", "src/a/main.py": "app = FastAPI()"},
+         {"Start": "uvicorn a.main:app --app-dir src --host 0.0.0.0 --port $PORT"}),
+        ({"main.py": "app = create_app()\nweb.run_app(app)"}, {"Start": "python main.py"}),
+        ({**package(scripts={"start": "webpack && node api.js"}), "public/index.html": ""}, {"Start": "npm start"}),
+        ({"package.json": "{}", "server.js": "mail = {port: 2525}; app.listen(config.port)"}, {"Port": "$PORT"}),
+        ({"go.mod": "module a", "cmd/main.go": "", "cmd/commands/root.go": ""}, {"Start": "/bin/sh /app/start"}),
         ({"package.json": "{}", "index.js": "app.listen(3000)"}, {"Start": "node index.js", "Port": "3000"}),
         ({"package.json": "{}", "index.js": "const port = 3000; app.listen(process.env.PORT || port)"},
          {"Port": "$PORT"}),
-        ({"go.mod": "module a/b/v2", "cmd/tool/main.go": "", "cmd/server/main.go": ""}, {"Start": "/app/bin/server"}),
+        ({"go.mod": "module a/b/v2", "cmd/tool/main.go": "", "cmd/server/main.go": "package main"},
+         {"Start": "/app/bin/server"}),
         ({"go.mod": "module a/b/v2", "main.go": "package main"}, {"Start": "/app/bin/b"}),
         ({"Dockerfile": "FROM a\nEXPOSE 1\nFROM b\nEXPOSE 80 443\nEXPOSE 9"}, {"Port": "80"}),
         ({"a.py": "", "Procfile": "\ufeffweb: serve $(id) :$PORT\r\n# old: x\r\nrelease:migrate"},
@@ -113,7 +122,7 @@ def test_the_commands_follow_from_the_files(source, rows):
 
 def test_settings_win_and_a_member_of_a_workspace_is_installed_from_its_top():
     source = {
-        "pnpm-workspace.yaml": "",
+        "pnpm-workspace.yaml": "packages: ['*']",
         "pnpm-lock.yaml": "",
         "web/package.json": '{"name": "w", "scripts": {"build": "x"}}',
     }
@@ -133,6 +142,8 @@ def test_settings_win_and_a_member_of_a_workspace_is_installed_from_its_top():
         ({"pyproject.toml": "[project]\nname = shop"}, "line 2"),
         ({"requirements.txt": "requests"}, "`web: COMMAND`"),
         ({"README": ""}, "Nothing to build"),
+        ({"a.py": "", "railway.json": '{"deploy": {"startCommand": "a\\u0000"}}'}, "are not text"),
+        ({"package.json": "{}" + " " * tree.FILE_BYTES}, "256 KiB"),
     ],
 )
 def test_what_cannot_run_is_refused_with_the_way_forward(source, words):
@@ -150,10 +161,36 @@ def test_what_is_left_out_is_said():
     assert len(summary.notes(plan(source), DEFAULTS | given)) == 2
 
 
-def test_an_app_that_has_run_without_migrations_is_not_migrated_unasked():
-    made, ran = plan({**DJANGO, "requirements.txt": "psycopg2"}), DEFAULTS | {"built": {"image": "a"}}
-    assert "release" not in summary.processes(made, ran) and "--release" in summary.notes(made, ran)[-1]
-    assert "release" in summary.processes(made, DEFAULTS | {"built": {"image": "a", "processes": {"release": "b"}}})
+@pytest.mark.parametrize(
+    ("source", "rows"),
+    [
+        ({**DJANGO, "requirements.txt": "psycopg2", "pyproject.toml": '[project]\nrequires-python = "<3.12"'},
+         {"Language": "Python 3.13", "Install": "pip install -r requirements.txt && pip install gunicorn",
+          "Start": "gunicorn shop.wsgi", "Port": "$PORT"}),
+        ({"main.py": "app = Flask(1)", "render.yaml": "services: [{type: web, startCommand: a, preDeployCommand: b}]"},
+         {"Language": "Python 3.13", "Start": "python main.py", "Port": "$PORT"}),
+        ({**package(engines={"node": "14"}), "Cargo.toml": "", "index.js": "app.listen(3000)"},
+         {"Language": "Node.js 24", "Install": "npm install --include=dev", "Build": "npm run build --if-present",
+          "Start": "npm start", "Port": "$PORT"}),
+    ],
+)  # fmt: skip
+def test_an_app_of_an_earlier_release_is_built_as_before(source, rows):
+    assert shown(source, predates_plans=True) == rows
+
+
+@pytest.mark.django_db
+@pytest.mark.parametrize(
+    ("key", "source", "predates"),
+    [("", {}, False), ("a", {}, True), (f"a{PLANNED}", {}, False), ("a", {"usePlan": True}, False)],
+)
+def test_an_app_predates_plans_until_it_asks_for_one(key, source, predates):
+    app = factories.service(factories.organization(), values={"source": source, "built": {"key": key}})
+    assert selectors.predates_plans(app) is predates
+
+
+def test_no_more_is_read_than_the_limit():
+    source = tree.of_archive(archive_of({f"requirements{n}.txt": "a\n" * 100_000 for n in range(30)}), ".")
+    assert len(source.paths) == 30 and sum(map(len, source.contents.values())) <= tree.READ_BYTES
 
 
 @pytest.fixture
@@ -183,14 +220,12 @@ def test_a_pack_is_not_unpacked_beyond_its_limit(header):
 @pytest.mark.django_db
 def test_the_api_shows_a_plan_or_why_there_is_none(sources):
     organization = factories.organization(owner=(owner := factories.user()))
-    version = publish_archive(
-        provider := factories.provider(organization), chart({"values.yaml": "release: {}\n"}, "app")
-    )
-    version.definition["build"] = {}
-    version.save(update_fields=["definition"])
+    version = factories.package("app").latest
+    version.definition, version.values = {"build": {}}, {"release": {}}
+    version.save(update_fields=["definition", "values"])
 
     def ask(name, **values):
-        body = {"package": f"{provider.slug}/app", "values": {"source": {"git": {"url": sources.url(name)}}, **values}}
+        body = {"package": "app", "values": {"source": {"git": {"url": sources.url(name)}}, **values}}
         response = factories.client(owner).post(f"/api/v1/organizations/{organization.slug}/build-plan/", body)
         assert response.status_code == 200, response.text
         return response.json()

@@ -121,6 +121,11 @@ def test_the_repository_of_a_notebook_gets_no_secret_variable():
     assert variables.of_build(Recipe(url="https://g.example/a", builder="script"), shared, {}) == {"PIP_RETRIES": "1"}
 
 
+def test_a_build_knows_the_url_of_its_app():
+    values = {"env": {"SITE": "${ANYWHERE_APP_URL}/a"}, "ingress": {"enabled": True, "host": "a.test", "tls": "b"}}
+    assert variables.of_build(Recipe(), {}, values)["SITE"] == "https://a.test/a"
+
+
 def test_the_log_of_a_dockerfile_has_its_instructions_and_their_output():
     log = [f'time="now" level=info msg={json.dumps(text)}' for text in ('RUN x "y"', "Cmd: /bin/sh")]
     log += ["/bin/sh: x: not found", "error building image: failed to execute command: exit status 127"]

@@ -25,7 +25,11 @@ def fill_go(plan: BuildPlan, tree: SourceTree) -> None:
     plan.add_needs(go_dependencies(tree))
     module = re.search(r'(?m)^module +"?([\w./-]{1,300})', text)
     name = _without_major(module[1]).rpartition("/")[2] if module else ""
-    programs = {path.split("/")[1]: path for path in tree.find(r"cmd/[\w-]+/\w+\.go")}
+    programs = {
+        path.split("/")[1]: path
+        for path in tree.find(r"cmd/[\w-]+/(main|server|app)\.go")
+        if "package main" in tree.text(path)
+    }
     if name and (main := tree.first("main.go", "server.go", "app.go")) and "package main" in tree.text(main):
         plan.start_with(f"/app/bin/{name}", tree.path(main))
     for one in (*(programs if len(programs) == 1 else ()), "server", "web", "api", "app", name):

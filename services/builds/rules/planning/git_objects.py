@@ -9,7 +9,7 @@ import hashlib
 import zlib
 from collections.abc import Iterator, Mapping
 
-from services.builds.rules.planning.tree import MOST_PATHS, NotRead
+from services.builds.rules.planning.tree import MOST_PATHS, PATH_CHARACTERS, NotRead
 
 UNPACKED_BYTES = 64 << 20
 _KINDS = {1: b"commit", 2: b"tree", 3: b"blob", 4: b"tag"}
@@ -43,7 +43,7 @@ def files(found: Mapping[str, bytes], commit: str) -> dict[str, str]:
     """Return the name of each file's content by its path; "" for a link or a submodule."""
     listed: dict[str, str] = {}
     try:
-        folders, count = [("", found[commit][5:45].decode())], 0
+        folders, count, characters = [("", found[commit][5:45].decode())], 0, 0
         while folders:
             (folder, name), at = folders.pop(), 0
             tree = found[name]
@@ -51,7 +51,8 @@ def files(found: Mapping[str, bytes], commit: str) -> dict[str, str]:
                 end = tree.index(0, at)
                 mode, _, entry = tree[at:end].decode(errors="replace").partition(" ")
                 name, at, count = tree[end + 1 : end + 21].hex(), end + 21, count + 1
-                if count > MOST_PATHS or len(folder) + len(entry) > 1000:
+                characters += len(folder) + len(entry)
+                if count > MOST_PATHS or characters > PATH_CHARACTERS:
                     raise NotRead(_TOO_LARGE)
                 if mode == "40000":
                     folders.append((f"{folder}{entry}/", name))

@@ -23,7 +23,7 @@ _SET_HERE = {"PORT", "DATABASE_URL", "REDIS_URL", "PYTHON_VERSION", "NODE_VERSIO
 
 def read(plan: BuildPlan, tree: SourceTree) -> None:
     """Add processes, needs and variables. The first file to name one wins, and a broken file becomes a note."""
-    for reader in (_procfile, _app_json, _railway, _render, _compose):
+    for reader in (procfile, _app_json, _railway, _render, _compose):
         try:
             reader(plan, tree)
         except BadSource as error:
@@ -42,7 +42,8 @@ def compose_builds(tree: SourceTree) -> dict[str, tuple[str, str]]:
     return found
 
 
-def _procfile(plan: BuildPlan, tree: SourceTree) -> None:
+def procfile(plan: BuildPlan, tree: SourceTree) -> None:
+    """Add the processes of the Procfile."""
     for number, line in enumerate(tree.text("Procfile").split("\n"), 1):
         if match := re.fullmatch(r"([A-Za-z0-9_-]+)[ \t]*:[ \t]*(.+)", line.strip()):
             plan.processes[match[1]] = Choice(match[2], tree.path("Procfile"))
@@ -75,7 +76,9 @@ def _render(plan: BuildPlan, tree: SourceTree) -> None:
     blueprint, file = top.data("render.yaml"), top.path("render.yaml")
     services = mappings_at(blueprint, "services")
     own = [one for one in services if top.at(join(top.folder, text_at(one, "rootDir"))).folder == tree.folder]
-    web: Raw = next((one for one in own if one.get("type") == "web"), {})
+    web: Raw = next(
+        (one for one in own if one.get("type") == "web" and "static" not in (one.get("runtime"), one.get("env"))), {}
+    )
     if not web:
         return
     start, release = text_at(web, "startCommand"), text_at(web, "preDeployCommand")

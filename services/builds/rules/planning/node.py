@@ -4,8 +4,10 @@ from __future__ import annotations
 
 import re
 import shlex
+from fnmatch import fnmatchcase
+from posixpath import normpath
 
-from anywhere.kubernetes.objects import mapping_at, text_at
+from anywhere.kubernetes.objects import mapping_at, text_at, value_at
 from services.builds.rules.planning import versions
 from services.builds.rules.planning.plan import BuildPlan, Choice
 from services.builds.rules.planning.tree import SourceTree
@@ -33,8 +35,7 @@ _SERVERS = {
 def fill(plan: BuildPlan, tree: SourceTree) -> None:
     """Add the version, the commands and the needs. A member of a workspace is installed from its top."""
     top = tree.at("")
-    is_member = top.first("pnpm-workspace.yaml") or (tree.folder and "workspaces" in top.data(FILE))
-    if tree.folder and is_member and not tree.first(*_LOCKS):
+    if tree.folder and not tree.first(*_LOCKS) and _is_member(top, tree.folder):
         plan.folder, plan.workdir = "", tree.folder
     add_commands(plan, tree)
     plan.add_needs(dependencies(tree))
@@ -86,11 +87,20 @@ def is_site(tree: SourceTree) -> bool:
     """Return whether the result is files alone, with nothing to start but a development server."""
     found, start = dependencies(tree), _script(tree, "start")
     if "next" in found:
-        return any(re.search(r"output: *.export", tree.text(file)) for file in tree.find(r"next\.config\.\w+"))
-    if tree.first("server.js") or found.keys() & _SERVERS.keys():
+        return any(
+            re.search(r"(?m)^[^/\n]{0,99}output: *.export", tree.text(file)) for file in tree.find(r"next\.config\.\w+")
+        )
+    if tree.first("server.js") or found.keys() & _SERVERS.keys() or re.search(r"\b(node|nodemon|tsx) ", start):
         return False
     has_pages = tree.find(_SITE_FILES) or "@sveltejs/adapter-static" in found
     return bool(has_pages and (not start or _DEVELOPMENT.search(start) or "vite" in start))
+
+
+def _is_member(top: SourceTree, folder: str) -> bool:
+    declared = value_at(top.data("pnpm-workspace.yaml"), "packages") or top.data(FILE).get("workspaces")
+    patterns = value_at(declared, "packages") or declared
+    names = [normpath(one) for one in patterns[:100] if isinstance(one, str)] if isinstance(patterns, list) else []
+    return any(fnmatchcase(folder, name[:200]) for name in names)
 
 
 def _script(tree: SourceTree, name: str) -> str:
@@ -117,7 +127,7 @@ def _manager(tree: SourceTree) -> Choice:
 def _start(plan: BuildPlan, tree: SourceTree) -> None:
     run = "yarn" if plan.manager.value.startswith(_BERRY) else "npm"  # only Yarn finds what it has installed
     found, file = dependencies(tree), tree.path(FILE)
-    if "@nestjs/core" in found and _script(tree, "start:prod"):
+    if _script(tree, "start") == "nest start" and _script(tree, "start:prod"):
         plan.start_with(f"{run} run start:prod", file)
     if _script(tree, "start") and not re.search(r"\b(next|nuxt|astro|vite) dev", _script(tree, "start")):
         plan.start_with(f"{run} start", file)

@@ -6,14 +6,15 @@ import re
 from dataclasses import replace
 from posixpath import dirname
 
-from services.builds.rules.planning import compiled, manifests, node, python
+from services.builds.rules.planning import compiled, earlier, manifests, node, python
 from services.builds.rules.planning.plan import SETTINGS, BuildPlan, Choice
 from services.builds.rules.planning.tree import BadSource, SourceTree
 from services.builds.rules.recipes import Recipe
 
 # The first file that exists decides. A package.json comes late, since other languages have one for their assets.
 _MARKERS = {
-    "requirements.txt": "python", "pyproject.toml": "python", "Pipfile": "python", "go.mod": "go", "pom.xml": "java",
+    **dict.fromkeys(python.REQUIREMENTS, "python"),
+    "pyproject.toml": "python", "Pipfile": "python", "go.mod": "go", "pom.xml": "java",
     "composer.json": "PHP", "config.ru": "Ruby", "build.gradle": "Java with Gradle",
     "build.gradle.kts": "Java with Gradle", "mix.exs": "Elixir", "Cargo.toml": "Rust", "package.json": "node",
     "index.html": "static", "public/index.html": "static", "Gemfile": "Ruby", "index.php": "PHP",
@@ -23,16 +24,37 @@ _LANGUAGES = {
 }  # fmt: skip
 _DEPENDENCIES = (python.dependencies, node.dependencies, compiled.go_dependencies, compiled.java_dependencies)
 _FIXED_PORT = re.compile(
-    r'(?i)(?:\.listen\( ?|\bport ?[=:] ?|(?:Serve|Run|Start|Listen)\("(?:0\.0\.0\.0)?:)([1-9][0-9]{3})\b'
+    r'(?:\.listen\( ?|\.run\(.{0,80}port=|(?:Serve|Run|Start|Listen)\("(?:0\.0\.0\.0)?:)([1-9][0-9]{3})\b'
 )
+_UNSTORABLE = re.compile("[\x00\ud800-\udfff]")
 LONGEST_COMMAND = 10_000
 
 
 def make(source: SourceTree, recipe: Recipe) -> BuildPlan:
     """Return the plan; raise BadSource when nothing can be built."""
     tree = source.at(recipe.folder)
-    if not tree.find(".*"):
+    if not tree.find(".*") and tree.folder not in source.paths:
         raise BadSource(f"The source has no folder {recipe.folder}." if tree.folder else "The source has no files.")
+    if not tree.find(".*"):
+        raise BadSource(f"{recipe.folder} is a link or a file. Name the folder itself.")
+    plan = earlier.make(tree, recipe) if recipe.predates_plans else None
+    plan = plan or _make(tree, recipe)
+    if plan.builder.value == "dockerfile":
+        _fill_dockerfile(plan, tree.at(plan.folder))
+    elif plan.builder.value in _LANGUAGES:
+        plan.version = Choice(recipe.version, SETTINGS) or plan.version
+        plan.install = Choice(recipe.install_command, SETTINGS) or plan.install
+        plan.build = Choice(recipe.build_command, SETTINGS) or plan.build
+    texts = [plan.install, plan.build, *plan.processes.values(), *plan.variables.values()]
+    for one in texts:
+        if len(one.value) > LONGEST_COMMAND or len(plan.processes) > 50 or _UNSTORABLE.search(one.value):
+            raise BadSource(
+                f"The commands or values of {one.file} are too long, or are not text. Move them into scripts."
+            )
+    return plan
+
+
+def _make(tree: SourceTree, recipe: Recipe) -> BuildPlan:
     plan = _begin(tree, recipe)
     tree = tree.at(plan.folder)
     manifests.read(plan, tree)
@@ -40,15 +62,12 @@ def make(source: SourceTree, recipe: Recipe) -> BuildPlan:
         plan.builder = replace(plan.builder, value="static")
     if plan.builder.value == "static" and (node.build_script(tree) or recipe.build_command):
         plan.builder = replace(plan.builder, value="site")
-    if plan.builder.value == "dockerfile":
-        _fill_dockerfile(plan, tree)
-    elif plan.builder.value in _LANGUAGES:
-        _fill_language(plan, tree, recipe)
+    if fill := _LANGUAGES.get(plan.builder.value):
+        declared = plan.build
+        fill(plan, tree)
+        plan.build, plan.port = declared or plan.build, _fixed_port(plan, tree)
     if plan.builder.value in ("dockerfile", "static", "site"):  # other platforms run these in their own images
         plan.processes = {name: one for name, one in plan.processes.items() if one.file.endswith("Procfile")}
-    for choice in (plan.install, plan.build, *plan.processes.values()):
-        if len(choice.value) > LONGEST_COMMAND or len(plan.processes) > 50:
-            raise BadSource(f"The commands of {choice.file} are too long. Move them into scripts.")
     return plan
 
 
@@ -84,15 +103,6 @@ def _why_nothing(tree: SourceTree) -> str:
     )
 
 
-def _fill_language(plan: BuildPlan, tree: SourceTree, recipe: Recipe) -> None:
-    declared = plan.build
-    _LANGUAGES[plan.builder.value](plan, tree)
-    plan.version = Choice(recipe.version, SETTINGS) or plan.version
-    plan.install = Choice(recipe.install_command, SETTINGS) or plan.install
-    plan.build = Choice(recipe.build_command, SETTINGS) or declared or plan.build
-    plan.port = _fixed_port(plan, tree)
-
-
 def _fill_dockerfile(plan: BuildPlan, tree: SourceTree) -> None:
     if not tree.first(plan.dockerfile):
         raise BadSource(f"The folder has no file {plan.dockerfile}.")
@@ -122,11 +132,7 @@ def _fixed_port(plan: BuildPlan, tree: SourceTree) -> Choice:
         return Choice(given[1], plan.processes["web"].file)
     texts = {file: tree.text(file) for file in tree.find(rf"(src/|cmd/\w+/)?(main|app|server|index)\.{ending}")}
     ports = {match[1]: file for file, text in texts.items() for match in _FIXED_PORT.finditer(text)}
-    for known in ("5432", "3306", "6379", "9092"):  # it connects to these
-        ports.pop(known, None)
-    if len(ports) != 1 or any(
-        "PORT" in re.sub(r"\bPORT ?=", "", text) and "env" in text.lower() for text in texts.values()
-    ):
+    if len(ports) != 1 or any("PORT" in text for text in texts.values()):
         return Choice()
     ((port, file),) = ports.items()
     return Choice(port, tree.path(file))

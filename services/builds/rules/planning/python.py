@@ -4,8 +4,9 @@ from __future__ import annotations
 
 import re
 import shlex
-from collections.abc import Iterable
+from collections.abc import Collection, Iterable
 from dataclasses import replace
+from posixpath import dirname, join, normpath
 
 from anywhere.kubernetes.objects import mapping_at, text_at, value_at
 from services.builds.rules.planning import node, versions
@@ -13,10 +14,11 @@ from services.builds.rules.planning.plan import SETTINGS, BuildPlan, Choice
 from services.builds.rules.planning.tree import SourceTree
 
 SERIES = ("3.13", "3.14", "3.12", "3.11", "3.10", "3.9", "3.8")  # the default first
-_DRIVERS = {"mysqlclient", "pymysql", "mssql-django", "oracledb"}
+REQUIREMENTS = tuple(f"requirements{name}.txt" for name in ("", "/production", "/prod", "/base"))
+_OTHER_DRIVER = re.compile(r"mysql|mariadb|mssql|oracle")
 _ENTRIES = ("main", "app", "server", "api", "application", "run", "wsgi", "asgi", "__init__")
 _APP = re.compile(r"(?m)^(\w+) *(?::[\w. ]{1,40})?= *(?:\w+\.)?(Flask|FastAPI|Starlette|Litestar|Quart|create_app)\(")
-_MAIN = re.compile(r"(?m)^if __name__ *==")
+_OWN_SERVER = re.compile(r"\b(run|serve)\(.{0,200}0\.0\.0\.0|run_app\(")
 _UVICORN = "uvicorn {} --host 0.0.0.0 --port $PORT"
 
 
@@ -27,13 +29,13 @@ def fill(plan: BuildPlan, tree: SourceTree) -> None:
     plan.version = _version(tree)
     plan.manager, plan.install = _install(tree)
     if tree.first("manage.py"):
-        _django(plan, tree, has_server="database" in plan.needs or bool(_DRIVERS & found.keys()))
-    elif "streamlit" in found:
+        _django(plan, tree, has_other_server=any(map(_OTHER_DRIVER.search, found)))
+    elif "streamlit" in found and not found.keys() & {"fastapi", "flask"}:
         scripts = [tree.first("streamlit_app.py", "Home.py", "app.py", "main.py"), *tree.find(r"[\w-]+\.py")]
         if script := next(filter(None, scripts), ""):
             plan.start_with(f"streamlit run {script} --server.port $PORT --server.headless true", found["streamlit"])
     else:
-        _start(plan, tree, is_asgi="fastapi" in found)
+        _start(plan, tree, found)
     if "flask-migrate" in found and tree.first("migrations/env.py"):
         plan.migration = Choice("flask db upgrade", tree.path("migrations/env.py"))
     elif "alembic" in found and tree.first("alembic.ini"):
@@ -51,12 +53,22 @@ def dependencies(tree: SourceTree) -> dict[str, str]:
     """Return the normalized name of each dependency, with the file that names it."""
     project = tree.data("pyproject.toml")
     lists: dict[str, Iterable[str]] = {
-        name: tree.text(name).splitlines() for name in reversed(tree.find(r"requirements([^/]*|/[^/]*)\.txt"))
+        name: set(tree.text(name).splitlines()) for name in reversed(_requirements_files(tree))
     }
     lists["pyproject.toml"] = [*_required(tree), *mapping_at(project, "tool", "poetry", "dependencies")]
     lists["Pipfile"] = mapping_at(tree.data("Pipfile"), "packages")
     names = ((re.match(r"[\w.-]*", line.strip()), file) for file, lines in lists.items() for line in lines)
     return {re.sub(r"[_.]", "-", match[0].lower()): tree.path(file) for match, file in names if match}
+
+
+def _requirements_files(tree: SourceTree) -> list[str]:
+    """Return the file that is installed, and those that it includes."""
+    files = [name for name in [tree.first(*REQUIREMENTS)] if name]
+    for name in files:
+        for included in re.findall(r"(?m)^(?:-r|--requirement)[ =]*(\S+)", tree.text(name))[:10]:
+            if (path := normpath(join(dirname(name), included))) not in files and len(files) < 10:
+                files.append(path)
+    return files
 
 
 def _required(tree: SourceTree) -> list[str]:
@@ -82,50 +94,63 @@ def _install(tree: SourceTree) -> tuple[Choice, Choice]:
     project = tree.data("pyproject.toml")
     is_package = "build-system" in project or value_at(project, "project", "scripts") or tree.find("src/.*")
     of_project = ("", "pip install .")
+    has_own = (
+        tree.find("src/.*") or value_at(project, "tool", "poetry", "scripts") or value_at(project, "project", "scripts")
+    )
+    poetry = ("poetry", f"poetry install --only main{'' if has_own else ' --no-root'}")
     if mapping_at(project, "tool", "poetry"):
-        of_project = ("poetry", "poetry install --only main --no-root")
+        of_project = poetry
     elif not is_package and (required := _required(tree)):
         of_project = ("", f"pip install -- {shlex.join(required)}")
     ways = {
         "requirements.txt": ("", "pip install -r requirements.txt"),
         "uv.lock": ("uv", "uv sync --frozen --no-dev"),
-        "poetry.lock": ("poetry", "poetry install --only main --no-root"),
+        "poetry.lock": poetry,
         "Pipfile.lock": ("pipenv", "pipenv sync"),
         "Pipfile": ("pipenv", "pipenv install --skip-lock"),
         "pyproject.toml": of_project,
+        **{name: ("", f"pip install -r {name}") for name in REQUIREMENTS[1:]},
     }
     manager, command = ways.get(file := tree.first(*ways), ("", ""))
     return Choice(manager, tree.path(file)), Choice(command, file and tree.path(file))
 
 
-def _django(plan: BuildPlan, tree: SourceTree, *, has_server: bool) -> None:
+def _django(plan: BuildPlan, tree: SourceTree, *, has_other_server: bool) -> None:
     """Without a database server, each pod has a database file of its own, which is migrated when it starts."""
     migrate = "python manage.py migrate --noinput"
-    plan.migration = Choice(migrate if has_server else "", tree.path("manage.py"))
+    plan.migration = Choice(migrate, tree.path("manage.py"))
+    before = "" if has_other_server else f'[ -n "$DATABASE_URL" ] || {migrate} && '
     for file in tree.find(r"(\w+/){1,2}wsgi\.py")[:1]:
-        plan.start_with(f"{'' if has_server else migrate + ' && '}gunicorn {_module(file)}", tree.path(file))
+        plan.start_with(
+            f"{before}gunicorn {_module(file)}{' --pythonpath src' if file.startswith('src/') else ''}", tree.path(file)
+        )
 
 
-def _start(plan: BuildPlan, tree: SourceTree, *, is_asgi: bool) -> None:
+def _start(plan: BuildPlan, tree: SourceTree, found: Collection[str]) -> None:
     """Run a script that starts its own server on all addresses; else serve the first application object."""
-    entries = tree.find(rf"(?!tests?/)(\w+/){{0,2}}({'|'.join(_ENTRIES)})\.py")
     script = tree.first("main.py", "app.py")
+    if _OWN_SERVER.search(tree.text(script)):
+        plan.start_with(f"python {script}", tree.path(script))
+    entries = tree.find(rf"(?!tests?/)(\w+/){{0,2}}({'|'.join(_ENTRIES)})\.py")
     for file in sorted(entries, key=lambda one: (one.count("/"), one != script)):
-        text = tree.text(file)
-        if match := _APP.search(text):
-            main = _MAIN.split(text)[-1] if _MAIN.search(text) else ""
-            if file == script and "0.0.0.0" in main and "PORT" in text:  # noqa: S104
-                break
-            target = f"{_module(file)}:{match[1]}"
-            is_wsgi = match[2] == "Flask" or (match[2] == "create_app" and not is_asgi)
-            plan.start_with(f"gunicorn {target}" if is_wsgi else _UVICORN.format(target), tree.path(file))
-        elif re.search(r"(?m)^def create_app\(", text) and not script:
-            module = _module(file)
-            factory = _UVICORN.format(f"--factory {module}:create_app")
-            plan.start_with(factory if is_asgi else f"gunicorn '{module}:create_app()'", tree.path(file))
+        text, module = tree.text(file), _module(file)
+        name, maker = match.groups() if (match := _APP.search(text)) else ("", "")
+        is_factory = not match and re.search(r"(?m)^def create_app\(", text)
+        if maker == "Flask" or ((maker == "create_app" or is_factory) and "flask" in found):
+            target = f"{module}:{name}" if name else f"'{module}:create_app()'"
+            plan.start_with(
+                f"gunicorn {target}{' --pythonpath src' if file.startswith('src/') else ''}", tree.path(file)
+            )
+        elif maker not in ("", "create_app") or ((maker or is_factory) and "fastapi" in found):
+            target = f"{module}:{name}" if name else f"--factory {module}:create_app"
+            plan.start_with(
+                _UVICORN.format(target + (" --app-dir src" if file.startswith("src/") else "")), tree.path(file)
+            )
     if script:
         plan.start_with(f"python {script}", tree.path(script))
 
 
 def _module(file: str) -> str:
-    return file.removesuffix(".py").removesuffix("/__init__").replace("/", ".")
+    """Return the name of a module; src/ holds packages, unless it is one with the application at its top."""
+    inside = file.removeprefix("src/") if file.count("/") > 1 else file
+    return inside.removesuffix(".py").removesuffix("/__init__").replace("/", ".")

@@ -27,13 +27,10 @@ class PlanRow:
     setting: str
 
 
-def processes(plan: BuildPlan, values: Mapping[str, Any]) -> dict[str, Choice]:
-    """Return the commands for the chart. An app that has run without a release command is given no migration."""
-    has_run_without = text_at(values, "built", "image") and not text_at(values, "built", "processes", "release")
-    if not plan.migration or has_run_without:
-        return plan.processes
+def processes(plan: BuildPlan) -> dict[str, Choice]:
+    """Return the commands for the chart, with the migration where no release command is named."""
     migration = Choice(f'[ -z "$DATABASE_URL" ] || {plan.migration.value}', plan.migration.file)
-    return {"release": migration, **plan.processes}
+    return {"release": migration, **plan.processes} if plan.migration else plan.processes
 
 
 def require_start(plan: BuildPlan, values: Mapping[str, Any]) -> None:
@@ -55,7 +52,7 @@ def rows(plan: BuildPlan, values: Mapping[str, Any]) -> list[PlanRow]:
         return Choice(str(value_at(values, *path) or ""), SETTINGS)
 
     language = f"{_LANGUAGES.get(plan.builder.value, '')} {plan.version.value}".strip()
-    assets, commands = plan.assets or BuildPlan(Choice()), processes(plan, values)
+    assets, commands = plan.assets or BuildPlan(Choice()), processes(plan)
     choices = [
         ("Language", Choice(language, plan.version.file or plan.builder.file),
          "source.version" if plan.version else "source.builder"),
@@ -95,10 +92,6 @@ def notes(plan: BuildPlan, values: Mapping[str, Any]) -> list[str]:
         name for name, one in plan.variables.items() if not (name in given or one.value or one.is_generated)
     ]:
         found.append(f"{plan.variables[missing[0]].file} asks for values of {', '.join(missing)}.")
-    if plan.migration and "release" not in processes(plan, values) and not text_at(values, "release", "command"):
-        found.append(
-            f"Migrations do not run. To run them, set the release command (--release '{plan.migration.value}')."
-        )
     return found
 
 

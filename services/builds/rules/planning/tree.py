@@ -11,15 +11,19 @@ import tomllib
 import zlib
 from collections.abc import Iterable, Mapping
 from dataclasses import dataclass, replace
+from itertools import accumulate
 from posixpath import normpath
 from typing import Any
 
 from anywhere.kubernetes.objects import Raw
 from anywhere.lib import helm_yaml, text_files
+from catalog.rules.archive import CheckedEntry
+from catalog.rules.faults import ArchiveRefused
 
-FILE_BYTES, MOST_FILES, MOST_PATHS, UNPACKED_BYTES = 256 << 10, 200, 200_000, 200 << 20
+FILE_BYTES, READ_BYTES, UNPACKED_BYTES = 256 << 10, 2 << 20, 128 << 20
+MOST_FILES, MOST_PATHS, PATH_CHARACTERS = 200, 200_000, 10_000_000
 _READ = (
-    r"Procfile|(app|railway|package)\.json|(render|(docker-)?compose)\.ya?ml|(railway|pyproject)\.toml|Dockerfile[^/]*"
+    r"Procfile|(app|railway|package)\.json|(render|pnpm-workspace|(docker-)?compose)\.ya?ml|(railway|pyproject)\.toml|Dockerfile[^/]*"
     r"|\.(python-version|node-version|nvmrc|tool-versions)|runtime\.txt|requirements([^/]*|/[^/]*)\.txt|Pipfile|go\.mod"
     r"|pom\.xml|system\.properties|schema\.prisma|next\.config\.m?[jt]s"
     r"|(main|app|server|index|api|application|run|wsgi|asgi|streamlit_app|Home|__init__)\.(py|[cm]?[jt]s|go)"
@@ -87,6 +91,8 @@ class SourceTree:
     def data(self, name: str) -> Raw:
         """Return the mapping in a file of JSON, YAML or TOML."""
         text, path = self.text(name), self.path(name)
+        if name == "package.json" and path in self.paths and path not in self.contents:
+            raise BadSource(f"{path} is not read: it is a link, or has more than {FILE_BYTES >> 10} KiB.")
         try:
             found = _parse(name, text) if text.strip() else {}
         except json.JSONDecodeError as error:
@@ -104,22 +110,30 @@ def _parse(name: str, text: str) -> Any:
     return helm_yaml.load(text, warnings=[]) if name.endswith((".yml", ".yaml")) else tomllib.loads(text)
 
 
+def of_files(paths: Iterable[str], contents: Mapping[str, bytes]) -> SourceTree:
+    """Return a source with these contents, in their order, as far as the limits allow."""
+    small = {path: content for path, content in contents.items() if len(content) <= FILE_BYTES}
+    totals = zip(small, accumulate(map(len, small.values())), strict=True)
+    return SourceTree(frozenset(paths), {path: small[path] for path, total in totals if total <= READ_BYTES})
+
+
 def of_archive(archive: bytes, pattern: str) -> SourceTree:
     """Return the files of a .tar.gz archive, which is never written to a disk."""
+    places: dict[str, slice | None] = {}
     try:
         with gzip.GzipFile(fileobj=io.BytesIO(archive)) as packed:
-            plain = packed.read(UNPACKED_BYTES + 1)
+            plain, characters = packed.read(UNPACKED_BYTES + 1), 0
         if len(plain) > UNPACKED_BYTES:
             raise NotRead(f"Unpacked, it has more than {UNPACKED_BYTES >> 20} MiB.")
-        with tarfile.open(fileobj=io.BytesIO(plain), mode="r:") as files:
-            entries = {}
-            for count, entry in enumerate(files):
-                if count == MOST_PATHS:
-                    raise NotRead(f"It has more than {MOST_PATHS:,} files.")
+        with tarfile.open(fileobj=io.BytesIO(plain), mode="r:", tarinfo=CheckedEntry) as files:
+            for count, entry in enumerate(iter(files.next, None)):
+                files.members.clear()  # type: ignore[attr-defined]  # it would keep every entry with its headers
+                characters += len(entry.name)
+                if count == MOST_PATHS or characters > PATH_CHARACTERS:
+                    raise NotRead("It has too many files.")
                 if not entry.isdir():
-                    entries[normpath(entry.name)] = entry
-            small = (path for path, one in entries.items() if one.isreg() and one.size <= FILE_BYTES)
-            starts = {path: entries[path].offset_data for path in chosen(small, pattern)}
-    except (OSError, EOFError, ValueError, RecursionError, tarfile.TarError, zlib.error):
+                    end = entry.offset_data + min(entry.size, FILE_BYTES + 1)
+                    places[normpath(entry.name)] = slice(entry.offset_data, end) if entry.isreg() else None
+    except (OSError, EOFError, ValueError, RecursionError, tarfile.TarError, zlib.error, ArchiveRefused):
         raise BadSource("The upload is not a complete .tar.gz archive.") from None
-    return SourceTree(frozenset(entries), {path: plain[at : at + entries[path].size] for path, at in starts.items()})
+    return of_files(places, {path: plain[place] for path in chosen(places, pattern) if (place := places[path])})

@@ -12,8 +12,9 @@ _COMPARISON = re.compile(r"(>=|<=|~=|!=|[<>^~]|=*) {0,3}v?([0-9]{1,3}(?:\.[0-9]{
 
 
 def pinned(tree: SourceTree, files: Sequence[str], tool: str, version: str) -> Choice:
-    """Return the version that matches the pattern `version` in the first of these files, else in .tool-versions."""
-    for file, start in (*((file, "(?:v|python-)?") for file in files), (".tool-versions", f"{tool} +")):
+    """Return the version that matches the pattern `version` in the first of these files, else that of the `tool`."""
+    starts = dict.fromkeys(files, "(?:v|python-)?") | ({".tool-versions": f"{tool} +"} if tool else {})
+    for file, start in starts.items():
         if match := re.search(rf"(?m)^ {{0,9}}{start}({version})\b", tree.text(file)):
             return Choice(match[1], tree.path(file))
     return Choice()

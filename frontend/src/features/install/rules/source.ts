@@ -4,7 +4,7 @@ import { getPath, isTree } from '../../../lib/form/values'
 
 export type SourceKind = 'git' | 'image'
 
-export const gitPaths = ['source.git.url', 'source.git.ref', 'source.git.token']
+export const gitPaths = ['source.git.url', 'source.git.ref', 'source.git.token', 'source.usePlan']
 export const imagePaths = ['image.registry', 'image.repository', 'image.tag', 'image.digest']
 export const buildPaths = [
   'source.folder',
