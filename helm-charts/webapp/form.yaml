@@ -84,14 +84,19 @@ properties:
   persistence:
     use: persistence
     properties:
+      enabled:
+        type: boolean
+        title: Volume
+        description: A folder of the web process outlasts its pod. Then there is one pod, and a deployment pauses it.
+        form: {group: Storage}
       path:
         type: string
         title: Volume path
-        description: "A folder of the web process that outlasts its pod, such as /app/src/uploads. Then there is one pod, and a deployment pauses it."
-        pattern: ^$|^(/\.?[A-Za-z0-9_][A-Za-z0-9._-]*)+/?$
+        description: The folder of an app that was built without a Dockerfile is /app/src.
+        pattern: ^(/\.?[A-Za-z0-9_][A-Za-z0-9._-]*)+/?$
         words: an absolute path, such as /app/src/uploads
-        form: {group: Storage}
-      size: {description: It can be expanded later if the storage class allows it; it cannot shrink., form: {showIf: &hasVolume {path: persistence.path, not: ""}}}
+        form: {group: Storage, showIf: &hasVolume {path: persistence.enabled, equals: true}}
+      size: {description: It can be expanded later if the storage class allows it; it cannot shrink., form: {showIf: *hasVolume}}
       storageClass: {form: {showIf: *hasVolume}}
   health:
     type: object

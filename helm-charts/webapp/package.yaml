@@ -17,7 +17,7 @@ creates:
   - 1 CronJob for each scheduled command, and 1 Job while the release command runs
   - 2 Services and, if enabled, 1 Ingress and 1 HorizontalPodAutoscaler
   - 2 Secrets, one with the app's secrets and one for applications to bind to
-  - With a volume path, 1 volume, which is kept when the service is uninstalled
+  - If enabled, 1 volume, which is kept when the service is uninstalled
   - With metrics or scale to zero, 1 Deployment of routers, whose Role reads the app's endpoints and may scale it
 build: {}
 oneOff: true
@@ -26,7 +26,7 @@ scaling:
 guards:
   - {path: fullnameOverride, rule: no-change, reason: Clients know the app by its current address., way: Install under the other name and move the clients.}
   - {path: clusterDomain, rule: no-change, reason: Clients know the app by its current address., way: Install again with the other domain.}
-  - {path: persistence.size, rule: no-decrease, when: {path: persistence.path, not: ""}, reason: A volume can grow but not shrink., way: Install with a smaller volume under another name and copy the files.}
+  - {path: persistence.size, rule: no-decrease, when: {path: persistence.enabled, equals: true}, reason: A volume can grow but not shrink., way: Install with a smaller volume under another name and copy the files.}
 nodes:
   - {component: server, title: Web process, workload: "{fullname}", container: web}
 costs:
@@ -34,7 +34,7 @@ costs:
   - {unit: memory, path: resources.memory, times: replicas, when: {path: autoscaling.enabled, equals: false}}
   - {unit: cpu, path: resources.cpu, times: autoscaling.minimum, when: {path: autoscaling.enabled, equals: true}}
   - {unit: memory, path: resources.memory, times: autoscaling.minimum, when: {path: autoscaling.enabled, equals: true}}
-  - {unit: disk, path: persistence.size, when: {path: persistence.path, not: ""}}
+  - {unit: disk, path: persistence.size, when: {path: persistence.enabled, equals: true}}
   - {unit: cpu, per: workers, path: resources.cpu, times: replicas}
   - {unit: memory, per: workers, path: resources.memory, times: replicas}
   - {unit: cpu, path: router.resources.cpu, times: router.replicas, when: {path: sleep.enabled, equals: true}}
@@ -66,4 +66,4 @@ domain: {host: ingress.host, enabled: ingress.enabled, tls: ingress.tls, annotat
 snippets:
   - {id: curl, title: curl, language: shell, text: "curl http://{host}:{port}/"}
 notes: >-
-  Files that an app writes outside its volume path are lost when its pod stops. Keep data there, or in a bound database or object store.
+  Files that an app writes outside its volume are lost when its pod stops. Keep data there, or in a bound database or object store.

@@ -32,7 +32,7 @@ env: {}
 secrets: {}
 bindings: {database: "", cache: "", objectStore: "", kafka: "", cassandra: "", spark: "", tableStore: "", mlflow: "", model: "", llm: "", app: ""}
 
-persistence: {path: "", size: 5Gi, storageClass: ""}   # with a path, the web process has a volume there
+persistence: {enabled: false, path: /data, size: 5Gi, storageClass: ""}   # a volume of the web process
 
 health:
   path: ""

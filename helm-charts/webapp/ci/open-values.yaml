@@ -1,2 +1,3 @@
 networkPolicy: {enabled: false}
 service: {type: LoadBalancer}
+persistence: {enabled: true, storageClass: fast}

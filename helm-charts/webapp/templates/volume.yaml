@@ -1,19 +1,19 @@
-{{- with .Values.persistence.path }}
-{{- if or $.Values.autoscaling.enabled (gt (int $.Values.replicas) 1) }}{{ fail "\n\nA volume serves one pod. Set replicas to 1 and turn autoscaling off, or keep the files in an object store.\n" }}{{ end -}}
+{{- if .Values.persistence.enabled }}
+{{- if or .Values.autoscaling.enabled (gt (int .Values.replicas) 1) }}{{ fail "\n\nA volume serves one pod. Set replicas to 1 and turn autoscaling off, or keep the files in an object store.\n" }}{{ end -}}
 apiVersion: v1
 kind: PersistentVolumeClaim
 metadata:
-  name: data-{{ include "common.fullname" $ }}
-  namespace: {{ $.Release.Namespace | quote }}
+  name: data-{{ include "common.fullname" . }}
+  namespace: {{ .Release.Namespace | quote }}
   labels:
-    {{- include "common.labels" $ | nindent 4 }}
+    {{- include "common.labels" . | nindent 4 }}
   annotations:
     helm.sh/resource-policy: keep
 spec:
   accessModes: [ReadWriteOnce]
-  {{- with $.Values.persistence.storageClass }}
+  {{- with .Values.persistence.storageClass }}
   storageClassName: {{ quote . }}
   {{- end }}
   resources:
-    requests: {storage: {{ $.Values.persistence.size }}}
+    requests: {storage: {{ .Values.persistence.size }}}
 {{- end }}

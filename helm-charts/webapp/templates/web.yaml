@@ -30,7 +30,7 @@ spec:
   minReadySeconds: 3
   {{- end }}
   strategy:
-    {{- if .Values.persistence.path }}
+    {{- if .Values.persistence.enabled }}
     type: Recreate
     {{- else }}
     type: RollingUpdate
@@ -50,7 +50,7 @@ spec:
         {{- include "common.environmentChecksum" . | nindent 8 }}
     spec:
       {{- include "common.spread" $part | nindent 6 }}
-      {{- include "webapp.pod" (dict "context" . "name" "web" "command" .Values.command "volume" .Values.persistence.path) | nindent 6 }}
+      {{- include "webapp.pod" (dict "context" . "name" "web" "command" .Values.command "volume" (and .Values.persistence.enabled .Values.persistence.path)) | nindent 6 }}
           ports:
             - {name: http, containerPort: {{ include "webapp.port" . }}}
           startupProbe: {{ merge (dict "periodSeconds" 1 "timeoutSeconds" 5 "failureThreshold" .Values.health.startSeconds) $started | toJson }}

@@ -15,7 +15,7 @@ quiet:
   - {replicas: 3}
   - {autoscaling: {enabled: true}}
 refused:
-  - {case: a volume for two pods, values: {replicas: 2, persistence: {path: /data}}, words: A volume serves one pod}
+  - {case: a volume for two pods, values: {replicas: 2, persistence: {enabled: true}}, words: A volume serves one pod}
   - {case: nothing to run, values: {image: {repository: ""}}, words: There is nothing to run}
   - {case: an image without a version, values: {image: {tag: ""}}, words: Set image.tag or image.digest}
   - {case: a variable that is a secret too, values: {env: {A: a}, secrets: {A: b}}, words: A is both in env and in secrets}

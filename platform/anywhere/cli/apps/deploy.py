@@ -89,7 +89,8 @@ def deploy(
         source=_given(git=login, folder=subfolder, builder=builder, version=language_version, installCommand=install,
                       buildCommand=build, buildSecrets=build_secret or None),
         port=port, command=command, release=_given(command=release), env=assignments(env or (), "--env"),
-        persistence=_given(path=volume), workers=_workers(client, service, worker) if worker else None,
+        persistence={"enabled": True, "path": volume} if volume else None,
+        workers=_workers(client, service, worker) if worker else None,
         secrets=read_dotenv(secrets_file) if secrets_file else None,
         ingress={"enabled": True, "host": domain} if domain else None,
     )  # fmt: skip
