@@ -27,6 +27,9 @@ guards:
   - {path: fullnameOverride, rule: no-change, reason: Clients know the app by its current address., way: Install under the other name and move the clients.}
   - {path: clusterDomain, rule: no-change, reason: Clients know the app by its current address., way: Install again with the other domain.}
   - {path: persistence.size, rule: no-decrease, when: {path: persistence.enabled, equals: true}, reason: A volume can grow but not shrink., way: Install with a smaller volume under another name and copy the files.}
+  - {path: persistence.storageClass, rule: no-change, when: {path: persistence.enabled, equals: true}, reason: The storage class of an existing volume cannot be changed., way: Install with the other storage class under another name and copy the files.}
+volumes:
+  - {path: persistence.size, template: data}
 nodes:
   - {component: server, title: Web process, workload: "{fullname}", container: web}
 costs:

@@ -66,7 +66,7 @@ terminationGracePeriodSeconds: {{ $values.terminationGracePeriodSeconds }}
 volumes:
   - {name: tmp, emptyDir: {}}
   {{- if .volume }}
-  - {name: data, persistentVolumeClaim: {claimName: data-{{ include "common.fullname" $root }}}}
+  - {name: data, persistentVolumeClaim: {claimName: {{ include "common.fullname" $root }}-data}}
   {{- end }}
   {{- include "common.bindingVolumes" $part | nindent 2 }}
 containers:

@@ -57,6 +57,6 @@ def test_a_volume_outlasts_a_deployment_and_is_restored(aw, kubectl, name):
     assert "one pod" in aw.json("services", "scale", name, "2", "--wait", code=1)["error"]["detail"]
     done(aw, "services", "scale", name, "1")
     done(aw, "backups", "create", name)
-    assert done(aw, "backups", "drill", name)["counted"] == {f"data-{name}": "1 file"}
+    assert done(aw, "backups", "drill", name)["counted"] == {f"{name}-data": "1 file"}
     done(aw, "backups", "restore", name, "--as", "again")
     assert get(kubectl, name, "again", "/words") == "b\nc\nc\n"
