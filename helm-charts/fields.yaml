@@ -477,7 +477,7 @@ source:
     version:
       type: string
       title: Language version
-      description: "Such as 3.12 of Python or 22 of Node.js. Empty: the one that the source asks for."
+      description: "Such as 3.12 of Python or 21 of Java. Empty: the one that the source asks for."
       pattern: ^$|^[0-9]{1,2}(\.[0-9]{1,2})?$
       words: a version such as 3.12 or 22
       form: {group: Basics, level: advanced}

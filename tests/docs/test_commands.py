@@ -3,6 +3,7 @@
 import importlib.util
 import json
 import re
+from itertools import takewhile
 
 import pytest
 import typer
@@ -25,7 +26,7 @@ def options_of(command):
 def wrong_in_anywhere(words):
     """Return the subcommand or option among these words that `anywhere` does not know."""
     command, options = COMMAND, options_of(COMMAND) | {"--help"}
-    for word in words:
+    for word in takewhile("--".__ne__, words):
         if word.startswith("-") and word != "-":
             if word.partition("=")[0] not in options:
                 yield word

@@ -65,7 +65,7 @@ def checkout(tmp_path, monkeypatch):
 def test_without_a_recorded_pass_all_are_owed_and_a_change_comes_before_them(checkout):
     assert checkout.owed() == list(SLICES)
     checkout.commit(WEBAPP)
-    assert checkout.owed()[:5] == ["portal", "path-deploy", "webapp", "registry", DATA_SAFETY[0].name]
+    assert checkout.owed()[:6] == ["portal", "path-deploy", "daily-work", "webapp", "registry", DATA_SAFETY[0].name]
 
 
 def test_only_a_covered_change_makes_a_slice_owed_until_it_passes(checkout):

@@ -26,7 +26,7 @@ from services.builds.operations import build_secrets, failures, registries, sour
 from services.builds.operations.job_run import BuildRun, delete_jobs
 from services.builds.rules import jobs, network, variables
 from services.builds.rules.planning import planner, summary, tree
-from services.builds.rules.planning.plan import BuildPlan, Choice
+from services.builds.rules.planning.plan import BuildPlan, Pick
 from services.builds.rules.planning.tree import BadSource, NotRead
 from services.builds.rules.recipes import PLANNED, Recipe
 from services.builds.rules.registries import ImageRegistry, auths_of
@@ -159,7 +159,7 @@ def _make_plan(
     """Return the plan and its commit. What the portal cannot read, a job fetches and prints."""
     recipe, service = job.recipe, build.service
     if service.cluster.is_practice and recipe.builder != "script":
-        return BuildPlan(Choice("static")), ""
+        return BuildPlan(Pick("static")), ""
     with suppress(NotRead):
         return sources.plan_of(service.organization_id, recipe)
     running, report = BuildRun(run, step, kubernetes, job, partial(_write_log, run, build, step)), BuildReport()

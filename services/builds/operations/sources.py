@@ -14,7 +14,7 @@ from services.builds import selectors
 from services.builds.models import SourceUpload
 from services.builds.rules import pushes
 from services.builds.rules.planning import git_objects, planner, tree
-from services.builds.rules.planning.plan import BuildPlan, Choice
+from services.builds.rules.planning.plan import BuildPlan, Pick
 from services.builds.rules.planning.tree import BadSource, NotRead, SourceTree
 from services.builds.rules.recipes import Recipe, archive_of
 
@@ -24,7 +24,7 @@ RESPONSE_BYTES = 16 << 20
 def plan_of(organization: UUID, recipe: Recipe) -> tuple[BuildPlan, str]:
     """Return the plan and the commit that it is for; raise BadSource, or NotRead when only a build can tell."""
     if recipe.builder == "script":
-        return BuildPlan(Choice("script"), recipe.folder), ""
+        return BuildPlan(Pick("script"), recipe.folder), ""
     pattern = tree.read_pattern(recipe.folder, recipe.dockerfile)
     if not recipe.url:
         return planner.make(tree.of_archive(archive(organization, recipe), pattern), recipe), ""

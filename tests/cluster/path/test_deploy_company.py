@@ -9,7 +9,7 @@ from base64 import b64decode
 import pytest
 
 from services.builds.rules import jobs
-from services.builds.rules.planning.plan import BuildPlan, Choice
+from services.builds.rules.planning.plan import BuildPlan, Pick
 from services.builds.rules.recipes import Recipe
 from services.builds.rules.registries import ImageRegistry
 from tests.cluster.charts.certificates import Authority
@@ -33,7 +33,7 @@ def test_every_container_of_a_build_trusts_the_authority(helm, kubectl, name, tm
     ):
         sources.add_wheels("six")
         sources.commit("private", {"requirements.txt": "six"})
-        plan = BuildPlan(Choice("python"), version=Choice("3.13"), install=Choice("pip install -r requirements.txt"))
+        plan = BuildPlan(Pick("python"), version=Pick("3.13"), install=Pick("pip install -r requirements.txt"))
         build = jobs.BuildJob(
             "build", name, "owner", "shop", Recipe(url=sources.url("private"), token=TOKEN), plan,
             ImageRegistry("", f"{host}:{port}", f"{host}:{port}", "ci", "hush", must_be_private=True),

@@ -77,7 +77,7 @@ def test_a_range_gets_the_default_version_or_the_nearest(wanted, series):
     ("source", "rows"),
     [
         ({**DJANGO, "requirements.txt": "Django\npsycopg[binary]>=3"},
-         {"Start": f"{OF_FILE} && gunicorn shop.wsgi", "Release": f'[ -z "$DATABASE_URL" ] || {MIGRATE}',
+         {"Start": f"{OF_FILE}; gunicorn shop.wsgi", "Release": f'[ -z "$DATABASE_URL" ] || {MIGRATE}',
           "Install": "pip install -r requirements.txt && pip install gunicorn", "Needs": "PostgreSQL (psycopg)"}),
         ({**DJANGO, "poetry.lock": "", "pyproject.toml": '[tool.poetry.dependencies]\ngunicorn = "*"'},
          {"Install": "poetry install --only main --no-root"}),

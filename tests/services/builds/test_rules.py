@@ -15,7 +15,7 @@ import pytest
 from anywhere.cli.apps import source_folder
 from services.builds.rules import jobs, pushes, reports, variables
 from services.builds.rules.planning import tree
-from services.builds.rules.planning.plan import BuildPlan, Choice
+from services.builds.rules.planning.plan import BuildPlan, Pick
 from services.builds.rules.recipes import Recipe, archive_of
 from services.builds.rules.registries import ImageRegistry
 from tests.support.build_sources import TOKEN, run, serving_sources
@@ -98,7 +98,7 @@ def test_an_annotated_tag_stands_for_its_commit():
 def test_the_code_of_the_source_runs_without_credentials(runtime):
     registry = ImageRegistry("", "r.example", "r.example", "ci", TOKEN)
     recipe = Recipe(url="https://g.example/a", token=TOKEN)
-    job = jobs.job(jobs.BuildJob("b", "n", "o", "r", recipe, BuildPlan(Choice(runtime)), registry))
+    job = jobs.job(jobs.BuildJob("b", "n", "o", "r", recipe, BuildPlan(Pick(runtime)), registry))
     (build,) = (one for one in job["spec"]["template"]["spec"]["initContainers"] if one["name"] == "build")
     assert {mount["name"] for mount in build["volumeMounts"]} <= {"app", "cache", "tmp-build"}
     assert "secretKeyRef" not in json.dumps(build) and TOKEN not in json.dumps(job)
@@ -106,7 +106,7 @@ def test_the_code_of_the_source_runs_without_credentials(runtime):
 
 def test_a_dockerfile_can_mount_a_chosen_secret_but_not_bake_it_in():
     build = jobs.BuildJob(
-        "b", "n", "o", "r", Recipe(), BuildPlan(Choice("dockerfile")), ImageRegistry("", "r.example", "r.example"),
+        "b", "n", "o", "r", Recipe(), BuildPlan(Pick("dockerfile")), ImageRegistry("", "r.example", "r.example"),
         variables={"KEY": TOKEN, "MODE": "fast"}, secret_names=("KEY",),
     )  # fmt: skip
     command = jobs.job(build)["spec"]["template"]["spec"]["initContainers"][-1]["command"]

@@ -11,7 +11,7 @@ from services.builds import selectors
 from services.builds.models import BuildSettings
 from services.builds.operations import failures
 from services.builds.rules import jobs, network, variables
-from services.builds.rules.planning.plan import BuildPlan, Choice
+from services.builds.rules.planning.plan import BuildPlan, Pick
 from services.builds.rules.recipes import Recipe
 from services.builds.rules.registries import ImageRegistry, auths_in, auths_of, auths_to_pull
 from tests.support import factories
@@ -88,7 +88,7 @@ def test_a_broken_pull_secret_has_no_logins(config):
 def test_kaniko_gets_the_authorities_and_only_the_logins_for_pulling():
     logins, registry = auths_of({"a.test": LOGIN}), ImageRegistry("", "r.test", "r.test", "ci", "pushes")
     build = jobs.BuildJob(
-        "b", "n", "o", "r", Recipe(url="https://g.test/a"), BuildPlan(Choice("dockerfile")), registry, ca="PEM",
+        "b", "n", "o", "r", Recipe(url="https://g.test/a"), BuildPlan(Pick("dockerfile")), registry, ca="PEM",
         logins=logins,
         pull_secrets=auths_of({"b.test": LOGIN}), variables={"PIP_CERT": "/own"}, disk_gib=10,
     )  # fmt: skip

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import re
 
-from services.builds.rules.planning.plan import BuildPlan, Choice, WantedVariable
+from services.builds.rules.planning.plan import BuildPlan, Pick, WantedVariable
 from services.builds.rules.planning.tree import BadSource, SourceTree
 
 GO_SERIES, JAVA_SERIES, JAVA_DEFAULT = "1.27", (8, 11, 17, 21, 25), 21
@@ -20,8 +20,8 @@ def fill_go(plan: BuildPlan, tree: SourceTree) -> None:
     text, file = tree.text("go.mod"), tree.path("go.mod")
     wanted = re.search(r"(?m)^go +1\.([0-9]{1,2})\b", text)
     is_newer = wanted and int(wanted[1]) > int(GO_SERIES[2:])
-    plan.version = Choice(f"1.{wanted[1]}", file) if wanted and is_newer else Choice(GO_SERIES)
-    plan.build = Choice("go install -trimpath ./...", file)
+    plan.version = Pick(f"1.{wanted[1]}", file) if wanted and is_newer else Pick(GO_SERIES)
+    plan.build = Pick("go install -trimpath ./...", file)
     plan.add_needs(go_dependencies(tree))
     module = re.search(r'(?m)^module +"?([\w./-]{1,300})', text)
     name = _without_major(module[1]).rpartition("/")[2] if module else ""
@@ -53,14 +53,14 @@ def fill_java(plan: BuildPlan, tree: SourceTree) -> None:
     """Add the version, the commands and the needs of a Maven project."""
     if not tree.first("pom.xml"):
         raise BadSource("The builder java needs a pom.xml. For Gradle, add a Dockerfile.")
-    plan.version = Choice(str(JAVA_DEFAULT))
+    plan.version = Pick(str(JAVA_DEFAULT))
     properties = r"(?:java\.version|maven\.compiler\.(?:release|target))>|java\.runtime\.version *= *"
     for file in ("pom.xml", "system.properties"):
         if wanted := re.search(rf"(?:{properties})(?:1\.)?([0-9]{{1,2}})\b", tree.text(file)):
             series = next((one for one in JAVA_SERIES if one >= int(wanted[1])), wanted[1])
-            plan.version = Choice(str(series), tree.path(file))
+            plan.version = Pick(str(series), tree.path(file))
     file, found = tree.path("pom.xml"), java_dependencies(tree)
-    plan.build = Choice("mvn package -DskipTests", file)
+    plan.build = Pick("mvn package -DskipTests", file)
     plan.start_with("java -Dserver.port=$PORT -jar /app/app.jar", file)
     plan.add_needs(found)
     if "database" in plan.needs and "spring-boot-maven-plugin" in found:

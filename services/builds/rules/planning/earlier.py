@@ -5,7 +5,7 @@ from __future__ import annotations
 import re
 
 from services.builds.rules.planning import compiled, manifests, node, python, versions
-from services.builds.rules.planning.plan import BuildPlan, Choice
+from services.builds.rules.planning.plan import BuildPlan, Pick
 from services.builds.rules.planning.tree import SourceTree
 from services.builds.rules.recipes import Recipe
 
@@ -37,18 +37,18 @@ def make(tree: SourceTree, recipe: Recipe) -> BuildPlan | None:
     )
     if not builder or builder == "java" or (was_refused and builder != "dockerfile"):
         return None
-    plan = BuildPlan(Choice(builder), tree.folder, dockerfile=recipe.dockerfile)
+    plan = BuildPlan(Pick(builder), tree.folder, dockerfile=recipe.dockerfile)
     manifests.procfile(plan, tree)
     ways = _INSTALLS.get(builder.replace("site", "node"), {})
     if file := tree.first(*ways):
-        plan.manager, plan.install = (Choice(text, tree.path(file)) for text in ways[file])
+        plan.manager, plan.install = (Pick(text, tree.path(file)) for text in ways[file])
     if builder == "python":
         _python(plan, tree)
     elif builder in ("node", "site"):
-        plan.version = versions.pinned(tree, (".nvmrc", ".node-version"), "", "[0-9]{2}") or Choice(node.SERIES[0])
-        plan.build = Choice("npm run build --if-present")
+        plan.version = versions.pinned(tree, (".nvmrc", ".node-version"), "", "[0-9]{2}") or Pick(node.SERIES[0])
+        plan.build = Pick("npm run build --if-present")
     elif builder == "go":
-        plan.version, plan.build = Choice(compiled.GO_SERIES), Choice("CGO_ENABLED=0 go install -trimpath ./...")
+        plan.version, plan.build = Pick(compiled.GO_SERIES), Pick("CGO_ENABLED=0 go install -trimpath ./...")
     if start := {"node": "npm start", "go": "/bin/sh /app/start"}.get(builder):
         plan.start_with(start, "")
     return plan
@@ -70,9 +70,9 @@ def _builder(tree: SourceTree, recipe: Recipe) -> str:
 
 def _python(plan: BuildPlan, tree: SourceTree) -> None:
     pinned = versions.pinned(tree, (".python-version", "runtime.txt"), "", r"3\.[0-9]{1,2}")
-    plan.version, modules = pinned or Choice(python.SERIES[0]), tree.find(r"\w+/wsgi\.py")
+    plan.version, modules = pinned or Pick(python.SERIES[0]), tree.find(r"\w+/wsgi\.py")
     if tree.first("manage.py") and modules and "web" not in plan.processes:
-        plan.install = Choice(f"{plan.install.value or 'true'} && pip install gunicorn", plan.install.file)
+        plan.install = Pick(f"{plan.install.value or 'true'} && pip install gunicorn", plan.install.file)
         plan.start_with(f"gunicorn {modules[0].partition('/')[0]}.wsgi", tree.path(modules[0]))
     if script := tree.first("main.py", "app.py"):
         plan.start_with(f"python {script}", tree.path(script))

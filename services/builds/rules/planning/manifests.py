@@ -8,7 +8,7 @@ from posixpath import dirname, join, normpath
 from typing import Any
 
 from anywhere.kubernetes.objects import Raw, mapping_at, mappings_at, text_at, value_at
-from services.builds.rules.planning.plan import BuildPlan, Choice, WantedVariable
+from services.builds.rules.planning.plan import BuildPlan, Pick, WantedVariable
 from services.builds.rules.planning.tree import BadSource, SourceTree
 from services.builds.rules.variables import NAME
 
@@ -46,7 +46,7 @@ def procfile(plan: BuildPlan, tree: SourceTree) -> None:
     """Add the processes of the Procfile."""
     for number, line in enumerate(tree.text("Procfile").split("\n"), 1):
         if match := re.fullmatch(r"([A-Za-z0-9_-]+)[ \t]*:[ \t]*(.+)", line.strip()):
-            plan.processes[match[1]] = Choice(match[2], tree.path("Procfile"))
+            plan.processes[match[1]] = Pick(match[2], tree.path("Procfile"))
         elif line.strip() and not line.lstrip().startswith("#") and len(plan.notes) < 5:
             plan.notes.append(f"Line {number} of {tree.path('Procfile')} is not NAME: COMMAND, and is left out.")
 
@@ -86,7 +86,7 @@ def _render(plan: BuildPlan, tree: SourceTree) -> None:
     for worker in (one for one in own if one.get("type") == "worker"):
         name = re.sub(r"[^a-z0-9-]", "-", text_at(worker, "name").lower())[:20].strip("-") or "worker"
         if name not in ("web", "release") and (command := text_at(worker, "startCommand")):
-            plan.processes.setdefault(name, Choice(command, file))
+            plan.processes.setdefault(name, Pick(command, file))
     for kind in (
         "postgres" if mappings_at(blueprint, "databases") else "",
         *(text_at(one, "type") for one in services),
@@ -107,16 +107,16 @@ def _compose(plan: BuildPlan, tree: SourceTree) -> None:
 
 
 def _add_commands(plan: BuildPlan, file: str, build: str, **processes: str) -> None:
-    plan.build = plan.build or Choice(build, file)
+    plan.build = plan.build or Pick(build, file)
     for name, command in processes.items():
         if command:
-            plan.processes.setdefault(name, Choice(command, file))
+            plan.processes.setdefault(name, Pick(command, file))
 
 
 def _add_need(plan: BuildPlan, service: str, file: str) -> None:
     for binding, pattern in _SERVICES.items():
         if re.match(rf"(heroku-|cp-)?({pattern})(ql)?(:|$)", service):
-            plan.needs.setdefault(binding, Choice(service[:100], file))
+            plan.needs.setdefault(binding, Pick(service[:100], file))
 
 
 def _add_variable(plan: BuildPlan, name: str, wanted: WantedVariable) -> None:

@@ -9,7 +9,7 @@ from posixpath import normpath
 
 from anywhere.kubernetes.objects import mapping_at, text_at, value_at
 from services.builds.rules.planning import versions
-from services.builds.rules.planning.plan import BuildPlan, Choice
+from services.builds.rules.planning.plan import BuildPlan, Pick
 from services.builds.rules.planning.tree import SourceTree
 
 SERIES = ("24", "22", "20", "18", "16", "14", "26")  # the default first
@@ -41,9 +41,9 @@ def fill(plan: BuildPlan, tree: SourceTree) -> None:
     plan.add_needs(dependencies(tree))
     for file in tree.find(r"([^/]+/)?schema\.prisma"):
         if re.search(r'provider *= *"postgres', tree.text(file)):
-            plan.needs.setdefault("database", Choice("postgresql", tree.path(file)))
+            plan.needs.setdefault("database", Pick("postgresql", tree.path(file)))
             if tree.find(r"([^/]+/)?migrations/migration_lock\.toml"):
-                plan.migration = Choice("prisma migrate deploy", tree.path(file))
+                plan.migration = Pick("prisma migrate deploy", tree.path(file))
     if plan.builder.value == "node":
         _start(plan, tree)
 
@@ -51,7 +51,7 @@ def fill(plan: BuildPlan, tree: SourceTree) -> None:
 def add_commands(plan: BuildPlan, tree: SourceTree) -> None:
     """Add the version, the package manager, and the commands that install and build."""
     top = tree.at("") if plan.workdir else tree
-    plan.version = _version(tree) or _version(top) or Choice(SERIES[0])
+    plan.version = _version(tree) or _version(top) or Pick(SERIES[0])
     plan.manager, lock = _manager(top), top.first(*_LOCKS)
     tool = "yarn" if plan.manager.value.startswith(_BERRY) else plan.manager.value.partition("@")[0] or "npm"
     is_locked = any(top.first(name) for name, manager in _LOCKS.items() if manager.startswith(tool))
@@ -60,14 +60,14 @@ def add_commands(plan: BuildPlan, tree: SourceTree) -> None:
         command = f"npm {'ci' if is_locked else 'install'} --include=dev --prefer-offline"
     elif is_locked:
         command += " --immutable" if plan.manager.value.startswith(_BERRY) else " --frozen-lockfile"
-    plan.install = Choice(command, top.path(lock or FILE))
+    plan.install = Pick(command, top.path(lock or FILE))
     if script := build_script(tree):
         command, name = f"{tool} run {script}", text_at(tree.data(FILE), "name")
         if plan.workdir and top.first("turbo.json"):
             command = f"turbo run {script} --filter={shlex.quote(name)}"
         elif plan.workdir and tool == "pnpm":
             command = f"pnpm --filter {shlex.quote(name + '...')} run {script}"
-        plan.build = Choice(command, tree.path(FILE))
+        plan.build = Pick(command, tree.path(FILE))
 
 
 def build_script(tree: SourceTree) -> str:
@@ -107,21 +107,21 @@ def _script(tree: SourceTree, name: str) -> str:
     return text_at(tree.data(FILE), "scripts", name)
 
 
-def _version(tree: SourceTree) -> Choice:
+def _version(tree: SourceTree) -> Pick:
     wanted = text_at(tree.data(FILE), "engines", "node")
     pinned = versions.pinned(tree, (".nvmrc", ".node-version"), "nodejs", "[0-9]{2}")
     return pinned or versions.fitting(wanted, SERIES, tree.path(FILE))
 
 
-def _manager(tree: SourceTree) -> Choice:
+def _manager(tree: SourceTree) -> Pick:
     """Return the package of npm's registry that is the package manager; no value for npm itself."""
     named = re.match(r"(pnpm|yarn|bun)@([0-9]{1,3})\.[0-9.]{1,12}", text_at(tree.data(FILE), "packageManager"))
     if named:
         is_berry = named[1] == "yarn" and named[2] != "1"
-        return Choice(named[0].replace("yarn", _BERRY) if is_berry else named[0], tree.path(FILE))
+        return Pick(named[0].replace("yarn", _BERRY) if is_berry else named[0], tree.path(FILE))
     lock = tree.first(*_LOCKS)
     manager = f"{_BERRY}@4" if lock == "yarn.lock" and tree.first(".yarnrc.yml") else _LOCKS.get(lock, "npm")
-    return Choice() if manager == "npm" else Choice(manager, tree.path(lock))
+    return Pick() if manager == "npm" else Pick(manager, tree.path(lock))
 
 
 def _start(plan: BuildPlan, tree: SourceTree) -> None:

@@ -20,7 +20,7 @@ _CLIENTS = {
 
 
 @dataclass(frozen=True)
-class Choice:
+class Pick:
     """What was decided, and the file that says so; without a file, it is the default."""
 
     value: str = ""
@@ -48,19 +48,19 @@ class BuildPlan:
     commands need. `assets` is built first, with its own image. `migration` serves where no release command is named.
     """
 
-    builder: Choice
+    builder: Pick
     folder: str = ""
     workdir: str = ""
     dockerfile: str = "Dockerfile"
-    version: Choice = Choice()
-    manager: Choice = Choice()
-    install: Choice = Choice()
-    build: Choice = Choice()
-    port: Choice = Choice()
-    migration: Choice = Choice()
+    version: Pick = Pick()
+    manager: Pick = Pick()
+    install: Pick = Pick()
+    build: Pick = Pick()
+    port: Pick = Pick()
+    migration: Pick = Pick()
     assets: BuildPlan | None = None
-    processes: dict[str, Choice] = field(default_factory=dict)
-    needs: dict[str, Choice] = field(default_factory=dict)
+    processes: dict[str, Pick] = field(default_factory=dict)
+    needs: dict[str, Pick] = field(default_factory=dict)
     variables: dict[str, WantedVariable] = field(default_factory=dict)
     notes: list[str] = field(default_factory=list)
 
@@ -73,8 +73,8 @@ class BuildPlan:
         """Note the services whose clients are among the dependencies, which are given with their files."""
         for binding, clients in _CLIENTS.items():
             for name in filter(dependencies.__contains__, clients):
-                self.needs.setdefault(binding, Choice(name, dependencies[name]))
+                self.needs.setdefault(binding, Pick(name, dependencies[name]))
 
     def start_with(self, command: str, file: str) -> None:
         """Set the start command, unless there is one."""
-        self.processes.setdefault("web", Choice(command, file))
+        self.processes.setdefault("web", Pick(command, file))

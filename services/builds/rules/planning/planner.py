@@ -7,7 +7,7 @@ from dataclasses import replace
 from posixpath import dirname
 
 from services.builds.rules.planning import compiled, earlier, manifests, node, python
-from services.builds.rules.planning.plan import SETTINGS, BuildPlan, Choice
+from services.builds.rules.planning.plan import SETTINGS, BuildPlan, Pick
 from services.builds.rules.planning.tree import BadSource, SourceTree
 from services.builds.rules.recipes import Recipe
 
@@ -42,9 +42,9 @@ def make(source: SourceTree, recipe: Recipe) -> BuildPlan:
     if plan.builder.value == "dockerfile":
         _fill_dockerfile(plan, tree.at(plan.folder))
     elif plan.builder.value in _LANGUAGES:
-        plan.version = Choice(recipe.version, SETTINGS) or plan.version
-        plan.install = Choice(recipe.install_command, SETTINGS) or plan.install
-        plan.build = Choice(recipe.build_command, SETTINGS) or plan.build
+        plan.version = Pick(recipe.version, SETTINGS) or plan.version
+        plan.install = Pick(recipe.install_command, SETTINGS) or plan.install
+        plan.build = Pick(recipe.build_command, SETTINGS) or plan.build
     texts = [plan.install, plan.build, *plan.processes.values(), *plan.variables.values()]
     for one in texts:
         if len(one.value) > LONGEST_COMMAND or len(plan.processes) > 50 or _UNSTORABLE.search(one.value):
@@ -73,19 +73,19 @@ def _make(tree: SourceTree, recipe: Recipe) -> BuildPlan:
 
 def _begin(tree: SourceTree, recipe: Recipe) -> BuildPlan:
     """Return a plan with its builder and its folder."""
-    begun = BuildPlan(Choice(recipe.builder, SETTINGS), tree.folder, dockerfile=recipe.dockerfile)
+    begun = BuildPlan(Pick(recipe.builder, SETTINGS), tree.folder, dockerfile=recipe.dockerfile)
     if recipe.builder != "auto":
         return begun
     if tree.first(recipe.dockerfile) or recipe.dockerfile != "Dockerfile":
-        return replace(begun, builder=Choice("dockerfile", tree.path(recipe.dockerfile)))
+        return replace(begun, builder=Pick("dockerfile", tree.path(recipe.dockerfile)))
     marker = tree.first(*_MARKERS) or next(iter(tree.find(r"[^/]+\.py")), "")
     builder = _MARKERS.get(marker, "python")
     if marker and builder.islower():
-        return replace(begun, builder=Choice(builder, tree.path(marker)))
+        return replace(begun, builder=Pick(builder, tree.path(marker)))
     built = manifests.compose_builds(tree)
     if len(places := set(built.values())) == 1:
         ((folder, dockerfile),) = places
-        return BuildPlan(Choice("dockerfile", tree.path(tree.first(*manifests.COMPOSE))), folder, dockerfile=dockerfile)
+        return BuildPlan(Pick("dockerfile", tree.path(tree.first(*manifests.COMPOSE))), folder, dockerfile=dockerfile)
     if marker:
         way = " To build only its package.json, choose --builder node." if tree.first(node.FILE) else ""
         raise BadSource(f"This is {builder} ({tree.path(marker)}), which needs a Dockerfile here. Add one.{way}")
@@ -108,13 +108,13 @@ def _fill_dockerfile(plan: BuildPlan, tree: SourceTree) -> None:
         raise BadSource(f"The folder has no file {plan.dockerfile}.")
     last_stage = re.split(r"(?im)^FROM ", tree.text(plan.dockerfile))[-1]
     if exposed := re.search(r"(?im)^EXPOSE +([1-9][0-9]{0,4})\b", last_stage):
-        plan.port = Choice(exposed[1], tree.path(plan.dockerfile))
+        plan.port = Pick(exposed[1], tree.path(plan.dockerfile))
     for number, line in enumerate(tree.text(plan.dockerfile).split("\n"), 1):
         mounts = re.findall(r"--mount=(\S+)", line)
         if any("from=" in mount and "type=cache" not in mount for mount in mounts) and len(plan.notes) < 5:
             where = f"Line {number} of {tree.path(plan.dockerfile)}"
             plan.notes.append(f"{where} mounts from another stage, which kaniko leaves out. Use COPY --from.")
-    plan.build = Choice()
+    plan.build = Pick()
     for dependencies in _DEPENDENCIES:
         try:
             plan.add_needs(dependencies(tree))
@@ -122,17 +122,17 @@ def _fill_dockerfile(plan: BuildPlan, tree: SourceTree) -> None:
             plan.notes.append(str(error))
 
 
-def _fixed_port(plan: BuildPlan, tree: SourceTree) -> Choice:
+def _fixed_port(plan: BuildPlan, tree: SourceTree) -> Pick:
     """Return the port in the code of a program that starts its own server and reads no PORT."""
-    command = plan.processes.get("web", Choice()).value
+    command = plan.processes.get("web", Pick()).value
     ending = {"python": "py", "node": "[cm]?[jt]s", "go": "go"}.get(plan.builder.value)
     if not ending or re.search(r"PORT|gunicorn|next", command) or tree.find(r"next\.config\.\w+"):
-        return Choice()
+        return Pick()
     if given := re.search(r"(?:--port[ =]|0\.0\.0\.0:)([1-9][0-9]{3})\b", command):
-        return Choice(given[1], plan.processes["web"].file)
+        return Pick(given[1], plan.processes["web"].file)
     texts = {file: tree.text(file) for file in tree.find(rf"(src/|cmd/\w+/)?(main|app|server|index)\.{ending}")}
     ports = {match[1]: file for file, text in texts.items() for match in _FIXED_PORT.finditer(text)}
     if len(ports) != 1 or any("PORT" in text for text in texts.values()):
-        return Choice()
+        return Pick()
     ((port, file),) = ports.items()
-    return Choice(port, tree.path(file))
+    return Pick(port, tree.path(file))

@@ -10,7 +10,7 @@ from posixpath import dirname, join, normpath
 
 from anywhere.kubernetes.objects import mapping_at, text_at, value_at
 from services.builds.rules.planning import node, versions
-from services.builds.rules.planning.plan import SETTINGS, BuildPlan, Choice
+from services.builds.rules.planning.plan import SETTINGS, BuildPlan, Pick
 from services.builds.rules.planning.tree import SourceTree
 
 SERIES = ("3.13", "3.14", "3.12", "3.11", "3.10", "3.9", "3.8")  # the default first
@@ -37,15 +37,15 @@ def fill(plan: BuildPlan, tree: SourceTree) -> None:
     else:
         _start(plan, tree, found)
     if "flask-migrate" in found and tree.first("migrations/env.py"):
-        plan.migration = Choice("flask db upgrade", tree.path("migrations/env.py"))
+        plan.migration = Pick("flask db upgrade", tree.path("migrations/env.py"))
     elif "alembic" in found and tree.first("alembic.ini"):
-        plan.migration = Choice("alembic upgrade head", tree.path("alembic.ini"))
+        plan.migration = Pick("alembic upgrade head", tree.path("alembic.ini"))
     for server in ("gunicorn", "uvicorn"):
-        if server not in found and re.search(rf"(^|&& ){server} ", plan.processes.get("web", Choice()).value):
+        if server not in found and re.search(rf"(^|&& |; ){server} ", plan.processes.get("web", Pick()).value):
             commands = filter(None, (plan.install.value, f"pip install {server}"))
             plan.install = replace(plan.install, value=" && ".join(commands))
     if plan.builder.file != SETTINGS and node.build_script(tree):
-        plan.assets = BuildPlan(Choice("node", tree.path("package.json")))
+        plan.assets = BuildPlan(Pick("node", tree.path("package.json")))
         node.add_commands(plan.assets, tree)
 
 
@@ -76,7 +76,7 @@ def _required(tree: SourceTree) -> list[str]:
     return [one for one in listed if isinstance(one, str)] if isinstance(listed, list) else []
 
 
-def _version(tree: SourceTree) -> Choice:
+def _version(tree: SourceTree) -> Pick:
     project, pipfile = tree.data("pyproject.toml"), tree.data("Pipfile")
     wanted = text_at(project, "project", "requires-python") or text_at(
         project, "tool", "poetry", "dependencies", "python"
@@ -85,11 +85,11 @@ def _version(tree: SourceTree) -> Choice:
         versions.pinned(tree, (".python-version", "runtime.txt"), "python", r"3\.[0-9]{1,2}")
         or versions.fitting(text_at(pipfile, "requires", "python_version"), SERIES, tree.path("Pipfile"))
         or versions.fitting(wanted, SERIES, tree.path("pyproject.toml"))
-        or Choice(SERIES[0])
+        or Pick(SERIES[0])
     )
 
 
-def _install(tree: SourceTree) -> tuple[Choice, Choice]:
+def _install(tree: SourceTree) -> tuple[Pick, Pick]:
     """Return the package manager and the install command."""
     project = tree.data("pyproject.toml")
     is_package = "build-system" in project or value_at(project, "project", "scripts") or tree.find("src/.*")
@@ -112,14 +112,14 @@ def _install(tree: SourceTree) -> tuple[Choice, Choice]:
         **{name: ("", f"pip install -r {name}") for name in REQUIREMENTS[1:]},
     }
     manager, command = ways.get(file := tree.first(*ways), ("", ""))
-    return Choice(manager, tree.path(file)), Choice(command, file and tree.path(file))
+    return Pick(manager, tree.path(file)), Pick(command, file and tree.path(file))
 
 
 def _django(plan: BuildPlan, tree: SourceTree, *, has_other_server: bool) -> None:
     """Without a database server, each pod has a database file of its own, which is migrated when it starts."""
     migrate = "python manage.py migrate --noinput"
-    plan.migration = Choice(migrate, tree.path("manage.py"))
-    before = "" if has_other_server else f'[ -n "$DATABASE_URL" ] || {migrate} && '
+    plan.migration = Pick(migrate, tree.path("manage.py"))
+    before = "" if has_other_server else f'[ -n "$DATABASE_URL" ] || {migrate}; '
     for file in tree.find(r"(\w+/){1,2}wsgi\.py")[:1]:
         plan.start_with(
             f"{before}gunicorn {_module(file)}{' --pythonpath src' if file.startswith('src/') else ''}", tree.path(file)

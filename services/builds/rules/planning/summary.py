@@ -7,7 +7,7 @@ from dataclasses import dataclass
 from typing import Any
 
 from anywhere.kubernetes.objects import mapping_at, mappings_at, text_at, value_at
-from services.builds.rules.planning.plan import SETTINGS, BuildPlan, Choice
+from services.builds.rules.planning.plan import SETTINGS, BuildPlan, Pick
 from services.builds.rules.planning.tree import BadSource
 
 _LANGUAGES = {
@@ -27,9 +27,9 @@ class PlanRow:
     setting: str
 
 
-def processes(plan: BuildPlan) -> dict[str, Choice]:
+def processes(plan: BuildPlan) -> dict[str, Pick]:
     """Return the commands for the chart, with the migration where no release command is named."""
-    migration = Choice(f'[ -z "$DATABASE_URL" ] || {plan.migration.value}', plan.migration.file)
+    migration = Pick(f'[ -z "$DATABASE_URL" ] || {plan.migration.value}', plan.migration.file)
     return {"release": migration, **plan.processes} if plan.migration else plan.processes
 
 
@@ -48,13 +48,13 @@ def _is_app(values: Mapping[str, Any]) -> bool:
 def rows(plan: BuildPlan, values: Mapping[str, Any]) -> list[PlanRow]:
     """Return the choices that apply with these merged values."""
 
-    def own(*path: str) -> Choice:
-        return Choice(str(value_at(values, *path) or ""), SETTINGS)
+    def own(*path: str) -> Pick:
+        return Pick(str(value_at(values, *path) or ""), SETTINGS)
 
     language = f"{_LANGUAGES.get(plan.builder.value, '')} {plan.version.value}".strip()
-    assets, commands = plan.assets or BuildPlan(Choice()), processes(plan)
+    assets, commands = plan.assets or BuildPlan(Pick()), processes(plan)
     choices = [
-        ("Language", Choice(language, plan.version.file or plan.builder.file),
+        ("Language", Pick(language, plan.version.file or plan.builder.file),
          "source.version" if plan.version else "source.builder"),
         ("Package manager", plan.manager, ""),
         ("Assets", assets.build, "source.builder"),
@@ -63,13 +63,13 @@ def rows(plan: BuildPlan, values: Mapping[str, Any]) -> list[PlanRow]:
     ]  # fmt: skip
     if _is_app(values):
         choices += [
-            ("Release", own("release", "command") or commands.get("release", Choice()), "release.command"),
-            ("Start", own("command") or commands.get("web", Choice()), "command"),
+            ("Release", own("release", "command") or commands.get("release", Pick()), "release.command"),
+            ("Start", own("command") or commands.get("web", Pick()), "command"),
             *((f"Process {name}", one, "workers") for name, one in commands.items() if name not in ("web", "release")),
-            ("Port", own("port") or plan.port or Choice("$PORT" if plan.builder.value != "dockerfile" else ""), "port"),
+            ("Port", own("port") or plan.port or Pick("$PORT" if plan.builder.value != "dockerfile" else ""), "port"),
         ]
     for binding, client in plan.needs.items():
-        choices.append(("Needs", Choice(f"{_SERVICES[binding]} ({client.value})", client.file), f"bindings.{binding}"))
+        choices.append(("Needs", Pick(f"{_SERVICES[binding]} ({client.value})", client.file), f"bindings.{binding}"))
     return [PlanRow(title, choice.value, choice.file, setting) for title, choice, setting in choices if choice]
 
 

@@ -5,29 +5,29 @@ from __future__ import annotations
 import re
 from collections.abc import Sequence
 
-from services.builds.rules.planning.plan import Choice
+from services.builds.rules.planning.plan import Pick
 from services.builds.rules.planning.tree import SourceTree
 
 _COMPARISON = re.compile(r"(>=|<=|~=|!=|[<>^~]|=*) {0,3}v?([0-9]{1,3}(?:\.[0-9]{1,3}){0,2})")
 
 
-def pinned(tree: SourceTree, files: Sequence[str], tool: str, version: str) -> Choice:
+def pinned(tree: SourceTree, files: Sequence[str], tool: str, version: str) -> Pick:
     """Return the version that matches the pattern `version` in the first of these files, else that of the `tool`."""
     starts = dict.fromkeys(files, "(?:v|python-)?") | ({".tool-versions": f"{tool} +"} if tool else {})
     for file, start in starts.items():
         if match := re.search(rf"(?m)^ {{0,9}}{start}({version})\b", tree.text(file)):
-            return Choice(match[1], tree.path(file))
-    return Choice()
+            return Pick(match[1], tree.path(file))
+    return Pick()
 
 
-def fitting(wanted: str, offered: Sequence[str], file: str) -> Choice:
+def fitting(wanted: str, offered: Sequence[str], file: str) -> Pick:
     """Return the first offered series, such as 22 or 3.12, that has a version in the range."""
     ranges = re.sub(r"(\S+) +- +", r">=\1 <=", wanted[:200]).split("||")
     for series in offered if _COMPARISON.search(ranges[0]) else ():
         numbers = tuple(map(int, series.split(".")))
         if any(all(_allows(sign, given, numbers) for sign, given in _COMPARISON.findall(text)) for text in ranges):
-            return Choice(series, file)
-    return Choice()
+            return Pick(series, file)
+    return Pick()
 
 
 def _allows(operator: str, text: str, series: tuple[int, ...]) -> bool:
