@@ -15,6 +15,7 @@ ROLES = (REFERENCE / "roles.md").read_text()
 VARIABLE = re.compile(r"(?:ANYWHERE_[A-Z_]+[A-Z]|DATABASE_URL|REDIS_URL|HTTPS_PROXY|NO_PROXY)$")
 READERS = {"text", "words", "number", "flag"}
 OF_THE_TESTS = {"ANYWHERE_TEST_DATABASE", "ANYWHERE_SUPERVISED"}  # not set by users
+OF_APPS = {"ANYWHERE_APP_HOST", "ANYWHERE_APP_URL"}  # given to builds, not read
 
 
 def nodes():
@@ -32,7 +33,7 @@ def table(text):
 
 def test_every_variable_that_is_read_is_described():
     texts = {node.value for node in nodes() if isinstance(node, ast.Constant) and isinstance(node.value, str)}
-    read = {text.removesuffix("_FILE") for text in texts if VARIABLE.match(text)} - OF_THE_TESTS
+    read = {text.removesuffix("_FILE") for text in texts if VARIABLE.match(text)} - OF_THE_TESTS - OF_APPS
     described = set(table(SETTINGS)) | set(table((REFERENCE / "command-line.md").read_text()))
     assert described == read
 

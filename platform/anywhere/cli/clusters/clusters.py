@@ -178,13 +178,13 @@ def set_(
     if not (changes := {key: text for key, text in given.items() if text is not None}):
         raise typer.BadParameter("Give --log-link, --app-domain or --app-issuer.")
     client = connected()
-    cluster, said = client.save("PATCH", f"clusters/{client.cluster(name)['id']}/", changes), []
+    cluster, lines = client.save("PATCH", f"clusters/{client.cluster(name)['id']}/", changes), []
     if log_link is not None:
-        said.append(f"The logs of {name} link to {log_link}" if log_link else f"The logs of {name} link nowhere.")
+        lines.append(f"The logs of {name} link to {log_link}" if log_link else f"The logs of {name} link nowhere.")
     if changes.keys() - {"log_link"}:
         url = f"http{'s' if cluster['app_issuer'] else ''}://NAME.{cluster['app_domain']}"
-        said.append(f"New apps on {name} get {url if cluster['app_domain'] else 'no URL by themselves'}")
-    output.result(cluster, "\n".join(said))
+        lines.append(f"New apps on {name} get {url if cluster['app_domain'] else 'no URL by themselves'}")
+    output.result(cluster, "\n".join(lines))
 
 
 class SimulatedFailure(StrEnum):
