@@ -37,7 +37,8 @@ build_node() {
   case $PLAN_MANAGER in
     pnpm*) export npm_config_store_dir=/cache/pnpm pnpm_config_store_dir=/cache/pnpm ;;
     yarn*) export YARN_CACHE_FOLDER=/cache/yarn ;;
-    @yarnpkg*) export YARN_ENABLE_GLOBAL_CACHE=false YARN_NPM_REGISTRY_SERVER="${npm_config_registry:-https://registry.npmjs.org}" \
+    @yarnpkg*) unset YARN_REGISTRY YARN_DISABLE_SELF_UPDATE_CHECK  # it refuses the settings of Yarn 1
+      export YARN_ENABLE_GLOBAL_CACHE=false YARN_NPM_REGISTRY_SERVER="${npm_config_registry:-https://registry.npmjs.org}" \
       YARN_HTTPS_PROXY="${https_proxy:-}" ;;
   esac
   [ -z "$PLAN_MANAGER" ] || run "npm install --global --prefix /app $PLAN_MANAGER"

@@ -151,6 +151,13 @@ def test_what_cannot_run_is_refused_with_the_way_forward(source, words):
         summary.require_start(plan(source), DEFAULTS)
 
 
+def test_settings_for_another_platform_get_the_variable_that_allows_the_host():
+    made = plan({**DJANGO, "shop/settings.py": "HOST = os.environ.get('RENDER_EXTERNAL_HOSTNAME')  # not DYNO"})
+    assert {name: one.value for name, one in made.variables.items()} == {
+        "RENDER_EXTERNAL_HOSTNAME": "${ANYWHERE_APP_HOST}"
+    }
+
+
 def test_what_is_left_out_is_said():
     source = {"main.py": "", "Procfile": "worker: work\nweb serve", "render.yaml": "a: [", "requirements.txt": "rq"}
     notes = " ".join(summary.notes(plan(source), DEFAULTS))

@@ -10,12 +10,18 @@ from posixpath import dirname, join, normpath
 
 from anywhere.kubernetes.objects import mapping_at, text_at, value_at
 from services.builds.rules.planning import node, versions
-from services.builds.rules.planning.plan import SETTINGS, BuildPlan, Pick
+from services.builds.rules.planning.plan import SETTINGS, BuildPlan, Pick, WantedVariable
 from services.builds.rules.planning.tree import SourceTree
 
 SERIES = ("3.13", "3.14", "3.12", "3.11", "3.10", "3.9", "3.8")  # the default first
 REQUIREMENTS = tuple(f"requirements{name}.txt" for name in ("", "/production", "/prod", "/base"))
 _OTHER_DRIVER = re.compile(r"mysql|mariadb|mssql|oracle")
+# By these, settings that were written for another platform allow the host that it gives them.
+_OF_PLATFORMS = {
+    "DYNO": "web.1",
+    "RENDER_EXTERNAL_HOSTNAME": "${ANYWHERE_APP_HOST}",
+    "RAILWAY_PUBLIC_DOMAIN": "${ANYWHERE_APP_HOST}",
+}
 _ENTRIES = ("main", "app", "server", "api", "application", "run", "wsgi", "asgi", "__init__")
 _APP = re.compile(r"(?m)^(\w+) *(?::[\w. ]{1,40})?= *(?:\w+\.)?(Flask|FastAPI|Starlette|Litestar|Quart|create_app)\(")
 _OWN_SERVER = re.compile(r"\b(run|serve)\(.{0,200}0\.0\.0\.0|run_app\(")
@@ -119,6 +125,9 @@ def _django(plan: BuildPlan, tree: SourceTree, *, has_other_server: bool) -> Non
     """Without a database server, each pod has a database file of its own, which is migrated when it starts."""
     migrate = "python manage.py migrate --noinput"
     plan.migration = Pick(migrate, tree.path("manage.py"))
+    for file in tree.find(r"(\w+/){1,2}settings\.py")[:1]:
+        for name in (name for name in _OF_PLATFORMS if re.search(f"[\"']{name}[\"']", tree.text(file))):
+            plan.variables.setdefault(name, WantedVariable(tree.path(file), _OF_PLATFORMS[name]))
     before = "" if has_other_server else f'[ -n "$DATABASE_URL" ] || {migrate}; '
     for file in tree.find(r"(\w+/){1,2}wsgi\.py")[:1]:
         plan.start_with(

@@ -26,7 +26,7 @@ _READ = (
     r"Procfile|(app|railway|package)\.json|(render|pnpm-workspace|(docker-)?compose)\.ya?ml|(railway|pyproject)\.toml|Dockerfile[^/]*"
     r"|\.(python-version|node-version|nvmrc|tool-versions)|runtime\.txt|requirements([^/]*|/[^/]*)\.txt|Pipfile|go\.mod"
     r"|pom\.xml|system\.properties|schema\.prisma|next\.config\.m?[jt]s"
-    r"|(main|app|server|index|api|application|run|wsgi|asgi|streamlit_app|Home|__init__)\.(py|[cm]?[jt]s|go)"
+    r"|(main|app|server|index|api|application|run|wsgi|asgi|streamlit_app|Home|settings|__init__)\.(py|[cm]?[jt]s|go)"
 )
 
 
