@@ -117,10 +117,10 @@ def test_a_new_version_rolls_through(six: Release) -> None:
 
 
 def test_a_manual_failover_replaces_every_primary(six: Release) -> None:
-    before = set(shards(six))
     with written(six, "other primaries chosen by a person"):
+        before = set(shards(six))
         six.execute("six-0", "sh", "/settings/node.sh", "switch", container="valkey")
-    assert before.isdisjoint(shards(six))
+        assert before.isdisjoint(shards(six))  # at once: within half a minute, they spread over the machines again
 
 
 def test_scaling_from_six_servers_to_eight_and_back(six: Release) -> None:
