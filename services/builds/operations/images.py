@@ -25,7 +25,7 @@ from services.builds.models import Build, BuildSettings
 from services.builds.operations import build_secrets, failures, registries, sources
 from services.builds.operations.job_run import BuildRun, delete_jobs
 from services.builds.rules import jobs, network, variables
-from services.builds.rules.planning import planner, summary, tree
+from services.builds.rules.planning import planner, python, summary, tree
 from services.builds.rules.planning.plan import BuildPlan, Pick
 from services.builds.rules.planning.tree import BadSource, NotRead
 from services.builds.rules.recipes import PLANNED, Recipe
@@ -159,7 +159,7 @@ def _make_plan(
     """Return the plan and its commit. What the portal cannot read, a job fetches and prints."""
     recipe, service = job.recipe, build.service
     if service.cluster.is_practice and recipe.builder != "script":
-        return BuildPlan(Pick("static")), ""
+        return BuildPlan(Pick("python"), version=Pick(python.SERIES[0])), ""
     with suppress(NotRead):
         return sources.plan_of(service.organization_id, recipe)
     running, report = BuildRun(run, step, kubernetes, job, partial(_write_log, run, build, step)), BuildReport()
@@ -174,7 +174,7 @@ def _run_job(run: Run, gateways: Gateways, build: Build, job: jobs.BuildJob, ste
     write, report = partial(_write_log, run, build, step), BuildReport()
     plan, commit = _make_plan(run, gateways.kubernetes, build, job, step)
     _save(run, build, runtime=plan.runtime, commit=commit or build.commit)
-    if plan.builder.value != "script":
+    if plan.builder.value != "script" and not build.service.cluster.is_practice:
         write([redact.text(line, run.secrets) for line in summary.lines(plan, job.values)])
         for note in summary.notes(plan, job.values):
             run.log(note, level="warning", step=step)

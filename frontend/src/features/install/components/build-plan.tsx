@@ -47,6 +47,7 @@ export function BuildPlan(props: { org: string; state: InstallFormState; isTypin
   if (!enabled && !query.data) return <p className="small dim">The build plan appears when you leave these fields.</p>
   return (
     <section className="stack" aria-label="Build plan" aria-busy={query.isFetching}>
+      <b>Build plan</b>
       <QueryView query={query} what="the build plan" skeleton={<Skeleton height="6rem" />}>
         {(plan) => (
           <>
@@ -57,7 +58,7 @@ export function BuildPlan(props: { org: string; state: InstallFormState; isTypin
                     <Fragment key={title + value}>
                       <dt>{title}</dt>
                       <dd className="break">
-                        <code>{value}</code> <span className="small dim">{file}</span>
+                        <code>{value}</code> {file && <span className="small dim block-line">from {file}</span>}
                       </dd>
                     </Fragment>
                   ))}
