@@ -176,7 +176,7 @@ def test_a_released_service_takes_tls_and_users(release, tmp_path, commit: str) 
     with connected(cache) as store:
         store.set("word", "kept")
     before = cache.binding()
-    cache.bring_up({"tls": {"enabled": True}, "users": [{"name": "bi", "access": "read"}]})
+    cache.bring_up({"tls": {"enabled": True}, "users": [{"name": "bi", "keys": ["*"], "commands": "read"}]})
     assert before.items() <= cache.binding().items()
     with connected(cache) as store:
         assert store.get("word") == "kept"

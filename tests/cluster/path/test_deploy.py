@@ -12,6 +12,7 @@ from collections import Counter
 from collections.abc import Iterator
 from contextlib import contextmanager
 from typing import Any
+from urllib.parse import urlsplit
 
 import httpx2 as httpx
 import pytest
@@ -179,7 +180,9 @@ def test_a_build_reads_only_the_secrets_that_are_named_and_the_cluster_can_make_
     assert "KEY is not set" in app.failure(*source, "--set", "secrets.KEY=canary-of-the-key")["detail"]
     app.deploy("--build-secret", "KEY", "--build-secret", "REDIS_URL")
     app.shows("Hello")
-    assert "Start: npm start" in app.log() and not any(text in app.log() for text in ("canary", "redis://"))
+    url = urlsplit(aw.run("run", name, "--", "printenv", "REDIS_URL"))
+    assert "Start: npm start" in app.log() and f"@{url.hostname}" in app.log()
+    assert not any(secret in app.log() for secret in ("canary", url.password))
 
 
 def test_a_dockerfile_needs_baseline_and_caches_its_layers(app, sources):
