@@ -36,7 +36,7 @@ first_use:
   first use of spark-job, plan small, beside plain workloads: {noise: 0.25, ratio: 1.05}
   first use of valkey, plan small, beside the chart valkey: {noise: 0.5, ratio: 0.73}
 git_to_url:
-  Git to URL: {noise: 0.25, ratio: 1.24}
+  Git to URL: {noise: 0.25, ratio: 1.19}
 install_throughput:
   install throughput: {noise: 0.15, ratio: 0.839}
 import:
