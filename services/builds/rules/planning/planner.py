@@ -7,7 +7,7 @@ from dataclasses import replace
 from posixpath import dirname
 
 from services.builds.rules.planning import compiled, earlier, manifests, node, python
-from services.builds.rules.planning.plan import SETTINGS, BuildPlan, Pick
+from services.builds.rules.planning.plan import SETTINGS, BuildPlan, Pick, WantedVariable
 from services.builds.rules.planning.tree import BadSource, SourceTree
 from services.builds.rules.recipes import Recipe
 
@@ -45,7 +45,7 @@ def make(source: SourceTree, recipe: Recipe) -> BuildPlan:
         plan.version = Pick(recipe.version, SETTINGS) or plan.version
         plan.install = Pick(recipe.install_command, SETTINGS) or plan.install
         plan.build = Pick(recipe.build_command, SETTINGS) or plan.build
-    texts = [plan.install, plan.build, *plan.processes.values(), *plan.variables.values()]
+    texts: list[Pick | WantedVariable] = [plan.install, plan.build, *plan.processes.values(), *plan.variables.values()]
     for one in texts:
         if len(one.value) > LONGEST_COMMAND or len(plan.processes) > 50 or _UNSTORABLE.search(one.value):
             raise BadSource(
