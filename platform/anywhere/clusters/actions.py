@@ -158,23 +158,20 @@ def rename(cluster: Cluster, user: User, *, name: str) -> Cluster:
     return cluster
 
 
-_TEXT_ACTIONS = {
-    "log_link": "cluster.set_log_link",
-    "app_domain": "cluster.set_app_domain",
-    "app_issuer": "cluster.set_app_issuer",
-}
-
-
 def change(cluster: Cluster, user: User, *, name: str | None = None, **texts: str) -> Cluster:
     """Update the cluster's name, `log_link`, `app_domain` and `app_issuer`, as far as given, and return it."""
     with transaction.atomic():
         if name is not None:
             rename(cluster, user, name=name)
-        for field, action in _TEXT_ACTIONS.items():
-            if (text := texts.get(field, getattr(cluster, field))) != getattr(cluster, field):
-                setattr(cluster, field, text)
-                cluster.save(update_fields=[field])
-                write_audit(cluster.organization, user, action, cluster, {field: text})
+        changed = {field: text for field, text in texts.items() if text != getattr(cluster, field)}
+        for field, text in changed.items():
+            setattr(cluster, field, text)
+        cluster.save(update_fields=list(changed))
+        if "log_link" in changed:
+            write_audit(cluster.organization, user, "cluster.set_log_link", cluster, {"log_link": cluster.log_link})
+        if changed.keys() - {"log_link"}:
+            detail = {"app_domain": cluster.app_domain, "app_issuer": cluster.app_issuer}
+            write_audit(cluster.organization, user, "cluster.set_app_domain", cluster, detail)
     return cluster
 
 

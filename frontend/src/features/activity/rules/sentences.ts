@@ -168,8 +168,8 @@ const sentences: Record<string, (detail: Detail) => string> = {
   'approval.reject': (d) => `Rejected “${it}”${part(' of ', d.requested_by)}${part(': ', d.comment)}`,
   'cluster.rename': (d) => `Renamed the cluster${part(' ', d.before)} to ${it}`,
   'cluster.replace_credential': () => `Started replacing the credential of ${it}`,
-  'cluster.set_app_domain': (d) => `Set the domain of apps on ${it} to ${d.app_domain || 'none'}`,
-  'cluster.set_app_issuer': (d) => `Set the issuer for apps on ${it} to ${d.app_issuer || 'none'}`,
+  'cluster.set_app_domain': (d) =>
+    `Set the domain of apps on ${it} to ${d.app_domain || 'none'}${part(', with certificates of ', d.app_issuer)}`,
   'cluster.set_log_link': (d) => (d.log_link ? `Linked a log store to ${it}` : `Unlinked the log store of ${it}`),
   'cluster.monitoring': (d) =>
     d.prometheus ? `Chose an existing Prometheus for ${it}` : `Stopped using an existing Prometheus for ${it}`,
