@@ -6,6 +6,7 @@ from collections.abc import Mapping
 from typing import Any
 
 from anywhere.clusters.gateways import Gateways
+from anywhere.kubernetes import kinds
 from anywhere.kubernetes.gateway import Object, Ref
 from anywhere.kubernetes.objects import mapping_at, mappings_at, secret_entries, text_at, value_at
 from anywhere.lib import redact
@@ -38,6 +39,6 @@ def read(run: Run, gateways: Gateways, service: Service, values: Mapping[str, An
 
 def _references(objects: list[Object]) -> dict[str, Mapping[str, Any]]:
     """Return the Secret and the key of each variable that the chart takes from one."""
-    pods = (mapping_at(mapping_at(one, "spec", "jobTemplate") or one, "spec", "template", "spec") for one in objects)
+    pods = map(kinds.pod_spec, objects)
     entries = (entry for pod in pods for one in mappings_at(pod, "containers") for entry in mappings_at(one, "env"))
     return {entry["name"]: source for entry in entries if (source := mapping_at(entry, "valueFrom", "secretKeyRef"))}

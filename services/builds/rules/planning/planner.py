@@ -33,10 +33,10 @@ LONGEST_COMMAND = 10_000
 def make(source: SourceTree, recipe: Recipe) -> BuildPlan:
     """Return the plan; raise BadSource when nothing can be built."""
     tree = source.at(recipe.folder)
-    if not tree.find(".*") and tree.folder not in source.paths:
-        raise BadSource(f"The source has no folder {recipe.folder}." if tree.folder else "The source has no files.")
     if not tree.find(".*"):
-        raise BadSource(f"{recipe.folder} is a link or a file. Name the folder itself.")
+        if tree.folder in source.paths:
+            raise BadSource(f"{recipe.folder} is a link or a file. Name the folder itself.")
+        raise BadSource(f"The source has no folder {recipe.folder}." if tree.folder else "The source has no files.")
     plan = earlier.make(tree, recipe) if recipe.predates_plans else None
     plan = plan or _make(tree, recipe)
     if plan.builder.value == "dockerfile":

@@ -98,15 +98,14 @@ def _version(tree: SourceTree) -> Pick:
 def _install(tree: SourceTree) -> tuple[Pick, Pick]:
     """Return the package manager and the install command."""
     project = tree.data("pyproject.toml")
-    is_package = "build-system" in project or value_at(project, "project", "scripts") or tree.find("src/.*")
-    of_project = ("", "pip install .")
     has_own = (
         tree.find("src/.*") or value_at(project, "tool", "poetry", "scripts") or value_at(project, "project", "scripts")
     )
+    of_project = ("", "pip install .")
     poetry = ("poetry", f"poetry install --only main{'' if has_own else ' --no-root'}")
     if mapping_at(project, "tool", "poetry"):
         of_project = poetry
-    elif not is_package and (required := _required(tree)):
+    elif not (has_own or "build-system" in project) and (required := _required(tree)):
         of_project = ("", f"pip install -- {shlex.join(required)}")
     ways = {
         "requirements.txt": ("", "pip install -r requirements.txt"),
