@@ -421,8 +421,8 @@ source:
           type: string
           title: Git repository
           description: The portal builds the image from it.
-          pattern: ^$|^https?://[A-Za-z0-9.:_-]+/[A-Za-z0-9._~%/+-]+$
-          words: an address without a user or password, such as https://github.com/team/app.git
+          pattern: ^$|^(https?://[A-Za-z0-9.:_-]+/|ssh://\w[\w.-]*@\w[\w.-]*(:[0-9]{1,5})?/|\w[\w.-]*@\w[\w.-]*:)[A-Za-z0-9._~%/+-]+$
+          words: an address without a password, such as https://github.com/team/app.git or git@github.com:team/app.git
           maxLength: 500
           form: {group: Basics}
         ref:
@@ -447,6 +447,20 @@ source:
           words: a token without spaces
           writeOnly: true
           form: {group: Security, widget: password}
+        sshKey:
+          type: string
+          title: Deploy key
+          description: For an SSH address. A private key without a passphrase, which only has to read.
+          maxLength: 20000
+          writeOnly: true
+          form: {group: Security, widget: password, level: advanced}
+        hostKey:
+          type: string
+          title: Git host's key
+          description: For an SSH address on a host other than GitHub, GitLab and Bitbucket. The first build shows it.
+          pattern: ^$|^[a-z0-9-]{1,40} [A-Za-z0-9+/=]{1,1000}$
+          words: a public key without a host or comment, such as ssh-ed25519 AAAA…
+          form: {group: Security, level: advanced}
         secret:
           use: binding
           title: Git Secret
@@ -472,13 +486,13 @@ source:
       type: string
       title: Builder
       description: "auto: chosen by the files of the source."
-      enum: [auto, dockerfile, python, node, go, java, static]
+      enum: [auto, dockerfile, python, node, go, java, ruby, static]
       form: {group: Basics, level: advanced}
     version:
       type: string
       title: Language version
       description: "Such as 3.12 of Python or 21 of Java. Empty: the one that the source asks for."
-      pattern: ^$|^[0-9]{1,2}(\.[0-9]{1,2})?$
+      pattern: ^$|^[0-9]{1,2}(\.[0-9]{1,2}){0,2}$
       words: a version such as 3.12 or 22
       form: {group: Basics, level: advanced}
     installCommand:

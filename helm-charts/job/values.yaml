@@ -1,7 +1,7 @@
 # A job: every value, with its default. The defaults are those of the small plan.
 
 source:                        # the portal builds an image from it; with Helm alone, set image
-  git: {url: "", ref: "", username: "", token: "", secret: ""}
+  git: {url: "", ref: "", username: "", token: "", sshKey: "", hostKey: "", secret: ""}
   upload: ""
   files: {}
   folder: ""

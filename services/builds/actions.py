@@ -24,6 +24,7 @@ from services.approvals import credentials
 from services.approvals import selectors as approvals
 from services.builds import errors, selectors
 from services.builds.models import Build, BuildSettings, PushTrigger, SourceUpload
+from services.builds.rules import ssh
 from services.builds.rules.registries import Logins, host_of, why_short_lived
 from services.builds.rules.variables import NAME
 from services.core.actions import service_choices, service_requests
@@ -145,6 +146,8 @@ def set_deploy_on_push(service: Service, user: User, changes: Mapping[str, bool]
     row, recipe = _locked_trigger(service), selectors.recipe_of(service)
     if any(changes.values()) and not (recipe and recipe.url):
         raise errors.no_repository(service.name)
+    if changes.get("poll") and recipe and ssh.is_address(recipe.url):
+        raise errors.not_pollable()
     before = row.webhook, row.poll
     row.webhook, row.poll = changes.get("webhook", row.webhook), changes.get("poll", row.poll)
     row.polled_at, row.problem = None, ""

@@ -30,6 +30,11 @@ class InvalidBuildInput(UserFault):
     title = "Builds cannot use this"
 
 
+def not_pollable() -> InvalidBuildInput:
+    """Return the error for polling a repository that the portal cannot read."""
+    return InvalidBuildInput.of_field("poll", "An SSH address cannot be polled. Use the webhook, or an access token.")
+
+
 def bad_archive(mebibytes: int) -> InvalidBuildInput:
     """Return the error for an upload of the wrong format or size."""
     return InvalidBuildInput.of_field("archive", f"This has to be a .tar.gz archive of at most {mebibytes} MiB.")

@@ -12,7 +12,7 @@ from django.core.exceptions import ValidationError
 from anywhere.lib.http_client import HttpClient, RequestError
 from services.builds import selectors
 from services.builds.models import SourceUpload
-from services.builds.rules import pushes
+from services.builds.rules import pushes, ssh
 from services.builds.rules.planning import git_objects, planner, tree
 from services.builds.rules.planning.plan import BuildPlan, Pick
 from services.builds.rules.planning.tree import BadSource, NotRead, SourceTree
@@ -63,6 +63,8 @@ class GitHost:
 
     def commit(self) -> str:
         """Return the commit that the ref names."""
+        if host := ssh.variables(self.url, "").get("GIT_HOST"):
+            raise RequestError(f"ssh://{host}", "is reached by SSH, which only builds do.")
         listing = self._request("GET", "info/refs?service=git-upload-pack", {}).decode(errors="replace")
         self.can_filter = " filter" in listing[:2000]
         commit = self.ref if re.fullmatch(r"[0-9a-f]{40}", self.ref) else pushes.listed_commit(listing, self.ref)

@@ -5,6 +5,8 @@ set -eu
 fail() { echo "error: $*" >&2; exit 1; }
 run() { [ -z "$1" ] || { echo "+ $1"; bash -ec "$1"; }; }
 start() { printf '%s\n' 'export PORT="${PORT:-8080}"' "$@" >/app/start; }
+# Settings often insist on the app's secrets, and on the one that is named here.
+stand_in_for_secrets() { for name in "$1" ${APP_SECRET_NAMES:-}; do printenv "$name" >/dev/null || export "$name=not-known-to-builds"; done; }
 
 build_python() {
   export PIP_DISABLE_PIP_VERSION_CHECK=1 PIP_NO_CACHE_DIR=1 PIP_PROGRESS_BAR=off PYTHONUNBUFFERED=1
@@ -21,8 +23,7 @@ build_python() {
   export UV_PROJECT_ENVIRONMENT=/app/venv UV_PYTHON=/app/venv/bin/python UV_LINK_MODE=copy POETRY_NO_INTERACTION=1
   run "$PLAN_INSTALL"
   if [ -f manage.py ]; then
-    # Settings often insist on these.
-    for name in ${APP_SECRET_NAMES:-}; do printenv "$name" >/dev/null || export "$name=not-known-to-builds"; done
+    stand_in_for_secrets SECRET_KEY
     export DATABASE_URL="${DATABASE_URL:-sqlite://:memory:}"
   fi
   run "$PLAN_BUILD"
@@ -58,28 +59,51 @@ build_go() {
   [ $# -gt 1 ] || [ ! -f "$1" ] || start 'exec /app/bin/* "$@"'
 }
 
-# Maven reads neither a proxy nor authorities from the usual variables.
+build_ruby() {
+  export BUNDLE_PATH=/app/bundle BUNDLE_WITHOUT=development:test BUNDLE_APP_CONFIG=/tmp/config GEM_HOME=/tmp/gems
+  export RAILS_ENV="${RAILS_ENV:-production}" RACK_ENV="${RACK_ENV:-production}"
+  export SKIP_JS_BUILD=1 SKIP_CSS_BUILD=1  # this image has no Node.js
+  [ ! -d /cache/bundle ] || cp -a /cache/bundle /app
+  run "$PLAN_INSTALL"
+  [ -d /cache/bundle ] || [ ! -d /app/bundle ] || cp -a /app/bundle /cache
+  stand_in_for_secrets SECRET_KEY_BASE
+  ! grep -qs '^    pg (' Gemfile.lock || export DATABASE_URL="${DATABASE_URL:-postgres://127.0.0.1/none}"
+  run "$PLAN_BUILD"
+}
+
+# Maven and Gradle read neither a proxy nor authorities from the usual variables.
 build_java() {
   export MAVEN_OPTS="-Duser.home=/tmp ${MAVEN_OPTS:-}" MAVEN_ARGS="-B -ntp -Dmaven.repo.local=/cache/maven ${MAVEN_ARGS:-}"
-  mkdir /tmp/.m2
+  export GRADLE_USER_HOME=/tmp/gradle
+  mkdir -p /tmp/.m2 /tmp/gradle /cache/caches /cache/wrapper
+  ln -s /cache/caches /cache/wrapper /tmp/gradle  # the settings beside them may have a password
+  proxy() { echo "${https_proxy:-}" | sed -nE "s,^https?://(([^:]*):(.*)@)?([^:]+):([0-9]+)/?\$,$1,p"; }
+  direct=$(echo "${no_proxy:-}" | sed -E 's/(^|,)\./\1*./g; y/,/|/')
   {
     echo '<settings>'
     [ -z "${MAVEN_MIRROR_URL:-}" ] || echo '<mirrors><mirror><id>own</id><mirrorOf>*</mirrorOf><url>${env.MAVEN_MIRROR_URL}</url></mirror></mirrors>'
-    echo "${https_proxy:-}" | sed -nE 's,^https?://(([^:]*):(.*)@)?([^:]+):([0-9]+)/?$,<proxies><proxy><host>\4</host><port>\5</port><username>\2</username><password>\3</password></proxy></proxies>,p'
+    proxy '<proxies><proxy><host>\4</host><port>\5</port><username>\2</username><password>\3</password>'
+    [ -z "$(proxy found)" ] || echo "<nonProxyHosts>$direct</nonProxyHosts></proxy></proxies>"
     echo '</settings>'
   } >/tmp/.m2/settings.xml
+  {
+    printf '%s\n' org.gradle.daemon=false org.gradle.welcome=never "systemProp.http.nonProxyHosts=$direct"
+    proxy 'Host=\4\nPort=\5\nUser=\2\nPassword=\3' | sed '/=$/d; s/^/systemProp.https.proxy/'
+  } >/tmp/gradle/gradle.properties
   if [ -f /build-trust/ca.pem ]; then
     cat "$JAVA_HOME/lib/security/cacerts" >/tmp/cacerts
     for file in /build-trust/own-*; do
       keytool -importcert -noprompt -keystore /tmp/cacerts -storepass changeit -alias "$file" -file "$file" >/dev/null 2>&1
     done
-    MAVEN_OPTS="$MAVEN_OPTS -Djavax.net.ssl.trustStore=/tmp/cacerts -Djavax.net.ssl.trustStorePassword=changeit"
+    export JAVA_TOOL_OPTIONS="-Djavax.net.ssl.trustStore=/tmp/cacerts -Djavax.net.ssl.trustStorePassword=changeit ${JAVA_TOOL_OPTIONS:-}"
   fi
   run "$PLAN_INSTALL"
   run "$PLAN_BUILD"
   # The one with its dependencies is the largest.
-  largest=$(find /app/src -regex '.*/target/[^/]*\.[jw]ar' -printf '%s %p\n' | sort -n | tail -1 | cut -d' ' -f2-)
+  largest=$(find /app/src -regex '.*/\(target\|build/libs\)/[^/]*\.[jw]ar' -printf '%s %p\n' | sort -n | tail -1 | cut -d' ' -f2-)
   [ -z "$largest" ] || ln -s "$largest" /app/app.jar
+  script=$(find /app/src -regex '.*/build/install/[^/]*/bin/[^/]*' ! -name '*.bat' | sort | head -1)
+  [ -z "$script" ] || { mkdir -p /app/bin; ln -s "$script" /app/bin/start; }
 }
 
 # serve FALLBACK FOLDER…: keeps only the first folder that has an index.html.

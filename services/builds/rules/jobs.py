@@ -10,7 +10,7 @@ from importlib.resources import files
 from typing import Any
 
 from anywhere.kubernetes.objects import text_at, value_at
-from services.builds.rules import network, runtimes
+from services.builds.rules import network, runtimes, ssh
 from services.builds.rules.planning.plan import BuildPlan
 from services.builds.rules.planning.tree import read_pattern
 from services.builds.rules.recipes import Recipe
@@ -88,6 +88,7 @@ def secrets(build: BuildJob) -> list[Object]:
     """Return the Secrets of a job: its credentials and variables, and the parts of an uploaded source."""
     texts = {f"variable.{name}": value for name, value in build.variables.items()}
     texts |= {"username": build.recipe.username, "password": build.recipe.token}
+    texts |= {"ssh-key": build.recipe.ssh_key, "passwd": ssh.PASSWD} if ssh.is_address(build.recipe.url) else {}
     auths = auths_to_push(build.registry, build.repository, build.pull_secrets | build.logins)
     texts |= {LOGINS: json.dumps({"auths": auths}), "pull-logins": json.dumps({"auths": build.logins}), "ca": build.ca}
     contents = {build.name: {key: text.encode() for key, text in texts.items()}}
@@ -131,6 +132,9 @@ def _pod(build: BuildJob) -> Object:
     for volume, key in {"login": LOGINS, **({"pull": "pull-logins"} if is_kaniko and build.logins else {})}.items():
         config = {"secretName": build.name, "items": [{"key": key, "path": "config.json"}]}
         volumes.append({"name": volume, "secret": config})
+    if ssh.is_address(build.recipe.url):
+        passwd = {"secretName": build.name, "items": [{"key": "passwd", "path": "passwd"}]}
+        volumes.append({"name": "passwd", "secret": passwd})
     if parts := [{"secret": {"name": f"{build.name}-{key}"}} for key in build.parts]:
         volumes.append({"name": "upload", "projected": {"sources": parts}})
     pull_secrets = [build.name, *(value_at(build.values, "global", "imagePullSecrets") or ())]
@@ -159,6 +163,10 @@ def _source(build: BuildJob) -> Object:
     login = recipe.secret or build.name
     container["env"] += [_from_secret(f"GIT_{key.upper()}", login, key) for key in ("username", "password")]
     container["env"] += [_from_secret("CA_CERTIFICATES", build.name, "ca")] if build.ca else []
+    if of_ssh := ssh.variables(recipe.url, recipe.host_key):
+        container["env"] += [*_env(**of_ssh), _from_secret("GIT_KEY", build.name, "ssh-key")]
+        if not value_at(build.values, "global", "openshift"):  # which names its random user itself
+            container["volumeMounts"].append({"name": "passwd", "mountPath": "/etc/passwd", "subPath": "passwd"})
     return container
 
 

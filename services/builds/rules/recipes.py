@@ -33,6 +33,8 @@ class Recipe:
     username: str = ""
     token: str = field(default="", repr=False)
     secret: str = ""
+    ssh_key: str = field(default="", repr=False)
+    host_key: str = ""
     version: str = ""
     install_command: str = ""
     build_command: str = ""
@@ -63,6 +65,7 @@ def of_values(definition: Mapping[str, Any], values: Mapping[str, Any]) -> Recip
     given: dict[str, Any] = {key: text_at(source, "git", key) for key in ("url", "ref", "username", "token", "secret")}
     given |= {key: text_at(source, key) for key in ("upload", "folder", "builder", "dockerfile", "version")}
     given |= {f"{step}_command": text_at(source, f"{step}Command").strip() for step in ("install", "build")}
+    given |= {f"{whose}_key": text_at(source, "git", f"{whose}Key").strip() for whose in ("ssh", "host")}
     given["files"] = {name: str(text) for name, text in mapping_at(source, "files").items()}
     if "script" in declared and given["builder"] != "dockerfile":
         base = _image(find(values, declared["image"]), text_at(values, "serverVersion"))

@@ -11,7 +11,8 @@ GIT = "docker.io/library/buildpack-deps:trixie-scm"
 CRANE = "gcr.io/go-containerregistry/crane/debug:v0.22.1"
 KANIKO = "ghcr.io/osscontainertools/kaniko:v1.29.0"
 # Not the slim variants: these have a compiler, git, and libraries such as libpq that the result needs too.
-_PYTHON, _NODE = "docker.io/library/python:{}", "docker.io/library/node:{}"
+_PYTHON, _NODE, _RUBY = "docker.io/library/python:{}", "docker.io/library/node:{}", "docker.io/library/ruby:{}"
+_GRADLE = "docker.io/library/gradle:jdk{}"
 _NGINX = "docker.io/nginxinc/nginx-unprivileged:1.30.6"
 BUILDERS = {
     "dockerfile": (KANIKO, ""),
@@ -19,6 +20,7 @@ BUILDERS = {
     "node": (_NODE, _NODE),
     "go": ("docker.io/library/golang:{}", GIT),  # the same C library, a shell and CA certificates
     "java": ("docker.io/library/maven:3-eclipse-temurin-{}", "docker.io/library/eclipse-temurin:{}-jre"),
+    "ruby": (_RUBY, _RUBY),
     "static": (_NGINX, _NGINX),
     "site": (_NODE, _NGINX),
 }
@@ -27,7 +29,11 @@ _ENV = {
     "python": {"PYTHONUNBUFFERED": "1", "FORWARDED_ALLOW_IPS": "*"},
     "node": {"NODE_ENV": "production", "npm_config_update_notifier": "false", "HOST": "0.0.0.0"},  # noqa: S104
     "java": {"JDK_JAVA_OPTIONS": "-XX:MaxRAMPercentage=60"},
-}
+    "ruby": {
+        "BUNDLE_PATH": "/app/bundle", "BUNDLE_WITHOUT": "development:test", "RAILS_ENV": "production",
+        "RACK_ENV": "production", "RAILS_LOG_TO_STDOUT": "1", "RAILS_SERVE_STATIC_FILES": "1",
+    },
+}  # fmt: skip
 
 
 def images(recipe: Recipe, plan: BuildPlan) -> tuple[str, str]:
@@ -35,7 +41,7 @@ def images(recipe: Recipe, plan: BuildPlan) -> tuple[str, str]:
     if plan.builder.value not in BUILDERS:
         return recipe.base, recipe.base
     tool, base = (image.format(plan.version.value) for image in BUILDERS[plan.builder.value])
-    return tool, base
+    return _GRADLE.format(plan.version.value) if plan.manager.value == "gradle" else tool, base
 
 
 def build_variables(plan: BuildPlan) -> dict[str, str]:

@@ -53,6 +53,14 @@ def shown(source, **settings):
           "next.config.js": "output: 'export'"}, "site-24"),
         ({"go.mod": "go 1.21"}, "go-1.27"),
         ({"pom.xml": "<java.version>1.8</java.version>"}, "java-8"),
+        ({"settings.gradle": "", "app/build.gradle": "languageVersion = JavaLanguageVersion.of(17)"}, "java-17"),
+        ({"config.ru": "", "Gemfile": 'ruby "3.2.4"', ".ruby-version": "3.1.0"}, "ruby-3.2.4"),
+        ({"Gemfile": 'ruby file: ".ruby-version"', ".ruby-version": "ruby-3.3.10\r\n"}, "ruby-3.3.10"),
+        ({"Gemfile": "ruby '>= 3.2'", "Gemfile.lock": "RUBY VERSION\n   ruby 3.3.9p170\n"}, "ruby-3.3"),
+        ({"Gemfile": "ruby '~> 3.2.0'"}, "ruby-3.2"),
+        ({"Dockerfile": "", "go.mod": "", "Procfile": "", "app.json": "{}"}, "go-1.27"),
+        ({"Dockerfile": "", "go.mod": "", "Procfile": "", "app.json": '{"stack": "container"}'}, "dockerfile"),
+        ({"Dockerfile": "FROM a\nCOPY b .\nFROM c\nCOPY d/ .\nCOPY --from=0 e .\nADD f* .", "d/g": ""}, "dockerfile"),
         ({"public/index.html": ""}, "static"),
         ({"compose.yaml": "services: {web: {build: ./web}}", "web/Dockerfile": ""}, "dockerfile"),
     ],
@@ -97,6 +105,16 @@ def test_a_range_gets_the_default_version_or_the_nearest(wanted, series):
          {"Start": "gunicorn shop.wsgi"}),
         ({"requirements.txt": "fastapi", "requirements-dev.txt": "streamlit", "src/a/main.py": "app = FastAPI()"},
          {"Start": "uvicorn a.main:app --app-dir src --host 0.0.0.0 --port $PORT"}),
+        ({"requirements.txt": "fastapi", "src/main.py": "app = FastAPI()"},
+         {"Start": "python -m uvicorn src.main:app --app-dir src --host 0.0.0.0 --port $PORT",
+          "Install": "pip install -r requirements.txt && pip install uvicorn"}),
+        ({"Gemfile": "gem 'pg'\ngem \"propshaft\"", "config.ru": "", "bin/rails": "", "db/schema.rb": ""},
+         {"Build": "bundle exec rails assets:precompile", "Needs": "PostgreSQL (pg)",
+          "Release": '[ -z "$DATABASE_URL" ] || bundle exec rails db:prepare'}),
+        ({"build.gradle.kts": 'id("org.springframework.boot")\nruntimeOnly("org.postgresql:postgresql")',
+          "gradlew": "", "gradle/wrapper/gradle-wrapper.jar": ""},
+         {"Build": "sh gradlew assemble", "Needs": "PostgreSQL (postgresql)"}),
+        ({"build.gradle": "plugins { id 'application' }"}, {"Build": "gradle installDist", "Start": "/app/bin/start"}),
         ({"main.py": "app = create_app()\nweb.run_app(app)"}, {"Start": "python main.py"}),
         ({**package(scripts={"start": "webpack && node api.js"}), "public/index.html": ""}, {"Start": "npm start"}),
         ({"package.json": "{}", "server.js": "mail = {port: 2525}; app.listen(config.port)"}, {"Port": "$PORT"}),
@@ -120,6 +138,11 @@ def test_the_commands_follow_from_the_files(source, rows):
     assert rows.items() <= shown(source).items()
 
 
+def test_the_command_of_a_dockerfile_wins_over_that_of_a_procfile():
+    source = {"Dockerfile": "FROM a\nCMD serve", "Procfile": "web: other\nworker: work"}
+    assert (set(plan(source).processes), shown(source, predates_plans=True)["Start"]) == ({"worker"}, "other")
+
+
 def test_settings_win_and_a_member_of_a_workspace_is_installed_from_its_top():
     source = {
         "pnpm-workspace.yaml": "packages: ['*']",
@@ -137,6 +160,8 @@ def test_settings_win_and_a_member_of_a_workspace_is_installed_from_its_top():
     [
         ({"composer.json": "{}", "package.json": "{}"}, "This is PHP"),
         ({"Gemfile": ""}, "This is Ruby"),
+        ({"Dockerfile": "FROM a\n\nCOPY --chown=b dist/api api", "package.json": "{}"},
+         "Line 3 of Dockerfile copies dist/api, .* --builder node"),
         ({"api/go.mod": "", "apps/web/package.json": ""}, "--subfolder api, --subfolder apps/web"),
         ({"package.json": '{\n"a": 1,\n}'}, "of package.json is not valid JSON"),
         ({"pyproject.toml": "[project]\nname = shop"}, "line 2"),
@@ -145,7 +170,7 @@ def test_settings_win_and_a_member_of_a_workspace_is_installed_from_its_top():
         ({"a.py": "", "railway.json": '{"deploy": {"startCommand": "a\\u0000"}}'}, "are not text"),
         ({"package.json": "{}" + " " * tree.FILE_BYTES}, "256 KiB"),
     ],
-)
+)  # fmt: skip
 def test_what_cannot_run_is_refused_with_the_way_forward(source, words):
     with pytest.raises(tree.BadSource, match=words):
         summary.require_start(plan(source), DEFAULTS)
@@ -179,6 +204,9 @@ def test_what_is_left_out_is_said():
         ({**package(engines={"node": "14"}), "Cargo.toml": "", "index.js": "app.listen(3000)"},
          {"Language": "Node.js 24", "Install": "npm install --include=dev", "Build": "npm run build --if-present",
           "Start": "npm start", "Port": "$PORT"}),
+        ({"main.py": "app = Flask(1)", "uv.lock": "", "Pipfile": "", ".yarnrc.yml": ""},
+         {"Language": "Python 3.13", "Package manager": "uv", "Install": "uv sync --frozen --no-dev",
+          "Start": "python main.py", "Port": "$PORT"}),
     ],
 )  # fmt: skip
 def test_an_app_of_an_earlier_release_is_built_as_before(source, rows):
@@ -244,3 +272,4 @@ def test_the_api_shows_a_plan_or_why_there_is_none(sources):
     assert [(one["name"], one["is_generated"]) for one in second["variables"]] == [("KEY", True)]
     assert second["notes"] == ["app.json asks for values of MAIL."]
     assert "answered 401" in ask("private")["notes"][0]
+    assert "g.example is reached by SSH" in ask("", source={"git": {"url": "git@g.example:a/b.git"}})["notes"][0]

@@ -1,7 +1,7 @@
 /** Whether the install starts from git or from an image. The URL holds the choice. */
 import { useNavigate, useSearch } from '@tanstack/react-router'
 import { useEffect, useEffectEvent } from 'react'
-import { getPath, unsetPath } from '../../lib/form/values'
+import { getPath, isTree, unsetPath } from '../../lib/form/values'
 import { buildPaths, gitPaths, imagePaths, needsSource, type SourceKind } from './rules/source'
 import type { InstallFormState } from './use-install-form'
 
@@ -16,10 +16,11 @@ export function useSource({ base, values, secrets, setValues }: InstallFormState
   const dropOther = useEffectEvent((chosen: SourceKind) => {
     if (!needsSource(base)) return
     if (chosen === 'git') setValues(imagePaths.reduce(unsetPath, values), secrets)
-    else setValues(unsetPath(values, 'source'), { ...secrets, 'source.git.token': '' })
+    else setValues(unsetPath(values, 'source'), { ...secrets, 'source.git.token': '', 'source.git.sshKey': '' })
   })
   useEffect(() => dropOther(kind), [kind])
   const setKind = (next: SourceKind) =>
     void navigate({ search: (search) => ({ ...search, source: next }), replace: true, resetScroll: false })
-  return needsSource(base) ? { kind, setKind, hiddenPaths: hiddenPaths[kind] } : null
+  const isApp = isTree(base.ingress) // a job is nothing without its command and schedule, so they stay in view
+  return needsSource(base) ? { kind, isApp, setKind, hiddenPaths: hiddenPaths[kind] } : null
 }

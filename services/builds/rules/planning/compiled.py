@@ -8,6 +8,13 @@ from services.builds.rules.planning.plan import BuildPlan, Pick, WantedVariable
 from services.builds.rules.planning.tree import BadSource, SourceTree
 
 GO_SERIES, JAVA_SERIES, JAVA_DEFAULT = "1.27", (8, 11, 17, 21, 25), 21
+GRADLE = ("build.gradle", "build.gradle.kts", "settings.gradle", "settings.gradle.kts")
+_GRADLE_SCRIPTS = r"((?!buildSrc/)[\w-]+/)?build\.gradle(\.kts)?"
+_JAVA_VERSION = re.compile(
+    r"(?:(?:java\.version|maven\.compiler\.(?:release|target))>|java\.runtime\.version *= *"
+    r"""|JavaLanguageVersion\.of\(|jvmToolchain\(|JavaVersion\.VERSION_|sourceCompatibility = ['"]?)"""
+    r"(?:1[._])?([0-9]{1,2})\b"
+)
 _SPRING_DATABASE = {
     "SPRING_DATASOURCE_URL": "jdbc:postgresql://${PGHOST}:${PGPORT}/${PGDATABASE}",
     "SPRING_DATASOURCE_USERNAME": "${PGUSER}",
@@ -50,20 +57,21 @@ def _without_major(module: str) -> str:
 
 
 def fill_java(plan: BuildPlan, tree: SourceTree) -> None:
-    """Add the version, the commands and the needs of a Maven project."""
-    if not tree.first("pom.xml"):
-        raise BadSource("The builder java needs a pom.xml. For Gradle, add a Dockerfile.")
+    """Add the version, the commands and the needs of a project of Maven or Gradle."""
+    if not (marker := tree.first("pom.xml", *GRADLE)):
+        raise BadSource("The builder java needs a pom.xml or a build.gradle.")
     plan.version = Pick(str(JAVA_DEFAULT))
-    properties = r"(?:java\.version|maven\.compiler\.(?:release|target))>|java\.runtime\.version *= *"
-    for file in ("pom.xml", "system.properties"):
-        if wanted := re.search(rf"(?:{properties})(?:1\.)?([0-9]{{1,2}})\b", tree.text(file)):
+    for file in (*_java_scripts(tree), "system.properties"):
+        if wanted := _JAVA_VERSION.search(tree.text(file)):
             series = next((one for one in JAVA_SERIES if one >= int(wanted[1])), wanted[1])
             plan.version = Pick(str(series), tree.path(file))
-    file, found = tree.path("pom.xml"), java_dependencies(tree)
+    file, found = tree.path(marker), java_dependencies(tree)
     plan.build = Pick("mvn package -DskipTests", file)
+    if marker in GRADLE:
+        _gradle(plan, tree, file)
     plan.start_with("java -Dserver.port=$PORT -jar /app/app.jar", file)
     plan.add_needs(found)
-    if "database" in plan.needs and "spring-boot-maven-plugin" in found:
+    if "database" in plan.needs and any(name.startswith("spring-boot-") for name in found):
         plan.variables |= {
             name: WantedVariable(file, text, needs_database=True) for name, text in _SPRING_DATABASE.items()
         }
@@ -72,6 +80,25 @@ def fill_java(plan: BuildPlan, tree: SourceTree) -> None:
             plan.variables["SPRING_PROFILES_ACTIVE"] = WantedVariable(tree.path(file), profile, needs_database=True)
 
 
+def _gradle(plan: BuildPlan, tree: SourceTree, file: str) -> None:
+    """Build what Heroku's task `stage` does, else a jar with its dependencies, else a distribution with its script."""
+    text, task = "\n".join(map(tree.text, _java_scripts(tree))), "assemble"
+    if re.search(r"""(task |register\(.|task\(.)stage\b""", text):
+        task = "stage"
+    elif re.search(r"\.shadow\b|plugins?\.ktor|io\.ktor\.plugin", text):
+        task = "shadowJar"
+    elif "application" in text and not re.search(r"spring(framework)?\.boot", text):
+        task = "installDist"
+        plan.start_with("/app/bin/start", file)
+    tool = "sh gradlew" if tree.first("gradlew") and tree.first("gradle/wrapper/gradle-wrapper.jar") else "gradle"
+    plan.manager, plan.build = Pick("gradle", file), Pick(f"{tool} {task}", file)
+
+
+def _java_scripts(tree: SourceTree) -> list[str]:
+    return tree.find(r"pom\.xml") or tree.find(_GRADLE_SCRIPTS)
+
+
 def java_dependencies(tree: SourceTree) -> dict[str, str]:
-    """Return each artifact of the pom.xml, with that file."""
-    return dict.fromkeys(re.findall(r"<artifactId>([\w.-]+)<", tree.text("pom.xml")), tree.path("pom.xml"))
+    """Return each artifact, with the file that names it."""
+    artifact = re.compile(r"""(?:<artifactId>|["'][\w.-]{1,99}:)([\w.-]+)""")
+    return {name: tree.path(file) for file in _java_scripts(tree) for name in artifact.findall(tree.text(file))}

@@ -10,19 +10,23 @@ from services.builds.rules.planning.tree import SourceTree
 from services.builds.rules.recipes import Recipe
 
 _MARKERS = {
-    "requirements.txt": "python", "pyproject.toml": "python", "go.mod": "go", "package.json": "node",
-    "index.html": "static", "public/index.html": "static",
+    "requirements.txt": "python", "pyproject.toml": "python", "Pipfile": "python", "go.mod": "go",
+    "package.json": "node", "index.html": "static", "public/index.html": "static",
 }  # fmt: skip
+_REFUSED = ("", "")
 _INSTALLS = {
     "python": {
         "requirements.txt": ("", "pip install -r requirements.txt"),
         "uv.lock": ("uv", "uv sync --frozen --no-dev"),
+        "Pipfile": _REFUSED,
+        "poetry.lock": _REFUSED,
         "pyproject.toml": ("", "pip install ."),
     },
     "node": {
         "package-lock.json": ("", "npm ci --include=dev --prefer-offline"),
         "npm-shrinkwrap.json": ("", "npm ci --include=dev --prefer-offline"),
         "pnpm-lock.yaml": ("pnpm@10", "pnpm install --frozen-lockfile"),
+        ".yarnrc.yml": _REFUSED,
         "yarn.lock": ("yarn@1", "yarn install --frozen-lockfile"),
         "package.json": ("", "npm install --include=dev"),
     },
@@ -32,15 +36,13 @@ _INSTALLS = {
 def make(tree: SourceTree, recipe: Recipe) -> BuildPlan | None:
     """Return the plan by the rules of those releases; None for a source that they refused."""
     builder = _builder(tree, recipe)
-    was_refused = tree.first(".yarnrc.yml") or (
-        tree.first("Pipfile", "poetry.lock") and not tree.first("requirements.txt")
-    )
-    if not builder or builder == "java" or (was_refused and builder != "dockerfile"):
+    ways = _INSTALLS.get(builder.replace("site", "node"), {})
+    file = tree.first(*ways)
+    if builder in ("", "java", "ruby") or ways.get(file) == _REFUSED:
         return None
     plan = BuildPlan(Pick(builder), tree.folder, dockerfile=recipe.dockerfile)
     manifests.procfile(plan, tree)
-    ways = _INSTALLS.get(builder.replace("site", "node"), {})
-    if file := tree.first(*ways):
+    if file:
         plan.manager, plan.install = (Pick(text, tree.path(file)) for text in ways[file])
     if builder == "python":
         _python(plan, tree)

@@ -42,6 +42,12 @@ def compose_builds(tree: SourceTree) -> dict[str, tuple[str, str]]:
     return found
 
 
+def is_for_buildpacks(tree: SourceTree) -> bool:
+    """Return whether Heroku builds the source without its Dockerfile."""
+    is_container = re.search(r'"stack" *: *"container"', tree.text("app.json"))
+    return bool(tree.first("Procfile") and tree.first("app.json") and not is_container)
+
+
 def procfile(plan: BuildPlan, tree: SourceTree) -> None:
     """Add the processes of the Procfile."""
     for number, line in enumerate(tree.text("Procfile").split("\n"), 1):

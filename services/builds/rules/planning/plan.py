@@ -13,7 +13,7 @@ _CLIENTS = {
         "postgres", "pg-promise", "github.com/lib/pq", "github.com/jackc/pgx", "gorm.io/driver/postgres", "postgresql",
     ),
     "cache": ("redis", "valkey", "django-redis", "rq", "ioredis", "bull", "bullmq", "github.com/redis/go-redis",
-              "spring-boot-starter-data-redis"),
+              "sidekiq", "spring-boot-starter-data-redis"),
     "kafka": ("kafka-python", "confluent-kafka", "aiokafka", "kafkajs", "github.com/segmentio/kafka-go",
               "spring-kafka"),
 }  # fmt: skip

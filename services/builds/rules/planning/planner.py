@@ -6,7 +6,7 @@ import re
 from dataclasses import replace
 from posixpath import dirname
 
-from services.builds.rules.planning import compiled, earlier, manifests, node, python
+from services.builds.rules.planning import compiled, dockerfile, earlier, manifests, node, python, ruby
 from services.builds.rules.planning.plan import SETTINGS, BuildPlan, Pick, WantedVariable
 from services.builds.rules.planning.tree import BadSource, SourceTree
 from services.builds.rules.recipes import Recipe
@@ -15,14 +15,17 @@ from services.builds.rules.recipes import Recipe
 _MARKERS = {
     **dict.fromkeys(python.REQUIREMENTS, "python"),
     "pyproject.toml": "python", "Pipfile": "python", "go.mod": "go", "pom.xml": "java",
-    "composer.json": "PHP", "config.ru": "Ruby", "build.gradle": "Java with Gradle",
-    "build.gradle.kts": "Java with Gradle", "mix.exs": "Elixir", "Cargo.toml": "Rust", "package.json": "node",
-    "index.html": "static", "public/index.html": "static", "Gemfile": "Ruby", "index.php": "PHP",
+    "composer.json": "PHP", "config.ru": "ruby", **dict.fromkeys(compiled.GRADLE, "java"),
+    "mix.exs": "Elixir", "Cargo.toml": "Rust", "package.json": "node",
+    "index.html": "static", "public/index.html": "static", "Gemfile": "ruby", "index.php": "PHP",
 }  # fmt: skip
 _LANGUAGES = {
     "python": python.fill, "node": node.fill, "site": node.fill, "go": compiled.fill_go, "java": compiled.fill_java,
+    "ruby": ruby.fill,
 }  # fmt: skip
-_DEPENDENCIES = (python.dependencies, node.dependencies, compiled.go_dependencies, compiled.java_dependencies)
+_DEPENDENCIES = (
+    python.dependencies, node.dependencies, compiled.go_dependencies, compiled.java_dependencies, ruby.dependencies,
+)  # fmt: skip
 _FIXED_PORT = re.compile(
     r'(?:\.listen\( ?|\.run\(.{0,80}port=|(?:Serve|Run|Start|Listen)\("(?:0\.0\.0\.0)?:)([1-9][0-9]{3})\b'
 )
@@ -66,8 +69,17 @@ def _make(tree: SourceTree, recipe: Recipe) -> BuildPlan:
         declared = plan.build
         fill(plan, tree)
         plan.build, plan.port = declared or plan.build, _fixed_port(plan, tree)
+    if plan.builder.value in ("python", "ruby") and recipe.builder == "auto" and node.build_script(tree):
+        plan.assets = BuildPlan(Pick("node", tree.path(node.FILE)))
+        node.add_commands(plan.assets, tree)
     if plan.builder.value in ("dockerfile", "static", "site"):  # other platforms run these in their own images
         plan.processes = {name: one for name, one in plan.processes.items() if one.file.endswith("Procfile")}
+    if plan.builder.value == "dockerfile" and dockerfile.has_command(plan, tree):
+        plan.processes.pop("web", None)
+    elif recipe.builder == "auto" and plan.builder.value != "dockerfile" and tree.first("Dockerfile"):
+        plan.notes.append(
+            "As on Heroku, the Dockerfile beside app.json is not used. To build it: --builder dockerfile."
+        )
     return plan
 
 
@@ -76,20 +88,26 @@ def _begin(tree: SourceTree, recipe: Recipe) -> BuildPlan:
     begun = BuildPlan(Pick(recipe.builder, SETTINGS), tree.folder, dockerfile=recipe.dockerfile)
     if recipe.builder != "auto":
         return begun
-    if tree.first(recipe.dockerfile) or recipe.dockerfile != "Dockerfile":
+    builder, marker = _language(tree)
+    is_for_buildpacks = builder in _LANGUAGES and manifests.is_for_buildpacks(tree)
+    if recipe.dockerfile != "Dockerfile" or (tree.first("Dockerfile") and not is_for_buildpacks):
         return replace(begun, builder=Pick("dockerfile", tree.path(recipe.dockerfile)))
-    marker = tree.first(*_MARKERS) or next(iter(tree.find(r"[^/]+\.py")), "")
-    builder = _MARKERS.get(marker, "python")
-    if marker and builder.islower():
+    if builder.islower():
         return replace(begun, builder=Pick(builder, tree.path(marker)))
     built = manifests.compose_builds(tree)
     if len(places := set(built.values())) == 1:
-        ((folder, dockerfile),) = places
-        return BuildPlan(Pick("dockerfile", tree.path(tree.first(*manifests.COMPOSE))), folder, dockerfile=dockerfile)
+        ((folder, file),) = places
+        return BuildPlan(Pick("dockerfile", tree.path(tree.first(*manifests.COMPOSE))), folder, dockerfile=file)
     if marker:
         way = " To build only its package.json, choose --builder node." if tree.first(node.FILE) else ""
         raise BadSource(f"This is {builder} ({tree.path(marker)}), which needs a Dockerfile here. Add one.{way}")
     raise BadSource(_why_nothing(tree))
+
+
+def _language(tree: SourceTree) -> tuple[str, str]:
+    """Return the builder, or the name of a language that has none, and the file that says so."""
+    marker = tree.first(*_MARKERS) or next(iter(tree.find(r"[^/]+\.py")), "")
+    return marker and _MARKERS.get(marker, "python"), marker
 
 
 def _why_nothing(tree: SourceTree) -> str:
@@ -104,17 +122,10 @@ def _why_nothing(tree: SourceTree) -> str:
 
 
 def _fill_dockerfile(plan: BuildPlan, tree: SourceTree) -> None:
-    if not tree.first(plan.dockerfile):
-        raise BadSource(f"The folder has no file {plan.dockerfile}.")
-    last_stage = re.split(r"(?im)^FROM ", tree.text(plan.dockerfile))[-1]
-    if exposed := re.search(r"(?im)^EXPOSE +([1-9][0-9]{0,4})\b", last_stage):
-        plan.port = Pick(exposed[1], tree.path(plan.dockerfile))
-    for number, line in enumerate(tree.text(plan.dockerfile).split("\n"), 1):
-        mounts = re.findall(r"--mount=(\S+)", line)
-        if any("from=" in mount and "type=cache" not in mount for mount in mounts) and len(plan.notes) < 5:
-            where = f"Line {number} of {tree.path(plan.dockerfile)}"
-            plan.notes.append(f"{where} mounts from another stage, which kaniko leaves out. Use COPY --from.")
-    plan.build = Pick()
+    dockerfile.fill(plan, tree)
+    if missing := dockerfile.missing_file(plan, tree):
+        way = f", or choose --builder {builder}" if (builder := _language(tree)[0]).islower() else ""
+        raise BadSource(f"{missing} Add it{way}.")
     for dependencies in _DEPENDENCIES:
         try:
             plan.add_needs(dependencies(tree))

@@ -9,8 +9,8 @@ from dataclasses import replace
 from posixpath import dirname, join, normpath
 
 from anywhere.kubernetes.objects import mapping_at, text_at, value_at
-from services.builds.rules.planning import node, versions
-from services.builds.rules.planning.plan import SETTINGS, BuildPlan, Pick, WantedVariable
+from services.builds.rules.planning import versions
+from services.builds.rules.planning.plan import BuildPlan, Pick, WantedVariable
 from services.builds.rules.planning.tree import SourceTree
 
 SERIES = ("3.13", "3.14", "3.12", "3.11", "3.10", "3.9", "3.8")  # the default first
@@ -47,12 +47,11 @@ def fill(plan: BuildPlan, tree: SourceTree) -> None:
     elif "alembic" in found and tree.first("alembic.ini"):
         plan.migration = Pick("alembic upgrade head", tree.path("alembic.ini"))
     for server in ("gunicorn", "uvicorn"):
-        if server not in found and re.search(rf"(^|&& |; ){server} ", plan.processes.get("web", Pick()).value):
+        if server not in found and re.search(
+            rf"(^|&& |; |python -m ){server} ", plan.processes.get("web", Pick()).value
+        ):
             commands = filter(None, (plan.install.value, f"pip install {server}"))
             plan.install = replace(plan.install, value=" && ".join(commands))
-    if plan.builder.file != SETTINGS and node.build_script(tree):
-        plan.assets = BuildPlan(Pick("node", tree.path("package.json")))
-        node.add_commands(plan.assets, tree)
 
 
 def dependencies(tree: SourceTree) -> dict[str, str]:
@@ -151,9 +150,9 @@ def _start(plan: BuildPlan, tree: SourceTree, found: Collection[str]) -> None:
             )
         elif maker not in ("", "create_app") or ((maker or is_factory) and "fastapi" in found):
             target = f"{module}:{name}" if name else f"--factory {module}:create_app"
-            plan.start_with(
-                _UVICORN.format(target + (" --app-dir src" if file.startswith("src/") else "")), tree.path(file)
-            )
+            command = _UVICORN.format(target + (" --app-dir src" if file.startswith("src/") else ""))
+            # That option takes the working folder off the path, and `python -m` puts it back.
+            plan.start_with(f"python -m {command}" if module.startswith("src.") else command, tree.path(file))
     if script:
         plan.start_with(f"python {script}", tree.path(script))
 

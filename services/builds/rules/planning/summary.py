@@ -12,7 +12,7 @@ from services.builds.rules.planning.tree import BadSource
 
 _LANGUAGES = {
     "dockerfile": "Dockerfile", "python": "Python", "node": "Node.js", "go": "Go", "java": "Java",
-    "static": "Static files", "site": "Static files, built by Node.js",
+    "ruby": "Ruby", "static": "Static files", "site": "Static files, built by Node.js",
 }  # fmt: skip
 _SERVICES = {"database": "PostgreSQL", "cache": "Valkey or Redis", "kafka": "Kafka"}
 

@@ -13,7 +13,7 @@ _COMPARISON = re.compile(r"(>=|<=|~=|!=|[<>^~]|=*) {0,3}v?([0-9]{1,3}(?:\.[0-9]{
 
 def pinned(tree: SourceTree, files: Sequence[str], tool: str, version: str) -> Pick:
     """Return the version that matches the pattern `version` in the first of these files, else that of the `tool`."""
-    starts = dict.fromkeys(files, "(?:v|python-)?") | ({".tool-versions": f"{tool} +"} if tool else {})
+    starts = dict.fromkeys(files, "(?:v|python-|ruby-)?") | ({".tool-versions": f"{tool} +"} if tool else {})
     for file, start in starts.items():
         if match := re.search(rf"(?m)^ {{0,9}}{start}({version})\b", tree.text(file)):
             return Pick(match[1], tree.path(file))

@@ -16,6 +16,9 @@ function GitFields({ org, state }: { org: string; state: InstallFormState }): Re
   const typing = { onFocus: () => setTyping(true), onBlur: () => setTyping(false) }
   const cluster = state.checked?.cluster
   const lacksRegistry = settings?.registry === '' && !settings.services.some((one) => one.cluster === cluster?.name)
+  const login = /^(ssh:|[^/]*@)/.test(String(getPath(values, 'source.git.url') ?? ''))
+    ? { path: 'source.git.sshKey', label: 'Deploy key', help: 'The private key, without a passphrase.' }
+    : { path: 'source.git.token', label: 'Access token', help: 'Only for a private repository.' }
   const field = (path: string, label: string, help: string) => (
     <Field
       label={label}
@@ -30,18 +33,18 @@ function GitFields({ org, state }: { org: string; state: InstallFormState }): Re
   )
   return (
     <>
-      {field('source.git.url', 'Repository URL', 'Python, Node.js, Go, Java, a static site or a Dockerfile.')}
+      {field('source.git.url', 'Repository URL', 'Python, Node.js, Go, Java, Ruby, a static site or a Dockerfile.')}
       <div className="fields">
         {field('source.git.ref', 'Branch', 'Empty: the default branch.')}
         <Field
-          label="Access token"
-          help="Only for a private repository."
+          label={login.label}
+          help={login.help}
           type="password"
           autoComplete="new-password"
           {...typing}
-          errors={fieldErrors['source.git.token']}
-          value={secrets['source.git.token'] ?? ''}
-          onChange={(event) => setValues(values, { ...secrets, 'source.git.token': event.target.value.trim() })}
+          errors={fieldErrors[login.path]}
+          value={secrets[login.path] ?? ''}
+          onChange={(event) => setValues(values, { ...secrets, [login.path]: event.target.value.trim() })}
         />
       </div>
       {Boolean(getPath(values, 'source.git.url')) && <BuildPlan org={org} state={state} isTyping={isTyping} />}

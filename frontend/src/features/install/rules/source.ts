@@ -4,7 +4,7 @@ import { getPath, isTree } from '../../../lib/form/values'
 
 export type SourceKind = 'git' | 'image'
 
-export const gitPaths = ['source.git.url', 'source.git.ref', 'source.git.token', 'source.usePlan']
+export const gitPaths = ['source.git.url', 'source.git.ref', 'source.git.token', 'source.git.sshKey', 'source.usePlan']
 export const imagePaths = ['image.registry', 'image.repository', 'image.tag', 'image.digest']
 export const buildPaths = [
   'source.folder',
@@ -15,6 +15,7 @@ export const buildPaths = [
   'source.buildSecrets',
   'source.dockerfile',
   'source.git.username',
+  'source.git.hostKey',
   'source.git.secret',
 ]
 
@@ -24,6 +25,14 @@ export const needsSource = (defaults: Values): boolean =>
 
 export const hasSource = (values: Values): boolean =>
   ['source.git.url', 'source.upload', 'source.files', 'image.repository'].some((path) => getPath(values, path))
+
+/** The name of the repository or the image, as far as a service can have it; undefined without one. */
+export function nameOfSource(values: Values): string | undefined {
+  const source = String(getPath(values, 'source.git.url') || getPath(values, 'image.repository') || '')
+  const last = source.replace(/(\.git)?\/*$/, '').replace(/.*[/:]/, '')
+  const words = last.toLowerCase().replace(/[^a-z0-9]+/g, '-')
+  return /[a-z]([a-z0-9-]{0,28}[a-z0-9])?/.exec(words)?.[0]
+}
 
 /** Lets the clusters be checked before there is a source. */
 export const withPlaceholderImage = (values: Values): Values => ({ ...values, image: { repository: 'app', tag: '1' } })
