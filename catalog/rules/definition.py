@@ -48,6 +48,11 @@ NAMING_VALUES = (
 )  # fmt: skip
 
 
+def is_job(definition: Mapping[str, Any]) -> bool:
+    """Return whether the package does nothing but its runs, unlike an app that has scheduled commands."""
+    return "runs" in definition and "commands" not in definition["runs"]
+
+
 def check_metadata(metadata: Any) -> Mapping[str, Any]:
     """Return the Chart.yaml data if it is valid for publishing; raise ArchiveRefused otherwise."""
     if not isinstance(metadata, Mapping):

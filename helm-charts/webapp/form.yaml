@@ -42,6 +42,16 @@ properties:
   bindings: {use: appBindings}
   env: {use: env}
   secrets: {use: secrets}
+  configFiles:
+    type: object
+    title: Configuration files
+    description: Text files that every process finds at these paths, at most 128 KiB in all. Stored encrypted, and never shown again.
+    maxProperties: 20
+    propertyNames:
+      pattern: ^(/\.?[A-Za-z0-9_][A-Za-z0-9._@+-]{0,99}){1,20}$
+      words: the absolute path of a file, without spaces, such as /app/src/config.toml
+    additionalProperties: {type: string, maxLength: 131072, writeOnly: true}
+    form: {group: Basics, level: advanced, widget: files}
   workers:
     type: array
     title: Workers
@@ -63,7 +73,7 @@ properties:
   cron:
     type: array
     title: Scheduled commands
-    description: They run with the app's image, variables and size. A run never overlaps the previous one.
+    description: They run with the app's image, variables and size. A scheduled run never overlaps the previous one.
     maxItems: 20
     examples: [[{name: cleanup, schedule: 0 3 * * *, command: python manage.py clearsessions}]]
     items:

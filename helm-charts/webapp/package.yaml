@@ -16,11 +16,12 @@ creates:
   - 1 Deployment for the web process and 1 for each worker, each with a PodDisruptionBudget and a NetworkPolicy
   - 1 CronJob for each scheduled command, and 1 Job while the release command runs
   - 2 Services and, if enabled, 1 Ingress and 1 HorizontalPodAutoscaler
-  - 2 Secrets, one with the app's secrets and one for applications to bind to
+  - 2 Secrets, one with the app's secrets and one for applications to bind to, and a third for configuration files
   - If enabled, 1 volume, which is kept when the service is uninstalled
   - With metrics or scale to zero, 1 Deployment of routers, whose Role reads the app's endpoints and may scale it
 build: {}
 oneOff: true
+runs: {commands: cron}
 scaling:
   - {component: server, title: Replicas, path: replicas, minimum: 1, maximum: 100, out: free, in: free, when: {path: autoscaling.enabled, equals: false}}
 guards:
@@ -65,7 +66,7 @@ endpoints:
   - {name: http, service: "{fullname}", port: 80, scope: inside, protocol: http}
 pages:
   - {name: app, title: App, endpoint: http}
-domain: {host: ingress.host, enabled: ingress.enabled, tls: ingress.tls, annotations: ingress.annotations, gateway: ingress.gateway, signIn: none}
+domain: {host: ingress.host, enabled: ingress.enabled, tls: ingress.tls, annotations: ingress.annotations, gateway: ingress.gateway}
 snippets:
   - {id: curl, title: curl, language: shell, text: "curl http://{host}:{port}/"}
 notes: >-

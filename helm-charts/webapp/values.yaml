@@ -1,7 +1,7 @@
 # Web app: every value that has a default. The defaults are those of the small plan.
 
 source:                        # what the portal builds; with Helm alone, set image
-  git: {url: "", ref: "", username: "", token: "", secret: ""}
+  git: {url: "", ref: "", username: "", token: "", sshKey: "", hostKey: "", secret: ""}
   upload: ""
   files: {}
   folder: ""
@@ -30,6 +30,7 @@ cron: []                       # {name, schedule, command, timeZone, timeoutSeco
 
 env: {}
 secrets: {}
+configFiles: {}                # texts by their absolute paths
 bindings: {database: "", cache: "", objectStore: "", kafka: "", cassandra: "", spark: "", tableStore: "", mlflow: "", model: "", llm: "", app: ""}
 
 persistence: {enabled: false, path: /data, size: 5Gi, storageClass: ""}   # a volume of the web process

@@ -13,7 +13,7 @@ from django.conf import settings
 from anywhere.clusters.gateways import Gateways, open_cluster
 from anywhere.kubernetes.errors import GatewayError
 from anywhere.kubernetes.gateway import Object, Ref
-from anywhere.kubernetes.objects import kind_of, name_of, text_at
+from anywhere.kubernetes.objects import kind_of, name_of
 from anywhere.operations.api.changes import in_thread
 from services.consoles import errors, rules
 from services.core.live.pods import LogTarget
@@ -67,13 +67,10 @@ def _running(target: LogTarget, job: Ref, waited: float) -> Container | None:
     """Return the container once it runs; raise when the cluster holds it up for too long."""
     with open_cluster(target.access) as gateways:
         pod = cluster_jobs.last_pod(gateways.kubernetes, job)
-        states = cluster_jobs.states(pod).values()
-        why = next((text_at(state, "waiting", "message") for state in states), "")
-        if not pod and waited > REFUSED_SECONDS:
-            why = cluster_jobs.why_no_pod(gateways.kubernetes, job)
-    if any("terminated" in state for state in states):
+        why = cluster_jobs.refusal_of(gateways.kubernetes, job, pod) if waited > REFUSED_SECONDS else ""
+    if any("terminated" in state for state in cluster_jobs.states(pod).values()):
         raise errors.no_one_off("Its pod ended at once. The image needs sh, sleep and grep.")
-    if (why and waited > REFUSED_SECONDS) or waited > START_SECONDS:
+    if why or waited > START_SECONDS:
         raise errors.no_one_off(why or f"Its pod has not started within {START_SECONDS // 60} minutes.")
     found = containers_of(pod, datetime.now(UTC)) if pod else []
     own = pod["spec"]["containers"][0]["name"] if pod else ""

@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from collections.abc import Sequence
+
 from anywhere.lib.errors import ConflictFault, NotFoundFault
 
 
@@ -12,8 +14,15 @@ class NotAJob(ConflictFault):
     title = "This service has no runs"
 
 
+class CommandUnknown(ConflictFault):
+    """A run of an app names one of its scheduled commands, and a run of a job names none."""
+
+    code = "runs.unknown_command"
+    title = "Choose a scheduled command"
+
+
 class RunInProgress(ConflictFault):
-    """A run is started on request only while no other is under way."""
+    """A run is started on request only while no other of the job or command is under way."""
 
     code = "runs.in_progress"
     title = "A run is in progress"
@@ -36,6 +45,11 @@ class RunNotFound(NotFoundFault):
 def not_a_job(name: str, *, after_upgrade: bool) -> NotAJob:
     """Return the error for a service without runs; `after_upgrade` says that a newer version has them."""
     return NotAJob(f"Upgrade {name} to the newest version first." if after_upgrade else f"{name} is not a job.")
+
+
+def unknown_command(name: str, commands: Sequence[str]) -> CommandUnknown:
+    """Return the error that lists the commands to choose from."""
+    return CommandUnknown(f"{name} has {'these: ' + ', '.join(commands) if commands else 'no scheduled commands'}.")
 
 
 def in_progress(number: int) -> RunInProgress:

@@ -17,7 +17,9 @@ def refresh(service: Service, log_of: int | None = None) -> str:
     """Update the runs, and the log of one; return why the cluster could not be read, or "" if it could."""
     if service.state == ServiceState.UNINSTALLED:
         ended = (service.operation and service.operation.finished_at) or timezone.now()
-        selectors.unfinished(service).update(state=rules.STOPPED, message="The job was uninstalled.", finished_at=ended)
+        selectors.unfinished(service).update(
+            state=rules.STOPPED, message="The service was uninstalled.", finished_at=ended
+        )
         selectors.runs_of(service).filter(is_log_final=False).update(is_log_final=True)
     if not service.is_installed or not selectors.has_runs(service):
         return ""

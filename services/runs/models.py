@@ -18,6 +18,7 @@ class JobRun(Row):
     number = models.PositiveIntegerField()
     name = models.CharField(max_length=63, blank=True)
     uid = models.CharField(max_length=64, blank=True)
+    command = models.CharField(max_length=63, blank=True, default="", db_default="")  # an app's scheduled command
     trigger = models.CharField(max_length=10)
     reason = models.CharField(max_length=200, blank=True)
     requested_by = models.ForeignKey("accounts.User", null=True, on_delete=models.SET_NULL, related_name="+")

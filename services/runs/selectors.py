@@ -7,9 +7,10 @@ from datetime import datetime
 from zoneinfo import ZoneInfoNotFoundError
 
 from cronsim import CronSimError
-from django.db.models import Max, QuerySet
+from django.db.models import Max, Q, QuerySet
 
-from catalog.rules.values import find
+from anywhere.kubernetes.objects import mappings_at, text_at
+from catalog.rules.values import find, keys_of
 from services.core.models import Service, ServiceState
 from services.core.selectors.effective_values import applied_values
 from services.policies.rules import cron
@@ -19,8 +20,9 @@ from services.runs.models import JobRun
 
 @dataclass(frozen=True)
 class RunSchedule:
-    """When a job runs by itself."""
+    """When a job runs by itself, or the command `name` of an app."""
 
+    name: str
     cron: str
     time_zone: str
     text: str
@@ -32,10 +34,13 @@ def has_runs(service: Service) -> bool:
     return "runs" in service.version.definition
 
 
-def jobs() -> QuerySet[Service]:
-    """Return the services with runs, except on clusters that are known to be unreachable."""
+def recorded() -> QuerySet[Service]:
+    """Return the jobs and the apps that have a CronJob, except on clusters that are known to be unreachable."""
     present = Service.objects.filter(state=ServiceState.PRESENT, version__definition__has_key="runs")
-    return present.exclude(cluster__reachable=False)
+    may_run = ~Q(version__definition__runs__has_key="commands") | Q(
+        objects_seen__others__contains=[{"kind": "CronJob"}]
+    )
+    return present.filter(may_run).exclude(cluster__reachable=False)
 
 
 def runs_of(service: Service) -> QuerySet[JobRun]:
@@ -64,11 +69,22 @@ def schedule_of(service: Service, now: datetime) -> RunSchedule | None:
     """Return the schedule that was last applied; None without one."""
     paths, values = service.version.definition.get("runs") or {}, applied_values(service)
     expression, zone = (str(find(values, paths[key], "") or "") if key in paths else "" for key in ("cron", "timeZone"))
-    if not expression or not service.is_installed:
-        return None
-    zone = zone or "UTC"
+    return _schedule(service, "", expression, zone or "UTC", now) if expression and service.is_installed else None
+
+
+def commands_of(service: Service, now: datetime) -> list[RunSchedule]:
+    """Return the scheduled commands that were last applied."""
+    path = (service.version.definition.get("runs") or {}).get("commands")
+    entries = mappings_at(applied_values(service), *keys_of(path)) if path and service.is_installed else []
+    return [
+        _schedule(service, text_at(one, "name"), text_at(one, "schedule"), text_at(one, "timeZone") or "UTC", now)
+        for one in entries
+    ]
+
+
+def _schedule(service: Service, name: str, expression: str, zone: str, now: datetime) -> RunSchedule:
     try:
         coming = [] if service.suspension else cron.next_runs(expression, zone, now, 1)
-        return RunSchedule(expression, zone, cron.in_words(expression), next(iter(coming), None))
+        return RunSchedule(name, expression, zone, cron.in_words(expression), next(iter(coming), None))
     except (CronSimError, ValueError, OSError, ZoneInfoNotFoundError):  # Kubernetes knows more forms, such as @daily
-        return RunSchedule(expression, zone, expression)
+        return RunSchedule(name, expression, zone, expression)

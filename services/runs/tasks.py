@@ -22,14 +22,14 @@ CLUSTER_SECONDS = 60
 @shared_task(name="runs.sweep", ignore_result=True, expires=15)
 def sweep_runs() -> None:
     """Queue one task for each cluster with jobs, so that a slow one delays no other."""
-    backlog.add(record_runs, selectors.jobs().values_list("organization", "cluster").distinct(), spread_seconds=10)
+    backlog.add(record_runs, selectors.recorded().values_list("organization", "cluster").distinct(), spread_seconds=10)
 
 
 @shared_task(name="runs.record")
 def record_runs(cluster: str) -> None:
     """Save the runs and logs of a cluster's jobs; in random order, since the time may not suffice for all."""
     ends = time.monotonic() + CLUSTER_SECONDS
-    for service in selectors.jobs().filter(cluster=UUID(cluster)).prefetch_related("cluster").order_by("?"):
+    for service in selectors.recorded().filter(cluster=UUID(cluster)).prefetch_related("cluster").order_by("?"):
         if time.monotonic() > ends:
             return
         try:

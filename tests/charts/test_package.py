@@ -33,6 +33,7 @@ WIDGETS = {
     "code",
     "bindingRef",
     "variables",
+    "files",
 }
 MONITORING = json.loads((REPOSITORY / "catalog/rules/monitoring.schema.json").read_text())
 

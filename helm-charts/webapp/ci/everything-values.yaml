@@ -4,6 +4,7 @@ workers: [{name: mail, replicas: 2, command: python worker.py}]
 cron: [{name: cleanup, schedule: 0 3 * * *, timeZone: Europe/Berlin, command: python cleanup.py}]
 env: {LOG_LEVEL: info, WORKERS: 2}
 secrets: {SECRET_KEY: only-an-example}
+configFiles: {/etc/shop/config.toml: "token = \"only-an-example-too\"\n"}
 bindings: {database: orders-binding, objectStore: files-binding, reports: reports-binding}
 health: {path: /healthz}
 autoscaling: {enabled: true, minimum: 2}

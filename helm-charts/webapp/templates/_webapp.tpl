@@ -42,7 +42,7 @@ signals their process group, and as the container's first process stays until al
 
 {{/*
 The pod spec of a process. It ends inside its container, to which the caller may add. Takes (dict "context" $ "name" "web" "command" …),
-"secret" for another Secret than NAME-env, and "volume" for the path of the volume.
+"secret" and "files" for other Secrets than NAME-env and NAME-files, and "volume" for the path of the volume.
 */}}
 {{- define "webapp.pod" -}}
 {{- $root := .context -}}
@@ -68,6 +68,9 @@ volumes:
   {{- if .volume }}
   - {name: data, persistentVolumeClaim: {claimName: {{ include "common.fullname" $root }}-data}}
   {{- end }}
+  {{- if $values.configFiles }}
+  - {name: config-files, secret: {secretName: {{ .files | default (include "common.componentName" (dict "context" $root "component" "files")) }}}}
+  {{- end }}
   {{- include "common.bindingVolumes" $part | nindent 2 }}
 containers:
   - name: {{ quote .name }}
@@ -90,17 +93,69 @@ containers:
       {{- with .volume }}
       - {name: data, mountPath: {{ quote . }}}
       {{- end }}
+      {{- range $path, $_ := $values.configFiles }}
+      - {name: config-files, mountPath: {{ quote $path }}, subPath: {{ include "webapp.fileKey" $path }}, readOnly: true}
+      {{- end }}
       {{- include "common.bindingMounts" $part | nindent 6 }}
+{{- end }}
+
+{{/* The key of a configuration file in its Secret. Takes the path. */}}
+{{- define "webapp.fileKey" -}}
+file-{{ sha256sum . | trunc 16 }}
+{{- end }}
+
+{{/* The Secret with the configuration files. Takes a component, with "annotations" for the copy that a hook reads. */}}
+{{- define "webapp.filesSecret" -}}
+apiVersion: v1
+kind: Secret
+metadata:
+  {{- include "common.componentMetadata" . | nindent 2 }}
+  {{- with .annotations }}
+  annotations:
+    {{- toYaml . | nindent 4 }}
+  {{- end }}
+type: Opaque
+data:
+  {{- range $path, $text := .context.Values.configFiles }}
+  {{ include "webapp.fileKey" $path }}: {{ b64enc $text | quote }}
+  {{- end }}
+{{- end }}
+
+{{/* The annotations that restart a pod when a secret or a configuration file changes. */}}
+{{- define "webapp.checksums" -}}
+{{ include "common.environmentChecksum" . }}
+{{- with .Values.configFiles }}
+checksum/files: {{ include "common.checksum" (toJson .) }}
+{{- end }}
 {{- end }}
 
 {{/* Identifies what a release command runs with. */}}
 {{- define "webapp.released" -}}
-{{- list (include "webapp.image" .) .Values.release.command .Values.env .Values.secrets .Values.bindings | toJson | sha256sum | trunc 10 -}}
+{{- $inputs := list (include "webapp.image" .) .Values.release.command .Values.env .Values.secrets .Values.bindings -}}
+{{- with .Values.configFiles }}{{ $inputs = append $inputs . }}{{ end -}}
+{{- toJson $inputs | sha256sum | trunc 10 -}}
+{{- end }}
+
+{{/* Helm's record of a release holds the files up to three times, and may have 1 MiB. */}}
+{{- define "webapp.refuseFiles" -}}
+{{- $files := .Values.configFiles | default dict -}}
+{{- $mounts := concat (keys $files) (list "/tmp/") -}}
+{{- if .Values.persistence.enabled }}{{ $mounts = append $mounts (print .Values.persistence.path "/") }}{{ end -}}
+{{- $bytes := 0 -}}
+{{- range $path, $text := $files -}}
+{{- $bytes = add $bytes (len $text) -}}
+{{- if regexMatch "^/(bindings|dev|proc|sys)(/|$)" $path }}{{ fail (printf "\n\nThe configuration file %s is in a folder that the cluster fills. Choose another path.\n" $path) }}{{ end -}}
+{{- range $mounts -}}
+{{- if hasPrefix (print $path "/") . }}{{ fail (printf "\n\nThe configuration file %s has the path of a folder. Add the name of the file.\n" $path) }}{{ end -}}
+{{- end -}}
+{{- end -}}
+{{- if gt $bytes 131072 }}{{ fail (printf "\n\nThe configuration files have %d KiB, and may have 128 KiB in all. Put larger files into the image.\n" (div (add $bytes 1023) 1024)) }}{{ end -}}
 {{- end }}
 
 {{- define "webapp.refuse" -}}
 {{- include "common.refuseMove" (dict "context" . "kind" "Deployment") -}}
 {{- include "common.refuseEnvironment" . -}}
+{{- include "webapp.refuseFiles" . -}}
 {{- $awaitsBuild := include "webapp.awaitsBuild" . -}}
 {{- if not (or $awaitsBuild .Values.built.image) -}}
 {{- if not .Values.image.repository }}{{ fail "\n\nThere is nothing to run. Set source.git.url to a repository, or image.repository to an image.\n" }}{{ end -}}

@@ -8,6 +8,10 @@
 {{ include "common.headlessService" (dict "context" . "ports" (dict "http" 80) "ready" true) }}
 ---
 {{ include "common.environmentSecret" $part }}
+{{- if .Values.configFiles }}
+---
+{{ include "webapp.filesSecret" (dict "context" . "component" "files") }}
+{{- end }}
 ---
 {{ include "common.binding" (dict "context" . "type" "http" "entries" (dict "host" (include "common.host" .) "port" "80" "uri" (printf "http://%s" (include "common.host" .)))) }}
 ---

@@ -1,5 +1,6 @@
 {{- $part := dict "context" . "component" "release" -}}
-{{- $process := dict "context" . "name" "release" "command" .Values.release.command "secret" (include "common.componentName" $part) -}}
+{{- $files := dict "context" . "component" "release-files" -}}
+{{- $process := dict "context" . "name" "release" "command" .Values.release.command "secret" (include "common.componentName" $part) "files" (include "common.componentName" $files) -}}
 {{- $isDue := include "webapp.command" $process -}}
 {{- /* ReplicaSets keep the annotations of their Deployment. A version that has one was released before: this is scaling or a rollback. */ -}}
 {{- if and $isDue .Release.IsUpgrade -}}
@@ -10,7 +11,12 @@
 {{- end -}}
 {{- if $isDue -}}
 {{- $hook := dict "helm.sh/hook" "pre-install,pre-upgrade" "helm.sh/hook-delete-policy" "before-hook-creation,hook-succeeded" -}}
-{{ include "common.environmentSecret" (dict "context" . "name" $process.secret "annotations" (merge (dict "helm.sh/hook-weight" "-1") $hook)) }}
+{{- $early := merge (dict "helm.sh/hook-weight" "-1") $hook -}}
+{{ include "common.environmentSecret" (dict "context" . "name" $process.secret "annotations" $early) }}
+{{- if .Values.configFiles }}
+---
+{{ include "webapp.filesSecret" (set $files "annotations" $early) }}
+{{- end }}
 ---
 apiVersion: batch/v1
 kind: Job

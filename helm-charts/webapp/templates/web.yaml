@@ -47,7 +47,7 @@ spec:
         anywhere/entry: "true"
         {{- end }}
       annotations:
-        {{- include "common.environmentChecksum" . | nindent 8 }}
+        {{- include "webapp.checksums" . | nindent 8 }}
     spec:
       {{- include "common.spread" $part | nindent 6 }}
       {{- include "webapp.pod" (dict "context" . "name" "web" "command" .Values.command "volume" (and .Values.persistence.enabled .Values.persistence.path)) | nindent 6 }}

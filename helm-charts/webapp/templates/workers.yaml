@@ -19,7 +19,7 @@ spec:
       labels:
         {{- include "common.selector" $part | nindent 8 }}
       annotations:
-        {{- include "common.environmentChecksum" $ | nindent 8 }}
+        {{- include "webapp.checksums" $ | nindent 8 }}
     spec:
       {{- include "common.spread" $part | nindent 6 }}
       {{- include "webapp.pod" (merge (dict "context" $) .) | nindent 6 }}

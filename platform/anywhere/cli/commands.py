@@ -57,7 +57,7 @@ COMMANDS = {
     "copies": ("services.copies.app", "Run a service without volumes on several clusters."),
     "policies": ("services.policies.app", "Let the portal act on services by itself."),
     "healing": ("services.healing.app", "Find and repair what was changed by hand or is stuck."),
-    "runs": ("apps.runs.app", "Run a job now, and read its run history."),
+    "runs": ("apps.runs.app", "Run a job or an app's cron entry now, and read the run history."),
     "models": ("apps.model_versions.app", "Approve and promote the versions of a model, and see their drift."),
     "backups": ("data.backups.app", "Back services up, verify the backups and restore them."),
     "backups storage": ("data.backup_storage.app", "Where the organization's backups go."),

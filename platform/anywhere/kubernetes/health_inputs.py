@@ -10,7 +10,7 @@ from collections.abc import Callable, Mapping
 from functools import lru_cache
 from typing import Any
 
-from anywhere.kubernetes.health.jobs import RUN_LABEL
+from anywhere.kubernetes.health.jobs import COMMAND_LABEL, RUN_LABEL
 from anywhere.kubernetes.health.pods import restarted_without_probe
 from anywhere.kubernetes.health.workloads import SLEEP_ANNOTATION
 from anywhere.kubernetes.objects import is_running_and_ready, mapping_at
@@ -21,7 +21,7 @@ Trim = Callable[[Mapping[str, Any]], Kept]
 MAX_MESSAGE = 1000
 RESUME_ANNOTATION = "anywhere/resume"  # on each workload of a suspended service: what its spec had before
 ROLE_SUFFIXES = ("role", "Role")  # of the labels that a package may name in `role`
-_LABELS = ("pod-template-hash", "controller-revision-hash", "app.kubernetes.io/component", RUN_LABEL)
+_LABELS = ("pod-template-hash", "controller-revision-hash", "app.kubernetes.io/component", RUN_LABEL, COMMAND_LABEL)
 
 
 def _intern(value: Any) -> Any:

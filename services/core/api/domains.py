@@ -9,14 +9,13 @@ from drf_spectacular.utils import extend_schema
 from rest_framework import serializers
 from rest_framework.response import Response
 
-from anywhere.lib.api.serializers import In, Out
+from anywhere.lib.api.serializers import DNS_LABEL, In, Out
 from anywhere.lib.api.views import ApiRequest, ApiView
 from services.core import access
 from services.core.live.gateways import gateways
 from services.core.live.issuers import issuers
 
 KINDS = ["ClusterIssuer", "Issuer"]
-_LABEL = "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
 _NOT_A_DOMAIN = "Enter a domain name such as notes.example.org, without https:// and without a path."
 
 
@@ -27,13 +26,13 @@ class DomainIn(In):
     """
 
     host = serializers.RegexField(
-        rf"^(?=.*[a-z]){_LABEL}(\.{_LABEL})*$", max_length=253, error_messages={"invalid": _NOT_A_DOMAIN}
+        rf"^(?=.*[a-z]){DNS_LABEL}(\.{DNS_LABEL})*$", max_length=253, error_messages={"invalid": _NOT_A_DOMAIN}
     )
     issuer = serializers.CharField(required=False, allow_blank=True, max_length=253)
     issuer_kind = serializers.ChoiceField(KINDS, default="ClusterIssuer")
     tls_secret = serializers.CharField(required=False, allow_blank=True, max_length=253)
     gateway = serializers.RegexField(
-        rf"^{_LABEL}/{_LABEL}(\.{_LABEL})*$", required=False, allow_blank=True, max_length=317,
+        rf"^{DNS_LABEL}/{DNS_LABEL}(\.{DNS_LABEL})*$", required=False, allow_blank=True, max_length=317,
         error_messages={"invalid": "Enter a namespace and a name, such as infra/web."},
     )  # fmt: skip
 

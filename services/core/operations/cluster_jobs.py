@@ -68,7 +68,7 @@ def log(kubernetes: KubernetesGateway, pod: Object, container: str, tail: int) -
         return []
 
 
-def why_no_pod(kubernetes: KubernetesGateway, job: Ref) -> str:
+def _why_no_pod(kubernetes: KubernetesGateway, job: Ref) -> str:
     """Return the cluster's refusal of a Job's pod, if there is one."""
     events = []
     with suppress(Forbidden):
@@ -76,6 +76,12 @@ def why_no_pod(kubernetes: KubernetesGateway, job: Ref) -> str:
         events = kubernetes.list(kinds.collection("Event"), job.namespace, field_selector=selector)
     refusals = (one for one in events_about(events, "Job", job.name) if one.get("reason") == "FailedCreate")
     return text_at(next(refusals, {}), "message")
+
+
+def refusal_of(kubernetes: KubernetesGateway, job: Ref, pod: Object) -> str:
+    """Return why the cluster does not create a Job's pod, or does not start a container of it; "" if it does."""
+    waiting = (text_at(state, "waiting", "message") for state in states(pod).values())
+    return next(filter(None, waiting), "") if pod else _why_no_pod(kubernetes, job)
 
 
 class JobWait:
@@ -92,8 +98,7 @@ class JobWait:
         A refusal of the pod or of a container is borne for `patience` seconds, any other delay for START_SECONDS.
         """
         now, containers = self.run.clock.now(), states(pod).values()
-        waiting = next(filter(None, (text_at(state, "waiting", "message") for state in containers)), "")
-        refusal = waiting if pod else why_no_pod(self.kubernetes, self.job)
+        refusal = refusal_of(self.kubernetes, self.job, pod)
         if not refusal or self._refused_since is None:
             self._refused_since = now
         message = refusal or text_at(condition(pod, "PodScheduled"), "message")

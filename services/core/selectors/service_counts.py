@@ -41,7 +41,7 @@ def totals(organization: Organization) -> dict[str, list[dict[str, Any]]]:
             references.short(row.provider.slug, row.name, row.title)
             | {"category": row.category, "is_job": bool(row.is_job), "counts": of_package[row.pk]}
             for row in packages.only("name", "title", "category", "provider__slug").annotate(
-                is_job=Q(latest__definition__has_key="runs")
+                is_job=Q(latest__definition__has_key="runs") & ~Q(latest__definition__runs__has_key="commands")
             )[:MAX_ROWS]
         ],
         "namespaces": [{"name": row["namespace"], "services": row["n"]} for row in namespaces],

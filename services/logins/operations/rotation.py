@@ -15,6 +15,7 @@ from anywhere.operations.errors import CheckAgain, OperationFailed
 from anywhere.operations.models import Operation
 from anywhere.operations.registry import handler
 from anywhere.operations.run import Run
+from catalog.rules.definition import is_job
 from services.core.actions.service_requests import request_patch, request_restart
 from services.core.errors import CommandRefused
 from services.core.models import Service
@@ -90,7 +91,7 @@ def _change(run: Run, step: str, patch: Callable[[Service], rules.Patch]) -> Non
 
 def _restart_apps(run: Run, apps: list[Service]) -> None:
     """Restart one service after the other. After a leak, one that fails does not keep the former password alive."""
-    steps = {f"restart-{app.pk.hex[-12:]}": app for app in apps if "runs" not in app.version.definition}
+    steps = {f"restart-{app.pk.hex[-12:]}": app for app in apps if not is_job(app.version.definition)}
     run.insert_steps([(step, f"Restart {app.name}") for step, app in steps.items()], before="drain")
     run.extend_deadline(900 * len(steps), "restarts")
     for step, app in steps.items():

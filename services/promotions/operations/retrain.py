@@ -8,11 +8,11 @@ from datetime import datetime
 from anywhere.accounts.actions import write_audit
 from anywhere.kubernetes.health.sentences import join_names
 from anywhere.lib.errors import AppError
+from catalog.rules.definition import is_job
 from services.core.models import Service
 from services.promotions import errors, selectors
 from services.promotions.rules.retraining import why_not_now
 from services.runs.actions import request_run
-from services.runs.selectors import has_runs
 
 
 def consider(service: Service, drifting: Sequence[str], now: datetime, is_paused: bool) -> str:
@@ -21,7 +21,7 @@ def consider(service: Service, drifting: Sequence[str], now: datetime, is_paused
     if not settings["job"]:
         return ""
     job = selectors.job_of(service, settings["job"])
-    if job is None or not has_runs(job):
+    if job is None or not is_job(job.version.definition):
         return f"This cluster has no job {settings['job']}, or several. Correct promotion.retraining.job."
     if not drifting:
         return ""

@@ -1,11 +1,11 @@
-"""The API endpoints for the runs of a job."""
+"""The API endpoints for the runs of a job, and of an app's scheduled commands."""
 
 from __future__ import annotations
 
 from uuid import UUID
 
 from django.utils import timezone
-from drf_spectacular.utils import extend_schema
+from drf_spectacular.utils import OpenApiParameter, extend_schema
 from rest_framework import serializers
 from rest_framework.response import Response
 
@@ -16,6 +16,7 @@ from services.core.access import get_service
 from services.runs import actions, live, rules, selectors
 
 PROBLEM_HELP = "Why the cluster could not be read; the rest is then what was last saved."
+COMMAND = OpenApiParameter("command", str, description="Only the runs of this scheduled command of an app.")
 
 
 class JobRunOut(Out):
@@ -23,6 +24,7 @@ class JobRunOut(Out):
 
     number = serializers.IntegerField()
     name = serializers.CharField(allow_blank=True, help_text="Of its Job in the cluster.")
+    command = serializers.CharField(allow_blank=True, help_text="The name of an app's scheduled command.")
     trigger = serializers.ChoiceField(choices=rules.TRIGGERS, help_text="`change` includes the install.")
     reason = serializers.CharField(allow_blank=True, help_text="Why it was requested.")
     requested_by = serializers.EmailField(source="requested_by.email", default=None, allow_null=True)
@@ -41,11 +43,18 @@ class RunScheduleOut(Out):
     next_at = serializers.DateTimeField(allow_null=True)
 
 
+class ScheduledCommandOut(RunScheduleOut):
+    """A scheduled command of an app."""
+
+    name = serializers.CharField()
+
+
 class JobRunsOut(Out):
     """The last 100 runs, newest first."""
 
     runs = JobRunOut(many=True)
     schedule = RunScheduleOut(allow_null=True)
+    commands = ScheduledCommandOut(many=True)
     problem = serializers.CharField(allow_blank=True, help_text=PROBLEM_HELP)
 
 
@@ -75,25 +84,31 @@ class StartRunIn(In):
     """`reason` is shown in the run history."""
 
     reason = serializers.CharField(max_length=200, default="", allow_blank=True)
+    command = serializers.CharField(
+        max_length=63, required=False, allow_blank=True, help_text="Which scheduled command, if an app has several."
+    )
 
 
 class ServiceRuns(ApiView):
-    """The run history of a job."""
+    """The run history of a job or an app."""
 
-    @extend_schema(operation_id="services_runs", responses=JobRunsOut)
+    @extend_schema(operation_id="services_runs", parameters=[COMMAND], responses=JobRunsOut)
     def get(self, request: ApiRequest, id: UUID) -> Response:
-        """Return its runs and its schedule; a service that is not a job has neither."""
+        """Return its runs, with the schedule of a job or the scheduled commands of an app."""
         service = get_service(request.user, id)
-        problem, schedule = live.refresh(service), selectors.schedule_of(service, timezone.now())
-        runs = selectors.runs_of(service).select_related("requested_by")[: rules.KEPT_RUNS]
-        return self.show(JobRunsOut, {"runs": runs, "schedule": schedule, "problem": problem})
+        problem, now = live.refresh(service), timezone.now()
+        runs = selectors.runs_of(service).select_related("requested_by")
+        if command := request.query_params.get("command"):
+            runs = runs.filter(command=command)
+        planned = {"schedule": selectors.schedule_of(service, now), "commands": selectors.commands_of(service, now)}
+        return self.show(JobRunsOut, {"runs": runs[: rules.KEPT_RUNS], "problem": problem, **planned})
 
     @extend_schema(operation_id="services_start_run", request=StartRunIn, responses={202: OperationOut})
     def post(self, request: ApiRequest, id: UUID) -> Response:
-        """Run the job now. The operation ends once the run is created, and its result has the run's `number`."""
+        """Start a run now. The operation ends once the run is created, and its result has the run's `number`."""
         service, body = get_service(request.user, id, to="operate"), self.read(StartRunIn)
         live.refresh(service)
-        return self.accepted(OperationOut(actions.request_run(service, request.user, body["reason"]).operation).data)
+        return self.accepted(OperationOut(actions.request_run(service, request.user, **body).operation).data)
 
 
 class ServiceRun(ApiView):

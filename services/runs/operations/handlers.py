@@ -9,6 +9,7 @@ from django.utils import timezone
 from anywhere.clusters.gateways import Gateways
 from anywhere.kubernetes.errors import GatewayError
 from anywhere.kubernetes.gateway import Ref
+from anywhere.kubernetes.health.jobs import command_of
 from anywhere.kubernetes.health_inputs import RESUME_ANNOTATION
 from anywhere.kubernetes.objects import name_of
 from anywhere.operations.registry import handler
@@ -34,11 +35,12 @@ def start_run(run: Run) -> None:
 
 
 def _create_job(run: Run, gateways: Gateways, service: Service, job_run: JobRun) -> None:
-    if other := selectors.unfinished(service).exclude(pk=job_run.pk).first():
+    if other := selectors.unfinished(service).filter(command=job_run.command).exclude(pk=job_run.pk).first():
         raise errors.in_progress(other.number)
-    cron_job = next(iter(history.labelled(gateways.kubernetes, service, "CronJob")), None)
+    cron_jobs = history.labelled(gateways.kubernetes, service, "CronJob")
+    cron_job = next((one for one in cron_jobs if command_of(one) == job_run.command), None)
     if cron_job is None:
-        raise failures.no_template(service.name)
+        raise failures.no_template(job_run.command or service.name)
     ownership.check_object(gateways, service, cron_job, run.operation.kind)
     # Digits, as a scheduled Job has, so that plots and alert rules find its pods.
     job_run.name = f"{name_of(cron_job)}-{job_run.pk.int % 10**10:010}"
@@ -87,6 +89,8 @@ def _delete_failed_jobs(gateways: Gateways, service: Service) -> None:
     runs = selectors.runs_of(service)
     for job in history.labelled(gateways.kubernetes, service, "Job"):
         if failed := runs.filter(uid=job["metadata"]["uid"], state=rules.FAILED).first():
-            is_made_up_for = runs.filter(state=rules.SUCCEEDED, number__gt=failed.number).exists()
+            is_made_up_for = runs.filter(
+                command=failed.command, state=rules.SUCCEEDED, number__gt=failed.number
+            ).exists()
             if is_made_up_for != (failed.trigger == rules.CHANGE):
                 ownership.delete_exactly(gateways.kubernetes, Ref.of(job), failed.uid)

@@ -11,7 +11,7 @@ from django.utils import timezone
 from anywhere.clusters.gateways import Gateways
 from anywhere.kubernetes import kinds
 from anywhere.kubernetes.gateway import KubernetesGateway, Object
-from anywhere.kubernetes.health.jobs import RUN_LABEL
+from anywhere.kubernetes.health.jobs import RUN_LABEL, command_of
 from anywhere.kubernetes.objects import name_of, text_at
 from anywhere.lib import redact
 from anywhere.lib.times import parse_time
@@ -39,7 +39,7 @@ def pods_of(kubernetes: KubernetesGateway, service: Service, uid: str) -> list[O
 
 
 def update(gateways: Gateways, service: Service) -> None:
-    """Add the runs that are new, update the unfinished ones, and forget the oldest."""
+    """Add the runs that are new, update the unfinished ones, and forget the oldest of each command."""
     # Read before the Jobs: a run that starts in between must not count as deleted.
     expected = list(selectors.unfinished(service).exclude(operation__state__in=ACTIVE))
     jobs = {job["metadata"]["uid"]: job for job in labelled(gateways.kubernetes, service, "Job")}
@@ -56,8 +56,9 @@ def update(gateways: Gateways, service: Service) -> None:
             _save_status(job_run, status)
         for job_run in set(expected) - set(seen):
             _save_status(job_run, _status_without_job(job_run))
-        old = selectors.runs_of(service).filter(number__lt=selectors.next_number(service) - rules.KEPT_RUNS)
-        old.exclude(uid__in=jobs).delete()
+        for command in {job_run.command for job_run in (*seen, *expected)}:
+            runs = selectors.runs_of(service).filter(command=command)
+            runs.exclude(pk__in=runs.values("pk")[: rules.KEPT_RUNS]).exclude(uid__in=jobs).delete()
 
 
 def _read_status(kubernetes: KubernetesGateway, service: Service, job: Object) -> RunStatus:
@@ -73,7 +74,7 @@ def _run_of(service: Service, job: Object) -> JobRun:
     runs, uid = selectors.runs_of(service), job["metadata"]["uid"]
     runs.filter(name=name_of(job), uid="").update(uid=uid)
     return runs.filter(uid=uid).first() or JobRun.objects.create(
-        service=service, number=selectors.next_number(service), name=name_of(job), uid=uid,
+        service=service, number=selectors.next_number(service), name=name_of(job), uid=uid, command=command_of(job),
         trigger=rules.trigger_of(job), started_at=parse_time(rules.created_at(job)) or timezone.now(),
     )  # fmt: skip
 

@@ -16,6 +16,7 @@ from catalog.charts import bundled, cache, reading
 from catalog.errors import ChartDamaged, InvalidPackage, PackageNameTaken, VersionExists
 from catalog.models import Archive, Package, Version
 from catalog.publishing.actions import publish_archive, publish_bundled, publish_bundled_stacks
+from catalog.rules.definition import is_job
 from catalog.rules.packing import digest
 from catalog.rules.type_warnings import type_warnings
 from catalog.rules.validation import problems
@@ -229,7 +230,7 @@ def test_the_bundled_charts_are_published_once_with_what_each_plan_asks_for(char
         assert len(version.plans) >= 3
         assert sum(plan["recommended"] for plan in version.plans) == 1
         assert version.schema["properties"]
-        stays = "runs" not in version.definition  # a job has no lasting pod or secret of its own
+        stays = not is_job(version.definition)  # a job has no lasting pod or secret of its own
         assert all((plan["requests"]["memory"] > 0) is stays for plan in version.plans)
         assert bool(version.secret_paths) is (version.package.name not in ("spark-job", "model-server", "monitoring"))
 

@@ -1,6 +1,13 @@
-"""Variables, one-off commands, a volume and the way back, for an app that a person looks after."""
+"""Variables, files, one-off and scheduled commands, a volume and the way back, for an app that a person looks after."""
 
 from __future__ import annotations
+
+import json
+import os
+import pty
+import select
+import subprocess
+import termios
 
 import httpx2 as httpx
 import pytest
@@ -13,9 +20,23 @@ APP = ("--image", "python:3.13-slim", "--set", "networkPolicy.clients=anywhere")
 
 
 def get(kubectl, namespace: str, app: str, path: str) -> str:
-    pods = ("-n", namespace, "get", "pods", "-l", f"app.kubernetes.io/instance={app}")
+    pods = (
+        "-n",
+        namespace,
+        "get",
+        "pods",
+        "-l",
+        f"app.kubernetes.io/instance={app},app.kubernetes.io/component=server",
+    )
     address = kubectl(*pods, "--sort-by=.metadata.creationTimestamp", "-o", "jsonpath={.items[-1].status.podIP}")
     return httpx.get(f"http://{address}:8080{path}", trust_env=False).text
+
+
+def read_until(terminal: int, text: bytes) -> None:
+    printed = b""
+    while text not in printed:
+        assert select.select([terminal], [], [], 60)[0], printed
+        printed += os.read(terminal, 4096)
 
 
 def test_variables_reach_the_app_and_a_command_runs_when_the_app_does_not(aw, kubectl, name):
@@ -60,3 +81,72 @@ def test_a_volume_outlasts_a_deployment_and_is_restored(aw, kubectl, name):
     assert done(aw, "backups", "drill", name)["counted"] == {f"{name}-data": "1 file"}
     done(aw, "backups", "restore", name, "--as", "again")
     assert get(kubectl, name, "again", "/words") == "b\nc\nc\n"
+
+
+def test_scheduled_commands_have_a_history_and_every_process_has_the_files(aw, kubectl, name, tmp_path):
+    (config := tmp_path / "config").write_text("first of the file\npassword: canary-of-the-file\n")
+    check = "grep 'of the file' /etc/shop/app.conf"
+    values = {
+        "release": {"command": check},
+        "workers": [{"name": "mail", "replicas": 1, "command": f"{check} && sleep 999"}],
+        "cron": [
+            {"name": "often", "schedule": "* * * * *", "command": "cat /etc/shop/app.conf"},
+            {"name": "rare", "schedule": "0 3 29 2 *", "command": "echo looking; grep second /etc/shop/app.conf"},
+        ],
+    }
+    (file := tmp_path / "values.yaml").write_text(json.dumps(values))
+    serve = ("--command", "cd /etc/shop; exec python -m http.server $PORT")
+    done(aw, "deploy", name, *APP, *serve, "-f", str(file), "--file", f"/etc/shop/app.conf={config}")
+    assert get(kubectl, name, name, "/app.conf") == config.read_text()
+
+    assert "often, rare" in aw.json("runs", "start", name, code=4)["error"]["detail"]
+    assert "looking" in aw.run("runs", "start", name, "--cron", "rare", "--wait", code=1)
+    aw.wait_for(lambda: aw.health(name)["verdict"] == "degraded", 30, "the failed run is noticed")
+    assert "cron-rare" in aw.health(name)["reason"]
+    aw.wait_for(lambda: "succeeded" in aw.run("runs", "list", name, "--cron", "often"), 90, "a scheduled run")
+    scheduled = aw.json("runs", "list", name, "--cron", "often")["runs"][-1]
+    log = aw.run("runs", "logs", name, str(scheduled["number"]))
+    assert (scheduled["trigger"], "first of the file" in log, "canary" in log) == ("schedule", True, False)
+    assert aw.health(name)["verdict"] == "degraded", "another command's success does not make up for it"
+
+    config.write_bytes("second of the file: é\r\n".encode())
+    done(aw, "env", "set", name, "--file", f"/etc/shop/app.conf={config}")
+    assert aw.run("run", name, "--", "cat", "/etc/shop/app.conf") == "second of the file: é\n"
+    assert get(kubectl, name, name, "/app.conf") == "second of the file: é\r\n"
+    aw.run("runs", "start", name, "--cron", "rare", "--wait")
+    aw.wait_for(lambda: aw.health(name)["verdict"] == "healthy", 30, "it has recovered")
+    print(aw.run("runs", "list", name))
+    assert [run["state"] for run in aw.json("runs", "list", name, "--cron", "rare")["runs"]] == ["succeeded", "failed"]
+
+
+def test_an_app_is_applied_from_its_export_unchanged_and_has_a_terminal(aw, kubectl, name, tmp_path):
+    (config := tmp_path / "config").write_text("canary-of-the-file\n")
+    (secrets := tmp_path / ".env").write_text("KEY=canary-of-the-key\n")
+    options = ("--env", "VERSION=1.10", "--secrets-file", str(secrets), "--file", f"/uploads/.app.conf={config}")
+    serve = ("--command", "cd /uploads; exec python -m http.server $PORT")
+    done(aw, "deploy", name, *APP, *serve, "--volume", "/uploads", *options)
+    (file := tmp_path / "app.yaml").write_text(aw.run("services", "export", name, "--to", "anywhere"))
+    assert "canary" not in file.read_text() and "/uploads/.app.conf" in file.read_text()
+    pods = ("-n", name, "get", "pods", "-l", "app.kubernetes.io/component=server", "-o", "name")
+    before = kubectl(*pods)
+    aw.run("diff", "-f", str(file))
+    aw.run("apply", "-f", str(file), "--wait")
+    assert (len(aw.json("services", "history", name)), kubectl(*pods)) == (1, before)
+    assert get(kubectl, name, name, "/.app.conf") == "canary-of-the-file\n"
+
+    ours, theirs = pty.openpty()
+    termios.tcsetwinsize(theirs, (31, 113))
+    settings = termios.tcgetattr(theirs)
+    command = [*aw.program, "run", name, "--", "python", "-q"]
+    with subprocess.Popen(command, env=aw.env, stdin=theirs, stdout=theirs, stderr=theirs) as running:
+        try:
+            read_until(ours, b">>> ")
+            os.write(ours, b"import os, time; print(*os.get_terminal_size(), os.environ['VERSION']); time.sleep(99)\r")
+            read_until(ours, b"113 31 1.10")
+            os.write(ours, b"\x03")
+            read_until(ours, b"KeyboardInterrupt")
+            os.write(ours, b"exit(7)\r")
+            assert running.wait(60) == 7
+        finally:
+            running.kill()
+    assert termios.tcgetattr(theirs) == settings

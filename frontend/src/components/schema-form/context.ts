@@ -23,6 +23,8 @@ export interface SchemaFormState {
   /** The service's current values, with a mask for each secret. */
   stored: Values
   isChanged: (path: string) => boolean
+  /** The user's override, in which null removes a value. */
+  ownOf: (path: string) => Json | undefined
   baseOf: (path: string) => Json | undefined
   onChange: (path: string, value: Json | undefined) => void
   onSecret: (path: string, value: string) => void

@@ -9,6 +9,7 @@ import { formTexts } from '../../lib/form/texts'
 import { ProgramControl, SettingsControl } from './code'
 import { useSchemaForm } from './context'
 import type { ControlProps } from './control-props'
+import { FilesControl } from './files'
 import { RowsControl } from './rows'
 import { VariablesControl } from './variables'
 import {
@@ -147,6 +148,8 @@ export function Control(props: ControlProps): ReactElement {
       return <NamespaceControl {...props} />
     case 'variables':
       return <VariablesControl {...props} />
+    case 'files':
+      return <FilesControl {...props} />
     case 'code':
       return <CodeControl {...props} />
     default:

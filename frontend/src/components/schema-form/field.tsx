@@ -66,7 +66,7 @@ export function SchemaField({ name, formData }: Pick<FieldProps, 'name' | 'formD
             <VerdictIcon verdict="degraded" label="Warning" /> {formTexts.emptyPassword}
           </>
         )}
-        {changed && !field.secret && field.form.widget !== 'variables' && (
+        {changed && !field.secret && field.form.widget !== 'variables' && field.form.widget !== 'files' && (
           <>
             {' '}
             The default is {before(form.baseOf(path), field)}.{' '}

@@ -233,6 +233,7 @@ export function SchemaForm(props: SchemaFormProps): ReactElement {
     secrets,
     stored: props.stored ?? {},
     isChanged: (path) => getPath(values, path) !== undefined,
+    ownOf: (path) => getPath(values, path),
     baseOf: (path) => getPath(base, path),
     onChange: (path, value) => onChange(changeValue(base, values, path, value)),
     onSecret: (path, value) => onSecrets({ ...secrets, [path]: value }),

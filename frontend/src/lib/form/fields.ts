@@ -15,6 +15,7 @@ export type Widget =
   | 'secretRef'
   | 'bindingRef'
   | 'variables'
+  | 'files'
   | 'code'
 /** A test of another value: it is `above` a number, is `not` a value, or else `equals` one (of several). */
 interface Condition {

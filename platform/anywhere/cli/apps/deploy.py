@@ -11,7 +11,7 @@ import typer
 from rich.text import Text
 
 from anywhere.cli.apps import build_plan, source_folder
-from anywhere.cli.apps.variables import assignments, read_dotenv
+from anywhere.cli.apps.variables import ConfigFiles, assignments, read_config_files, read_dotenv
 from anywhere.cli.lib import errors, files, output
 from anywhere.cli.lib.client import Client, reference_of
 from anywhere.cli.lib.completion import ClusterOfService, Namespace
@@ -33,14 +33,18 @@ def deploy(
     folder: Annotated[
         Path | None, typer.Argument(help="A folder to upload and build, such as the current one: .")
     ] = None,
-    git: Annotated[str, typer.Option(help="The https:// address of a repository to build.")] = "",
+    git: Annotated[str, typer.Option(help="The https:// or SSH address of a repository to build.")] = "",
     image: Annotated[str, typer.Option(help="An image to run as it is, with a tag or a digest.")] = "",
     ref: Annotated[str | None, typer.Option(help="The branch, tag or commit.")] = None,
     token_stdin: Annotated[
         bool, typer.Option("--token-stdin", help="Read the repository's access token from standard input.")
     ] = False,
+    ssh_key: Annotated[str, typer.Option(help="A file with the private deploy key for an SSH address.")] = "",
+    host_key: Annotated[str | None, typer.Option(help="The SSH host's public key, as ssh-ed25519 AAAA….")] = None,
     subfolder: Annotated[str | None, typer.Option(help="The part of the source to build.")] = None,
-    builder: Annotated[str | None, typer.Option(help="auto, dockerfile, python, node, go, java or static.")] = None,
+    builder: Annotated[
+        str | None, typer.Option(help="auto, dockerfile, python, node, go, java, ruby or static.")
+    ] = None,
     language_version: Annotated[str | None, typer.Option(help="Such as 3.12 of Python or 22 of Node.js.")] = None,
     install: Annotated[str | None, typer.Option(help="The command that installs the dependencies.")] = None,
     build: Annotated[str | None, typer.Option(help="The command that builds.")] = None,
@@ -59,6 +63,7 @@ def deploy(
     bind: Binds = None,
     env: Annotated[list[str] | None, typer.Option(help="A variable, as NAME=VALUE. Repeatable.")] = None,
     secrets_file: Annotated[str, typer.Option(help="A .env file of secret variables.")] = "",
+    config_files: ConfigFiles = None,
     value_files: Files = None,
     sets: Sets = None,
     package: Annotated[str, typer.Option(help="The package of a new service, such as job.")] = "webapp",
@@ -84,14 +89,15 @@ def deploy(
         raise CliError(f"{name} is not an app", "Its package is not built from source. Choose another name.", REFUSED)
 
     values = ValueOptions(value_files, sets).read(lambda: form) or {}
-    login = _given(ref=ref, token=files.read_password() if token_stdin else None)
+    key = files.read(ssh_key, "The deploy key cannot be read") if ssh_key else None
+    login = _given(ref=ref, token=files.read_password() if token_stdin else None, sshKey=key, hostKey=host_key)
     options = _given(
         source=_given(git=login, folder=subfolder, builder=builder, version=language_version, installCommand=install,
                       buildCommand=build, buildSecrets=build_secret or None),
         port=port, command=command, release=_given(command=release), env=assignments(env or (), "--env"),
         persistence={"enabled": True, "path": volume} if volume else None,
         workers=_workers(client, service, worker) if worker else None,
-        secrets=read_dotenv(secrets_file) if secrets_file else None,
+        secrets=read_dotenv(secrets_file) if secrets_file else None, configFiles=read_config_files(config_files or ()),
         ingress={"enabled": True, "host": domain} if domain else None,
     )  # fmt: skip
     if bind:

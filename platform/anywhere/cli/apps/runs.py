@@ -1,4 +1,4 @@
-"""Commands for the runs of a job."""
+"""Commands for the runs of a job, and of an app's scheduled commands."""
 
 from __future__ import annotations
 
@@ -17,25 +17,27 @@ from anywhere.cli.lib.session import connected
 
 app = typer.Typer(no_args_is_help=True)
 Number = Annotated[int | None, typer.Argument(min=1, help="The number of the run; by default the newest.")]
+Cron = Annotated[str, typer.Option(metavar="NAME", help="One of an app's scheduled commands.")]
 POLL_SECONDS, OPERATION_SECONDS = 2, 300
 
 
 @app.command("list")
-def list_runs(name: ServiceName, cluster: ClusterOfService = "", namespace: Namespace = "") -> None:
+def list_runs(name: ServiceName, cron: Cron = "", cluster: ClusterOfService = "", namespace: Namespace = "") -> None:
     """List the last 100 runs, newest first."""
     client = connected()
     service = client.service(name, cluster, namespace)
-    history = client.get(f"services/{service['id']}/runs/")
+    history = _history(client, f"services/{service['id']}/runs/", cron)
     if not service["has_runs"] and not history["runs"]:
         raise CliError(f"{name} is not a job", "Its version of its package has no run history.", errors.REFUSED)
     if output.options.json:
         output.document(history)
         return
-    columns = ("RUN", "STATE", "STARTED", "DURATION", "BY", "NOTE")
-    output.table(columns, map(_row, history["runs"]), f"{name} has no runs.")
-    if schedule := history["schedule"]:
+    has_commands = any(run.get("command") for run in history["runs"])
+    columns = ("RUN", *(["CRON"] if has_commands else []), "STATE", "STARTED", "DURATION", "BY", "NOTE")
+    output.table(columns, (_row(run, has_commands) for run in history["runs"]), f"{name} has no runs.")
+    for schedule in filter(None, (history["schedule"], *history.get("commands", ()))):
         coming = f" Next: {times.local(schedule['next_at'])}." if schedule["next_at"] else ""
-        output.err.print(f"It runs {schedule['text']} ({schedule['time_zone']}).{coming}")
+        output.err.print(f"{schedule.get('name', 'It')} runs {schedule['text']} ({schedule['time_zone']}).{coming}")
     if history["problem"]:
         output.err.print(f"This may be out of date. {history['problem']}")
 
@@ -43,16 +45,18 @@ def list_runs(name: ServiceName, cluster: ClusterOfService = "", namespace: Name
 @app.command("start")
 def start(
     name: ServiceName,
+    cron: Cron = "",
     reason: Annotated[str, typer.Option(help="A note for the run history.")] = "",
     wait: Annotated[bool, output.wait_option("Print its log until it ends; fail if it fails.")] = False,
     timeout: Annotated[int | None, typer.Option(min=1, help="Seconds to wait; the run goes on afterwards.")] = None,
     cluster: ClusterOfService = "",
     namespace: Namespace = "",
 ) -> int:
-    """Run a job now."""
+    """Run a job now, or a scheduled command of an app."""
     client = connected()
     runs = _address(client, name, cluster, namespace)
-    operation = output.watch(client, client.post(runs, {"reason": reason}), OPERATION_SECONDS)
+    body = {"reason": reason} | ({"command": cron} if cron else {})
+    operation = output.watch(client, client.post(runs, body), OPERATION_SECONDS)
     if operation["state"] != "succeeded":
         output.result(operation, "No run was started.")
         return output.ended(operation)
@@ -68,13 +72,14 @@ def start(
 def logs(
     name: ServiceName,
     number: Number = None,
+    cron: Cron = "",
     follow: Annotated[bool, typer.Option("--follow", "-f", help="Go on until it ends; fail if it fails.")] = False,
     cluster: ClusterOfService = "",
     namespace: Namespace = "",
 ) -> int:
     """Print the last 2000 lines of a run's log, also after its pods are gone."""
     client = connected()
-    address = _run_address(client, _address(client, name, cluster, namespace), name, number)
+    address = _run_address(client, _address(client, name, cluster, namespace), name, number, cron)
     if follow:
         return _follow(client, address, math.inf)
     run = client.get(address)
@@ -86,10 +91,12 @@ def logs(
 
 
 @app.command("stop")
-def stop(name: ServiceName, number: Number = None, cluster: ClusterOfService = "", namespace: Namespace = "") -> int:
+def stop(
+    name: ServiceName, number: Number = None, cron: Cron = "", cluster: ClusterOfService = "", namespace: Namespace = ""
+) -> int:
     """Stop a run. The schedule stays."""
     client = connected()
-    address = _run_address(client, _address(client, name, cluster, namespace), name, number)
+    address = _run_address(client, _address(client, name, cluster, namespace), name, number, cron)
     return output.follow(client, client.post(f"{address}stop/"), True, OPERATION_SECONDS, "The run is stopped.")
 
 
@@ -97,17 +104,28 @@ def _address(client: Client, name: str, cluster: str, namespace: str) -> str:
     return f"services/{client.service(name, cluster, namespace)['id']}/runs/"
 
 
-def _run_address(client: Client, runs: str, name: str, number: int | None) -> str:
-    number = number or next((run["number"] for run in client.get(runs)["runs"]), None)
+def _history(client: Client, runs: str, cron: str) -> Any:
+    history = client.get(runs, command=cron)
+    names = [one["name"] for one in history.get("commands", ())]
+    if cron and cron not in names and not history["runs"]:
+        raise CliError(
+            f"There is no scheduled command {cron}", f"It has: {', '.join(names) or 'none'}.", errors.NOT_FOUND
+        )
+    return history
+
+
+def _run_address(client: Client, runs: str, name: str, number: int | None, cron: str) -> str:
+    number = number or next((run["number"] for run in _history(client, runs, cron)["runs"]), None)
     if number is None:
-        raise CliError(f"{name} has no runs", f"Start one: anywhere runs start {name}", errors.NOT_FOUND)
+        way = f"Start one: anywhere runs start {name}{cron and f' --cron {cron}'}"
+        raise CliError(f"{cron or name} has no runs", way, errors.NOT_FOUND)
     return f"{runs}{number}/"
 
 
-def _row(run: dict[str, Any]) -> tuple[Any, ...]:
+def _row(run: dict[str, Any], has_commands: bool) -> tuple[Any, ...]:
     end = times.moment(run["finished_at"]) if run["finished_at"] else datetime.now(UTC)
     return (
-        run["number"], run["state"], times.local(run["started_at"]),
+        run["number"], *([run["command"]] if has_commands else []), run["state"], times.local(run["started_at"]),
         output.duration(end - times.moment(run["started_at"])), run["requested_by"] or run["trigger"],
         run["message"] or run["reason"],
     )  # fmt: skip

@@ -1,17 +1,26 @@
-"""Variables from options and from .env files. An error names no value, which may be secret."""
+"""Variables from options and from .env files, and configuration files. An error names no value, which may be secret."""
 
 from __future__ import annotations
 
 import io
 import re
 from collections.abc import Iterable
+from typing import Annotated
 
-from anywhere.cli.lib import files
+import typer
+
+from anywhere.cli.lib import errors, files
 from anywhere.cli.lib.errors import REFUSED, CliError
 
 TITLE = "A variable cannot be read"
 _NAME = r"[A-Za-z_][A-Za-z0-9_]*"
 _ASSIGNMENT = re.compile(rf"(?s)(?:export +)?({_NAME}) *=(.*)")
+ConfigFiles = Annotated[
+    list[str] | None,
+    typer.Option(
+        "--file", metavar="PATH=LOCAL_FILE", help="A text file that the app finds at PATH; 128 KiB in all. Repeatable."
+    ),
+]
 
 
 def assignments(texts: Iterable[str], option: str) -> dict[str, str]:
@@ -23,6 +32,24 @@ def assignments(texts: Iterable[str], option: str) -> dict[str, str]:
         elif text and not text.startswith("#"):
             raise CliError(TITLE, f"{option} {number} is not NAME=VALUE.", REFUSED)
     return variables
+
+
+def read_config_files(texts: Iterable[str]) -> dict[str, str]:
+    """Return the texts of the local files in options of the form PATH=LOCAL_FILE, by PATH."""
+    title, found = "A configuration file cannot be read", {}
+    for number, text in enumerate(texts, 1):
+        path, _, local = text.partition("=")
+        if not path.startswith("/") or not local:
+            example = "with an absolute path in the app, such as /app/src/config.toml=config.toml"
+            raise CliError(title, f"--file {number} is not PATH=LOCAL_FILE {example}.", REFUSED)
+        if path in found:
+            raise CliError(title, f"--file names {path} twice.", REFUSED)
+        found[path] = content = files.read(local, title)
+        if not content:  # the portal takes an empty secret for none
+            raise errors.unreadable(title, local, "It is empty. Give it at least a line break.")
+        if "\0" in content:
+            raise errors.unreadable(title, local, "It is not text. Put such a file into the image.")
+    return found
 
 
 def read_dotenv(file: str) -> dict[str, str]:

@@ -127,7 +127,7 @@ def _print_installed(client: Client, address: str, subject_id: str) -> None:
     way, verb = "Connect", ["connect"]
     if address == "stacks/":
         way, verb = "See which services to connect to", ["stacks", "show"]
-    elif made.get("has_runs"):
+    elif made.get("is_job", made.get("has_runs")):
         way, verb = "See its runs", ["runs", "list"]
     org = ["--org", output.options.org] if output.options.org else []
     place = ["--cluster", made["cluster"]["name"], "--namespace", made["namespace"]]

@@ -13,12 +13,11 @@ from anywhere.clusters.models import Cluster, ClusterState, Credential, Join, Jo
 from anywhere.clusters.practice import FAULTS
 from anywhere.clusters.rules import access as access_rules
 from anywhere.clusters.rules import log_link
-from anywhere.lib.api.serializers import In, Out, PartialIn
+from anywhere.lib.api.serializers import DNS_LABEL, In, Out, PartialIn
 from anywhere.operations.api.serializers import OperationOut
 
 _NAME = re.compile(r"[A-Za-z0-9](?:[A-Za-z0-9 ._-]{0,61}[A-Za-z0-9])?\Z")
-_NAMESPACE = re.compile(r"[a-z0-9](?:[a-z0-9-]{0,61}[a-z0-9])?\Z")
-_LABEL = r"[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+_NAMESPACE = re.compile(rf"{DNS_LABEL}\Z")
 _UUID = re.compile(r"[0-9a-fA-F]{8}-(?:[0-9a-fA-F]{4}-){3}[0-9a-fA-F]{12}\Z")
 FORBIDDEN_NAMESPACES = frozenset({"kube-system", "kube-public", "kube-node-lease"})
 
@@ -149,11 +148,11 @@ class RenameIn(PartialIn):
     name = serializers.CharField(required=False, validators=[is_name])
     log_link = serializers.CharField(required=False, allow_blank=True, max_length=2000, validators=[is_log_link])
     app_domain = serializers.RegexField(
-        rf"^(\*\.)?{_LABEL}(\.{_LABEL})+$", required=False, allow_blank=True, max_length=180,
+        rf"^(\*\.)?{DNS_LABEL}(\.{DNS_LABEL})+$", required=False, allow_blank=True, max_length=180,
         error_messages={"invalid": "Write it in lowercase and without https://, such as apps.example.org."},
     )  # fmt: skip
     app_issuer = serializers.RegexField(
-        rf"^{_LABEL}(\.{_LABEL})*$", required=False, allow_blank=True, max_length=253,
+        rf"^{DNS_LABEL}(\.{DNS_LABEL})*$", required=False, allow_blank=True, max_length=253,
         error_messages={"invalid": "Enter the name of a ClusterIssuer, such as letsencrypt."},
     )  # fmt: skip
 

@@ -22,6 +22,7 @@ from anywhere.kubernetes.objects import (
 from anywhere.lib.times import parse_time
 
 RUN_LABEL = "anywhere/run-of"  # on the CronJob and the Jobs of a package with runs: the name of the release
+COMMAND_LABEL = "anywhere/run-command"  # beside it, where a service has scheduled commands: the name of one
 NEVER = "0 0 31 2 *"  # the schedule of a suspended CronJob that is only the template of requested runs
 
 
@@ -62,8 +63,14 @@ def without_past_runs(objects: Sequence[Raw]) -> list[Raw]:
 
 
 def _runs_of(obj: Raw) -> tuple[str, str] | None:
+    """Return the job that an object belongs to. None for a scheduled command, whose runs belong to its CronJob."""
     release = text_at(obj, "metadata", "labels", RUN_LABEL)
-    return (namespace_of(obj), release) if release else None
+    return (namespace_of(obj), release) if release and not command_of(obj) else None
+
+
+def command_of(obj: Raw) -> str:
+    """Return the scheduled command that a Job or CronJob runs; "" for that of a job."""
+    return text_at(obj, "metadata", "labels", COMMAND_LABEL)
 
 
 def _counts(run: Raw, success: datetime | None) -> bool:
@@ -96,7 +103,8 @@ def cron_job(obj: Raw, now: datetime | None = None) -> Health:
     if value_at(obj, "spec", "suspend") is True:
         return Health(HEALTHY, "cronjob.suspended", "Its schedule is suspended.")
     last, success = text_at(obj, "status", "lastScheduleTime"), text_at(obj, "status", "lastSuccessfulTime")
-    if not last or mappings_at(obj, "status", "active") or _runs_of(obj):  # failed runs count themselves, stopped not
+    has_runs = text_at(obj, "metadata", "labels", RUN_LABEL)  # failed runs count themselves, and stopped ones do not
+    if not last or mappings_at(obj, "status", "active") or has_runs:
         return Health(HEALTHY)
     scheduled, succeeded = parse_time(last), parse_time(success)
     if succeeded is None:

@@ -9,6 +9,7 @@ from rest_framework import serializers
 
 from anywhere.lib.api.faults import UnknownField
 
+DNS_LABEL = "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
 NOT_TEXT = "This has to be text, in quotes."
 NOT_A_FLAG = "This has to be true or false."
 LENIENT_FLAGS = {"allow_insecure_tls", "delete_data", "force", "forget"}  # released versions accept 0 and 1 too

@@ -9,7 +9,7 @@ from anywhere.accounts.api.serializers import NewTokenOut, TokenOut
 from anywhere.accounts.models import TokenScope
 from anywhere.lib import outgoing
 from anywhere.lib.addresses import AddressRefused
-from anywhere.lib.api.serializers import In, Out
+from anywhere.lib.api.serializers import DNS_LABEL, In, Out
 
 DAY = 24 * 60
 
@@ -55,7 +55,7 @@ class TokenRightsIn(In):
     scopes = serializers.ListField(child=serializers.ChoiceField(TokenScope.values), min_length=1, max_length=10)
     cluster = serializers.UUIDField(required=False, allow_null=True, help_text="Limit it to this cluster.")
     namespace = serializers.RegexField(
-        r"^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$",
+        f"^{DNS_LABEL}$",
         required=False,
         help_text="Limit it to this namespace.",
         error_messages={"invalid": "Use up to 63 lowercase letters, digits and inner hyphens."},

@@ -17,6 +17,7 @@ from anywhere.kubernetes.gateway import KubernetesGateway, Object, Ref
 from anywhere.kubernetes.health.workloads import counts
 from anywhere.kubernetes.objects import kind_of, mapping_at, name_of
 from anywhere.lib import redact
+from catalog.rules.definition import is_job
 from services.core.models import Service
 from services.core.operations.procedures.pods import CommandTarget
 from services.core.operations.release import binding
@@ -149,7 +150,7 @@ def _ask_main_service(gateways: Gateways, service: Service, found: Entry | None)
             service, gateways, gateways.helm.manifest(service.name, service.namespace), newest.revision
         )
     point = next((one for one in (found or {}).get("endpoints", []) if one["scope"] == "inside"), None)
-    if point is None or "runs" in service.version.definition:
+    if point is None or is_job(service.version.definition):
         return ProbeResult(ProbeState.IDLE, "It has no address for clients.")
     live = gateways.kubernetes.find(Ref.named("Service", point["service"], service.namespace))
     if live is None:

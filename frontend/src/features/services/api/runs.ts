@@ -1,12 +1,12 @@
-/** The runs of a job. */
+/** The runs of a job, or of an app's scheduled commands. */
 import { queryOptions, useMutation, useQueryClient } from '@tanstack/react-query'
 import { api } from '../../../api/client'
 import { operationEnd } from '../../../lib/operation-end'
 
-export const runsQuery = (id: string) =>
+export const runsQuery = (id: string, command?: string) =>
   queryOptions({
-    queryKey: ['service', id, 'runs'],
-    queryFn: ({ signal }) => api.get('/services/{id}/runs/', { path: { id }, signal }),
+    queryKey: ['service', id, 'runs', ...(command ? [{ command }] : [])],
+    queryFn: ({ signal }) => api.get('/services/{id}/runs/', { path: { id }, query: { command }, signal }),
     refetchInterval: ({ state }) => (state.data?.runs.some((run) => !run.finished_at) ? 3000 : 10_000),
   })
 
@@ -20,7 +20,7 @@ export const runQuery = (id: string, number: number) =>
 export function useStartRun(id: string) {
   const queryClient = useQueryClient()
   return useMutation({
-    mutationFn: () => api.post('/services/{id}/runs/', { path: { id }, body: { reason: '' } }),
+    mutationFn: (command?: string) => api.post('/services/{id}/runs/', { path: { id }, body: { reason: '', command } }),
     onSettled: () => queryClient.invalidateQueries({ queryKey: runsQuery(id).queryKey }),
   })
 }

@@ -51,7 +51,10 @@ export function RunCard({ service, number }: { service: string; number: number }
   return (
     <section className="card" aria-labelledby="run">
       <header>
-        <h2 id="run">Run {number}</h2>
+        <h2 id="run">
+          Run {number}
+          {query.data?.command && ` of ${query.data.command}`}
+        </h2>
         <span role="status">{query.data && <RunState state={query.data.state} />}</span>
         <div className="row end">
           {text && <CopyButton text={text} label="Copy the log" icon />}

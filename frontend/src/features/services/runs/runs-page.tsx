@@ -1,8 +1,8 @@
-/** The Runs tab of a job: its schedule, the chosen or newest run, and the run history. */
+/** The Runs tab: a job's schedule or an app's scheduled commands, the chosen or newest run, and the run history. */
 import './runs.css'
 import { useQuery } from '@tanstack/react-query'
 import { Link, useNavigate, useSearch } from '@tanstack/react-router'
-import type { ReactElement } from 'react'
+import { type ReactElement, useState } from 'react'
 import type { JobRun, JobRuns } from '../../../api/types'
 import { Button } from '../../../components/button'
 import { Icon } from '../../../components/icon'
@@ -19,12 +19,17 @@ import { RunState } from './run-state'
 const to = '/o/$org/services/$id/runs'
 const triggers = { change: 'Install or change', schedule: 'Schedule', request: 'Request' }
 
-function Start({ runs, schedule }: JobRuns): ReactElement {
+interface StartProps extends Pick<JobRuns, 'runs' | 'schedule'> {
+  /** The name of an app's scheduled command. */
+  command?: string
+  onStarted: () => void
+}
+
+function Start({ runs, schedule, command, onStarted }: StartProps): ReactElement {
   const { service, org } = useService()
   const params = { org, id: service.id }
   const start = useStartRun(service.id)
-  const navigate = useNavigate()
-  const active = runs.find((run) => !run.finished_at)
+  const active = runs.find((run) => !run.finished_at && run.command === (command ?? ''))
   const refusal = [
     !useMayOperate() && 'Owners, members and operators can start a run.',
     !service.installed && 'It is not installed yet.',
@@ -35,6 +40,7 @@ function Start({ runs, schedule }: JobRuns): ReactElement {
     <>
       <div className="row">
         <p className="grow break">
+          {command && <b>{command}: </b>}
           {schedule ? `Runs ${schedule.text} (${schedule.time_zone}). ` : 'No schedule. '}
           {schedule?.next_at && (
             <>
@@ -47,10 +53,11 @@ function Start({ runs, schedule }: JobRuns): ReactElement {
           {refusal && <span className="small dim block-line">{refusal}</span>}
         </p>
         <Button
-          variant="main"
+          variant={command ? undefined : 'main'}
+          aria-label={command && `Run now: ${command}`}
           busy={start.isPending}
           disabled={Boolean(refusal)}
-          onClick={() => start.mutate(undefined, { onSuccess: () => void navigate({ to, params }) })}
+          onClick={() => start.mutate(command, { onSuccess: onStarted })}
         >
           <Icon name="play" />
           Run now
@@ -67,6 +74,7 @@ function Row({ run }: { run: JobRun }): ReactElement {
     <tr>
       <td>
         <b className="num">Run {run.number}</b>
+        {run.command && <span className="small dim block-line">{run.command}</span>}
       </td>
       <td>
         <RunState state={run.state} />
@@ -98,9 +106,16 @@ function Row({ run }: { run: JobRun }): ReactElement {
 }
 
 export function RunsPage(): ReactElement {
-  const { service } = useService()
+  const { service, org } = useService()
+  const navigate = useNavigate()
+  const [only, setOnly] = useState('')
   const query = useQuery(runsQuery(service.id))
-  const number = useSearch({ from: '/app/o/$org/services/$id/runs' }).number ?? query.data?.runs[0]?.number
+  const chosen = useQuery(runsQuery(service.id, only))
+  const show = (command: string) => {
+    setOnly(command)
+    void navigate({ to, params: { org, id: service.id } })
+  }
+  const number = useSearch({ from: '/app/o/$org/services/$id/runs' }).number ?? chosen.data?.runs[0]?.number
   return (
     <QueryView query={query} what="the runs">
       {(history) => (
@@ -110,24 +125,47 @@ export function RunsPage(): ReactElement {
               This may be out of date. {history.problem}
             </p>
           )}
-          {service.state === 'present' && <Start {...history} />}
+          {service.state === 'present' && service.is_job && <Start {...history} onStarted={() => show('')} />}
+          {service.state === 'present' &&
+            history.commands.map((one) => (
+              <Start key={one.name} runs={history.runs} schedule={one} command={one.name} onStarted={() => show('')} />
+            ))}
           {number && <RunCard key={number} service={service.id} number={number} />}
           <section className="card" aria-labelledby="runs">
             <header>
               <h2 id="runs">Run history</h2>
+              {history.commands.length > 1 && (
+                <div className="row end">
+                  <select
+                    className="in"
+                    aria-label="Command"
+                    value={only}
+                    onChange={({ target }) => show(target.value)}
+                  >
+                    <option value="">All commands</option>
+                    {history.commands.map(({ name }) => (
+                      <option key={name}>{name}</option>
+                    ))}
+                  </select>
+                </div>
+              )}
             </header>
-            {history.runs.length === 0 ? (
-              <Empty title="No runs yet">The last 100 runs appear here with their logs.</Empty>
-            ) : (
-              <table className="flat">
-                <TableHead columns={['Run', 'State', 'Started', 'Duration', 'Started by']} />
-                <tbody>
-                  {history.runs.map((run) => (
-                    <Row key={run.number} run={run} />
-                  ))}
-                </tbody>
-              </table>
-            )}
+            <QueryView query={chosen} what="the runs">
+              {({ runs }) =>
+                runs.length === 0 ? (
+                  <Empty title="No runs yet">The last 100 runs appear here with their logs.</Empty>
+                ) : (
+                  <table className="flat">
+                    <TableHead columns={['Run', 'State', 'Started', 'Duration', 'Started by']} />
+                    <tbody>
+                      {runs.map((run) => (
+                        <Row key={run.number} run={run} />
+                      ))}
+                    </tbody>
+                  </table>
+                )
+              }
+            </QueryView>
           </section>
         </>
       )}
