@@ -48,7 +48,7 @@ properties:
     description: Text files that every process finds at these paths, at most 128 KiB in all. Stored encrypted, and never shown again.
     maxProperties: 20
     propertyNames:
-      pattern: ^(/\.?[A-Za-z0-9_][A-Za-z0-9._@+-]{0,99}){1,20}$
+      pattern: ^(/\.?[A-Za-z0-9_][A-Za-z0-9._@+-]{0,200})+$
       words: the absolute path of a file, without spaces, such as /app/src/config.toml
     additionalProperties: {type: string, maxLength: 131072, writeOnly: true}
     form: {group: Basics, level: advanced, widget: files}
