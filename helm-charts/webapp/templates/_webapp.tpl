@@ -49,6 +49,7 @@ The pod spec of a process. It ends inside its container, to which the caller may
 {{- $values := $root.Values -}}
 {{- $part := dict "context" $root -}}
 {{- $port := include "webapp.port" $root -}}
+{{- $files := include "webapp.files" $root | fromJson -}}
 {{- /* A Dockerfile without a numeric USER expects its own user, and its build has needed the same Pod Security level. */ -}}
 {{- $allowRoot := or $values.allowRoot (and (eq (default "" $values.built.builder) "dockerfile") (not (or $values.user $values.built.user $values.global.openshift))) -}}
 {{- $sysctls := ternary (dict "net.ipv4.ip_unprivileged_port_start" "0") dict (lt (int $port) 1024) -}}
@@ -68,7 +69,7 @@ volumes:
   {{- if .volume }}
   - {name: data, persistentVolumeClaim: {claimName: {{ include "common.fullname" $root }}-data}}
   {{- end }}
-  {{- if $values.configFiles }}
+  {{- if $files }}
   - {name: config-files, secret: {secretName: {{ .files | default (include "common.componentName" (dict "context" $root "component" "files")) }}}}
   {{- end }}
   {{- include "common.bindingVolumes" $part | nindent 2 }}
@@ -93,10 +94,17 @@ containers:
       {{- with .volume }}
       - {name: data, mountPath: {{ quote . }}}
       {{- end }}
-      {{- range $path, $_ := $values.configFiles }}
+      {{- range $path, $_ := $files }}
       - {name: config-files, mountPath: {{ quote $path }}, subPath: {{ include "webapp.fileKey" $path }}, readOnly: true}
       {{- end }}
       {{- include "common.bindingMounts" $part | nindent 6 }}
+{{- end }}
+
+{{/* The configuration files as JSON, without those that a null removes. */}}
+{{- define "webapp.files" -}}
+{{- $files := dict -}}
+{{- range $path, $text := .Values.configFiles }}{{ if kindIs "string" $text }}{{ $_ := set $files $path $text }}{{ end }}{{ end -}}
+{{- toJson $files -}}
 {{- end }}
 
 {{/* The key of a configuration file in its Secret. Takes the path. */}}
@@ -116,7 +124,7 @@ metadata:
   {{- end }}
 type: Opaque
 data:
-  {{- range $path, $text := .context.Values.configFiles }}
+  {{- range $path, $text := include "webapp.files" .context | fromJson }}
   {{ include "webapp.fileKey" $path }}: {{ b64enc $text | quote }}
   {{- end }}
 {{- end }}
@@ -124,7 +132,7 @@ data:
 {{/* The annotations that restart a pod when a secret or a configuration file changes. */}}
 {{- define "webapp.checksums" -}}
 {{ include "common.environmentChecksum" . }}
-{{- with .Values.configFiles }}
+{{- with include "webapp.files" . | fromJson }}
 checksum/files: {{ include "common.checksum" (toJson .) }}
 {{- end }}
 {{- end }}
@@ -132,13 +140,13 @@ checksum/files: {{ include "common.checksum" (toJson .) }}
 {{/* Identifies what a release command runs with. */}}
 {{- define "webapp.released" -}}
 {{- $inputs := list (include "webapp.image" .) .Values.release.command .Values.env .Values.secrets .Values.bindings -}}
-{{- with .Values.configFiles }}{{ $inputs = append $inputs . }}{{ end -}}
+{{- with include "webapp.files" . | fromJson }}{{ $inputs = append $inputs . }}{{ end -}}
 {{- toJson $inputs | sha256sum | trunc 10 -}}
 {{- end }}
 
 {{/* Helm's record of a release holds the files up to three times, and may have 1 MiB. */}}
 {{- define "webapp.refuseFiles" -}}
-{{- $files := .Values.configFiles | default dict -}}
+{{- $files := include "webapp.files" . | fromJson -}}
 {{- $mounts := concat (keys $files) (list "/tmp/") -}}
 {{- if .Values.persistence.enabled }}{{ $mounts = append $mounts (print .Values.persistence.path "/") }}{{ end -}}
 {{- $bytes := 0 -}}

@@ -8,7 +8,7 @@
 {{ include "common.headlessService" (dict "context" . "ports" (dict "http" 80) "ready" true) }}
 ---
 {{ include "common.environmentSecret" $part }}
-{{- if .Values.configFiles }}
+{{- if include "webapp.files" . | fromJson }}
 ---
 {{ include "webapp.filesSecret" (dict "context" . "component" "files") }}
 {{- end }}

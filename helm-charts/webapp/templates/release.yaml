@@ -13,7 +13,7 @@
 {{- $hook := dict "helm.sh/hook" "pre-install,pre-upgrade" "helm.sh/hook-delete-policy" "before-hook-creation,hook-succeeded" -}}
 {{- $early := merge (dict "helm.sh/hook-weight" "-1") $hook -}}
 {{ include "common.environmentSecret" (dict "context" . "name" $process.secret "annotations" $early) }}
-{{- if .Values.configFiles }}
+{{- if include "webapp.files" . | fromJson }}
 ---
 {{ include "webapp.filesSecret" (set $files "annotations" $early) }}
 {{- end }}
