@@ -90,7 +90,7 @@ def test_scheduled_commands_have_a_history_and_every_process_has_the_files(aw, k
         "release": {"command": check},
         "workers": [{"name": "mail", "replicas": 1, "command": f"{check} && sleep 999"}],
         "cron": [
-            {"name": "often", "schedule": "* * * * *", "command": "cat /etc/shop/app.conf"},
+            {"name": "often", "schedule": "* * * * *", "command": "echo tidied; cat /etc/shop/app.conf"},
             {"name": "rare", "schedule": "0 3 29 2 *", "command": "echo looking; grep second /etc/shop/app.conf"},
         ],
     }
@@ -106,7 +106,7 @@ def test_scheduled_commands_have_a_history_and_every_process_has_the_files(aw, k
     aw.wait_for(lambda: "succeeded" in aw.run("runs", "list", name, "--cron", "often"), 90, "a scheduled run")
     scheduled = aw.json("runs", "list", name, "--cron", "often")["runs"][-1]
     log = aw.run("runs", "logs", name, str(scheduled["number"]))
-    assert (scheduled["trigger"], "first of the file" in log, "canary" in log) == ("schedule", True, False)
+    assert (scheduled["trigger"], log.split()[1::2]) == ("schedule", ["tidied", "••••", "••••"])
     assert aw.health(name)["verdict"] == "degraded", "another command's success does not make up for it"
 
     config.write_bytes("second of the file: é\r\n".encode())
