@@ -14,6 +14,7 @@ import tempfile
 import time
 from collections.abc import Callable, Iterator
 from contextlib import suppress
+from datetime import datetime
 from functools import partial
 from pathlib import Path
 from typing import Any
@@ -85,8 +86,10 @@ def _variable(aw: CommandLine, client: Any, space: str) -> Result:
     def pair(number: int) -> tuple[float, float]:
         word, began = f"word{number}", time.monotonic()
         operation = json.loads(_run(aw, "env", "set", "app", f"WORD={word}", "--json"))
+        accepted = time.monotonic() - began
         ours = _answered_at(urls["app"], word) - began
-        wait_for(client, client.get(f"/api/v1/operations/{operation['id']}/"), pause=0.5)
+        ended = wait_for(client, client.get(f"/api/v1/operations/{operation['id']}/"), pause=0.5)
+        print(f"  the command {accepted:.2f} s;", *map(_step, ended["steps"]), flush=True)
         began = time.monotonic()
         kubectl("-n", space, "set", "env", "deployment/bare", f"WORD={word}")
         peer = _answered_at(urls["bare"], word) - began
@@ -101,6 +104,13 @@ def _variable(aw: CommandLine, client: Any, space: str) -> Result:
     return Result(
         "A changed variable", ours, peer, "s", f"≤ peer + {MORE_SECONDS} s", ours <= peer + MORE_SECONDS, note
     )
+
+
+def _step(step: dict[str, Any]) -> str:
+    if not (step["started_at"] and step["finished_at"]):
+        return ""
+    took = datetime.fromisoformat(step["finished_at"]) - datetime.fromisoformat(step["started_at"])
+    return f"{step['name']} {took.total_seconds():.2f} s;"
 
 
 def _create_bare(space: str) -> None:

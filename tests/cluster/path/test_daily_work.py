@@ -11,9 +11,11 @@ import termios
 
 import httpx2 as httpx
 import pytest
+from playwright.sync_api import expect
 
 from tests.cluster.path.test_backups import SMALL, done, first_backup, store  # noqa: F401
 from tests.support import ingress
+from tests.support.browser import chromium, seat, sign_in
 
 pytestmark = [pytest.mark.cluster, pytest.mark.slow, pytest.mark.timeout(600)]
 APP = ("--image", "python:3.13-slim", "--set", "networkPolicy.clients=anywhere")
@@ -64,6 +66,15 @@ def test_variables_reach_the_app_and_a_command_runs_when_the_app_does_not(aw, ku
 
     aw.run("deploy", name, *APP, "--command", "exit 1", "--env", "WORD=broken", "--wait", code=1)
     assert aw.run("run", name, "--", "printenv", "WORD") == "broken\n"
+    with chromium() as browser, seat(browser, aw.portal.address) as taken:
+        sign_in(page := taken.open(f"/o/home/services/{name}/variables"))
+        expect(page.get_by_role("row").filter(has_text="BROKER")).to_contain_text("comes from cache")
+        page.get_by_role("link", name="Console").click()
+        page.get_by_role("combobox", name="Console").select_option(label="One-off command")
+        page.get_by_label("Command", exact=True).fill("echo is-$WORD|tr a-z A-Z; exit 3")
+        page.get_by_role("button", name="Run", exact=True).click()
+        expect(page.get_by_text("Its exit code is 3.")).to_be_visible()
+        expect(page.locator(".xterm-rows")).to_contain_text("IS-BROKEN")
     aw.wait_for(lambda: "-run-" not in kubectl("-n", name, "get", "jobs,pods", "-o", "name"), 30, "nothing is left")
 
 
@@ -129,8 +140,9 @@ def test_an_app_is_applied_from_its_export_unchanged_and_has_a_terminal(aw, kube
     assert "canary" not in file.read_text() and "/uploads/.app.conf" in file.read_text()
     pods = ("-n", name, "get", "pods", "-l", "app.kubernetes.io/component=server", "-o", "name")
     before = kubectl(*pods)
-    aw.run("diff", "-f", str(file))
+    assert "1 to adopt." in aw.run("diff", "-f", str(file), code=6)
     aw.run("apply", "-f", str(file), "--wait")
+    aw.run("diff", "-f", str(file))
     assert (len(aw.json("services", "history", name)), kubectl(*pods)) == (1, before)
     assert get(kubectl, name, name, "/.app.conf") == "canary-of-the-file\n"
 
