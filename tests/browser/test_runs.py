@@ -1,4 +1,4 @@
-"""The Runs tab of a job on a practice cluster."""
+"""The Runs tab of a job and of an app, and an app's files, on a practice cluster."""
 
 from __future__ import annotations
 

@@ -37,7 +37,7 @@ export function FilesControl(props: ControlProps): ReactElement {
   return (
     <div className="entries">
       {names.map((name) => (
-        <div key={name} className="variable">
+        <div key={name} className="variable file">
           <label className="mono break" htmlFor={`${props.id}-${name}`}>
             {name}
           </label>
