@@ -195,7 +195,7 @@ images:
     dockerfile: https://github.com/docker-library/python/blob/master/Dockerfile-linux.template
     architectures: [amd64, arm64]
     license: PSF-2.0
-  - {<<: *python, tags: ["3.13"], used_by: [builds]}
+  - {<<: *python, tags: ["3.13"], used_by: [builds, model-server]}
   - image: docker.io/library/maven
     tags: ["3-eclipse-temurin-21"]
     used_by: [builds]

@@ -19,6 +19,7 @@ TOO_LONG = (f"{PATH}package_alerts.py::test_panels_get_data_and_a_fault_fires_an
 # Images, by their folders; one that is built on another follows it.
 COMMON_IMAGES = "kafka"  # many slices need it, and no other test does
 MODELS = "mlserver mlserver-model"
+FULL_PYTHON = "git buildpack-deps python-full"
 MONITORING = "prometheus postgres-exporter haproxy maven"
 SPARK = "spark spark-connectors"
 IMAGES = {"postgresql": "postgres patroni", "valkey": "valkey", "kafka": "kafka", "object-store": "seaweedfs"}
@@ -219,14 +220,18 @@ OTHERS = (
     Slice("jupyter-others", charts("jupyter"), chart("jupyter"), "jupyter spark jupyter-pyspark"),
     Slice("jupyter-launch", path("launch"), BUILDS + chart("jupyter job"), "jupyter"),
     Slice("model-server-mlflow", charts("model_server_mlflow"), chart("model-server"),
-          "prometheus model-runtime tensorflow"),
+          f"prometheus model-runtime tensorflow {FULL_PYTHON}"),
+    Slice("model-server-answers", ("tests/charts/test_model_server_answers.py",),
+          ("helm-charts/model-server/files/", "tests/support/logged_models.py")),
     Slice("model-server-failures", charts("model_server_survives"), chart("model-server"),
           f"{MODELS} mlserver-earlier"),
     Slice("model-server-others", charts("model_server") + plans("model-server"), chart("model-server"),
           f"{MODELS} mlserver-runtimes"),
     Slice("model-promotion", path("promotion"), app("promotions approvals") + chart("model-server mlflow"),
-          "mlflow prometheus"),
-    Slice("recommender", path("recommender"), chart("stacks job") + app("promotions"), "mlflow"),
+          f"mlflow prometheus {FULL_PYTHON}"),
+    Slice("logged-models", path("logged_models"), app("promotions") + chart("model-server mlflow"),
+          f"mlflow {FULL_PYTHON}"),
+    Slice("recommender", path("recommender"), chart("stacks job") + app("promotions"), f"mlflow {FULL_PYTHON}"),
     Slice("llm-server", charts("llm_server"), chart("llm-server"), "llama-cpp llm-weights"),
     Slice("mlflow", charts("mlflow"), chart("mlflow"), "mlflow"),
     Slice("monitoring", charts("monitoring") + plans("monitoring"), chart("monitoring") + app("metrics"), MONITORING),

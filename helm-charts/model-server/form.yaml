@@ -208,6 +208,22 @@ properties:
             minimum: 1
             maximum: 24
             form: {group: Promotion, showIf: *retrains}
+  auth:
+    type: object
+    title: Access
+    properties:
+      enabled:
+        type: boolean
+        title: Require an API key
+        description: Clients send it as a bearer token. Turn it on before you give the model a domain.
+        form: {group: Security}
+      apiKey:
+        use: password
+        title: API key
+        description: Generated if empty. 16 to 128 letters, digits and the symbols . _ ~ and -.
+        pattern: ^$|^[A-Za-z0-9._~-]{16,128}$
+        words: a key of 16 to 128 letters, digits and the symbols . _ ~ and -
+      seed: {use: seed}
   replicas:
     type: integer
     title: Replicas per version
@@ -295,7 +311,7 @@ properties:
   example:
     type: object
     title: Example request
-    description: In the V2 protocol. helm test sends it to each version.
+    description: helm test sends it to each version. The Connect page shows it to everybody, in place of a row of the model's input example.
     additionalProperties: true
     form: {group: Advanced, widget: code}
   router:

@@ -2,7 +2,7 @@ apiVersion: anywhere/v1
 title: Model server
 summary: Serves versions of a machine-learning model side by side, with a share of the requests for each.
 category: machine-learning
-keywords: [model, inference, machine learning, ml, ai, kserve, mlserver, mlflow, onnx, tensorflow, drift, scikit-learn, xgboost, canary, serving]
+keywords: [model, inference, machine learning, ml, ai, kserve, mlserver, mlflow, onnx, tensorflow, drift, scikit-learn, xgboost, lightgbm, canary, serving]
 license: Apache-2.0
 links:
   - {title: KServe, url: "https://github.com/kserve/kserve/tree/master/python/kserve"}
@@ -18,7 +18,7 @@ requires: {kubernetes: ">=1.29.0-0"}
 creates:
   - 1 Deployment with the router, and 1 for each version of the model
   - 1 Service for clients, and 2 for each version
-  - 1 Secret for applications to bind to and 1 ConfigMap
+  - Secrets with the API key and for applications to bind to, and 1 ConfigMap
   - PodDisruptionBudgets, NetworkPolicies and, if enabled, autoscalers and 1 Ingress
 scaling:
   - {component: server, title: Routers, path: router.replicas, minimum: 1, maximum: 20, out: free, in: free}
@@ -66,7 +66,8 @@ monitoring: {alerts: monitoring/alerts.yaml, dashboard: monitoring/dashboard.yam
 promotion:
   pods: $release-version-$version-[a-z0-9]+-[a-z0-9]+
   protected: [image, pip, router.image, global.imageRegistry]
-  build: {image: "docker.io/library/python:{python}-slim", script: files/install.sh}
+  build: {image: "docker.io/library/python:{python}", script: files/install.sh}
+  example: {workload: $release-version-$version, command: [cat, /tmp/example.json]}
   series:
     requests: rest_server_requests_total{$pods, method="POST"}
     failures: rest_server_requests_total{$pods, method="POST", status_code!~"2.."}
@@ -82,30 +83,59 @@ probe:
   - {endpoint: endpoint, path: "/v2/models/{values.modelName}/ready", required: false}
 binding: {secret: "{fullname}-binding", type: model}
 fullname: "{release}"
-credentials: [uri, host, port, protocol, model-name]
+credentials: [uri, host, port, protocol, model-name, api-key]
 endpoints:
   - {name: endpoint, service: "{fullname}", port: 8080, scope: inside, protocol: http}
 pages:
-  - {name: docs, title: API documentation, endpoint: endpoint, path: /v2/docs}
+  - {name: docs, title: API documentation, endpoint: endpoint, path: /v2/docs, signIn: {header: Authorization, value: "Bearer {api-key}"}}
 domain: {host: ingress.host, enabled: ingress.enabled, tls: ingress.tls, annotations: ingress.annotations, gateway: ingress.gateway}
 snippets:
+  - id: curl
+    title: curl
+    language: shell
+    when: &open {path: auth.enabled, equals: false}
+    text: |
+      curl http://{host}:{port}/v2/models/{model_name}/infer -H 'Content-Type: application/json' \
+        -d {example}
+  - id: curl-key
+    title: curl
+    language: shell
+    when: &keyed {path: auth.enabled, equals: true}
+    text: |
+      echo "Authorization: Bearer ${MODEL_API_KEY:?Set it to the API key}" |
+        curl http://{host}:{port}/v2/models/{model_name}/infer -H @- -H 'Content-Type: application/json' \
+        -d {example}
   - id: python
     title: Python
     language: python
+    when: *open
     text: |
       # pip install requests
       import requests
 
-      request = {"inputs": [{"name": "x", "shape": [1, 2], "datatype": "FP64", "data": [1, 2]}]}
-      answer = requests.post("http://{host}:8080/v2/models/MODEL/infer", json=request, timeout=60).json()
-      print(answer["model_version"], answer["outputs"])
-  - id: curl
-    title: curl
-    language: shell
+      body = {example}
+      print(requests.post("http://{host}:{port}/v2/models/{model_name}/infer", json=body, timeout=60).json())
+  - id: python-key
+    title: Python
+    language: python
+    when: *keyed
     text: |
-      curl -H 'Content-Type: application/json' http://{host}:8080/v2/models/MODEL/infer \
-        -d '{"inputs": [{"name": "x", "shape": [1, 2], "datatype": "FP64", "data": [1, 2]}]}'
-  - {id: version, title: One version, language: shell, text: "curl http://{host}:8080/v2/models/MODEL/versions/VERSION"}
+      # pip install requests, and set MODEL_API_KEY to the API key
+      import os
+
+      import requests
+
+      body = {example}
+      headers = {"Authorization": "Bearer " + os.environ["MODEL_API_KEY"]}
+      print(requests.post("http://{host}:{port}/v2/models/{model_name}/infer", json=body, headers=headers, timeout=60).json())
+  - {id: inputs, title: List the inputs, language: shell, when: *open, text: "curl http://{host}:{port}/v2/models/{model_name}"}
+  - id: inputs-key
+    title: List the inputs
+    language: shell
+    when: *keyed
+    text: |
+      echo "Authorization: Bearer ${MODEL_API_KEY:?Set it to the API key}" |
+        curl http://{host}:{port}/v2/models/{model_name} -H @-
   - {id: port-forward, title: Port forward, language: shell, text: "kubectl -n {namespace} port-forward service/{service} 8080:8080"}
 notes: >-
   Scaling the replicas per version affects only versions that do not set their own replicas in the form's list of versions. The pods

@@ -13,6 +13,11 @@ models: []                     # the versions of the model, side by side
 #   claim: trained             # in place of uri: a PersistentVolumeClaim of the namespace, read only
 #   path: iris/2/model.joblib
 
+auth:
+  enabled: false               # true: requests need the header Authorization: Bearer KEY
+  apiKey: ""                   # generated if empty
+  seed: ""
+
 replicas: 1                    # default replicas per version
 autoscaling:
   enabled: false
@@ -33,7 +38,7 @@ pip:                           # installs the requirements of an MLflow model th
   image:
     registry: docker.io
     repository: library/python
-    tag: 3.13-slim
+    tag: 3.13-slim             # models run on the same tag without -slim, unless there is a digest
     digest: ""
 
 drift:                         # of MLflow models, against their input example
@@ -59,7 +64,7 @@ promotion:                     # the portal's gate, which then sets models; Helm
     cooldownHours: 6
     perDay: 2
 
-example: {}                    # a request that helm test sends, such as {inputs: [{name: x, shape: [1, 2], datatype: FP64, data: [1, 2]}]}
+example: {}                    # a request for helm test and the Connect page, such as {dataframe_records: [{age: 30}]}
 
 router:
   replicas: 1

@@ -70,6 +70,8 @@ CARRIED_SETTINGS: Point[Callable[[Service], list[str]]] = Point(
 )
 # Raises to keep a service's credentials from a user.
 BEFORE_REVEAL: Point[Callable[[Service, User], None]] = Point("services.approvals.credentials.require")
+# Returns a JSON request that a service answers, for {example} in its snippets; None if this user may see none.
+EXAMPLE_REQUESTS: Point[Callable[[Service, User], Any]] = Point("services.promotions.live.example_request")
 # Keeps a feature's own values through an edit or a rollback, given the new values and those that a person gave.
 KEPT_VALUES: Point[Callable[[Service, Mapping[str, Any], Mapping[str, Any] | None], Mapping[str, Any]]] = Point(
     "services.promotions.guards.with_current_models",

@@ -1,24 +1,65 @@
-"""The distributions of a version's inputs and predictions, beside those of its training."""
+"""What is read from a model server on request: a version's distributions, and a request to try."""
 
 from __future__ import annotations
 
+import json
 from collections.abc import Mapping
 from datetime import datetime
 from typing import Any
 
+from anywhere.accounts import access
+from anywhere.accounts.models import User
 from anywhere.clusters.connection import access_of
 from anywhere.clusters.gateways import open_cluster
+from anywhere.lib.errors import AppError
+from services.approvals import credentials
 from services.core.models import Service
+from services.core.operations.procedures.pods import CommandTarget
+from services.core.operations.release import ownership
+from services.core.selectors.effective_values import last_working_values, merged_values
 from services.promotions import errors, selectors
 from services.promotions.operations.measurements import VersionMeter
 
 NO_REFERENCE = "This version reports no distributions. They need an MLflow model with an input example of 500 rows."
+NO_HISTORY = "The monitoring has no distributions of this version from the time when it was stopped."
+EXAMPLE_CHARACTERS, EXAMPLE_SECONDS = 30_000, 5
+
+
+def example_request(service: Service, user: User) -> Any:
+    """Return the value `example`, else a request that the version with the most traffic has made from its own example.
+
+    That may be a row of training data. So it is for those who may see the credentials, and the portal never stores it.
+    """
+    if not selectors.is_offered(service):
+        return None
+    if given := merged_values(service).get("example"):
+        return given
+    declared = service.version.definition["promotion"].get("example")
+    live = max(last_working_values(service).get("models") or [], key=lambda entry: entry["weight"], default={})
+    if not (declared and live.get("weight") and service.cluster.reachable) or service.cluster.is_practice:
+        return None
+    if not access.may(user, service.organization_id, "reveal") or not credentials.is_allowed(service, user):
+        return None
+    workload = declared["workload"].replace("$release", service.name).replace("$version", live["version"])
+    try:
+        with open_cluster(access_of(service.cluster)) as gateways:
+            ownership.check_owner(gateways.helm, service)
+            target = CommandTarget(gateways.kubernetes, service.namespace, workload)
+            text = target.ask(declared["command"], EXAMPLE_SECONDS)
+        return json.loads(text) if len(text) <= EXAMPLE_CHARACTERS else None
+    except (AppError, ValueError, RecursionError):
+        return None
 
 
 def distributions(service: Service, version: str, now: datetime) -> dict[str, Any]:
-    """Return {version, features, problem} of a running version; by default of the one with the most traffic."""
+    """Return {version, features, problem} of a version; by default of the one with the most traffic.
+
+    Of a version that the gate has stopped, they are those of that moment.
+    """
     entries = selectors.entries_of(service) if selectors.is_offered(service) else []
     names = [entry["version"] for entry in sorted(entries, key=lambda entry: -entry["weight"])]
+    if stopped := selectors.stopped_version(service, version):
+        names, version, now = [stopped.name], stopped.name, stopped.since
     if version and version not in names:
         raise errors.ModelVersionNotFound(f"{service.name} runs these versions: {', '.join(names) or 'none'}.")
     if not names or service.cluster.is_practice:
@@ -30,7 +71,8 @@ def distributions(service: Service, version: str, now: datetime) -> dict[str, An
             features = _features(VersionMeter(gateways.kubernetes, service, [version], now))
     except errors.NotMeasured as error:
         return {"version": version, "features": [], "problem": error.detail}
-    return {"version": version, "features": features, "problem": "" if features else NO_REFERENCE}
+    problem = "" if features else NO_HISTORY if stopped else NO_REFERENCE
+    return {"version": version, "features": features, "problem": problem}
 
 
 def _features(meter: VersionMeter) -> list[dict[str, Any]]:

@@ -30,6 +30,7 @@ class ModelStage(models.TextChoices):
 
 DEPLOYED = (ModelStage.STARTING, ModelStage.CANARY, ModelStage.PROMOTING)
 ADMITTED = (ModelStage.BUILDING, *DEPLOYED)  # at most one version of a service: the candidate
+STOPPED = (ModelStage.RETIRED, ModelStage.REJECTED, ModelStage.ROLLED_BACK)
 OPEN = (ModelStage.CHECKING, ModelStage.WAITING, *ADMITTED)
 
 

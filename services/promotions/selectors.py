@@ -10,7 +10,7 @@ from services.approvals import selectors as approvals
 from services.core.models import Service, ServiceState
 from services.core.selectors import bindings
 from services.core.selectors.effective_values import last_working_values, merged_values
-from services.promotions.models import ADMITTED, ModelGate, ModelStage, ModelVersion
+from services.promotions.models import ADMITTED, STOPPED, ModelGate, ModelStage, ModelVersion
 from services.promotions.rules import traffic
 
 RECENT_VERSIONS, RECENT_RETRAININGS = 50, 5
@@ -65,6 +65,16 @@ def live_of(service: Service) -> ModelVersion | None:
 def candidate_of(service: Service) -> ModelVersion | None:
     """Return the version that is on its way from sign-off to live."""
     return service.model_versions.filter(stage__in=ADMITTED).first()
+
+
+def stopped_version(service: Service, number: str) -> ModelVersion | None:
+    """Return the version with this number, if it has been served and then was stopped."""
+    if not (number.isascii() and number.isdigit() and len(number) < 10):
+        return None
+    version = service.model_versions.filter(number=number).order_by("-created_at").first()
+    if version is None or version.stage not in STOPPED or "version" not in version.entry:
+        return None
+    return None if traffic.weights_of(entries_of(service)).get(number) else version  # one from before the gate
 
 
 def approvals_needed(service: Service) -> int:

@@ -8,9 +8,6 @@ from __future__ import annotations
 
 import http.client
 import json
-import os
-import subprocess
-import sys
 import tempfile
 import time
 from collections.abc import Iterator, Sequence
@@ -19,30 +16,21 @@ from pathlib import Path
 
 import numpy as np
 
-from anywhere.launcher.ports import is_free
 from tests.bench.result import Result
-from tests.charts.chart import REPOSITORY, ROOT
-from tests.support.portal import free_ports
-from tests.support.waiting import wait_for
+from tests.charts.chart import REPOSITORY
+from tests.support.model_processes import install, run_script, serving
 
-FILES = ROOT / "model-server/files"
 REQUESTS = {1: 1500, 100: 600, 1000: 200}  # by the rows of one
 
 
 @contextmanager
-def serving(python: Path, model: Path, counts_drift: bool) -> Iterator[http.client.HTTPConnection]:
+def connected(python: Path, model: Path, counts_drift: bool) -> Iterator[http.client.HTTPConnection]:
     """Return a connection to a server of the model."""
-    port = free_ports()
-    drift = {"enabled": counts_drift, "windowRows": 500, "windowSeconds": 0, "threshold": 0.2}
-    settings = {"name": "m", "version": "1", "folder": str(model), "threads": 0, "drift": drift, "metricsPort": 0}
-    environment = {"SETTINGS": json.dumps(settings), "MLFLOW_DISABLE_TELEMETRY": "true", "OMP_NUM_THREADS": "1"}
-    with subprocess.Popen([python, "-B", FILES / "serve.py", f"--http_port={port}"], env=environment) as process:
-        try:
-            wait_for(lambda: not is_free(port), "the model server listens", 120)
-            with closing(http.client.HTTPConnection("127.0.0.1", port, timeout=60)) as connection:
-                yield connection
-        finally:
-            process.kill()
+    with (
+        serving(python, model, counts_drift) as port,
+        closing(http.client.HTTPConnection("127.0.0.1", port, timeout=60)) as connection,
+    ):
+        yield connection
 
 
 def rates(servers: Sequence[http.client.HTTPConnection], rows: int, requests: int) -> list[float]:
@@ -52,7 +40,7 @@ def rates(servers: Sequence[http.client.HTTPConnection], rows: int, requests: in
     seconds = dict.fromkeys(servers, 0.0)
     for server in [*servers] * requests:
         started = time.perf_counter()
-        server.request("POST", "/v2/models/m/infer", body)
+        server.request("POST", "/v2/models/model/infer", body)
         response = server.getresponse()
         text = response.read()
         seconds[server] += time.perf_counter() - started
@@ -62,7 +50,7 @@ def rates(servers: Sequence[http.client.HTTPConnection], rows: int, requests: in
 
 def compare(python: Path, model: Path) -> Iterator[Result]:
     """Yield a result for each size of request."""
-    with serving(python, model, True) as counting, serving(python, model, False) as plain:
+    with connected(python, model, True) as counting, connected(python, model, False) as plain:
         rates([counting, plain], 1, 100)
         for rows, requests in REQUESTS.items():
             ours, peer = rates([counting, plain], rows, requests)
@@ -73,11 +61,6 @@ def compare(python: Path, model: Path) -> Iterator[Result]:
 def measure() -> Iterator[Result]:
     """Install the server, save a model and compare."""
     with tempfile.TemporaryDirectory() as folder:
-        requirements, python = Path(folder, "requirements.txt"), Path(folder, "venv/bin/python")
-        requirements.write_text("mlflow==3.17.2\nscikit-learn\nskops\n")
-        path = f"{Path(sys.executable).parent}{os.pathsep}{os.environ['PATH']}"
-        environment = {**os.environ, "PATH": path, "PIP_QUIET": "1", "MLFLOW_DISABLE_TELEMETRY": "true"}
-        install = ["sh", FILES / "install.sh", Path(folder, "venv"), requirements]
-        for command in (install, [python, "-I", REPOSITORY / "tests/support/mlflow_models.py", folder, "sklearn"]):
-            subprocess.run(command, env=environment, check=True, timeout=900)
+        python = install(Path(folder), "scikit-learn", "skops")
+        run_script(python, REPOSITORY / "tests/support/mlflow_models.py", folder, "sklearn")
         yield from compare(python, Path(folder, "sklearn"))

@@ -85,9 +85,24 @@ def test_an_mlflow_model_installs_its_requirements_unless_it_has_an_image(shared
     built = {"version": "2", "image": {"repository": "built", "tag": "1"}, "pullSecret": "registry"}
     pods = shared(models=[{**entry, "version": "1", "python": "3.12"}, entry | built])
     plain, own = (pods[f"shop-version-{version}"]["spec"] for version in "12")
-    assert plain["containers"][0]["image"] == "docker.io/library/python:3.12-slim"
+    assert plain["containers"][0]["image"] == "docker.io/library/python:3.12"
     assert ["install.sh" in pod["initContainers"][0]["command"][-1] for pod in (plain, own)] == [True, False]
     assert own["imagePullSecrets"] == [{"name": "registry"}]
+
+
+@pytest.mark.parametrize(
+    ("image", "expected"),
+    [({}, "3.13"), ({"tag": "mine"}, "mine"), ({"digest": f"sha256:{'0' * 64}"}, f"3.13-slim@sha256:{'0' * 64}")],
+)
+def test_a_model_runs_on_the_full_image_unless_one_is_chosen(shared: Callable, image: dict, expected: str) -> None:
+    pods = shared(models=[{"version": "1", "weight": 100, "format": "mlflow", "claim": "a"}], pip={"image": image})
+    assert pods["shop-version-1"]["spec"]["containers"][0]["image"] == f"docker.io/library/python:{expected}"
+
+
+def test_a_key_changes_the_router_alone_and_is_not_in_its_manifest(shared: Callable) -> None:
+    first, second = (shared(100, auth={"enabled": True, "apiKey": letter * 16}) for letter in "xy")
+    assert {name for name in first if first[name] != second[name]} == {"shop"} and "x" * 16 not in str(first)
+    assert "401" not in nginx(shared(100))
 
 
 def test_a_built_image_is_not_mirrored_and_runs_only_the_server(shared: Callable) -> None:

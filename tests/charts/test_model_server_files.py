@@ -77,6 +77,21 @@ def test_a_feature_that_is_nearly_always_zero_can_drift(sign: int) -> None:
     assert after(monitor, np.full(500, sign * 5.0), "model_drift_windows") == {"x": 1}
 
 
+def test_predictions_are_compared_with_the_first_window_whose_inputs_are_like_those_of_training() -> None:
+    random, sure = np.random.default_rng(0), np.repeat([0.0, 1.0], 250)
+    training = {"input": {"x": random.normal(size=500)}, "prediction": {"y": sure}}
+    monitor = drift.DriftMonitor("1", training, drift.WindowRule(500, 0, 0.2))
+
+    def drifted(shift: float, predictions: np.ndarray) -> set[str]:
+        monitor.observe({"input": {"x": random.normal(shift, size=500)}, "prediction": {"y": predictions}})
+        [windows] = [family for family in monitor.collect() if family.name == "model_drift_windows"]
+        return {sample.labels["feature"] for sample in windows.samples if sample.value}
+
+    unsure = np.repeat([0.0, 0.5, 1.0], [100, 300, 100])
+    windows = [(1, unsure), (0, unsure), (0, unsure), (0, sure)]
+    assert [drifted(*window) for window in windows] == [{"x", "y"}, set(), set(), {"y"}]
+
+
 def test_a_wide_model_has_a_limited_number_of_series_and_another_width_breaks_nothing() -> None:
     assert len(after(monitor_of(np.zeros((500, 784))), np.zeros((1, 3)), "model_training_share")) == 50
 

@@ -1,8 +1,10 @@
 """The package.yaml, plans, values and schema of each chart are consistent."""
 
+import ast
 import importlib.util
 import json
 import re
+import subprocess
 from collections import Counter
 from collections.abc import Iterator, Mapping
 from pathlib import Path
@@ -13,6 +15,7 @@ import yaml
 
 from catalog.rules.requests import total_requests
 from catalog.rules.values import conditions, merge
+from services.core.operations.release.binding import PUBLIC_KEYS
 from services.core.rules.conditions import in_force, scaling
 from services.core.rules.connection import snippets
 from services.core.rules.costs import counted
@@ -108,6 +111,20 @@ def test_clients_name_only_credentials_that_the_portal_reveals(chart: Chart) -> 
     revealed = {re.sub("[-.]", "_", key) for key in chart.package.get("credentials", [])}
     named = set(re.findall(r"\{(\w+)\}", json.dumps(chart.package.get("clients", []))))
     assert named <= revealed | {"host", "port", "server_name", "file"}
+
+
+def test_snippets_are_valid_and_name_only_what_the_portal_fills_in(chart: Chart) -> None:
+    public = {key.replace("-", "_"): "a" for key in PUBLIC_KEYS if key in chart.package.get("credentials", [])}
+    facts = {**public, "namespace": "apps", "service": "shop", "host": "shop", "port": "1"}
+    for shown in snippets(chart.package.get("snippets", []), [], facts, {"inputs": [None, "it's"]}):
+        if shown["language"] == "python":
+            parts = ast.walk(ast.parse(shown["text"]))
+            text = " ".join(str(part.value) for part in parts if isinstance(part, ast.Constant))
+        else:
+            text = shown["text"]
+        assert not re.findall(r"(?<!\$)\{\w+\}", text), shown["id"]
+        if shown["language"] == "shell":
+            subprocess.run(["sh", "-n"], input=text, text=True, check=True, timeout=60)
 
 
 def test_stateful_charts_have_version_guards(chart: Chart) -> None:

@@ -8,6 +8,7 @@ models:
   - {version: "5", weight: 0, format: mlflow, uri: s3://models/iris/5/, python: "3.13", sha256: 0123456789abcdef0123456789abcdef0123456789abcdef0123456789abcdef}
 pip: {index: "http://wheels.test:8000/simple"}
 drift: {windowRows: 2000000, windowSeconds: 86400, threshold: 0.25}
+auth: {enabled: true, seed: "0123456789abcdef0123456789abcdef"}
 replicas: 2
 parallelWorkers: 2
 resources: {cpu: "1", cpuLimit: "2", memory: 2Gi}

@@ -9,9 +9,9 @@ from itertools import islice
 
 import numpy as np
 from drift_bins import CategoryBins, QuantileBins, bins_of, psi
+from model_tensors import Tensors
 from prometheus_client.core import CounterMetricFamily, GaugeMetricFamily, Metric
 
-Tensors = Mapping[str, np.ndarray]
 MIN_ROWS = 500  # with fewer, chance alone exceeds the usual threshold
 MAX_FEATURES = {"input": 50, "prediction": 10}
 BATCH_ROWS = 256  # counting this many rows costs little more than counting one
@@ -39,12 +39,21 @@ class WatchedFeature:
         self.before_window = self.total.copy()
         self.last_window: np.ndarray | None = None
         self.drifted_windows = 0
+        self.is_calibrated = False
 
-    def close_window(self, rule: WindowRule) -> None:
-        """Compare the window with training and begin the next, unless too few requests had this feature."""
+    def close_window(self, rule: WindowRule, may_calibrate: bool = False) -> None:
+        """Compare the window with training and begin the next, unless too few requests had this feature.
+
+        A model is surer of the rows that it was trained on than of new ones, and a forest by far. So the first window
+        that `may_calibrate`, since its inputs are like those of training, replaces a reference that it differs from.
+        """
         counts = self.total - self.before_window
         if counts.sum() >= rule.rows:
             self.last_window, self.before_window = counts / counts.sum(), self.total.copy()
+            if may_calibrate and not self.is_calibrated:
+                self.is_calibrated = True
+                if psi(self.training, self.last_window) > rule.threshold / 2:
+                    self.training = self.last_window
             has_drifted = psi(self.training, self.last_window) > rule.threshold
             self.drifted_windows = self.drifted_windows + 1 if has_drifted else 0
 
@@ -105,9 +114,14 @@ class DriftMonitor:
                     logger.warning("The %s %s has another shape or type than in training: not counted.", kind, name)
         if self._is_due():
             self.rows_before_window, self.window_start = self.rows, self.clock()
-            for features in self.features.values():
-                for feature in features:
-                    feature.close_window(self.rule)
+            inputs, predictions = self._of_kind("input"), self._of_kind("prediction")
+            for feature in inputs:
+                feature.close_window(self.rule)
+            for feature in predictions:
+                feature.close_window(self.rule, may_calibrate=not any(one.drifted_windows for one in inputs))
+
+    def _of_kind(self, kind: str) -> list[WatchedFeature]:
+        return [feature for key, features in self.features.items() if key[0] == kind for feature in features]
 
     def collect(self) -> list[Metric]:
         """Return the current metrics."""

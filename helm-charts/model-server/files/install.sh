@@ -8,11 +8,11 @@ python="$(cd "$1" && pwd)/bin/python"
 requirements=$(mktemp)
 model=$(cd "$(dirname "$2")" && pwd)
 sed -E -e "s|^(-[cr] +)([^/:]+)$|\1$model/\2|" -e 's/^mlflow([[:space:]]*([=<>~!;]|$))/mlflow-skinny\1/' "$2" >"$requirements"
-# KServe's dependencies, without its cap on psutil: no version below that has a wheel for arm64, and there is no compiler.
+# KServe's dependencies, without its caps on psutil, below which no version has a wheel for arm64, and on pandas.
 python -m pip --python "$python" install --no-compile --no-deps kserve==0.21.0
 server=$(mktemp)
-"$python" -I -c 'import importlib.metadata as m; print(*m.requires("kserve"), sep="\n")' | sed -e '/extra *==/d' -e 's/^psutil.*/psutil/' >"$server"
-# Two runs, so that the model's versions win: KServe caps pandas below those that models are trained with.
+"$python" -I -c 'import importlib.metadata as m; print(*m.requires("kserve"), sep="\n")' | sed -E -e '/extra *==/d' -e 's/^(psutil|pandas).*/\1/' >"$server"
+# Two runs, so that the model's versions win.
 python -m pip --python "$python" install --no-compile --no-warn-conflicts -r "$server" 'fastapi<=0.168.5'  # KServe uses a class that FastAPI will remove
 cd "$model"  # a requirement may be a wheel in the model's folder
 python -m pip --python "$python" install --no-compile --no-warn-conflicts mlflow-skinny -r "$requirements"

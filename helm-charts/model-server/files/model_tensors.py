@@ -1,32 +1,37 @@
-"""Converts between the named tensors of the V2 protocol and what an MLflow model takes and returns."""
+"""Fits the values of a request to a model's signature. A value of another type is refused, never converted."""
 
+import re
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 
 import numpy as np
 import pandas as pd
 
+Tensors = Mapping[str, np.ndarray]
+DATE = re.compile(r"\d{4}-\d\d-\d\d|NaT$")  # MLflow writes a missing time as NaT
+TYPE_WORDS = {"U": "texts", "S": "bytes", "M": "ISO 8601 times without a zone", "b": "true or false"}
+
 
 @dataclass(frozen=True)
 class SignatureField:
-    """A column or tensor of a model's signature. In a shape, -1 is any length; a nested column has no shape."""
+    """A column or tensor of a model's signature. In a shape, -1 is any length; a nested column has no shape.
+
+    The dtype of a nested column is that of its items if it holds lists of numbers, else object.
+    """
 
     name: str
     dtype: np.dtype
     shape: tuple[int, ...] = (-1,)
     is_required: bool = True
+    takes_null: bool = False  # a floating-point number always does
 
 
-def named(data: object, name: str) -> dict[str, np.ndarray]:
-    """Return a table, a mapping, a list of records or an array as tensors; an array gets the given name."""
-    if isinstance(data, list) and data and isinstance(data[0], Mapping):
-        data = pd.DataFrame(data)
-    if isinstance(data, pd.DataFrame | Mapping):
-        return {str(key): np.atleast_1d(np.asarray(values)) for key, values in data.items()}
-    return {name: np.atleast_1d(np.asarray(data))}
+def cells(values: Sequence[object]) -> np.ndarray:
+    """Return a column with these values, even if they are lists."""
+    return np.fromiter(values, dtype=object, count=len(values))
 
 
-def fitted(tensors: Mapping[str, np.ndarray], fields: Sequence[SignatureField]) -> dict[str, np.ndarray]:
+def fitted(tensors: Tensors, fields: Sequence[SignatureField]) -> dict[str, np.ndarray]:
     """Return the tensors with the names, types and shapes of the signature; raise ValueError if they do not fit.
 
     A single tensor may have any name, and may hold all columns in their order.
@@ -44,21 +49,73 @@ def fitted(tensors: Mapping[str, np.ndarray], fields: Sequence[SignatureField]) 
 
 
 def _fit(tensor: np.ndarray, field: SignatureField) -> np.ndarray:
-    if not tensor.ndim or not tensor.size:
+    if not tensor.ndim or not len(tensor):
         raise ValueError(f"{field.name} has no rows")
     if not field.shape:
-        return tensor
+        return cells([_nested(cell, field) for cell in tensor.tolist()])
     if len(field.shape) == 1 and tensor.shape[1:] == (1,):
         tensor = tensor[:, 0]
     if tensor.ndim != len(field.shape) or any(a not in (-1, b) for a, b in zip(field.shape, tensor.shape, strict=True)):
         raise ValueError(f"{field.name} has the shape {list(tensor.shape)}, not {list(field.shape)}")
-    if tensor.dtype == field.dtype:
+    if not tensor.size:
+        raise ValueError(f"{field.name} has no values")
+    return cast(tensor, field)
+
+
+def _nested(cell: object, field: SignatureField) -> object:
+    """Return a list of numbers with their declared type, which JSON has lost. MLflow checks all other cells."""
+    if field.dtype.kind == "O" or not isinstance(cell, list):
+        return cell
+    numbers = cast(cells(cell), field)
+    return numbers.tolist() if field.dtype.itemsize == 8 else numbers
+
+
+def cast(tensor: np.ndarray, field: SignatureField) -> np.ndarray:
+    """Return the values in the field's type; raise ValueError if one has another type or would change.
+
+    Texts, bytes, and booleans with gaps stay objects. A missing value is NaN, as pandas reads it from a file.
+    """
+    kind = field.dtype.kind
+    if kind == "O" or tensor.dtype == field.dtype:
         return tensor
+    missing = pd.isna(tensor)
+    if (has_gaps := missing.any()) and not (field.takes_null or kind == "f"):
+        raise ValueError(f"{field.name} cannot be null")
     try:
-        with np.errstate(invalid="ignore"):
-            converted = tensor.astype(field.dtype)
-    except (ValueError, TypeError, OverflowError):
-        converted = None
-    if converted is None or (field.dtype.kind in "iub" and not np.array_equal(converted, tensor)):
-        raise ValueError(f"{field.name} has values that are not {field.dtype.name}")
+        present = CONVERSIONS.get(kind, _numbers)(tensor[~missing] if has_gaps else tensor.ravel(), field.dtype)
+    except (ValueError, TypeError, OverflowError, FloatingPointError):
+        raise ValueError(f"{field.name} has values that are not {TYPE_WORDS.get(kind, field.dtype.name)}") from None
+    if not has_gaps:
+        return present.reshape(tensor.shape)
+    whole = np.full(tensor.shape, "NaT" if kind == "M" else np.nan, field.dtype if kind in "fM" else object)
+    whole[~missing] = present
+    return whole
+
+
+def _numbers(values: np.ndarray, dtype: np.dtype) -> np.ndarray:
+    types = set(map(type, values)) if values.dtype == object else {type(value) for value in values[:1].tolist()}
+    if not types <= ({int, float, bool} if dtype.kind == "b" else {int, float}):
+        raise TypeError
+    with np.errstate(invalid="ignore", over="raise"):
+        converted = values.astype(dtype)
+    if dtype.kind != "f" and not np.array_equal(converted, values):
+        raise ValueError
     return converted
+
+
+def _texts(values: np.ndarray, dtype: np.dtype) -> np.ndarray:
+    if not set(map(type, values)) <= {str, bytes}:
+        raise TypeError
+    if dtype.kind == "S":
+        return cells([value.encode() if isinstance(value, str) else value for value in values])
+    return cells([value.decode() if isinstance(value, bytes) else value for value in values])
+
+
+def _times(values: np.ndarray, dtype: np.dtype) -> np.ndarray:
+    times = [pd.Timestamp(text) for text in _texts(values, np.dtype(str)) if DATE.match(text)]
+    if len(times) < len(values) or any(time.tzinfo for time in times):
+        raise ValueError
+    return np.array([time.value for time in times], "datetime64[ns]").astype(dtype)
+
+
+CONVERSIONS = {"U": _texts, "S": _texts, "M": _times}

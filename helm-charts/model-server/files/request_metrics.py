@@ -6,6 +6,7 @@ from prometheus_client import Counter, Gauge, Histogram
 from starlette.responses import JSONResponse
 from starlette.types import ASGIApp, Message, Receive, Scope, Send
 
+INVOCATIONS = "/invocations"  # the path of MLflow's own server
 LABELS = ["version", "method"]
 REQUESTS = Counter("rest_server_requests", "Answered requests.", [*LABELS, "status_code"])
 DURATION = Histogram("rest_server_request_duration_seconds", "Time to answer a request.", LABELS)
@@ -13,7 +14,7 @@ IN_PROGRESS = Gauge("rest_server_requests_in_progress", "Requests being answered
 
 
 class VersionMiddleware:
-    """Serves the version's own paths, which KServe lacks, hides all but the V2 protocol, and measures inference."""
+    """Serves the version's own paths, which KServe lacks, hides its other protocols, and measures inference."""
 
     def __init__(self, app: ASGIApp, model: str, version: str) -> None:
         self.app, self.version = app, version
@@ -27,12 +28,13 @@ class VersionMiddleware:
         if scope["type"] != "http":
             return await self.app(scope, receive, send)
         path = scope["path"]
-        if not path.startswith(("/v2", "/openapi.json")) or path.startswith("/v2/repository"):
+        if not path.startswith(("/v2", "/openapi.json", INVOCATIONS)) or path.startswith("/v2/repository"):
             return await JSONResponse({"error": "There is no such path."}, 404)(scope, receive, send)
         if f"{path}/".startswith(f"{self.version_path}/"):
             path = self.model_path + path.removeprefix(self.version_path)
-        scope = {**scope, "path": "/docs" if path == "/v2/docs" else path}
-        is_inference = (scope["method"], path) == ("POST", f"{self.model_path}/infer")
+        path = {"/v2/docs": "/docs", self.model_path + INVOCATIONS: INVOCATIONS}.get(path, path)
+        scope = {**scope, "path": path}
+        is_inference = scope["method"] == "POST" and path in (f"{self.model_path}/infer", INVOCATIONS)
         return await (self._infer if is_inference else self.app)(scope, receive, send)
 
     async def _infer(self, scope: Scope, receive: Receive, send: Send) -> None:

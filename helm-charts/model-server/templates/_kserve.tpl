@@ -7,6 +7,14 @@
 {{- toYaml $scripts -}}
 {{- end }}
 
+{{/* The image of a version that has none of its own: the full variant of pip.image, with the libraries that wheels link to. */}}
+{{- define "kserve.image" -}}
+{{- $image := .context.Values.pip.image -}}
+{{- if .model.python }}{{ $image = merge (dict "tag" .model.python) (omit $image "digest") -}}
+{{- else if not $image.digest }}{{ $image = merge (dict "tag" (trimSuffix "-slim" $image.tag)) $image }}{{ end -}}
+{{- toJson $image -}}
+{{- end }}
+
 {{/* Checks the model's digest and then, unless the version's image has them, installs its requirements. */}}
 {{- define "kserve.prepare" -}}
 command:
@@ -39,7 +47,7 @@ volumeMounts:
 
 {{- define "kserve.server" -}}
 {{- $values := .context.Values -}}
-{{- $settings := dict "name" $values.modelName "version" .model.version "folder" "/mnt/work/model" "threads" $values.parallelWorkers "timeout" $values.router.timeoutSeconds "drift" $values.drift "metricsPort" 8082 -}}
+{{- $settings := dict "name" $values.modelName "version" .model.version "folder" "/mnt/work/model" "threads" $values.parallelWorkers "timeout" $values.router.timeoutSeconds "drift" $values.drift "metricsPort" 8082 "exampleFile" "/tmp/example.json" -}}
 command: [{{ if not .model.image }}/mnt/work/venv/bin/{{ end }}python, -u, /etc/anywhere/serve.py, --enable_docs_url=true]
 terminationMessagePolicy: FallbackToLogsOnError
 env:

@@ -9,7 +9,17 @@ data:
   version-{{ .version }}.json: {{ include "models.settings" (dict "context" $ "model" .) | quote }}
   {{- end }}
 ---
+# It exists before auth.enabled requires it, so that clients can send it first.
+apiVersion: v1
+kind: Secret
+metadata:
+  {{- include "common.keptMetadata" . | nindent 2 }}
+type: Opaque
+data:
+  api-key: {{ include "models.apiKey" . | b64enc | quote }}
+---
 {{ include "common.binding" (dict "context" . "type" "model" "entries" (dict
+  "api-key" (include "models.apiKey" .)
   "host" (include "common.host" .)
   "port" "8080"
   "protocol" "v2"

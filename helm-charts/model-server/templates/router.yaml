@@ -1,5 +1,6 @@
 {{- $part := dict "context" . "values" .Values.router -}}
 {{- $image := dict "context" . "image" .Values.router.image -}}
+{{- $hasKey := .Values.auth.enabled -}}
 apiVersion: apps/v1
 kind: Deployment
 metadata:
@@ -19,6 +20,10 @@ spec:
     metadata:
       labels:
         {{- include "common.selector" $part | nindent 8 }}
+      {{- if $hasKey }}
+      annotations:
+        checksum/secrets: {{ include "common.checksum" (include "models.apiKey" .) }}
+      {{- end }}
     spec:
       # A replica whose node is powered off is detected within 11 s, even during inference, and its request goes to another replica.
       {{- $patience := dict }}
@@ -58,12 +63,18 @@ spec:
             - |
               servers=$(awk '$1 == "nameserver" { print ($2 ~ /:/ ? "[" $2 "]" : $2) }' /etc/resolv.conf | tr '\n' ' ')
               printf '%s' "$CONFIGURATION" | sed "s/NAMESERVERS/$servers/" >/tmp/nginx.conf
+              {{- if $hasKey }}
+              printf 'if ($http_authorization = "Bearer %s") { set $lacks_key 0; }' "$API_KEY" >/tmp/key.conf
+              {{- end }}
               exec nginx -c /tmp/nginx.conf
           # Stored in the pod spec: a router that is being replaced keeps its weights, even if it restarts, and so does a rollback.
           env:
             - name: CONFIGURATION
               value: |
                 {{- include "models.nginx" . | nindent 16 }}
+            {{- if $hasKey }}
+            - {name: API_KEY, valueFrom: {secretKeyRef: {name: {{ include "common.keptName" . }}, key: api-key}}}
+            {{- end }}
           ports:
             - {name: http, containerPort: 8080}
           startupProbe:

@@ -7,8 +7,7 @@
 {{- $server := ternary "kserve" "mlserver" $isMlflow }}
 {{- $store := dict "context" $ "only" (list "objectStore") }}
 {{- $image := dict "context" $ }}
-{{- if $isMlflow }}{{ $image = dict "context" $ "image" $.Values.pip.image }}{{ end }}
-{{- with $model.python }}{{ $image = dict "context" $ "image" (merge (dict "tag" (print . "-slim")) (omit $.Values.pip.image "digest")) }}{{ end }}
+{{- if $isMlflow }}{{ $image = dict "context" $ "image" (include "kserve.image" $here | fromJson) }}{{ end }}
 {{- with $model.image }}{{ $image = dict "context" $ "image" (merge (dict) . (dict "registry" $.Values.image.registry)) }}{{ end }}
 {{- /* A built image is only in the registry that it was pushed to, not in a mirror. */}}
 {{- if and $isMlflow ($model.image).registry ($model.image).digest }}{{ $_ := set $image "context" (dict "Values" (dict "image" $.Values.image "global" dict)) }}{{ end }}

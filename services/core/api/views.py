@@ -464,7 +464,8 @@ class ServiceConnect(ApiView):
     @extend_schema(operation_id="services_connect", responses=shapes.ConnectOut)
     def get(self, request: ApiRequest, id: UUID) -> Response:
         """Return endpoints and snippets; no credentials."""
-        return self.show(shapes.ConnectOut, connection.describe(access.get_service(request.user, id)))
+        service = access.get_service(request.user, id)
+        return self.show(shapes.ConnectOut, connection.describe(service, request.user))
 
 
 class ServiceReveal(ApiView):

@@ -30,18 +30,21 @@ def _facts(service: Service) -> dict[str, str]:
     return facts | ({"secret": binding["secret"]} if binding.get("secret") else {})
 
 
-def describe(service: Service) -> dict[str, Any]:
-    """Return {endpoints, credential_keys, public, credentials: null, snippets, port_forward}; without secrets."""
+def describe(service: Service, user: User | None = None) -> dict[str, Any]:
+    """Return {endpoints, credential_keys, public, credentials: null, snippets, port_forward}; without secrets.
+
+    Snippets have an example request only for a `user` who may see it.
+    """
     binding = binding_of(service)
     keys = binding.get("keys") or []
     known = binding.get("facts") or {}
-    points = current_endpoints(service)
+    points, entries = current_endpoints(service), _snippets(service, "cluster")
     return {
         "endpoints": [{**point, "url": connection.url(point)} for point in points],
         "credential_keys": keys,
         "public": {key: known[name] for key in keys if (name := connection.fact_name(key)) in known},
         "credentials": None,
-        "snippets": connection.snippets(_snippets(service, "cluster"), points, _facts(service)),
+        "snippets": connection.snippets(entries, points, _facts(service), _example(service, user, entries)),
         "port_forward": connection.port_forward(points, service.namespace),
         "domain": _domain(service, points),
         "is_found": bool(binding.get("access")) and not binding.get("is_corrected"),
@@ -63,10 +66,17 @@ def _snippets(service: Service, place: str) -> list[Mapping[str, Any]]:
     return [entry for entry in found if entry.get("for", place) == place]
 
 
-def local_snippets(service: Service) -> list[dict[str, Any]]:
+def _example(service: Service, user: User | None, entries: Sequence[Mapping[str, Any]]) -> Any:
+    if user is None or not any(connection.EXAMPLE in entry["text"] for entry in entries):
+        return None
+    return next(filter(None, (find(service, user) for find in extensions.EXAMPLE_REQUESTS)), None)
+
+
+def local_snippets(service: Service, user: User | None = None) -> list[dict[str, Any]]:
     """Return the snippets for a person's own machine, which fills in {host} and {port}."""
     entries = [entry for entry in _snippets(service, "machine") if "{host}" in entry["text"]]
-    return connection.snippets(entries, [], {**_facts(service), "host": "{host}", "port": "{port}"})
+    facts = {**_facts(service), "host": "{host}", "port": "{port}"}
+    return connection.snippets(entries, [], facts, _example(service, user, entries))
 
 
 def reveal(service: Service, user: User, login: str = "", database: str = "") -> dict[str, str]:

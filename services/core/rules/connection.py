@@ -2,9 +2,12 @@
 
 from __future__ import annotations
 
+import json
 import re
+import shlex
 from base64 import b64decode
 from collections.abc import Callable, Mapping, Sequence
+from pprint import pformat
 from typing import Any
 
 from anywhere.kubernetes.objects import is_condition_true
@@ -14,6 +17,7 @@ from services.core.rules import gateways
 
 Object = Mapping[str, Any]
 NAMED = re.compile(r"\{(\w+)\}")
+EXAMPLE = "{example}"
 _HOST = re.compile(r"[a-z0-9]([a-z0-9.:-]*[a-z0-9])?", re.IGNORECASE)
 _PATH = re.compile(r"/[\w.~/-]*", re.ASCII)
 _WEB_PORTS = {"http": 80, "https": 443}
@@ -264,9 +268,15 @@ def binding_secret(definition: Mapping[str, Any], release: str) -> str | None:
 
 
 def snippets(
-    entries: Sequence[Mapping[str, Any]], points: Sequence[Mapping[str, Any]], facts: Mapping[str, str]
+    entries: Sequence[Mapping[str, Any]],
+    points: Sequence[Mapping[str, Any]],
+    facts: Mapping[str, str],
+    example: Any = None,
 ) -> list[dict]:
-    """Return [{id, title, language, text}] with hosts and ports filled in; snippets read passwords from a file."""
+    """Return [{id, title, language, text}] with hosts and ports filled in; snippets read passwords from a file.
+
+    `example` is a JSON request. Without one, the snippets that need it are left out.
+    """
     first = points[0] if points else {}
     known = {
         "host": str(first.get("host", "")), "port": str(first.get("port", "")), "password_file": "./password", **facts,
@@ -276,10 +286,18 @@ def snippets(
             "id": entry["id"],
             "title": entry.get("title", entry["id"]),
             "language": entry.get("language", "text"),
-            "text": expand(str(entry.get("text", "")), known),
+            "text": expand(str(entry.get("text", "")), {**known, "example": _literal(example, entry.get("language"))}),
         }  # fmt: skip
         for entry in entries
+        if example or EXAMPLE not in entry.get("text", "")
     ]
+
+
+def _literal(value: Any, language: str | None) -> str:
+    """Return a JSON value as source text. It is a stranger's data in a command that somebody pastes."""
+    if language == "python":
+        return pformat(value, width=100, sort_dicts=False)
+    return shlex.quote(json.dumps(value)) if language == "shell" else json.dumps(value)
 
 
 def port_forward(points: Sequence[Mapping[str, Any]], namespace: str) -> str:

@@ -72,7 +72,7 @@ class ServiceForward(ApiView):
         answer = {
             "ports": ports,
             "clients": selectors.clients(service),
-            "snippets": connection.local_snippets(service),
+            "snippets": connection.local_snippets(service, request.user),
             "is_practice": service.cluster.is_practice,
         }
         return self.show(ForwardingOut, answer)

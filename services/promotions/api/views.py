@@ -20,6 +20,8 @@ from services.promotions.api.serializers import (
     RejectModelIn,
 )
 
+VERSION_TEXT = "By default the one with the most traffic. A version that the gate has stopped is shown as it was then."
+
 
 class ModelVersions(ApiView):
     """The versions of a service's model."""
@@ -65,11 +67,11 @@ class PromoteModel(ApiView):
 
 
 class ModelDrift(ApiView):
-    """The distributions of a running version."""
+    """The distributions of a version."""
 
     @extend_schema(
         operation_id="models_drift",
-        parameters=[OpenApiParameter("version", str, description="By default the one with the most traffic.")],
+        parameters=[OpenApiParameter("version", str, description=VERSION_TEXT)],
         responses=ModelDriftOut,
     )
     def get(self, request: ApiRequest, id: UUID) -> Response:

@@ -61,4 +61,5 @@ class VersionMeter:
             return sum(value for _, value in self.read(series, growth))
 
         has_drifted = bool(self.drifting("prediction")) if self.read("score") else None
-        return ServedRequests(total("requests"), total("failures"), total("seconds"), has_drifted)
+        inputs = frozenset(self.drifting("input"))
+        return ServedRequests(total("requests"), total("failures"), total("seconds"), has_drifted, inputs)

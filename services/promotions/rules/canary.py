@@ -21,6 +21,7 @@ class ServedRequests:
     failures: float = 0
     seconds: float = 0
     has_drifted: bool | None = None  # their predictions; None when these are not measured
+    drifted_inputs: frozenset[str] = frozenset()
 
     @property
     def failure_share(self) -> float:
@@ -37,6 +38,7 @@ def why_worse(canary: ServedRequests, stable: ServedRequests) -> str:
     """Return how the canary is worse, "" if it is not.
 
     Clients send bad requests to both, so failures count only three standard deviations above the expected number.
+    Predictions differ from those for training rows in many a good model, so an input must differ too.
     """
     share = min(stable.failure_share + EXTRA_FAILURES, 1)
     expected = canary.requests * share
@@ -51,8 +53,11 @@ def why_worse(canary: ServedRequests, stable: ServedRequests) -> str:
             f"It took {canary.mean_seconds * 1000:.0f} ms for a request, "
             f"against {stable.mean_seconds * 1000:.0f} ms of the live version."
         )
-    if canary.has_drifted and stable.has_drifted is False:
-        return "Its predictions differ from those of its training, and those of the live version do not."
+    if canary.has_drifted and stable.has_drifted is False and (own := canary.drifted_inputs - stable.drifted_inputs):
+        return (
+            f"Its predictions and its inputs {', '.join(sorted(own)[:5])} differ from those of its training, "
+            "and those of the live version do not."
+        )
     return ""
 
 

@@ -4,18 +4,20 @@
 # alike: parts whose nodes do the same all the time, and which so have no role.
 alike: [server]
 stops: {shop: '-s quit', shop-version-1: sleep}
-fixed: {}
+fixed: {auth: {apiKey: a-key-of-the-model}}
 restarts:
   - {models: [{version: "1", weight: 100, claim: trained, path: iris}]}
   - {parallelWorkers: 1}
   - {router: {stickyHeader: X-User}}
   - {modelName: iris}
+  - {auth: {enabled: true}}
 quiet:
   - {networkPolicy: {clients: anywhere}}
   - {service: {type: NodePort}}
   - {replicas: 3}
   - {example: {inputs: []}}
 refused:
+  - {case: a key that ends the router's string, values: {auth: {enabled: true, apiKey: '0123456789abcdef"'}}, words: /auth/apiKey}
   - {case: a Python for MLServer, values: {models: [{version: a, weight: 100, claim: c, python: "3.12"}]}, words: applies only to the format mlflow}
   - {case: a gate without a registry, values: {promotion: {model: iris}}, words: promotion.model needs bindings.mlflow}
   - {case: a threshold without a limit, values: {promotion: {thresholds: [{metric: rmse}]}}, words: atMost}

@@ -3,6 +3,7 @@
 import base64
 import json
 import logging
+import re
 import threading
 import time
 from collections import Counter
@@ -13,8 +14,10 @@ from dataclasses import dataclass, field
 import httpx2 as httpx
 from kubernetes import client
 
+from tests.charts.chart import ROOT
 from tests.cluster.charts.ledger import Report, keep
 from tests.cluster.charts.release import Release, eventually
+from tests.support.build_sources import BuildSources
 
 logging.getLogger("httpx2").setLevel(logging.WARNING)  # otherwise it logs each of thousands of requests
 MODEL = "plane"
@@ -94,6 +97,14 @@ def run_on_claim(release: Release, name: str, image: str, *program: str) -> str:
     logs = release.api.read_namespaced_pod_log(name, release.namespace)
     assert read().status.phase == "Succeeded", logs
     return logs
+
+
+def fill_index(sources: BuildSources, *requirements: str) -> None:
+    """Make the sources a package index with the server, these requirements and the wheels that they have already."""
+    sources.add_wheels(*re.findall(r"\w+[<=]=[\d.]+", (ROOT / "model-server/files/install.sh").read_text()))
+    sources.add_wheels("mlflow-skinny==3.17.2", "pandas>=3", *requirements)
+    for name in {wheel.name.partition("-")[0].lower() for wheel in (sources.root / "wheels").iterdir()}:
+        (sources.root / re.sub("[_.]", "-", name)).symlink_to("wheels")
 
 
 def address(release: Release, node: str = "") -> str:

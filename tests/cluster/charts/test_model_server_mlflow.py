@@ -64,16 +64,11 @@ def models(release: Callable[[str, str], Release]) -> Release:
 @pytest.fixture(scope="module")
 def index(tmp_path_factory: pytest.TempPathFactory) -> Iterator[str]:
     """Return a package index with the server and the requirements of the models."""
-    install = (REPOSITORY / "helm-charts/model-server/files/install.sh").read_text()
     with serving_sources(tmp_path_factory.mktemp("index")) as sources:
-        sources.add_wheels(*re.findall(r"\w+[<=]=[\d.]+", install))
-        sources.add_wheels("mlflow-skinny==3.17.2", "scikit-learn==1.10.0", "skops", "pandas>=3")
         sources.add_wheels(
             "--platform=manylinux_2_27_x86_64", "--platform=manylinux2010_x86_64", "tensorflow-cpu==2.22.*"
         )
-        names = {wheel.name.partition("-")[0].lower() for wheel in (sources.root / "wheels").iterdir()}
-        for name in names:
-            (sources.root / re.sub("[_.]", "-", name)).symlink_to("wheels")
+        model_client.fill_index(sources, "scikit-learn==1.10.0", "skops")
         yield sources.address
 
 

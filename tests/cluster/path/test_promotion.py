@@ -163,6 +163,11 @@ def test_the_loop_from_training_to_retraining(
     aw.run("models", "approve", "prices", "1", "--digest", first["digest"][:12], "--wait", seconds=600)
     reached(1, "live")
     assert "@sha256:" in get("deployment/prices-version-1", "{.spec.template.spec.containers[0].image}")
+    in_model = ("-n", name, "exec", "deployment/prices-version-1", "-c", "kserve", "--")
+    kubectl(*in_model, "python", "-c", "import ctypes; ctypes.CDLL('libgomp.so.1')")  # LightGBM links to it
+    curl, python = (one["text"] for one in aw.json("connect", "prices")["snippets"][:2])
+    assert "predictions" in kubectl(*in_model, "sh", "-c", curl)
+    assert "predictions" in kubectl(*in_model, "python", "-c", python)
 
     aw.run("models", "approve", "prices", "2", code=None)  # refused if it came after 1 went live
     assert reached(2, "rejected")["reason"] == "rmse 0.85 is worse than the live 0.8."
@@ -182,6 +187,7 @@ def test_the_loop_from_training_to_retraining(
         refused = client.answers["400"]
         reached(4, "live")
     print(aw.run("models", "list", "prices"))
+    assert "rooms" in aw.run("models", "drift", "prices", "3"), "a version that was rolled back keeps its evidence"
     assert (set(client.answers), client.answers["400"]) == ({"1", "400", "4"}, refused)
 
     (file := tmp_path / "values.json").write_text(

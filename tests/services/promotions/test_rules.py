@@ -36,9 +36,12 @@ def test_thresholds(limits: dict, value: float, live: float, failed: list[str]) 
         ((100, 0, 20), (900, 0, 9), "It took "),
         ((100, 0, 3), (900, 0, 9), ""),
         ((3, 0, 20), (900, 0, 9), ""),
-        ((0, 0, 0, True), (0, 0, 0, False), "Its pred"),
-        ((0, 0, 0, True), (), ""),
-        ((0, 0, 0, True), (0, 0, 0, True), ""),
+        ((0, 0, 0, True, {"age", "day"}), (0, 0, 0, False, {"day"}), "Its pred"),
+        ((0, 0, 0, True, {"day"}), (0, 0, 0, False, {"day"}), ""),
+        ((0, 0, 0, True), (0, 0, 0, False), ""),
+        ((0, 0, 0, False, {"age"}), (0, 0, 0, False), ""),
+        ((0, 0, 0, True, {"age"}), (), ""),
+        ((0, 0, 0, True, {"age"}), (0, 0, 0, True), ""),
     ],
 )
 def test_a_canary_is_compared_with_the_live_version(canary: tuple, stable: tuple, begins: str) -> None:

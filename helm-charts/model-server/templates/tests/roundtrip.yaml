@@ -5,11 +5,12 @@ cat >/tmp/ask.py <<'END'
 import json, os, urllib.error, urllib.request
 from pathlib import Path
 
-entries = {key: Path("/binding", key).read_text() for key in ("uri", "model-name")}
+entries = {key: Path("/binding", key).read_text() for key in ("uri", "model-name", "api-key")}
 model, example = f"/v2/models/{entries['model-name']}", json.loads(os.environ["EXAMPLE"])
+headers = {"Content-Type": "application/json", "Authorization": "Bearer " + entries["api-key"]}
 
 def ask(path, body=None):
-    request = urllib.request.Request(entries["uri"] + path, data=body and json.dumps(body).encode(), headers={"Content-Type": "application/json"})
+    request = urllib.request.Request(entries["uri"] + path, data=body and json.dumps(body).encode(), headers=headers)
     try:
         with urllib.request.urlopen(request, timeout=60) as answer:
             return answer.status, json.loads(answer.read() or "null")
@@ -23,8 +24,8 @@ for version in json.loads(os.environ["VERSIONS"]):
     assert ask(f"{model}/versions/{version}/ready")[0] == 200, f"the version {version} is not ready"
     if example:
         code, answer = ask(f"{model}/versions/{version}/infer", example)
-        assert code == 200 and answer["outputs"], f"the version {version} answers the example with {code}"
-        print(version, [output["data"] for output in answer["outputs"]])
+        assert code == 200, f"the version {version} answers the example with {code}"
+        print(version, answer["predictions"] if "predictions" in answer else [output["data"] for output in answer["outputs"]])
 assert ask(f"{model}/versions/no-such-version/ready")[0] == 404, "a version that does not exist responds"
 assert ask("/v2/repository/index", {})[0] == 403, "clients may change the models"
 print("Each version of the model answers." if example else "Each version of the model is ready; give an example to see it answer.")

@@ -145,7 +145,7 @@ def drift(
     cluster: ClusterOfService = "",
     namespace: Namespace = "",
 ) -> None:
-    """Compare the inputs and predictions of a running version with those of its training."""
+    """Compare the inputs and predictions of a version with those of its training, also after a rollback."""
     client = connected()
     report = client.get(_address(client, name, cluster, namespace, "model-drift"), version=version)
     if output.options.json:
