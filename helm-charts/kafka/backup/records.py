@@ -68,7 +68,8 @@ def results(futures: Mapping[Any, Future[Any]]) -> dict[Any, Any]:
 class Brokers:
     """The service, as its application user sees it. `settings` have its address, and may name another user."""
 
-    def __init__(self, settings: Mapping[str, Any]) -> None:
+    def __init__(self, settings: Mapping[str, Any], seconds: int = SECONDS) -> None:
+        self.seconds = seconds
         self.backup = json.loads((SETTINGS / "backup.json").read_text())
         self.kafka, self.api = import_module("confluent_kafka"), import_module("confluent_kafka.admin")
         self.login = {
@@ -89,7 +90,7 @@ class Brokers:
 
     def topics(self) -> dict[str, Any]:
         """Return the topics by name, without Kafka's own."""
-        found = self.admin.list_topics(timeout=SECONDS).topics
+        found = self.admin.list_topics(timeout=self.seconds).topics
         return {name: found[name] for name in sorted(found) if name not in INTERNAL}
 
     def settings(self, topic: str) -> dict[str, Any]:
@@ -99,7 +100,7 @@ class Brokers:
 
     def default_retention(self) -> int:
         """Return for how many milliseconds a topic without a setting of its own keeps records; negative for ever."""
-        resource = self.api.ConfigResource("broker", str(min(self.admin.list_topics(timeout=SECONDS).brokers)))
+        resource = self.api.ConfigResource("broker", str(min(self.admin.list_topics(timeout=self.seconds).brokers)))
         (found,) = results(self.admin.describe_configs([resource])).values()
         units = {"log.retention.ms": 1, "log.retention.minutes": 60_000, "log.retention.hours": 3_600_000}
         return next(int(found[name].value) * unit for name, unit in units.items() if found[name].value is not None)
@@ -137,7 +138,9 @@ class Brokers:
 
     def bounds(self, topic: str, partition: int) -> tuple[int, int]:
         """Return the first offset of a partition, and the one after its last committed record."""
-        first, end = self.consumer.get_watermark_offsets(self.kafka.TopicPartition(topic, partition), timeout=SECONDS)
+        first, end = self.consumer.get_watermark_offsets(
+            self.kafka.TopicPartition(topic, partition), timeout=self.seconds
+        )
         return first, end
 
 

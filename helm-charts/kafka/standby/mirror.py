@@ -25,6 +25,7 @@ from records import SETTINGS, Brokers, results
 STATE, ASKED, AUTHORITY = Path("/tmp/state"), Path("/tmp/asked"), Path("/etc/kafka/tls/ca.crt")
 IDENTITIES = "__mirror-topics"  # a group whose offsets have the ID of each of the source's topics as their metadata
 PAUSE_SECONDS, ANSWER_SECONDS, PATIENCE_SECONDS, TRANSLATION_SECONDS = 15, 13, 45, 4
+REQUEST_SECONDS = 15  # one that a restart of a broker has swallowed is repeated well within an operation's probe
 BEHIND = 3
 WRONG_ADDRESS = "The address of the source leads to another Kafka. Correct external.host of the source."
 Partition = tuple[str, int]
@@ -58,7 +59,8 @@ class MirrorState:
 def connect(method: str, path: str, body: object = None) -> Any:
     """Return the response of Kafka Connect, which runs in this pod."""
     data, headers = json.dumps(body).encode() if body else None, {"Content-Type": "application/json"}
-    with urlopen(Request(f"http://127.0.0.1:8083/connectors{path}", data, headers, method=method), timeout=60) as sent:
+    request = Request(f"http://127.0.0.1:8083/connectors{path}", data, headers, method=method)
+    with urlopen(request, timeout=2 * REQUEST_SECONDS) as sent:
         return json.loads(sent.read() or "null")
 
 
@@ -100,19 +102,24 @@ class Mirror:
 
     def __init__(self) -> None:
         self.state, self.source_id, self.refusal, self.is_configured = MirrorState.load(), "", "", False
-        self.source = Brokers({
-            "bootstrap.servers": os.environ["SOURCE"], "error_cb": self._note,
-            "ssl.ca.location": str(AUTHORITY) if AUTHORITY.exists() else "probe",
-            "ssl.endpoint.identification.algorithm": "https",
-        })  # fmt: skip
-        self.target = Brokers({
-            "bootstrap.servers": os.environ["SERVERS"], "security.protocol": "SASL_PLAINTEXT",
-            "sasl.mechanism": "PLAIN", "sasl.username": "node",
-            "sasl.password": Path("/etc/kafka/auth/internal-password").read_text(),
-        })  # fmt: skip
-        self.kafka, self.api = self.source.kafka, self.source.api
         self.hidden = re.compile((SETTINGS / "not-mirrored").read_text().strip())
         self.identities, self.passed = dict[str, str](), dict[Partition, int]()
+        self.reconnect()
+        self.kafka, self.api = self.source.kafka, self.source.api
+
+    def reconnect(self) -> None:
+        """Make new clients, which remember no connection or address of a broker that has gone."""
+        limits = dict.fromkeys(("socket.timeout.ms", "socket.connection.setup.timeout.ms"), REQUEST_SECONDS * 1000)
+        self.source = Brokers({
+            **limits, "bootstrap.servers": os.environ["SOURCE"], "error_cb": self._note,
+            "ssl.ca.location": str(AUTHORITY) if AUTHORITY.exists() else "probe",
+            "ssl.endpoint.identification.algorithm": "https",
+        }, REQUEST_SECONDS)  # fmt: skip
+        self.target = Brokers({
+            **limits, "bootstrap.servers": os.environ["SERVERS"], "security.protocol": "SASL_PLAINTEXT",
+            "sasl.mechanism": "PLAIN", "sasl.username": "node",
+            "sasl.password": Path("/etc/kafka/auth/internal-password").read_text(),
+        }, REQUEST_SECONDS)  # fmt: skip
 
     def _note(self, error: Any) -> None:
         if error.code() != self.kafka.KafkaError._ALL_BROKERS_DOWN:
@@ -273,6 +280,8 @@ def follow() -> None:
             if problem != state.problem:
                 print(problem, flush=True)
             state.problem, state.failing_since = problem, state.failing_since or time.time()
+            if isinstance(error, mirror.kafka.KafkaException):
+                mirror.reconnect()
         mirror.state.save()
         end = time.time() + pause
         while time.time() < end and not (ASKED.exists() and ASKED.stat().st_mtime > began):
