@@ -13,6 +13,7 @@ from anywhere.operations import runner
 from catalog.publishing.actions import publish_archive
 from services.core.actions.service_requests import request_retry
 from services.core.models import Service
+from services.core.selectors.service_counts import totals
 from services.runs import rules, selectors
 from services.runs.actions import check_at_rest
 from services.runs.models import JobRun
@@ -203,3 +204,8 @@ def test_the_lines_of_a_deleted_pod_stay_in_the_log():
 def test_only_the_end_of_a_long_log_is_kept(length, kept):
     lines = [line("a", second, "x" * length) for second in range(2001)]
     assert rules.merged_log([], lines) == (lines[-kept:], True)
+
+
+@pytest.mark.parametrize(("job", "is_job"), [("job", True), ("webapp", False)], indirect=["job"])
+def test_the_totals_tell_jobs_from_apps(job, is_job):
+    assert [one["is_job"] for one in totals(job.service.organization)["packages"]] == [is_job]
