@@ -23,7 +23,7 @@ from tests.support.model_processes import ModelNotServed, install, run_script, s
 pytestmark = [pytest.mark.long, pytest.mark.timeout(900)]  # needs the package index
 LIBRARIES = ("scikit-learn", "lightgbm", "xgboost-cpu>=3.1")
 TABLES = ("pipeline", "lightgbm_classifier", "lightgbm_booster", "xgboost_regressor")
-MODELS = (*TABLES, "forest", "every_type", "type_hints")
+MODELS = (*TABLES, "texts", "forest", "every_type", "type_hints")
 INFER = "/v2/models/model/infer"
 DATATYPES = {bool: "BOOL", int: "INT64", float: "FP64"}
 

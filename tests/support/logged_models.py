@@ -71,6 +71,14 @@ def pipeline(folder: str) -> Logged:
     return with_notes(40)[0], model.predict_proba
 
 
+def texts(folder: str) -> Logged:
+    """A pipeline on a list of texts, for which MLflow infers no signature either."""
+    reviews = ["a good film", "a bad film", "good acting", "bad, bad acting"]
+    model = make_pipeline(TfidfVectorizer(), LogisticRegression()).fit(reviews, [True, False, True, False])
+    mlflow.sklearn.save_model(model, folder, input_example=reviews, **PICKLED)
+    return ["good", "", "bad"], model.predict
+
+
 def lightgbm_classifier(folder: str) -> Logged:
     """Categories, with a signature that calls them text and integer."""
     table, score = customers(600)

@@ -140,11 +140,8 @@ def environment_of(texts: dict[str, bytes]) -> dict[str, str]:
         python = str(description["flavors"]["python_function"]["python_version"])
     except (yaml.YAMLError, KeyError, TypeError):
         sys.exit("Its MLmodel has no flavor python_function, so it cannot predict.")
-    example = description.get("saved_input_example_info")
-    if not description.get("signature") and not example:
-        sys.exit("It has no signature. Pass input_example to log_model.")
-    if not description.get("signature") and example.get("type") not in ("dataframe", "ndarray"):
-        sys.exit("MLflow could not infer a signature from its input example. Pass signature to log_model.")
+    if not description.get("signature") and not description.get("saved_input_example_info"):
+        sys.exit("It has neither a signature nor an input example. Pass input_example to log_model.")
     requirements = texts["requirements.txt"].decode("utf-8-sig", errors="replace")
     return {"python": ".".join(python.split(".")[:2]), "requirements": requirements}
 

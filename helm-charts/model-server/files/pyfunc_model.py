@@ -16,7 +16,7 @@ from model_tensors import SignatureField, Tensors
 
 TEXT = pd.Series(["a"]).dtype  # object before pandas 3
 NUMBERS = (DataType.integer, DataType.long, DataType.float, DataType.double)
-NO_SIGNATURE = "The model has no signature, and no input example that is a table or an array. Save it with signature=."
+NO_SIGNATURE = "The model has no signature, and no table, array or list of texts as its example. Pass signature=."
 
 
 def fields_of(schema: Schema | None, unnamed: str) -> list[SignatureField]:
@@ -43,6 +43,7 @@ class PyfuncModel:
     def __init__(self, folder: str, unnamed_output: str) -> None:
         self.pyfunc = mlflow.pyfunc.load_model(folder, suppress_warnings=True)
         metadata = self.pyfunc.metadata
+        self.takes_list = False
         self.schema = metadata.get_input_schema() or self._schema_of_example()
         self.inputs = fields_of(self.schema, UNNAMED)
         self.outputs = fields_of(metadata.get_output_schema(), unnamed_output)
@@ -66,10 +67,14 @@ class PyfuncModel:
         )
 
     def _schema_of_example(self) -> Schema:
-        """MLflow saves no signature when it cannot infer one, as for every table with a category column."""
-        if (self.pyfunc.metadata.saved_input_example_info or {}).get("type") not in ("dataframe", "ndarray"):
+        """MLflow saves no signature for a table with a category column, nor for a pipeline on a list of texts."""
+        example = self.pyfunc.input_example
+        if isinstance(example, list) and example and all(isinstance(text, str) for text in example):
+            self.takes_list = True
+            return Schema([TensorSpec(np.dtype(str), (-1,))])
+        if not isinstance(example, pd.DataFrame | np.ndarray):
             sys.exit(NO_SIGNATURE)
-        return mlflow.models.infer_signature(self.pyfunc.input_example).inputs
+        return mlflow.models.infer_signature(example).inputs
 
     def note_categories(self, example: Tensors) -> None:
         """Remember a value of each category column."""
@@ -78,6 +83,8 @@ class PyfuncModel:
 
     def argument(self, inputs: Tensors) -> object:
         """Return a copy of the inputs, which a model may change, in the form that it was saved with."""
+        if self.takes_list:
+            return inputs[UNNAMED].tolist()
         given = [field for field in self.inputs if field.name in inputs]
         if not self.is_table:
             copies = {field.name: inputs[field.name].astype(field.dtype) for field in given}
