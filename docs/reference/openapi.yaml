@@ -12744,7 +12744,8 @@ paths:
         name: version
         schema:
           type: string
-        description: By default the one with the most traffic.
+        description: By default the one with the most traffic. A version that the
+          gate has stopped is shown as it was then.
       tags:
       - promotions
       security:
@@ -13494,6 +13495,36 @@ paths:
               schema:
                 $ref: '#/components/schemas/Problem'
           description: A refusal, with a stable code.
+  /api/v1/services/{id}/provided-variables/:
+    get:
+      operationId: services_provided_variables
+      description: Return the names of the built-in variables and of those of bindings,
+        as they were last applied.
+      parameters:
+      - in: path
+        name: id
+        schema:
+          type: string
+          format: uuid
+        required: true
+      tags:
+      - services
+      security:
+      - token: []
+      - cookieAuth: []
+      responses:
+        '200':
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/ProvidedVariables'
+          description: ''
+        default:
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+          description: A refusal, with a stable code.
   /api/v1/services/{id}/public/:
     get:
       operationId: public_show
@@ -14031,9 +14062,14 @@ paths:
   /api/v1/services/{id}/runs/:
     get:
       operationId: services_runs
-      description: Return its runs and its schedule; a service that is not a job has
-        neither.
+      description: Return its runs, with the schedule of a job or the scheduled commands
+        of an app.
       parameters:
+      - in: query
+        name: command
+        schema:
+          type: string
+        description: Only the runs of this scheduled command of an app.
       - in: path
         name: id
         schema:
@@ -14060,7 +14096,7 @@ paths:
           description: A refusal, with a stable code.
     post:
       operationId: services_start_run
-      description: Run the job now. The operation ends once the run is created, and
+      description: Start a run now. The operation ends once the run is created, and
         its result has the run's `number`.
       parameters:
       - in: header
@@ -18709,12 +18745,16 @@ components:
           type: array
           items:
             $ref: '#/components/schemas/Console'
+        one_off:
+          type: boolean
+          description: Whether a command can run in a pod of its own.
         refusal:
           type: string
         idle_minutes:
           type: integer
       required:
       - idle_minutes
+      - one_off
       - refusal
       - results
     ConsolesEnum:
@@ -18868,9 +18908,23 @@ components:
           type: boolean
           description: Return whether it is a read-only standby of another service.
           readOnly: true
+        has_variables:
+          type: boolean
+          description: Return whether it runs its user's own program, whose variables
+            are the values `env` and `secrets`.
+          readOnly: true
+        has_scheduled_commands:
+          type: boolean
+          description: Return whether it is an app with at least one scheduled command.
+          readOnly: true
         has_runs:
           type: boolean
-          description: Return whether it is a job, with a run history.
+          description: 'Return whether it has a run history: it is a job, or can have
+            scheduled commands.'
+          readOnly: true
+        is_job:
+          type: boolean
+          description: Return whether it does nothing but its runs.
           readOnly: true
         has_model_versions:
           type: boolean
@@ -18952,9 +19006,12 @@ components:
       - has_deployments
       - has_model_versions
       - has_runs
+      - has_scheduled_commands
+      - has_variables
       - health
       - id
       - installed
+      - is_job
       - is_standby
       - labels
       - name
@@ -21057,6 +21114,9 @@ components:
         name:
           type: string
           description: Of its Job in the cluster.
+        command:
+          type: string
+          description: The name of an app's scheduled command.
         trigger:
           allOf:
           - $ref: '#/components/schemas/RunTriggerEnum'
@@ -21081,6 +21141,7 @@ components:
           format: date-time
           nullable: true
       required:
+      - command
       - finished_at
       - message
       - name
@@ -21099,6 +21160,9 @@ components:
         name:
           type: string
           description: Of its Job in the cluster.
+        command:
+          type: string
+          description: The name of an app's scheduled command.
         trigger:
           allOf:
           - $ref: '#/components/schemas/RunTriggerEnum'
@@ -21138,6 +21202,7 @@ components:
             last saved.
           readOnly: true
       required:
+      - command
       - finished_at
       - is_log_cut
       - is_log_final
@@ -21162,11 +21227,16 @@ components:
           allOf:
           - $ref: '#/components/schemas/RunSchedule'
           nullable: true
+        commands:
+          type: array
+          items:
+            $ref: '#/components/schemas/ScheduledCommand'
         problem:
           type: string
           description: Why the cluster could not be read; the rest is then what was
             last saved.
       required:
+      - commands
       - problem
       - runs
       - schedule
@@ -25417,6 +25487,34 @@ components:
       - zookeeper
       - etcd
       type: string
+    ProvidedVariable:
+      type: object
+      description: A variable that is built in or comes from a binding. Its value
+        is not shown.
+      properties:
+        name:
+          type: string
+        secret:
+          type: string
+          description: The binding's Secret; empty for a built-in variable.
+        service:
+          allOf:
+          - $ref: '#/components/schemas/BoundService'
+          nullable: true
+      required:
+      - name
+      - secret
+      - service
+    ProvidedVariables:
+      type: object
+      description: The variables that an app or a job gets besides its own.
+      properties:
+        results:
+          type: array
+          items:
+            $ref: '#/components/schemas/ProvidedVariable'
+      required:
+      - results
     Provider:
       type: object
       description: A provider of one of the person's organizations.
@@ -27112,6 +27210,22 @@ components:
           nullable: true
         summary:
           type: string
+        changed:
+          type: array
+          items:
+            type: string
+          description: Return the paths of the values that its request changed.
+          readOnly: true
+        commit:
+          type: string
+          description: Return the commit that its image was built from; empty if there
+            is none.
+          readOnly: true
+        image:
+          type: string
+          description: Return the image that the user has named, without its registry;
+            empty for a built one.
+          readOnly: true
         can_roll_back:
           type: boolean
           description: Return whether the revision is a valid rollback target.
@@ -27120,6 +27234,9 @@ components:
       - at
       - by
       - can_roll_back
+      - changed
+      - commit
+      - image
       - kind
       - operation_id
       - plan
@@ -27563,6 +27680,29 @@ components:
       - reason
       - replicas
       - title
+    ScheduledCommand:
+      type: object
+      description: A scheduled command of an app.
+      properties:
+        cron:
+          type: string
+        time_zone:
+          type: string
+        text:
+          type: string
+          description: The schedule in words.
+        next_at:
+          type: string
+          format: date-time
+          nullable: true
+        name:
+          type: string
+      required:
+      - cron
+      - name
+      - next_at
+      - text
+      - time_zone
     ScopeEnum:
       enum:
       - inside
@@ -27800,9 +27940,23 @@ components:
           type: boolean
           description: Return whether it is a read-only standby of another service.
           readOnly: true
+        has_variables:
+          type: boolean
+          description: Return whether it runs its user's own program, whose variables
+            are the values `env` and `secrets`.
+          readOnly: true
+        has_scheduled_commands:
+          type: boolean
+          description: Return whether it is an app with at least one scheduled command.
+          readOnly: true
         has_runs:
           type: boolean
-          description: Return whether it is a job, with a run history.
+          description: 'Return whether it has a run history: it is a job, or can have
+            scheduled commands.'
+          readOnly: true
+        is_job:
+          type: boolean
+          description: Return whether it does nothing but its runs.
           readOnly: true
         has_model_versions:
           type: boolean
@@ -27878,9 +28032,12 @@ components:
       - has_deployments
       - has_model_versions
       - has_runs
+      - has_scheduled_commands
+      - has_variables
       - health
       - id
       - installed
+      - is_job
       - is_standby
       - labels
       - name
@@ -29593,6 +29750,10 @@ components:
           type: string
           default: ''
           maxLength: 200
+        command:
+          type: string
+          description: Which scheduled command, if an app has several.
+          maxLength: 63
       additionalProperties: false
     State822Enum:
       enum:

@@ -312,6 +312,7 @@ CASES: dict[tuple[str, str], str] = {
     ("services/<uuid:service>/procedures/", "get"): VIEW,
     ("services/<uuid:service>/procedures/<slug:procedure>/", "post"): OPERATE,
     ("services/<uuid:service>/nodes/", "get"): VIEW,
+    ("services/<uuid:service>/provided-variables/", "get"): VIEW,
     ("services/<uuid:service>/protection/", "get"): VIEW,
     ("organizations/<slug:org>/backups/", "get"): VIEW,
     ("services/<uuid:service>/backups/", "get"): VIEW,

@@ -53,9 +53,11 @@ def test_an_app_from_git_is_deployed_again_and_rolled_back(sit: Callable[..., Se
     expect(page.get_by_text("Enter a repository or an image.")).to_be_visible()
     assert_accessible(seat)
     page.get_by_label("Repository URL").fill("https://git.test/acme/shop.git")
+    expect(page.get_by_label("Service name")).to_have_value("shop")
     page.get_by_role("button", name="Install", exact=True).click()
     service = succeeded(page, api)
 
+    assert api.call("GET", f"services/{service}/")["namespace"] == "shop"
     open_tab(seat.open(f"/o/{org}/services/{service}"), "Deployments")
     page.get_by_role("button", name="Deploy the latest commit").click()
     expect(page.get_by_role("row").filter(has_text="#2")).to_contain_text("Live")
@@ -68,11 +70,12 @@ def test_an_app_from_git_is_deployed_again_and_rolled_back(sit: Callable[..., Se
     ).to_be_visible()
     assert_accessible(seat)
 
-    page.get_by_role("button", name="Roll back to deployment 1").click()
+    page.get_by_role("button", name="Roll back to revision 1").click()
     page.get_by_role("dialog").get_by_role("button", name="Roll back").click()
     succeeded(page, api)
     page.go_back()
-    expect(page.get_by_role("row").filter(has_text="#1")).to_contain_text("Live")
+    expect(page.get_by_role("row").filter(has_text="Roll back to revision 1")).to_contain_text("Live")
+    assert api.call("GET", f"services/{service}/deployments/")["results"][1]["state"] == "live"
     assert seat.faults() == []
 
 
@@ -87,10 +90,10 @@ def test_the_plan_is_shown_first_and_the_app_gets_its_variables_and_a_url(sit, a
     with serving_sources(tmp_path, "127.0.0.1") as sources:
         wanted = json.dumps({"env": {"KEY": {"generator": "secret"}, "MODE": {"value": "fast"}}})
         sources.commit("shop", {"requirements.txt": "psycopg2", "app.py": "app = Flask(1)", "app.json": wanted})
-        sources.commit("rails", {"config.ru": ""})
+        sources.commit("rust", {"Cargo.toml": ""})
         new(page, "From git")
         plan = page.get_by_role("region", name="Build plan")
-        for name, text in (("rails", "This is Ruby"), ("shop", "gunicorn app:app")):
+        for name, text in (("rust", "This is Rust"), ("shop", "gunicorn app:app")):
             page.get_by_label("Repository URL").fill(sources.url(name))
             page.get_by_label("Repository URL").blur()
             expect(plan).to_contain_text(text)
@@ -104,9 +107,7 @@ def test_the_plan_is_shown_first_and_the_app_gets_its_variables_and_a_url(sit, a
     assert values["ingress"]["host"].endswith(".apps.test") and seat.faults() == []
 
 
-def test_secrets_of_an_app_from_an_image_are_added_kept_and_removed(
-    sit: Callable[..., Seat], api: Any, org: str
-) -> None:
+def test_an_app_from_an_image_is_installed_with_its_secrets(sit: Callable[..., Seat], api: Any, org: str) -> None:
     def add(field: str, text: str) -> None:
         page.get_by_label(field, exact=True).fill(text)
         page.keyboard.press("Enter")
@@ -115,29 +116,23 @@ def test_secrets_of_an_app_from_an_image_are_added_kept_and_removed(
     new(page := seat.open(f"/o/{org}"), "From git")
     page.get_by_label("Repository URL").fill("https://git.test/acme/other.git")
     new(page, "From an image")
-    page.get_by_label("Image reference").press_sequentially("images.test/acme/shop:1.4")
+    page.get_by_label("Image reference").press_sequentially("images.test/acme/mail:1.4")
+    page.get_by_text("Advanced settings").click()
     add("Variables", "DEBUG=no")
     add("Variables", f"SMTP_PASSWORD={SECRET}")
     for name in ("KEPT", "REMOVED"):
         add("Secrets", f"{name}={SECRET}-{name}")
+    page.get_by_role("button", name="Remove REMOVED").click()
+    page.evaluate("scrollTo(0, document.body.scrollHeight)")  # else the bar at the bottom covers a field
+    assert_accessible(seat)
     assert f"{SECRET}-" not in page.inner_text("body") + page.evaluate("JSON.stringify(sessionStorage)")
     page.get_by_role("button", name="Install", exact=True).click()
     service = succeeded(page, api)
-
-    seat.open(f"/o/{org}/services/{service}/settings/configuration?do=change")
-    page.get_by_role("button", name="Remove REMOVED").click()
-    page.get_by_role("button", name="Remove SMTP_PASSWORD").click()
-    add("Secrets", "ADDED")
-    page.get_by_label("ADDED", exact=True).fill(SECRET)
-    assert_accessible(seat)
-    page.get_by_role("button", name="Review").click()
-    page.get_by_role("dialog").get_by_role("button", name="Apply").click()
-    succeeded(page, api)
     shown = api.call("GET", f"services/{service}/values/")
     assert SECRET not in str(shown) and "source" not in shown["values"]
-    assert shown["values"]["image"] == {"registry": "images.test", "repository": "acme/shop", "tag": "1.4"}
+    assert shown["values"]["image"] == {"registry": "images.test", "repository": "acme/mail", "tag": "1.4"}
     merged = yaml.safe_load(shown["merged_yaml"])
-    assert (merged["env"], merged["secrets"].keys()) == ({"DEBUG": "no"}, {"KEPT", "ADDED"})
+    assert (merged["env"], merged["secrets"].keys()) == ({"DEBUG": "no", "SMTP_PASSWORD": "••••"}, {"KEPT"})
     assert seat.faults() == []
 
 

@@ -111,9 +111,10 @@ def test_former_urls_and_names_lead_to_the_page(
     expect(page.get_by_role("heading", level=1)).to_have_text("orders")
 
 
-def test_no_tab_is_off_screen_on_a_phone(sit: Callable[..., Seat], org: str, service: str) -> None:
-    page = sit(width=360).open(f"/o/{org}/services/{service}")
+def test_the_tabs_scroll_on_a_phone_with_the_open_one_in_view(sit: Callable[..., Seat], org: str, service: str) -> None:
+    page = sit(width=360).open(f"/o/{org}/services/{service}/settings")
     tabs = page.get_by_role("navigation", name="Service", exact=True).get_by_role("link")
-    expect(tabs).to_have_count(8)
-    for tab in tabs.all():
-        expect(tab).to_be_in_viewport(ratio=1)
+    expect(tabs).to_have_text(["Overview", "Connect", "Access", "Backups", "Activity", "Metrics", "Logs", "Settings"])
+    expect(tabs.last).to_be_in_viewport(ratio=0.9)
+    expect(tabs.first).not_to_be_in_viewport()
+    assert len({tab.evaluate("tab => tab.offsetTop") for tab in tabs.all()}) == 1

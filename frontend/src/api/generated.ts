@@ -4256,6 +4256,23 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/services/{id}/provided-variables/": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** @description Return the names of the built-in variables and of those of bindings, as they were last applied. */
+        get: operations["services_provided_variables"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/services/{id}/public/": {
         parameters: {
             query?: never;
@@ -4435,10 +4452,10 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** @description Return its runs and its schedule; a service that is not a job has neither. */
+        /** @description Return its runs, with the schedule of a job or the scheduled commands of an app. */
         get: operations["services_runs"];
         put?: never;
-        /** @description Run the job now. The operation ends once the run is created, and its result has the run's `number`. */
+        /** @description Start a run now. The operation ends once the run is created, and its result has the run's `number`. */
         post: operations["services_start_run"];
         delete?: never;
         options?: never;
@@ -6073,6 +6090,8 @@ export interface components {
         /** @description The consoles of a service. `refusal` says why the requesting user may not open them. */
         Consoles: {
             results: components["schemas"]["Console"][];
+            /** @description Whether a command can run in a pod of its own. */
+            one_off: boolean;
             refusal: string;
             idle_minutes: number;
         };
@@ -6136,8 +6155,14 @@ export interface components {
             installed: boolean;
             /** @description Return whether it is a read-only standby of another service. */
             readonly is_standby: boolean;
-            /** @description Return whether it is a job, with a run history. */
+            /** @description Return whether it runs its user's own program, whose variables are the values `env` and `secrets`. */
+            readonly has_variables: boolean;
+            /** @description Return whether it is an app with at least one scheduled command. */
+            readonly has_scheduled_commands: boolean;
+            /** @description Return whether it has a run history: it is a job, or can have scheduled commands. */
             readonly has_runs: boolean;
+            /** @description Return whether it does nothing but its runs. */
+            readonly is_job: boolean;
             /** @description Return whether it serves versions of a model. */
             readonly has_model_versions: boolean;
             /** @description Return whether it has users, or lists its databases, topics, buckets or keyspaces. */
@@ -7004,6 +7029,8 @@ export interface components {
             number: number;
             /** @description Of its Job in the cluster. */
             name: string;
+            /** @description The name of an app's scheduled command. */
+            command: string;
             /** @description `change` includes the install. */
             trigger: components["schemas"]["RunTriggerEnum"];
             /** @description Why it was requested. */
@@ -7023,6 +7050,8 @@ export interface components {
             number: number;
             /** @description Of its Job in the cluster. */
             name: string;
+            /** @description The name of an app's scheduled command. */
+            command: string;
             /** @description `change` includes the install. */
             trigger: components["schemas"]["RunTriggerEnum"];
             /** @description Why it was requested. */
@@ -7048,6 +7077,7 @@ export interface components {
         JobRuns: {
             runs: components["schemas"]["JobRun"][];
             schedule: components["schemas"]["RunSchedule"] | null;
+            commands: components["schemas"]["ScheduledCommand"][];
             /** @description Why the cluster could not be read; the rest is then what was last saved. */
             problem: string;
         };
@@ -8709,6 +8739,17 @@ export interface components {
         };
         /** @enum {string} */
         ProtocolEnum: "http" | "https" | "tcp" | "postgresql" | "mysql" | "mongodb" | "redis" | "rabbitmq" | "kafka" | "cassandra" | "nats" | "memcached" | "zookeeper" | "etcd";
+        /** @description A variable that is built in or comes from a binding. Its value is not shown. */
+        ProvidedVariable: {
+            name: string;
+            /** @description The binding's Secret; empty for a built-in variable. */
+            secret: string;
+            service: components["schemas"]["BoundService"] | null;
+        };
+        /** @description The variables that an app or a job gets besides its own. */
+        ProvidedVariables: {
+            results: components["schemas"]["ProvidedVariable"][];
+        };
         /** @description A provider of one of the person's organizations. */
         Provider: {
             /** Format: uuid */
@@ -9441,6 +9482,12 @@ export interface components {
             /** Format: uuid */
             operation_id: string | null;
             summary: string;
+            /** @description Return the paths of the values that its request changed. */
+            readonly changed: string[];
+            /** @description Return the commit that its image was built from; empty if there is none. */
+            readonly commit: string;
+            /** @description Return the image that the user has named, without its registry; empty for a built one. */
+            readonly image: string;
             /** @description Return whether the revision is a valid rollback target. */
             readonly can_roll_back: boolean;
         };
@@ -9615,6 +9662,16 @@ export interface components {
             reason: string;
             in: string;
         };
+        /** @description A scheduled command of an app. */
+        ScheduledCommand: {
+            cron: string;
+            time_zone: string;
+            /** @description The schedule in words. */
+            text: string;
+            /** Format: date-time */
+            next_at: string | null;
+            name: string;
+        };
         /** @enum {string} */
         ScopeEnum: "inside" | "outside";
         /** @description A token of a service account, without its secret value. */
@@ -9708,8 +9765,14 @@ export interface components {
             installed: boolean;
             /** @description Return whether it is a read-only standby of another service. */
             readonly is_standby: boolean;
-            /** @description Return whether it is a job, with a run history. */
+            /** @description Return whether it runs its user's own program, whose variables are the values `env` and `secrets`. */
+            readonly has_variables: boolean;
+            /** @description Return whether it is an app with at least one scheduled command. */
+            readonly has_scheduled_commands: boolean;
+            /** @description Return whether it has a run history: it is a job, or can have scheduled commands. */
             readonly has_runs: boolean;
+            /** @description Return whether it does nothing but its runs. */
+            readonly is_job: boolean;
             /** @description Return whether it serves versions of a model. */
             readonly has_model_versions: boolean;
             /** @description Return whether it has users, or lists its databases, topics, buckets or keyspaces. */
@@ -10411,6 +10474,8 @@ export interface components {
         StartRunRequest: {
             /** @default  */
             reason?: string;
+            /** @description Which scheduled command, if an app has several. */
+            command?: string;
         };
         /** @enum {string} */
         State822Enum: "waiting" | "joined" | "cancelled" | "expired";
@@ -21869,7 +21934,7 @@ export interface operations {
     models_drift: {
         parameters: {
             query?: {
-                /** @description By default the one with the most traffic. */
+                /** @description By default the one with the most traffic. A version that the gate has stopped is shown as it was then. */
                 version?: string;
             };
             header?: never;
@@ -22539,6 +22604,36 @@ export interface operations {
             };
         };
     };
+    services_provided_variables: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["ProvidedVariables"];
+                };
+            };
+            /** @description A refusal, with a stable code. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
     public_show: {
         parameters: {
             query?: never;
@@ -23000,7 +23095,10 @@ export interface operations {
     };
     services_runs: {
         parameters: {
-            query?: never;
+            query?: {
+                /** @description Only the runs of this scheduled command of an app. */
+                command?: string;
+            };
             header?: never;
             path: {
                 id: string;

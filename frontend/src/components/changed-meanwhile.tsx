@@ -52,7 +52,7 @@ export function ChangeProblem({
         ))}
         <p className="dim">Your change was not applied.</p>
         <div className="row">
-          <Button small onClick={() => onTop(generation)}>
+          <Button small style={{ whiteSpace: 'normal' }} onClick={() => onTop(generation)}>
             Apply my change to the latest values
           </Button>
         </div>

@@ -84,8 +84,18 @@ export function Tabs({
   wrap?: boolean
   children: ReactNode
 }): ReactElement {
+  const bar = useRef<HTMLElement>(null)
+  const centred = useRef('')
+  // Centres the active tab when it or its place changes, and otherwise leaves the scrolling to the user.
+  useEffect(() => {
+    const active = bar.current?.querySelector<HTMLElement>('[aria-current="page"]')
+    const place = `${active?.textContent} ${active?.offsetLeft}`
+    if (!bar.current || !active || place === centred.current) return
+    centred.current = place
+    bar.current.scrollLeft = active.offsetLeft - (bar.current.clientWidth - active.offsetWidth) / 2
+  })
   return (
-    <nav className={wrap ? 'tabs wrap' : 'tabs'} aria-label={label}>
+    <nav ref={bar} className={wrap ? 'tabs wrap' : 'tabs'} aria-label={label}>
       {children}
     </nav>
   )

@@ -110,3 +110,8 @@ export function progressSentence(operation: Pick<Operation, 'state' | 'steps'>):
 export function faultSentence(whose: string): string {
   return faultTexts[whose as keyof typeof faultTexts] ?? ''
 }
+
+/** Whether a failure that is attributed to the package is one of the program in its containers. */
+export function isProgramFault({ whose, code }: { whose: string; code: string }): boolean {
+  return whose === 'package' && /^(container\.|job\.|run\.|settle\.|helm\.hook_failed|workload\.deadline)/.test(code)
+}

@@ -44,3 +44,15 @@ export const totalsQuery = (org: string) =>
     queryKey: ['org', org, 'services', 'totals'],
     queryFn: ({ signal }) => api.get('/organizations/{org}/services/totals/', { path: { org }, signal }),
   })
+
+type Declared = Partial<Pick<Service, 'has_variables' | 'is_job' | 'has_deployments'>>
+
+/** Whether it keeps its user's own program running. */
+export const isApp = (service: Declared): boolean => Boolean(service.has_variables && !service.is_job)
+
+/** Whether its revisions are on the tab Deployments, together with its builds. */
+export const hasDeployments = (service: Declared): boolean => isApp(service) || service.has_deployments === true
+
+/** The page from which it is rolled back. */
+export const historyPage = (service: Declared) =>
+  hasDeployments(service) ? '/o/$org/services/$id/deployments' : '/o/$org/services/$id/activity'

@@ -166,11 +166,16 @@ def _make_ready(cluster: SimulatedCluster, entry: Entry, pod: Obj) -> None:
         containers.crash(pod, 1, now)
         cluster.controllers.forget(entry.uid, "crash")
         cluster.controllers.moment(entry.uid, "crash")
-    elif pod["spec"]["restartPolicy"] == "Always":
+    elif pod["spec"]["restartPolicy"] == "Always" or _waits(pod):
         containers.make_ready(pod["status"], now)
     else:
         _end(cluster, entry, pod, now)
     cluster.store.put("pods", pod)
+
+
+def _waits(pod: Obj) -> bool:
+    """Return whether a pod only sleeps in a loop, as that of a one-off command does until its console ends."""
+    return any(str(word).startswith("while sleep ") for word in pod["spec"]["containers"][0].get("command") or ())
 
 
 def _end(cluster: SimulatedCluster, entry: Entry, pod: Obj, now: str) -> None:

@@ -52,6 +52,7 @@ class ConsolesOut(Out):
     """The consoles of a service. `refusal` says why the requesting user may not open them."""
 
     results = ConsoleOut(many=True)
+    one_off = serializers.BooleanField(help_text="Whether a command can run in a pod of its own.")
     refusal = serializers.CharField(allow_blank=True)
     idle_minutes = serializers.IntegerField()
 
@@ -74,6 +75,7 @@ class ServiceConsoles(ApiView):
         containers = [] if refusal else asyncio.run(_containers(LogTarget.of(service)))
         answer: dict[str, Any] = {
             "results": document(found, containers), "refusal": refusal, "idle_minutes": settings.CONSOLE_IDLE_MINUTES,
+            "one_off": bool(service.version.definition.get("oneOff")),
         }  # fmt: skip
         return self.show(ConsolesOut, answer)
 

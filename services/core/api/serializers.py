@@ -15,6 +15,7 @@ from anywhere.operations.models import State
 from catalog import references
 from catalog.api.serializers import PackageReferenceField
 from catalog.models import Listing, Package, VersionState
+from catalog.rules.definition import is_job
 from catalog.rules.values import find, holds
 from services.core.api.domains import DomainIn, DomainOut
 from services.core.api.values import ValuesField
@@ -180,7 +181,10 @@ class ServiceOut(Out):
     state = serializers.ChoiceField(choices=ServiceState.choices)
     installed = serializers.BooleanField(source="is_installed")
     is_standby = serializers.SerializerMethodField()
+    has_variables = serializers.SerializerMethodField()
+    has_scheduled_commands = serializers.SerializerMethodField()
     has_runs = serializers.SerializerMethodField()
+    is_job = serializers.SerializerMethodField()
     has_model_versions = serializers.SerializerMethodField()
     has_access = serializers.SerializerMethodField()
     data_kept = KeptClaimOut(many=True)
@@ -225,9 +229,22 @@ class ServiceOut(Out):
         """Return whether it is a read-only standby of another service."""
         return effective_values.is_standby(service)
 
+    def get_has_scheduled_commands(self, service: Service) -> bool:
+        """Return whether it is an app with at least one scheduled command."""
+        path = (service.version.definition.get("runs") or {}).get("commands")
+        return bool(path and find(service.values, path))
+
+    def get_has_variables(self, service: Service) -> bool:
+        """Return whether it runs its user's own program, whose variables are the values `env` and `secrets`."""
+        return service_details.has_variables(service)
+
     def get_has_runs(self, service: Service) -> bool:
-        """Return whether it is a job, with a run history."""
+        """Return whether it has a run history: it is a job, or can have scheduled commands."""
         return "runs" in service.version.definition
+
+    def get_is_job(self, service: Service) -> bool:
+        """Return whether it does nothing but its runs."""
+        return is_job(service.version.definition)
 
     def get_restorable_until(self, service: Service) -> datetime | None:
         """Return the time until which its uninstall can be undone; null when it cannot."""
@@ -614,6 +631,20 @@ class ValuesOut(Out):
     volumes = VolumeSizeOut(many=True)
 
 
+class ProvidedVariableOut(Out):
+    """A variable that is built in or comes from a binding. Its value is not shown."""
+
+    name = serializers.CharField()
+    secret = serializers.CharField(allow_blank=True, help_text="The binding's Secret; empty for a built-in variable.")
+    service = BoundServiceOut(allow_null=True)
+
+
+class ProvidedVariablesOut(Out):
+    """The variables that an app or a job gets besides its own."""
+
+    results = ProvidedVariableOut(many=True)
+
+
 class EndpointOut(Out):
     """An address."""
 
@@ -695,6 +726,9 @@ class RevisionOut(Out):
     status = serializers.ChoiceField(choices=["current", "superseded", "failed"])
     operation_id = serializers.UUIDField(allow_null=True)
     summary = serializers.CharField(allow_blank=True)
+    changed = serializers.SerializerMethodField()
+    commit = serializers.SerializerMethodField()
+    image = serializers.SerializerMethodField()
     can_roll_back = serializers.SerializerMethodField()
 
     @extend_schema_field(serializers.EmailField(allow_null=True))
@@ -705,6 +739,22 @@ class RevisionOut(Out):
     def get_server_version(self, revision: Any) -> str:
         """Return the version of the server itself; `version` is that of its package. Empty when it is not known."""
         return effective_values.server_version(revision.version, revision.plan, revision.values)
+
+    def get_commit(self, revision: Any) -> str:
+        """Return the commit that its image was built from; empty if there is none."""
+        return str(find(revision.values, "built.commit") or "")
+
+    def get_image(self, revision: Any) -> str:
+        """Return the image that the user has named, without its registry; empty for a built one."""
+        name, tag, digest = (find(revision.values, f"image.{key}") for key in ("repository", "tag", "digest"))
+        if not name or find(revision.values, "built.image"):
+            return ""
+        return f"{name}{f':{tag}' if tag else ''}{f'@{digest}' if digest else ''}"
+
+    def get_changed(self, revision: Any) -> list[str]:
+        """Return the paths of the values that its request changed."""
+        changes = revision.operation.changes if revision.operation else None
+        return [one["path"] for one in changes or () if one["path"]]
 
     def get_can_roll_back(self, revision: Any) -> bool:
         """Return whether the revision is a valid rollback target."""

@@ -52,6 +52,7 @@ urlpatterns = [
     path("services/<uuid:id>/procedures/", views.ServiceProcedures.as_view()),
     path("services/<uuid:id>/procedures/<slug:name>/", views.ServiceProcedure.as_view()),
     path("services/<uuid:id>/nodes/", views.ServiceNodes.as_view()),
+    path("services/<uuid:id>/provided-variables/", views.ServiceProvidedVariables.as_view()),
     path("services/<uuid:id>/uninstall/", views.ServiceUninstall.as_view()),
     path("services/<uuid:id>/restore/", undo_views.ServiceRestore.as_view()),
     path("services/<uuid:id>/delete-data/", undo_views.ServiceDeleteData.as_view()),

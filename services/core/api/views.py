@@ -27,7 +27,7 @@ from services.core import access
 from services.core.actions import service_choices, service_requests, stack_requests
 from services.core.actions.preconditions import require_unchanged
 from services.core.api import serializers as shapes
-from services.core.live import connection, nodes, uninstall_preview
+from services.core.live import connection, nodes, uninstall_preview, variables
 from services.core.models import Revision, Service, ServiceState, Verdict
 from services.core.rules.domains import with_name_below
 from services.core.selectors import (
@@ -458,6 +458,16 @@ class ServiceValues(ApiView):
         )
 
 
+class ServiceProvidedVariables(ApiView):
+    """The variables that an app or a job gets besides its own."""
+
+    @extend_schema(operation_id="services_provided_variables", responses=shapes.ProvidedVariablesOut)
+    def get(self, request: ApiRequest, id: UUID) -> Response:
+        """Return the names of the built-in variables and of those of bindings, as they were last applied."""
+        service = access.get_service(request.user, id)
+        return self.show(shapes.ProvidedVariablesOut, {"results": variables.read_provided(service)})
+
+
 class ServiceConnect(ApiView):
     """How to connect to a service."""
 
@@ -505,8 +515,8 @@ class ServiceHistory(ApiView):
     def get(self, request: ApiRequest, id: UUID) -> Response:
         """Return the revisions, newest first."""
         service = access.get_service(request.user, id)
-        rows = Revision.objects.filter(service=service).select_related("version", "requested_by").defer("secrets_blob")
-        return self.page(rows, shapes.RevisionOut)
+        rows = Revision.objects.filter(service=service).select_related("version", "requested_by", "operation")
+        return self.page(rows.defer("secrets_blob", "operation__input_blob"), shapes.RevisionOut)
 
 
 class ServiceObjects(ApiView):

@@ -60,6 +60,12 @@ def is_stale(service: Service) -> bool:
     return service.cluster.reachable is False or seen is None or timezone.now() - seen > STALE_AFTER
 
 
+def has_variables(service: Service) -> bool:
+    """Return whether it runs its user's own program: its package declares a build, and takes `env` and `secrets`."""
+    version = service.version
+    return "build" in version.definition and all(version.values.get(key) is not None for key in ("env", "secrets"))
+
+
 def scaling(service: Service) -> list[dict[str, Any]]:
     """Return [{component, title, replicas, minimum, maximum, allowed, in, out, reason}] as the package allows it."""
     if not service.version.definition.get("scaling"):

@@ -129,6 +129,7 @@ commands:
   deployments log: [builds_log]
   deployments on-push: [builds_on_push, builds_set_on_push, builds_webhook_secret]
   deployments settings: [builds_settings, builds_set_settings]
+  env list: [services_provided_variables]
   healing check: [services_healing]
   healing keep: [services_accept_drift]
   healing repair: [services_repair]

@@ -1,6 +1,7 @@
 /** All service actions, as commands. */
-import type { Procedure, Role, Scaling, ServicePages, ServiceSummary } from '../../api/types'
+import type { Procedure, Role, Scaling, Service, ServicePages, ServiceSummary } from '../../api/types'
 import { isActive, operationTitle } from '../../lib/operations'
+import { hasDeployments, historyPage } from '../../lib/services'
 import type { Command } from './command'
 
 /** List items lack the scaling options; the service's page has them. */
@@ -9,7 +10,7 @@ type Subject = Pick<ServiceSummary, 'id' | 'name' | 'package' | 'state' | 'opera
   scaling?: Scaling[]
   installed?: boolean
   health?: { verdict: string }
-}
+} & Partial<Pick<Service, 'has_variables' | 'is_job' | 'has_deployments'>>
 
 /** Package-specific actions; only known on the service's page. */
 interface Offered {
@@ -54,6 +55,22 @@ export function serviceCommands(
       ? [
           one('access', `Users of ${name}`, 'key', ['users', 'databases', 'rotate', 'topics', 'buckets'], {
             to: '/o/$org/services/$id/access',
+            params,
+          }),
+        ]
+      : []),
+    ...(service.has_variables
+      ? [
+          one('variables', `Variables of ${name}`, 'edit', ['variables', 'env', 'environment', 'secrets'], {
+            to: '/o/$org/services/$id/variables',
+            params,
+          }),
+        ]
+      : []),
+    ...(hasDeployments(service)
+      ? [
+          one('deployments', `Deployments of ${name}`, 'clock', ['deployments', 'builds'], {
+            to: '/o/$org/services/$id/deployments',
             params,
           }),
         ]
@@ -150,7 +167,7 @@ export function serviceCommands(
       `Roll back ${name}`,
       'restart',
       ['roll back', 'rollback'],
-      { to: '/o/$org/services/$id/activity', params },
+      { to: historyPage(service), params },
       'Choose a revision',
     ),
     one(

@@ -25,6 +25,7 @@ import { HooksSection } from './components/hooks-section'
 import { MembersBlock } from './components/members-block'
 import { NameBlock } from './components/name-block'
 import { PlanBlock } from './components/plan-block'
+import { SettingsBlock } from './components/settings-block'
 import { SourceBlock } from './components/source-block'
 import { chosenServerVersion } from './rules/choice'
 import { launchValues } from './rules/launch'
@@ -121,7 +122,7 @@ function Ready(props: Parameters<typeof useInstallForm>[0]): ReactElement {
   return (
     <>
       <PageHead
-        title={installTexts.title(item.title)}
+        title={source?.isApp ? installTexts.appTitle : installTexts.title(item.title)}
         lead={
           item.kind === 'stack'
             ? `One click installs ${count(item.members.length, 'service')}, ` +
@@ -137,7 +138,7 @@ function Ready(props: Parameters<typeof useInstallForm>[0]): ReactElement {
           },
         ]}
       >
-        {item.kind === 'package' && (
+        {item.kind === 'package' && !source?.isApp && (
           <p>
             <b>
               {softwareName(
@@ -209,8 +210,7 @@ function Ready(props: Parameters<typeof useInstallForm>[0]): ReactElement {
               />
             )}
             {item.kind === 'package' && (
-              <div className="block">
-                <h2 className="block-head">Settings</h2>
+              <SettingsBlock isFolded={source?.isApp === true} state={state}>
                 <Suspense
                   fallback={
                     <div className="stack">
@@ -237,7 +237,7 @@ function Ready(props: Parameters<typeof useInstallForm>[0]): ReactElement {
                   />
                 </Suspense>
                 <HooksSection timeout={state.hookTimeout} onTimeout={state.setHookTimeout} />
-              </div>
+              </SettingsBlock>
             )}
           </div>
         </div>

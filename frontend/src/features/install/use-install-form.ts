@@ -32,7 +32,7 @@ import { canInstallOn, chooseCluster, choosePlan, clusterRefusal, pickedCluster 
 import { type InstallDraft, serverErrors } from './rules/draft'
 import { withPlaceholders } from './rules/placeholders'
 import { refusalAtField } from './rules/refusal'
-import { hasSource, needsSource, withPlaceholderImage } from './rules/source'
+import { hasSource, nameOfSource, needsSource, withPlaceholderImage } from './rules/source'
 import { installTexts } from './rules/texts'
 import { clearDraft } from './use-draft'
 
@@ -117,7 +117,8 @@ export function useInstallForm({
     setDraft(part, form.secrets)
   }
 
-  const [typed] = useDebouncedValue(draft.name, 300)
+  const wanted = draft.name ?? (needsSource(form.values) ? nameOfSource(draft.values) : undefined)
+  const [typed] = useDebouncedValue(wanted, 300)
   const [space] = useDebouncedValue(draft.namespace, 300)
   const asked = {
     package: referenceOf(item),
@@ -142,8 +143,9 @@ export function useInstallForm({
     .filter((each) => each.optional && draft.without.includes(each.name))
     .map((each) => each.name)
 
-  const name = draft.name ?? names.data?.suggested ?? ''
+  const name = wanted ?? names.data?.suggested ?? ''
   const namespace = draft.namespace ?? names.data?.namespace.suggested ?? ''
+  const isCheckStale = names.isPlaceholderData || wanted !== typed // it suggests the namespace of an earlier name
   const isKeptElsewhere = names.data?.kept?.namespace === namespace && namespace !== name
 
   const lacksSource = needsSource(base) && !hasSource(values)
@@ -229,7 +231,7 @@ export function useInstallForm({
           plan: plan.name,
           name,
           cluster: fitting.cluster.id,
-          ...(namespace ? { namespace } : {}),
+          ...(namespace && (draft.namespace || !isCheckStale) ? { namespace } : {}),
           ...(appDomain?.isUsed && { use_app_domain: true }),
           values: withSecrets(values, secrets),
         },
@@ -263,7 +265,7 @@ export function useInstallForm({
     checkError: check.error ? `${asProblem(check.error).title}.` : null,
     nameCheck: names.data,
     hasNameCheckFailed: names.isError,
-    nameChecking: names.isFetching || draft.name !== typed,
+    nameChecking: names.isFetching || wanted !== typed,
     options,
     bindable,
     appDomain,

@@ -121,7 +121,7 @@ function ToRuns({ service, org }: { service: string; org: string }): ReactElemen
 /** Next steps for a newly installed service: open its web page, if any, or connect. */
 function Installed({ service, org }: { service: string; org: string }): ReactElement {
   const { data: pages } = useQuery(pagesQuery(service))
-  const isJob = useQuery(serviceQuery(service)).data?.has_runs
+  const isJob = useQuery(serviceQuery(service)).data?.is_job
   if (isJob) return <ToRuns service={service} org={org} />
   const opens = Boolean(pages?.results.length && !pages.refusal)
   return (

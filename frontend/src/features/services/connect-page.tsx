@@ -1,15 +1,14 @@
 /** Connect: credentials hidden until revealed, addresses, snippets to copy, bindings and port forwarding. */
 
 import { useQuery } from '@tanstack/react-query'
-import { Link } from '@tanstack/react-router'
 import { type ReactElement, useState } from 'react'
 import type { Connection, Service } from '../../api/types'
 import { CodeBlock } from '../../components/code-block'
 import { Empty, QueryView, SkeletonCard } from '../../components/states'
-import { Verdict } from '../../components/verdict'
 import { useMayChange } from '../../lib/session'
 import { connectionQuery } from './api/get-connection'
 import { AddressesCard } from './components/addresses'
+import { BoundServices } from './components/bound-services'
 import { Credentials } from './components/credentials'
 import { LocalAccess } from './components/local-access'
 import { readsPasswordFile, snippets, worksInside } from './rules/connect'
@@ -33,18 +32,7 @@ function Bindings({ service, org }: { service: Service; org: string }): ReactEle
         {sides.map((side) => (
           <div key={side.title}>
             <h3 className="small faint">{side.title}</h3>
-            <ul className="bound">
-              {side.list.map((each) => (
-                <li key={each.id}>
-                  <Verdict verdict={each.verdict}>
-                    <Link to="/o/$org/services/$id" params={{ org, id: each.id }}>
-                      {each.name}
-                    </Link>
-                  </Verdict>{' '}
-                  <span className="small dim">{each.title}</span>
-                </li>
-              ))}
-            </ul>
+            <BoundServices list={side.list} org={org} />
           </div>
         ))}
       </div>

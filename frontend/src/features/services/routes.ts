@@ -65,6 +65,11 @@ const deploymentsRoute = createRoute({
   validateSearch: ({ number }): { number?: number } => (typeof number === 'number' ? { number } : {}),
   component: lazyRouteComponent(() => import('./deployments/deployments-page'), 'DeploymentsPage'),
 })
+const variablesRoute = createRoute({
+  getParentRoute: () => serviceRoute,
+  path: '/variables',
+  component: lazyRouteComponent(() => import('./variables/variables-page'), 'VariablesPage'),
+})
 const metricsRoute = createRoute({
   getParentRoute: () => serviceRoute,
   path: '/metrics',
@@ -134,6 +139,7 @@ export const serviceRoutes = [
     runsRoute,
     consoleRoute,
     deploymentsRoute,
+    variablesRoute,
     backupsRoute,
     versionsRoute,
     activityRoute,

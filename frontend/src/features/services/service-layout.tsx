@@ -2,7 +2,7 @@
 import '../../styles/ops.css'
 import './service.css'
 import { useQuery } from '@tanstack/react-query'
-import { Link, Outlet, useParams } from '@tanstack/react-router'
+import { Link, Outlet, useLocation, useParams } from '@tanstack/react-router'
 import type { ReactElement } from 'react'
 import { asProblem } from '../../api/client'
 import type { Service } from '../../api/types'
@@ -40,42 +40,19 @@ import { VersionNotice } from './components/version-notice'
 import { ImportCard } from './imports/import-card'
 import { SourceDialog } from './imports/source-dialog'
 import { healthView, sizeSummary } from './rules/facts'
+import { tabPaths, tabsOf } from './rules/tabs'
 import { useDialog } from './use-dialog'
 
-const tabs = [
-  { to: '/o/$org/services/$id', label: 'Overview' },
-  { to: '/o/$org/services/$id/connect', label: 'Connect' },
-  { to: '/o/$org/services/$id/access', label: 'Access' },
-  { to: '/o/$org/services/$id/runs', label: 'Runs' },
-  { to: '/o/$org/services/$id/deployments', label: 'Deployments' },
-  { to: '/o/$org/services/$id/versions', label: 'Versions' },
-  { to: '/o/$org/services/$id/metrics', label: 'Metrics' },
-  { to: '/o/$org/services/$id/logs', label: 'Logs' },
-  { to: '/o/$org/services/$id/console', label: 'Console' },
-  { to: '/o/$org/services/$id/backups', label: 'Backups' },
-  { to: '/o/$org/services/$id/activity', label: 'Activity' },
-  { to: '/o/$org/services/$id/settings', label: 'Settings' },
-] as const
-
-/** Whether a service has the tabs that not every service has. */
-type OptionalTabs = Partial<Record<(typeof tabs)[number]['label'], boolean>>
-
 /** Asked beside the service itself, so that the tabs appear with the header. */
-function useOptionalTabs(id: string, service: Service | undefined): OptionalTabs {
+function useOffers(id: string, service: Service | undefined): { connect: boolean; backups: boolean } {
   const { data: connection } = useQuery(connectionQuery(id))
   const protection = useQuery(protectionQuery(id)).data
   const { backups, volume_backups: volumes } = protection ?? {}
   const isPresent = service?.state === 'present'
-  const hasNoAddress =
-    (service?.health.verdict === 'healthy' || service?.has_runs) && connection?.endpoints.length === 0
+  const hasNoAddress = (service?.health.verdict === 'healthy' || service?.is_job) && connection?.endpoints.length === 0
   return {
-    Connect: isPresent && !hasNoAddress,
-    Access: isPresent && service.has_access === true,
-    Runs: service?.has_runs === true,
-    Versions: service?.has_model_versions === true,
-    Console: isPresent,
-    Deployments: service?.has_deployments === true,
-    Backups: Boolean(
+    connect: isPresent && !hasNoAddress,
+    backups: Boolean(
       volumes?.last_at || (isPresent ? backups || (volumes && volumes.state !== 'unsupported') : backups?.restore),
     ),
   }
@@ -173,7 +150,8 @@ function Head({ service, org, canConnect }: { service: Service; org: string; can
 export function ServiceLayout(): ReactElement {
   const { org, id } = useParams({ from: '/app/o/$org/services/$id' })
   const query = useQuery(serviceQuery(id))
-  const has = useOptionalTabs(id, query.data)
+  const offers = useOffers(id, query.data)
+  const path = useLocation({ select: ({ pathname }) => pathname.split(id)[1] ?? '' })
   if (!query.data && query.error && asProblem(query.error).status === 404)
     return <ByName org={org} name={id} problem={query.error} />
   return (
@@ -191,7 +169,7 @@ export function ServiceLayout(): ReactElement {
     >
       {(service) => (
         <>
-          <Head service={service} org={org} canConnect={has.Connect === true} />
+          <Head service={service} org={org} canConnect={offers.connect} />
           {isActive(service.operation) && service.operation && (
             <section className="note v-progressing" role="status">
               <div className="grow">
@@ -222,23 +200,19 @@ export function ServiceLayout(): ReactElement {
           {service.state === 'uninstalled' && <UninstalledNote service={service} org={org} />}
           <VersionNotice service={service} org={org} />
           <ImportCard service={service} org={org} />
-          <div className="service-tabs">
-            <Tabs label="Service" wrap>
-              {tabs
-                .filter((tab) => has[tab.label] !== false)
-                .map((tab) => (
-                  <Link
-                    key={tab.to}
-                    to={tab.to}
-                    params={{ org, id }}
-                    activeOptions={{ exact: tab.label !== 'Settings', includeSearch: false }}
-                    activeProps={{ 'aria-current': 'page' }}
-                  >
-                    {tab.label}
-                  </Link>
-                ))}
-            </Tabs>
-          </div>
+          <Tabs label="Service">
+            {tabsOf(service, offers, path).map((tab) => (
+              <Link
+                key={tab}
+                to={`/o/$org/services/$id${tabPaths[tab]}`}
+                params={{ org, id }}
+                activeOptions={{ exact: tab !== 'Settings', includeSearch: false }}
+                activeProps={{ 'aria-current': 'page' }}
+              >
+                {tab}
+              </Link>
+            ))}
+          </Tabs>
           <Outlet />
           <Dialogs service={service} org={org} />
         </>

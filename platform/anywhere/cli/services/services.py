@@ -88,6 +88,10 @@ def show(name: ServiceName, cluster: Cluster = "", namespace: Namespace = "") ->
     doing = f"{output.operation_title(operation)} {operation['state']}" if operation else "nothing"
     output.out.print(Text(f"Operation      {doing}"))
     output.out.print(Text.assemble("Health         ", output.verdict(service), f"  {service['health']['reason']}"))
+    if service.get("has_variables") and not service.get("is_job"):
+        urls = (one["url"] for one in client.get(f"services/{service['id']}/connect/")["endpoints"] if one["url"])
+        url = next(urls, f"none; anywhere open {service['name']} opens it through the portal")
+        output.out.print(Text(f"URL            {url}"), soft_wrap=True)
     if service.get("is_standby"):
         output.out.print(f"Role           read-only standby: anywhere standbys list {service['name']}", soft_wrap=True)
     if service.get("availability"):

@@ -63,7 +63,7 @@ export function BuildPlan(props: { org: string; state: InstallFormState; isTypin
                     </Fragment>
                   ))}
                 </dl>
-                <p className="small dim">Change any of these under Settings below.</p>
+                <p className="small dim">Change any of these in the settings below.</p>
               </>
             )}
             {plan.problem && (

@@ -1,4 +1,4 @@
-import { parseImage } from './source'
+import { nameOfSource, parseImage } from './source'
 
 test.each([
   [' nginx:1.30 ', ['docker.io', 'library/nginx', '1.30', '']],
@@ -8,4 +8,12 @@ test.each([
   ['', ['docker.io', '', '', '']],
 ])('%j is split as Docker does', (reference, parts) => {
   expect(Object.values(parseImage(reference))).toEqual(parts)
+})
+
+test.each([
+  ['https://git.test/acme/My_Shop.git/', 'my-shop'],
+  ['git@git.test:2048-game.git', 'game'],
+  ['https://', undefined],
+])('an app from %s is named %s', (url, name) => {
+  expect(nameOfSource({ source: { git: { url } } })).toBe(name)
 })

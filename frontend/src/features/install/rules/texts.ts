@@ -15,6 +15,7 @@ export const installTexts = {
     'An earlier service of this name left its data. This install uses that data and its passwords, ' +
     'so choose the plan it had. To start empty, choose another name.',
   title: (title: string) => `Install ${title}`,
+  appTitle: 'Deploy an app',
   nameAvailable: 'Available.',
   nameNotChecked: 'The name could not be checked for availability or kept data. Reload the page to retry.',
   notChecked: 'Not checked yet',

@@ -1,20 +1,58 @@
 /** Why an operation failed, what was kept, and the remedies, best first. */
 import { useQuery } from '@tanstack/react-query'
-import type { ReactElement } from 'react'
-import type { Operation, OperationProblem, Remedy } from '../../../api/types'
+import { Link } from '@tanstack/react-router'
+import type { ReactElement, ReactNode } from 'react'
+import type { Operation, OperationProblem, Remedy, Service } from '../../../api/types'
 import { Button, ButtonLink } from '../../../components/button'
 import { ChangeProblem } from '../../../components/changed-meanwhile'
 import { CodeBlock } from '../../../components/code-block'
 import { CopyButton } from '../../../components/copy-button'
 import { Icon, VerdictIcon } from '../../../components/icon'
 import { useFollow } from '../../../lib/follow'
-import { faultSentence } from '../../../lib/operations'
+import { faultSentence, isProgramFault } from '../../../lib/operations'
 import { isRetryAction, useRetry } from '../../../lib/retry'
+import { historyPage } from '../../../lib/services'
 import { useMayChange, useMayOperate } from '../../../lib/session'
-import { stackQuery } from '../../../lib/subjects'
+import { serviceQuery, stackQuery } from '../../../lib/subjects'
 import { useRollback } from '../api/rollback'
 import { supportText } from '../rules/support'
 import { operationTexts } from '../rules/texts'
+
+/** The service that the operation is about, once it is loaded. */
+function useSubject({ subject }: Operation): Service | undefined {
+  return useQuery({ ...serviceQuery(subject.id ?? ''), enabled: subject.type === 'service' && subject.id !== null })
+    .data
+}
+
+/** Who can fix it. What an app or a job runs is not its package's doing. */
+function Fault({
+  operation,
+  problem,
+  org,
+}: {
+  operation: Operation
+  problem: OperationProblem
+  org: string
+}): ReactNode {
+  const service = useSubject(operation)
+  if (problem.code === 'probe.failed') return null
+  if (!service?.has_variables || !isProgramFault(problem))
+    return <p className="small dim">{faultSentence(problem.whose)}</p>
+  const params = { org, id: service.id }
+  return (
+    <p className="small dim">
+      The cause is probably in the code of your {service.is_job ? 'job' : 'app'}, its command or{' '}
+      <Link to="/o/$org/services/$id/variables" params={params}>
+        its variables
+      </Link>
+      .{' '}
+      <Link to="/o/$org/services/$id/logs" params={params}>
+        Read its logs
+      </Link>
+      .
+    </p>
+  )
+}
 
 function NextStep({
   way,
@@ -39,6 +77,7 @@ function NextStep({
     ...stackQuery(id),
     enabled: operation.subject.type === 'stack' && way.action === 'change',
   }).data
+  const service = useSubject(operation)
   const member = stack?.members.find((each) => each.member === failed)
   const variant = first ? ('main' as const) : ('plain' as const)
   const button = () => {
@@ -145,7 +184,7 @@ function NextStep({
       )
     if (way.action === 'rollback')
       return (
-        <ButtonLink variant={variant} to="/o/$org/services/$id/activity" params={{ org, id }}>
+        <ButtonLink variant={variant} to={historyPage(service ?? {})} params={{ org, id }}>
           Choose a revision
         </ButtonLink>
       )
@@ -231,7 +270,7 @@ export function Cause({ operation, org }: { operation: Operation; org: string })
         <div className="grow">
           <h2 id="why">{problem.title}</h2>
           {problem.detail && <p className="dim break">{problem.detail}</p>}
-          {problem.code !== 'probe.failed' && <p className="small dim">{faultSentence(problem.whose)}</p>}
+          <Fault operation={operation} problem={problem} org={org} />
           {problem.kept && (
             <p className="small">
               <b>Kept:</b> {problem.kept}

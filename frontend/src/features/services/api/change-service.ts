@@ -11,6 +11,7 @@ export function useChangeService(service: string) {
       merge
         ? api.patch('/services/{id}/', { path: { id: service }, body, seen })
         : api.post('/services/{id}/change/', { path: { id: service }, body, seen }),
+    gcTime: 0, // the request may hold a secret
     onSuccess: (operation) => invalidateSubject(queryClient, operation),
   })
 }

@@ -1,5 +1,6 @@
 /** Change values, plan or version: the same form as for installing; the plan is shown before confirming. */
 import { useQuery, useQueryClient } from '@tanstack/react-query'
+import { Link } from '@tanstack/react-router'
 import { type ReactElement, useMemo, useState } from 'react'
 import { asProblem } from '../../../api/client'
 import type { PackageForm, Service, ServiceValues } from '../../../api/types'
@@ -29,9 +30,12 @@ import {
   type RequestedChange,
   rebaseDraft,
 } from '../rules/change'
+import { variablePaths } from '../variables/rules/variables'
 import { PlanDialog } from './plan-dialog'
 import { ReleaseNotesPanel } from './release-notes'
 import { SizeChoice } from './size-choice'
+
+const hiddenPaths = [...variablePaths]
 
 /** The service's desired state when the form opened; the change request is the diff against it. */
 export type ChangeBaseline = RequestedChange & { generation: number }
@@ -142,6 +146,15 @@ function Fields({
     <div className="split" style={{ '--rail': '23rem' }}>
       <section className="card" aria-label="Settings">
         <div className="pad stack">
+          {service.has_variables && (
+            <p className="dim">
+              Variables and secrets are on the tab{' '}
+              <Link to="/o/$org/services/$id/variables" params={{ org, id: service.id }}>
+                Variables
+              </Link>
+              .
+            </p>
+          )}
           <SchemaForm
             schema={form.schema}
             secretPaths={form.secrets}
@@ -153,6 +166,7 @@ function Fields({
             options={options ?? null}
             bindable={bindable}
             clusterName={service.cluster.name}
+            hiddenPaths={service.has_variables ? hiddenPaths : undefined}
             mode="change"
             isInstalled={service.installed}
             onChange={(values) => onChange({ ...draft, values })}

@@ -1,4 +1,4 @@
-/** The buttons in a service's header: Open, Connect and the menu of actions. */
+/** The buttons in a service's header: Open or Connect, Console, and the menu of actions. */
 import { useQuery } from '@tanstack/react-query'
 import { useLocation, useNavigate } from '@tanstack/react-router'
 import type { ReactElement } from 'react'
@@ -11,11 +11,12 @@ import { RestoreButton } from '../../../components/restore-button'
 import { isActive } from '../../../lib/operations'
 import { referenceOf } from '../../../lib/packages'
 import { pagesQuery } from '../../../lib/service-pages'
-import { isNotInstalled, needsRetry } from '../../../lib/services'
+import { historyPage, isNotInstalled, needsRetry } from '../../../lib/services'
 import { useMayChange, useMayOperate } from '../../../lib/session'
 import { historyQuery } from '../api/get-history'
 import { proceduresQuery } from '../api/procedures'
 import { protectionQuery } from '../api/protection'
+import { hasOwnPages } from '../rules/tabs'
 import { useDialog } from '../use-dialog'
 
 function ActionsMenu({ service, org }: { service: Service; org: string }): ReactElement {
@@ -82,18 +83,22 @@ function ActionsMenu({ service, org }: { service: Service; org: string }): React
       label: 'Roll back',
       disabled: forMembers,
       icon: 'back',
-      onSelect: () => void navigate({ to: '/o/$org/services/$id/activity', params }),
+      onSelect: () => void navigate({ to: historyPage(service), params }),
     },
     isInstalled &&
-      !service.has_runs && { label: 'Probe', icon: 'check', disabled: busy, onSelect: () => open({ do: 'probe' }) },
+      !service.is_job && { label: 'Probe', icon: 'check', disabled: busy, onSelect: () => open({ do: 'probe' }) },
     isInstalled && { label: 'Run chart tests', icon: 'check', disabled: busy, onSelect: () => open({ do: 'test' }) },
     { label: 'Mute alerts', icon: 'bell', onSelect: () => open({ do: 'mute' }) },
   ]
+  const shown = items.flatMap((item): MenuItem[] => (item ? [{ ...item, disabled: refused ?? item.disabled }] : []))
+  if (hasOwnPages(service))
+    shown.push({
+      label: 'View activity',
+      icon: 'clock',
+      onSelect: () => void navigate({ to: '/o/$org/services/$id/activity', params }),
+    })
   return (
-    <Menu
-      label="Actions"
-      items={items.flatMap((item) => (item ? [{ ...item, disabled: refused ?? item.disabled }] : []))}
-    >
+    <Menu label="Actions" items={shown}>
       <Button>
         Actions <Icon name="down" />
       </Button>
@@ -160,6 +165,12 @@ export function ServiceActions({
         >
           <Icon name="link" />
           Connect
+        </ButtonLink>
+      )}
+      {service.state === 'present' && tab !== '/console' && (
+        <ButtonLink to="/o/$org/services/$id/console" params={{ org, id: service.id }}>
+          <Icon name="terminal" />
+          Console
         </ButtonLink>
       )}
       <ActionsMenu service={service} org={org} />

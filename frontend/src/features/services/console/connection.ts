@@ -4,12 +4,15 @@ import type { ProblemDetails } from '../../../api/types'
 import type { ConsoleTarget } from './rules/target'
 import type { ConsoleEnd } from './rules/texts'
 
+/** A container, or a pod of its own for a command, which stays out of the URL since it may hold a secret. */
+export type ConsolePlace = ConsoleTarget | { command: string[] }
+
 export interface TerminalSize {
   cols: number
   rows: number
 }
 interface ControlEvent {
-  event: 'open' | 'here' | 'closing' | 'staying' | 'end'
+  event: 'starting' | 'open' | 'here' | 'closing' | 'staying' | 'end'
   pod: string
   container: string
   seconds: number
@@ -36,11 +39,13 @@ export class ConsoleConnection {
 
   constructor(
     service: string,
-    place: ConsoleTarget,
+    place: ConsolePlace,
     size: TerminalSize,
     private readonly listener: Listener,
   ) {
-    this.socket = new WebSocket(socketUrl(`/services/${service}/console/`, { ...place, ...size }))
+    const query = 'command' in place ? { one_off: true } : place
+    this.socket = new WebSocket(socketUrl(`/services/${service}/console/`, { ...query, ...size }))
+    if ('command' in place) this.socket.onopen = () => this.send(JSON.stringify(place))
     this.socket.binaryType = 'arraybuffer'
     this.socket.onmessage = ({ data }) => this.take(data)
     this.socket.onclose = () => this.end({ why: 'cut' })
@@ -79,7 +84,8 @@ export class ConsoleConnection {
     else if (control.event === 'here') this.send(JSON.stringify({ here: true }))
     else if (control.event === 'closing') this.listener.onClosing(control.seconds, control.why)
     else if (control.event === 'staying') this.listener.onClosing(0, '')
-    else this.end({ why: control.why, exitCode: control.exit_code, problem: control.problem })
+    else if (control.event === 'end')
+      this.end({ why: control.why, exitCode: control.exit_code, problem: control.problem })
   }
   private end(ended: ConsoleEnd): void {
     if (this.isOver) return

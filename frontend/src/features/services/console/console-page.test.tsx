@@ -68,6 +68,25 @@ test('a console opens in a running container, warns, reports a disconnect, and r
   await waitFor(() => expect(asked).toHaveLength(2))
 })
 
+test('an app without a running container offers a new pod, whose command is sent but not in a URL', async () => {
+  given({ ...consoles, one_off: true, results: [{ name: 'shell', title: 'Shell', summary: '', places: [places[0]] }] })
+  const sent: string[] = []
+  server.use(
+    ws.link('ws://*/api/v1/services/s1/console/').addEventListener('connection', ({ client }) => {
+      client.addEventListener('message', ({ data }) => {
+        sent.push(client.url.search, String(data))
+        client.send(JSON.stringify({ event: 'starting' }))
+        client.send(JSON.stringify({ event: 'open', pod: 'orders-run-1', container: 'web' }))
+      })
+    }),
+  )
+  const { user } = renderAt(address)
+  await user.type(await screen.findByLabelText('Command'), 'ls|wc{Enter}')
+  expect(await screen.findByText(consoleTexts.connected('orders-run-1 / web'))).toBeInTheDocument()
+  expect(sent[0]).toMatch(/^\?one_off=true&cols=\d+&rows=\d+$/)
+  expect(sent[1]).toBe('{"command":["sh","-c","ls|wc"]}')
+})
+
 test('a user who may not open consoles is told who can', async () => {
   given({ ...consoles, refusal: 'Only owners may.' })
   renderAt(address)

@@ -1,4 +1,4 @@
-/** A service's consoles: authenticated clients such as psql, and a shell in any container. */
+/** A service's consoles: authenticated clients such as psql, a shell in any container, and one-off commands. */
 import './console.css'
 import { useLocalStorage } from '@mantine/hooks'
 import { useQuery } from '@tanstack/react-query'
@@ -8,7 +8,7 @@ import type { Consoles } from '../../../api/types'
 import { Button } from '../../../components/button'
 import { QueryView, SkeletonCard } from '../../../components/states'
 import { consolesQuery } from '../api/get-consoles'
-import type { ConsoleConnection } from './connection'
+import type { ConsoleConnection, ConsolePlace } from './connection'
 import type { ConsoleTarget } from './rules/target'
 import { type ConsoleEnd, consoleTexts, endTexts } from './rules/texts'
 import { Terminal } from './terminal'
@@ -46,35 +46,55 @@ function Select(props: {
   )
 }
 
-/** The selection from the URL; defaults to the first console and the first running container. */
+const oneOff: Consoles['results'][number] = {
+  name: 'one-off',
+  title: 'One-off command',
+  summary:
+    'It runs in a new pod with the image, variables and bindings of the app, also when the app cannot start. ' +
+    'The pod has no volume, and ends with the command.',
+  places: [],
+}
+
+/** The selection from the URL; defaults to the first console and the first running container, else to a new pod. */
 function useChoice(consoles: Consoles) {
   const search = useSearch({ from: '/app/o/$org/services/$id/console' })
   const navigate = useNavigate()
-  const chosen = consoles.results.find((one) => one.name === search.console) ?? consoles.results[0]
+  const offered = consoles.one_off ? [...consoles.results, oneOff] : consoles.results
+  const [isDown] = useState(() => !consoles.results.some((one) => one.places.some(({ running }) => running)))
+  const chosen =
+    offered.find((one) => one.name === search.console) ?? (isDown && consoles.one_off ? oneOff : offered[0])
   const places = chosen?.places ?? []
   const place =
     places.find((one) => one.pod === search.pod && one.container === (search.container ?? one.container)) ??
     places.find((one) => one.running) ??
     places[0]
   const choose = (change: ConsoleTarget) => void navigate({ to: '.', search: change, replace: true })
-  return { chosen, places, place, choose }
+  return { offered, chosen, places, place, choose }
 }
 
 type State =
   { is: 'closed' } | { is: 'connecting' } | { is: 'open'; where: string } | { is: 'ended'; ended: ConsoleEnd }
 
 function Console({ service, consoles }: { service: string; consoles: Consoles }): ReactElement {
-  const { chosen, places, place, choose } = useChoice(consoles)
+  const { offered, chosen, places, place, choose } = useChoice(consoles)
+  const isOneOff = chosen === oneOff
+  const [command, setCommand] = useState('')
+  const commandId = useId()
   const [state, setState] = useState<State>({ is: 'closed' })
   const [closing, setClosing] = useState<{ seconds: number; why: string } | null>(null)
-  const [number, setNumber] = useState(0)
+  const [started, setStarted] = useState<{ number: number; place: ConsolePlace }>()
   const [forReader, setForReader] = useLocalStorage({ key: 'awConsoleReader', defaultValue: false })
   const connection = useRef<ConsoleConnection | null>(null)
   const isOpen = state.is === 'connecting' || state.is === 'open'
   const open = () => {
     setClosing(null)
     setState({ is: 'connecting' })
-    setNumber(number + 1)
+    setStarted({
+      number: (started?.number ?? 0) + 1,
+      place: isOneOff
+        ? { command: command.trim() ? ['sh', '-c', command] : [] }
+        : { console: chosen?.name, pod: place?.pod, container: place?.container },
+    })
   }
   const [title, detail] = state.is === 'ended' ? endTexts(state.ended) : ['', '']
   return (
@@ -83,35 +103,53 @@ function Console({ service, consoles }: { service: string; consoles: Consoles })
         <Select
           label="Console"
           value={chosen?.name ?? ''}
-          choices={consoles.results.map((one) => ({ id: one.name, label: one.title }))}
+          choices={offered.map((one) => ({ id: one.name, label: one.title }))}
           disabled={isOpen}
           onChange={(name) => choose({ console: name })}
         />
-        <Select
-          label="Container"
-          value={place ? `${place.pod}/${place.container}` : ''}
-          choices={places.map((one) => ({
-            id: `${one.pod}/${one.container}`,
-            label: `${one.pod} / ${one.container}${one.running ? '' : ' (not running)'}`,
-          }))}
-          disabled={isOpen || places.length === 0}
-          onChange={(id) => {
-            const [pod, container] = id.split('/')
-            choose({ console: chosen?.name, pod, container })
-          }}
-        />
+        {isOneOff ? (
+          <div className="field console-command">
+            <label htmlFor={commandId}>Command</label>
+            <input
+              className="in mono"
+              id={commandId}
+              placeholder="Empty: a shell"
+              autoComplete="off"
+              autoCapitalize="off"
+              spellCheck={false}
+              disabled={isOpen}
+              value={command}
+              onChange={(event) => setCommand(event.target.value)}
+              onKeyDown={(event) => event.key === 'Enter' && open()}
+            />
+          </div>
+        ) : (
+          <Select
+            label="Container"
+            value={place ? `${place.pod}/${place.container}` : ''}
+            choices={places.map((one) => ({
+              id: `${one.pod}/${one.container}`,
+              label: `${one.pod} / ${one.container}${one.running ? '' : ' (not running)'}`,
+            }))}
+            disabled={isOpen || places.length === 0}
+            onChange={(id) => {
+              const [pod, container] = id.split('/')
+              choose({ console: chosen?.name, pod, container })
+            }}
+          />
+        )}
         {isOpen ? (
           <Button onClick={() => connection.current?.close()}>Close</Button>
         ) : (
-          <Button variant="main" disabled={!place?.running} onClick={open}>
-            {state.is === 'ended' ? 'Connect again' : 'Open'}
+          <Button variant="main" disabled={!isOneOff && !place?.running} onClick={open}>
+            {isOneOff ? 'Run' : state.is === 'ended' ? 'Connect again' : 'Open'}
           </Button>
         )}
       </div>
       <p className="pad small dim console-line" role="status">
-        {state.is === 'connecting' && 'Connecting'}
+        {state.is === 'connecting' && (isOneOff ? 'Starting its pod' : 'Connecting')}
         {state.is === 'open' && consoleTexts.connected(state.where)}
-        {!isOpen && (place ? chosen?.summary : 'The service has no pod for this console.')}
+        {!isOpen && (place || isOneOff ? chosen?.summary : 'The service has no pod for this console.')}
         {!isOpen && place && !place.running && ` ${consoleTexts.notRunning}`}
       </p>
       <label className="pad small console-line row">
@@ -138,11 +176,11 @@ function Console({ service, consoles }: { service: string; consoles: Consoles })
           </div>
         </div>
       )}
-      {number > 0 && chosen && place && (
+      {started && (
         <Terminal
-          key={number}
+          key={started.number}
           service={service}
-          place={{ console: chosen.name, pod: place.pod, container: place.container }}
+          place={started.place}
           listener={{
             onOpen: (pod, container) => setState({ is: 'open', where: `${pod} / ${container}` }),
             onClosing: (seconds, why) => setClosing(seconds > 0 ? { seconds, why } : null),

@@ -4,8 +4,7 @@ import { FitAddon } from '@xterm/addon-fit'
 import { type ITheme, Terminal as Xterm } from '@xterm/xterm'
 import { type ReactElement, useEffect, useRef } from 'react'
 import { copyText } from '../../../components/copy-button'
-import { ConsoleConnection, type Listener } from './connection'
-import type { ConsoleTarget } from './rules/target'
+import { ConsoleConnection, type ConsolePlace, type Listener } from './connection'
 
 /** The colours of the current scheme: canvas and terminal cannot use CSS variables. */
 function readTheme(area: HTMLElement): ITheme {
@@ -45,7 +44,7 @@ function pageKeys(terminal: Xterm): (event: KeyboardEvent) => boolean {
 
 export interface TerminalProps {
   service: string
-  place: ConsoleTarget
+  place: ConsolePlace
   /** Screen reader mode; characters without a key of their own cannot be typed in it. */
   forReader: boolean
   listener: Omit<Listener, 'onOutput'>

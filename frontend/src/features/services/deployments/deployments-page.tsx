@@ -1,11 +1,11 @@
-/** What was built from a service's source, which of it is live, and the way back. */
-import { useInfiniteQuery, useQuery } from '@tanstack/react-query'
-import { useNavigate, useSearch } from '@tanstack/react-router'
+/** The builds and changes of a service, which of them is live, and the way back. */
+import { type UseQueryResult, useInfiniteQuery, useQuery } from '@tanstack/react-query'
+import { Link, useNavigate, useSearch } from '@tanstack/react-router'
 import { type ReactElement, type ReactNode, useState } from 'react'
-import type { Deployment, Values } from '../../../api/types'
+import type { Values } from '../../../api/types'
 import { Button, ButtonLink } from '../../../components/button'
 import { ProblemPanel } from '../../../components/problem-panel'
-import { Empty, QueryView, ShowMore, SkeletonCard } from '../../../components/states'
+import { Empty, QueryView, SkeletonCard } from '../../../components/states'
 import { TableHead } from '../../../components/table-head'
 import { TimeAgo } from '../../../components/time'
 import { Verdict } from '../../../components/verdict'
@@ -13,10 +13,12 @@ import { getPath, isTree } from '../../../lib/form/values'
 import { serviceValuesQuery } from '../../../lib/service-values'
 import { useMayChange } from '../../../lib/session'
 import { deploymentsQuery, useDeploy } from '../api/deployments'
+import { wholeHistoryQuery } from '../api/get-history'
 import { RollbackDialog } from '../components/rollback-dialog'
 import { useService } from '../use-service'
 import { BuildLog } from './build-log'
 import { PushCard } from './push-card'
+import { type HistoryEntry, historyOf } from './rules/history'
 
 const states = {
   queued: ['progressing', 'Queued'],
@@ -35,29 +37,39 @@ function unusedProcesses(values: Values): string[] {
   return isTree(processes) ? Object.keys(processes).filter((name) => !used.includes(name)) : []
 }
 
-function Row({ deployment, children }: { deployment: Deployment; children: ReactNode }): ReactElement {
-  const { number, message, commit, ref, builder, problem, trigger } = deployment
-  const [verdict, word] = states[deployment.state]
+function Row({ entry, org, children }: { entry: HistoryEntry; org: string; children: ReactNode }): ReactElement {
+  const { title, build, revision } = entry
+  const [verdict, word] = states[entry.state]
+  const operation = revision?.operation_id ?? build?.operation
+  const source = build
+    ? [build.commit.slice(0, 7), build.ref, build.builder]
+    : [revision?.commit.slice(0, 7), revision?.image]
   return (
     <tr>
       <td>
         <div className="wrap break" style={{ maxWidth: '30rem' }}>
           <b>
-            #{number} {message}
+            {operation ? (
+              <Link to="/o/$org/operations/$id" params={{ org, id: operation }}>
+                {title}
+              </Link>
+            ) : (
+              title
+            )}
           </b>
-          <span className="small dim block-line">{[commit.slice(0, 7), ref, builder].filter(Boolean).join(' · ')}</span>
-          {problem && <span className="small danger-text block-line">{problem}</span>}
+          <span className="small dim block-line">
+            {[revision && `Revision ${revision.revision}`, ...source].filter(Boolean).join(' · ')}
+          </span>
+          {build?.problem && <span className="small danger-text block-line">{build.problem}</span>}
         </div>
       </td>
       <td>
         <Verdict verdict={verdict}>{word}</Verdict>
       </td>
-      <td data-l="Started">
+      <td data-l="When">
         <span className="break">
-          <TimeAgo at={deployment.created_at} />
-          <span className="small dim block-line">
-            {trigger === 'webhook' || trigger === 'poll' ? 'by a push' : deployment.requested_by}
-          </span>
+          <TimeAgo at={entry.at} />
+          <span className="small dim block-line">by {entry.by}</span>
         </span>
       </td>
       <td className="right">{children}</td>
@@ -69,21 +81,24 @@ export function DeploymentsPage(): ReactElement {
   const { service, org } = useService()
   const { number } = useSearch({ from: '/app/o/$org/services/$id/deployments' })
   const navigate = useNavigate({ from: '/o/$org/services/$id/deployments' })
-  const query = useInfiniteQuery(deploymentsQuery(service.id))
+  const builds = useInfiniteQuery(deploymentsQuery(service.id))
+  const revisions = useInfiniteQuery(wholeHistoryQuery(service.id))
   const values = useQuery(serviceValuesQuery(service.id)).data?.values ?? {}
-  const unused = service.has_runs ? [] : unusedProcesses(values)
+  const unused = service.is_job ? [] : unusedProcesses(values)
   const repository = getPath(values, 'source.git.url')
   const deploy = useDeploy(service.id)
   const mayChange = useMayChange()
   const isPresent = service.state === 'present'
   const [revision, setRevision] = useState<number | null>(null)
-  const rows = query.data?.pages.flatMap((page) => page.results) ?? []
+  const rows = builds.data?.pages.flatMap((page) => page.results) ?? []
   const opened = rows.find((row) => row.number === number) ?? rows[0]
   const open = (next?: number) => navigate({ search: { number: next }, replace: true, resetScroll: false })
   const focusLog = () => requestAnimationFrame(() => document.getElementById('build-log')?.focus())
-  // After a failed start, going back to the live version removes the pods of the broken one.
-  const canRollBack = (row: Deployment) =>
-    isPresent && row.revision !== null && (row.state !== 'live' || service.operation?.state === 'failed')
+  const entries = historyOf(
+    { rows: revisions.data?.pages.flatMap((page) => page.results) ?? [], hasMore: revisions.hasNextPage },
+    { rows, hasMore: builds.hasNextPage },
+  )
+  const unfinished = [revisions, builds].filter((each) => each.hasNextPage)
   return (
     <>
       {deploy.error ? <ProblemPanel problem={deploy.error} alert /> : null}
@@ -119,44 +134,56 @@ export function DeploymentsPage(): ReactElement {
           )}
         </header>
         <QueryView
-          query={query}
+          query={(revisions.data ? builds : revisions) as UseQueryResult}
           what="the deployments"
           skeleton={<SkeletonCard lines={3} />}
-          isEmpty={() => rows.length === 0}
-          empty={
-            <Empty title="No deployment yet">Each build of the service's source appears here, with its log.</Empty>
-          }
+          isEmpty={() => entries.length === 0}
+          empty={<Empty title="No deployment yet">Each build and each change appears here.</Empty>}
         >
           {() => (
             <table className="flat">
-              <TableHead columns={['Deployment', 'State', 'Started']} />
+              <TableHead columns={['Deployment', 'State', 'When']} />
               <tbody>
-                {rows.map((row) => (
-                  <Row key={row.id} deployment={row}>
-                    {canRollBack(row) && (
-                      <Button
-                        small
-                        disabled={!mayChange}
-                        aria-label={`Roll back to deployment ${row.number}`}
-                        onClick={() => setRevision(row.revision)}
-                      >
-                        Roll back
-                      </Button>
-                    )}{' '}
-                    <Button
-                      small
-                      aria-label={`Log of deployment ${row.number}`}
-                      onClick={() => void open(row.number).then(focusLog)}
-                    >
-                      Log
-                    </Button>
-                  </Row>
-                ))}
+                {entries.map((entry) => {
+                  const { revision: target, build } = entry
+                  return (
+                    <Row key={entry.key} entry={entry} org={org}>
+                      {isPresent && target?.can_roll_back && (
+                        <Button
+                          small
+                          disabled={!mayChange}
+                          aria-label={`Roll back to revision ${target.revision}`}
+                          onClick={() => setRevision(target.revision)}
+                        >
+                          Roll back
+                        </Button>
+                      )}{' '}
+                      {build && (
+                        <Button
+                          small
+                          aria-label={`Log of deployment ${build.number}`}
+                          onClick={() => void open(build.number).then(focusLog)}
+                        >
+                          Log
+                        </Button>
+                      )}
+                    </Row>
+                  )
+                })}
               </tbody>
             </table>
           )}
         </QueryView>
-        <ShowMore query={query} />
+        {unfinished.length > 0 && (
+          <div className="pad">
+            <Button
+              busy={unfinished.some((each) => each.isFetchingNextPage)}
+              onClick={() => void Promise.all(unfinished.map((each) => each.fetchNextPage()))}
+            >
+              Show more
+            </Button>
+          </div>
+        )}
       </section>
       {opened && <BuildLog key={opened.id} deployment={opened} />}
       {repository && isPresent && <PushCard service={service.id} />}

@@ -1,12 +1,12 @@
 /** A service's overview: where to reach it, its state, how it is protected, usage, pods and the last events. */
 import { useQuery } from '@tanstack/react-query'
-import { Link } from '@tanstack/react-router'
+import { Link, Navigate } from '@tanstack/react-router'
 import type { ReactElement } from 'react'
 import type { Service, TimelineEntry } from '../../../api/types'
 import { QueryView, Skeleton, SkeletonCard } from '../../../components/states'
 import { Moment, useNow } from '../../../components/time'
 import { Verdict } from '../../../components/verdict'
-import { absenceText, isNotInstalled } from '../../../lib/services'
+import { absenceText, isApp, isNotInstalled } from '../../../lib/services'
 import { useMayChange } from '../../../lib/session'
 import { connectionQuery } from '../api/get-connection'
 import { timelineQuery } from '../api/get-timeline'
@@ -19,6 +19,8 @@ import { availabilityText, hasCrashed, healthView, isJustDown } from '../rules/f
 import { serviceTexts } from '../rules/texts'
 import { EntryIcon, EntryTitle } from '../timeline/components/entry-list'
 import { useService } from '../use-service'
+import { AppCard } from './app-card'
+import { RequestCard, SignOffNotes, TrafficCard } from './model-cards'
 import { ProtectionLine } from './protection-line'
 import { Usage, VolumeNote } from './usage'
 
@@ -67,7 +69,7 @@ function MainAddress({ service }: { service: Service }): ReactElement {
         const main =
           endpoints.find(({ url }) => url) ?? endpoints.find(({ scope }) => scope === 'outside') ?? endpoints[0]
         const [line] = endpointLines(main ? [main] : [], service.cluster.name)
-        if (line && !line.url && mayChange && credential_keys.includes('uri'))
+        if (line && !line.url && mayChange && !service.has_model_versions && credential_keys.includes('uri'))
           return (
             <Credentials title="Connection" service={service.id} keys={['uri']} open={known}>
               <AddressRow line={line} />
@@ -78,7 +80,7 @@ function MainAddress({ service }: { service: Service }): ReactElement {
         return (
           <section className="card" aria-labelledby="connection">
             <header>
-              <h2 id="connection">Connection</h2>
+              <h2 id="connection">{service.has_model_versions ? 'Endpoint' : 'Connection'}</h2>
             </header>
             {line ? <AddressRow line={line} /> : <p className="pad dim">{none}</p>}
           </section>
@@ -131,12 +133,21 @@ function LastEvents({ service, org }: { service: Service; org: string }): ReactE
 export function OverviewPage(): ReactElement {
   const { service, org } = useService()
   const isInCluster = service.state === 'present' && !isNotInstalled(service)
+  const isModel = isInCluster && service.has_model_versions
+  if (service.is_job) return <Navigate to="/o/$org/services/$id/runs" params={{ org, id: service.id }} search replace />
   return (
     <>
+      {isModel && <SignOffNotes service={service} org={org} />}
       <div className={isInCluster ? 'split summary' : undefined}>
-        {isInCluster && <MainAddress service={service} />}
+        {isInCluster && (isApp(service) ? <AppCard service={service} org={org} /> : <MainAddress service={service} />)}
         <State service={service} org={org} />
       </div>
+      {isModel && (
+        <div className="split summary">
+          <RequestCard service={service} org={org} />
+          <TrafficCard service={service} />
+        </div>
+      )}
       {isInCluster && (
         <>
           <VolumeNote service={service} org={org} />

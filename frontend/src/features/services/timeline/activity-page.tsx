@@ -7,6 +7,7 @@ import type { Timeline } from '../../../api/types'
 import { CopyButton } from '../../../components/copy-button'
 import { RangeChoice } from '../../../components/range-choice'
 import { QueryView, SkeletonCard } from '../../../components/states'
+import { hasDeployments } from '../../../lib/services'
 import { selectedSpan, spanQuery } from '../../../lib/time-span'
 import { historyQuery } from '../api/get-history'
 import { timelineQuery } from '../api/get-timeline'
@@ -142,7 +143,7 @@ export function ActivityPage(): ReactElement {
   const { isFetched } = useQuery(historyQuery(service.id))
   return (
     <Fragment key={service.id}>
-      <RevisionsCard service={service} org={org} />
+      {!hasDeployments(service) && <RevisionsCard service={service} org={org} />}
       {isFetched && <TimelineTab id={service.id} org={org} created={service.created_at} />}
     </Fragment>
   )

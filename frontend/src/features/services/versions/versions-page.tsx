@@ -1,10 +1,9 @@
-/** Versions: the traffic of a model server, its gate, drift and retraining. */
+/** Versions: the gate of a model server, drift and retraining. */
 import { useQuery } from '@tanstack/react-query'
 import { Link } from '@tanstack/react-router'
 import type { ReactElement } from 'react'
 import type { ModelVersions } from '../../../api/types'
 import { ButtonLink } from '../../../components/button'
-import { Meter } from '../../../components/meter'
 import { Empty, QueryView, SkeletonCard } from '../../../components/states'
 import { TableHead } from '../../../components/table-head'
 import { TimeAgo } from '../../../components/time'
@@ -32,29 +31,6 @@ function Configure({ children }: { children: string }): ReactElement | null {
         {children}
       </ButtonLink>
     </span>
-  )
-}
-
-function TrafficCard({ traffic }: Pick<ModelVersions, 'traffic'>): ReactElement {
-  return (
-    <section className="card" aria-labelledby="traffic">
-      <header>
-        <h2 id="traffic">Traffic</h2>
-      </header>
-      <div className="pad stack">
-        {traffic.length === 0 && <p className="dim">No version is running, so requests get the status 503.</p>}
-        {traffic.map(({ version, weight }) => (
-          <Meter
-            key={version}
-            label={`Version ${version}`}
-            text={`${weight} %`}
-            part={weight}
-            of={100}
-            warnAt={Infinity}
-          />
-        ))}
-      </div>
-    </section>
   )
 }
 
@@ -136,7 +112,6 @@ export function VersionsPage(): ReactElement {
     >
       {(gate) => (
         <>
-          <TrafficCard traffic={gate.traffic} />
           <GateCard gate={gate} />
           {gate.traffic.length > 0 && <DriftCard traffic={gate.traffic} />}
           {gate.model && <RetrainingCard gate={gate} />}
