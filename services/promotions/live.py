@@ -19,6 +19,7 @@ from services.core.operations.release import ownership
 from services.core.selectors.effective_values import last_working_values, merged_values
 from services.promotions import errors, selectors
 from services.promotions.operations.measurements import VersionMeter
+from services.promotions.rules import traffic
 
 NO_REFERENCE = "This version reports no distributions. They need an MLflow model with an input example of 500 rows."
 NO_HISTORY = "The monitoring has no distributions of this version from the time when it was stopped."
@@ -35,12 +36,13 @@ def example_request(service: Service, user: User) -> Any:
     if given := merged_values(service).get("example"):
         return given
     declared = service.version.definition["promotion"].get("example")
-    live = max(last_working_values(service).get("models") or [], key=lambda entry: entry["weight"], default={})
-    if not (declared and live.get("weight") and service.cluster.reachable) or service.cluster.is_practice:
+    weights = traffic.weights_of(last_working_values(service).get("models") or [])
+    if not (declared and weights and service.cluster.reachable) or service.cluster.is_practice:
         return None
     if not access.may(user, service.organization_id, "reveal") or not credentials.is_allowed(service, user):
         return None
-    workload = declared["workload"].replace("$release", service.name).replace("$version", live["version"])
+    live = max(weights, key=weights.__getitem__)
+    workload = declared["workload"].replace("$release", service.name).replace("$version", live)
     try:
         with open_cluster(access_of(service.cluster)) as gateways:
             ownership.check_owner(gateways.helm, service)
