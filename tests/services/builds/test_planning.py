@@ -183,6 +183,19 @@ def test_settings_for_another_platform_get_the_variable_that_allows_the_host():
     }
 
 
+@pytest.mark.parametrize(
+    ("hosts", "is_refused"),
+    [
+        ("[]", True), ("[\n  '.railway.app',  # old\n  '127.0.0.1',\n]", True), ("['.example.org']", False),
+        ("['*']", False), ("[HOST]", False), ("[]\nALLOWED_HOSTS += MORE", False), ("[]\nfrom .local import *", False),
+    ],
+)  # fmt: skip
+def test_the_line_that_makes_django_refuse_the_host_is_named(hosts, is_refused):
+    made = plan({**DJANGO, "shop/settings.py": f"# ALLOWED_HOSTS\nALLOWED_HOSTS = {hosts}\n"})
+    notes = summary.notes(made, DEFAULTS | {"ingress": {"host": "shop.example.org"}})
+    assert [note.partition(" allows")[0] for note in notes] == ["Line 2 of shop/settings.py"] * is_refused
+
+
 def test_what_is_left_out_is_said():
     source = {"main.py": "", "Procfile": "worker: work\nweb serve", "render.yaml": "a: [", "requirements.txt": "rq"}
     notes = " ".join(summary.notes(plan(source), DEFAULTS))

@@ -58,6 +58,7 @@ class BuildPlan:
     build: Pick = Pick()
     port: Pick = Pick()
     migration: Pick = Pick()
+    allowed_hosts: Pick = Pick()  # separated by spaces, where the code lists them; the file is given with its line
     assets: BuildPlan | None = None
     processes: dict[str, Pick] = field(default_factory=dict)
     needs: dict[str, Pick] = field(default_factory=dict)

@@ -48,6 +48,7 @@ def make(source: SourceTree, recipe: Recipe) -> BuildPlan:
         plan.version = Pick(recipe.version, SETTINGS) or plan.version
         plan.install = Pick(recipe.install_command, SETTINGS) or plan.install
         plan.build = Pick(recipe.build_command, SETTINGS) or plan.build
+    plan.allowed_hosts = python.allowed_hosts(tree.at(plan.folder))
     texts: list[Pick | WantedVariable] = [plan.install, plan.build, *plan.processes.values(), *plan.variables.values()]
     for one in texts:
         if len(one.value) > LONGEST_COMMAND or len(plan.processes) > 50 or _UNSTORABLE.search(one.value):

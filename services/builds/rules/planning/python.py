@@ -133,6 +133,19 @@ def _django(plan: BuildPlan, tree: SourceTree, *, has_other_server: bool) -> Non
         )
 
 
+def allowed_hosts(tree: SourceTree) -> Pick:
+    """Return the hosts that Django answers, if its settings have them as one fixed list."""
+    for file in tree.find(r"(\w+/){1,2}settings\.py")[:1]:
+        text = re.sub(r"#.*", "", tree.text(file))
+        listed = re.search(r"""(?m)^ALLOWED_HOSTS = \[((?:\s{0,20}["'][\w.:-]{1,99}["'],?){0,30})\s{0,20}\]$""", text)
+        if listed and text.count("ALLOWED_HOSTS") == 1 and not re.search(r"import \*|locals\(\)|exec\(", text):
+            line = text.count("\n", 0, listed.start()) + 1
+            return Pick(
+                " ".join(re.findall(r"[\w.:-]+", listed[1])) or "localhost", f"Line {line} of {tree.path(file)}"
+            )
+    return Pick()
+
+
 def _start(plan: BuildPlan, tree: SourceTree, found: Collection[str]) -> None:
     """Run a script that starts its own server on all addresses; else serve the first application object."""
     script = tree.first("main.py", "app.py")

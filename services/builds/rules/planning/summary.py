@@ -80,6 +80,13 @@ def notes(plan: BuildPlan, values: Mapping[str, Any]) -> list[str]:
     for binding, variable in (("database", "DATABASE_URL"), ("cache", "REDIS_URL"), ("kafka", "")):
         if binding in plan.needs and not text_at(values, "bindings", binding) and variable not in given:
             found.append(f"It seems to need {_SERVICES[binding]}, and is bound to none. Bind one (--bind SERVICE).")
+    host, allowed = text_at(values, "ingress", "host"), plan.allowed_hosts.value.split()
+    is_allowed = any(f".{host}".endswith(one) if one[0] == "." else host == one for one in allowed)
+    if allowed and _is_app(values) and not is_allowed:
+        found.append(
+            f"{plan.allowed_hosts.file} allows only {', '.join(allowed)}, so Django answers 400 at the app's URL. "
+            'Add os.environ.get("ANYWHERE_APP_HOST", "localhost") to that list.'
+        )
     running = {
         "web",
         "release",
