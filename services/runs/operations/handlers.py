@@ -14,6 +14,7 @@ from anywhere.kubernetes.health_inputs import RESUME_ANNOTATION
 from anywhere.kubernetes.objects import name_of
 from anywhere.operations.registry import handler
 from anywhere.operations.run import Run
+from catalog.rules.definition import is_job
 from services.core.models import Service
 from services.core.operations.release import ownership
 from services.core.operations.release.opened_release import opened_release
@@ -73,7 +74,7 @@ def stop_run(run: Run) -> None:
 
 def save_before_apply(run: Run, gateways: Gateways, service: Service) -> None:
     """Save the runs of a job with their logs, once for each apply; a log that cannot be read holds up no change."""
-    if selectors.has_runs(service) and service.is_installed and not run.checkpoint.get("runs_saved"):
+    if is_job(service.version.definition) and service.is_installed and not run.checkpoint.get("runs_saved"):
         history.update(gateways, service)
         with suppress(GatewayError):
             logs.save_all(gateways.kubernetes, service)
@@ -89,8 +90,6 @@ def _delete_failed_jobs(gateways: Gateways, service: Service) -> None:
     runs = selectors.runs_of(service)
     for job in history.labelled(gateways.kubernetes, service, "Job"):
         if failed := runs.filter(uid=job["metadata"]["uid"], state=rules.FAILED).first():
-            is_made_up_for = runs.filter(
-                command=failed.command, state=rules.SUCCEEDED, number__gt=failed.number
-            ).exists()
+            is_made_up_for = runs.filter(state=rules.SUCCEEDED, number__gt=failed.number).exists()
             if is_made_up_for != (failed.trigger == rules.CHANGE):
                 ownership.delete_exactly(gateways.kubernetes, Ref.of(job), failed.uid)
