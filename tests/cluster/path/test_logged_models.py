@@ -95,8 +95,10 @@ def test_lightgbm_answers_the_shown_requests_and_a_model_that_fails_on_its_examp
     assert list(texts) == ["curl-key", "python-key", "inputs-key", "port-forward"] and key not in str(texts)
 
     def in_cluster(program: str, snippet: str) -> str:
-        command = ["kubectl", "-n", name, "exec", "-i", "deployment/churn-version-1", "-c", "kserve", "--", program]
-        return _output(command, snippet)
+        workload, container = ("churn", "nginx") if program == "sh" else ("churn-version-1", "kserve")  # curl; requests
+        pod = kubectl("-n", name, "get", "pods", "-o", "name", "--sort-by=.metadata.creationTimestamp")
+        newest = re.findall(rf"pod/{workload}-\w+-\w+$", pod, re.MULTILINE)[-1]
+        return _output(["kubectl", "-n", name, "exec", "-i", newest, "-c", container, "--", program], snippet)
 
     shell, python = f"MODEL_API_KEY={key}\n", f"import os; os.environ['MODEL_API_KEY'] = '{key}'\n"
     assert json.loads(in_cluster("sh", shell + texts["curl-key"])) == expected
@@ -119,9 +121,9 @@ def test_lightgbm_answers_the_shown_requests_and_a_model_that_fails_on_its_examp
     second = aw.wait_for(lambda: ended(2), 400, "version 2 has failed")
     print(second["reason"])
     assert second["stage"] == "failed" and re.search("own input example. ValueError: could not conv", second["reason"])
-    told = aw.run("operations", "show", second["operation"], "--json", code=None) + aw.run("models", "list", "churn")
-    assert "it's canary" not in told + kubectl("-n", name, "logs", "deployment/churn-version-1")
-    assert json.loads(in_cluster("sh", shell + texts["curl-key"])) == expected
+    told = [api.call("GET", f"operations/{second['operation']}/{part}") for part in ("", "events/")]
+    assert "s canary" not in f"{told} {second} {kubectl('-n', name, 'logs', 'deployment/churn-version-1')}"
+    assert in_cluster("/mnt/work/venv/bin/python", python + texts["python-key"]) == f"{expected}\n"
 
 
 def _output(command: list[str], script: str) -> str:

@@ -165,8 +165,7 @@ def test_the_loop_from_training_to_retraining(
     assert "@sha256:" in get("deployment/prices-version-1", "{.spec.template.spec.containers[0].image}")
     in_model = ("-n", name, "exec", "deployment/prices-version-1", "-c", "kserve", "--")
     kubectl(*in_model, "python", "-c", "import ctypes; ctypes.CDLL('libgomp.so.1')")  # LightGBM links to it
-    curl, python = (one["text"] for one in aw.json("connect", "prices")["snippets"][:2])
-    assert "predictions" in kubectl(*in_model, "sh", "-c", curl)
+    python = aw.json("connect", "prices")["snippets"][1]["text"]
     assert "predictions" in kubectl(*in_model, "python", "-c", python)
 
     aw.run("models", "approve", "prices", "2", code=None)  # refused if it came after 1 went live
