@@ -174,7 +174,7 @@ OTHERS = (
     Slice("downtime-object-store", path("downtime.py*[object-store"), DOWNTIME + STORE, "etcd"),
     Slice("full-volume", path("full_volume"), app("alerting watcher") + core("readiness volumes")),
     Slice("path-deploy", path("deploy"), BUILDS + chart("webapp"), "node golang kaniko"),
-    Slice("builders", path("builders"), BUILDS, "java gradle ruby", "sshd"),
+    Slice("builders", path("builders"), BUILDS, "java gradle ruby sshd"),
     Slice("daily-work", path("daily_work"), app("consoles runs") + chart("webapp") + platform("cli/apps"), "restic"),
     Slice("builds-authority", path("deploy_company"), BUILDS),
     Slice("path-agent", path("agent", "hidden_cluster", "revocation"), platform("gate accounts"), "jupyter"),

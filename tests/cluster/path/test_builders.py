@@ -2,15 +2,10 @@
 
 from __future__ import annotations
 
-import getpass
-import shutil
-import socket
-import subprocess
-
 import pytest
 
 from tests.cluster.path.test_deploy import app, sources
-from tests.support.build_sources import address_for_pods, run
+from tests.support.build_sources import run
 
 __all__ = ["app", "sources"]
 pytestmark = [pytest.mark.cluster, pytest.mark.slow, pytest.mark.timeout(600)]
@@ -39,6 +34,9 @@ Socket.tcp_server_loop(ENV["PORT"]) do |one|
   one.close
 end""",
 }
+GIT_HOST = """cd ~git && mkdir .ssh site && echo "$0" >.ssh/authorized_keys && cd site && echo Hello >index.html
+git init -qb main && git add . && git -c user.name=a -c user.email=a@example.com commit -qm First
+cut -d' ' -f1,2 /etc/ssh/ssh_host_ed25519_key.pub"""
 
 
 @pytest.mark.parametrize("files", [GRADLE, RUBY], ids=["gradle", "ruby"])
@@ -48,33 +46,23 @@ def test_a_language_is_built_and_served(app, sources, name, files):
     app.shows("Hello")
 
 
-@pytest.fixture
-def ssh_server(tmp_path):
-    """Yield the address of a server that has the key `host`, and lets the key `deploy` fetch."""
-    for key in ("host", "deploy", "other"):
-        run("ssh-keygen", "-qt", "ed25519", "-N", "", "-C", "", "-f", key, cwd=tmp_path)
-    with socket.create_server((address_for_pods(), 0)) as free:
-        host, port = free.getsockname()
-    settings = {
-        "ListenAddress": f"{host}:{port}", "HostKey": tmp_path / "host", "AuthorizedKeysFile": tmp_path / "deploy.pub",
-        "AuthenticationMethods": "publickey", "StrictModes": "no", "PidFile": "none", "DisableForwarding": "yes",
-        "ForceCommand": 'exec git shell -c "$SSH_ORIGINAL_COMMAND"',
-    }  # fmt: skip
-    (tmp_path / "config").write_text("".join(f"{name} {value}\n" for name, value in settings.items()))
-    with subprocess.Popen([shutil.which("sshd"), "-Def", tmp_path / "config"]) as server:
-        yield f"ssh://{getpass.getuser()}@{host}:{port}"
-        server.terminate()
-
-
-def test_a_deploy_key_reads_a_repository_once_the_host_is_known(aw, app, sources, ssh_server, tmp_path, name):
+def test_a_deploy_key_reads_a_repository_once_the_host_is_known(aw, kubectl, app, tmp_path, name):
     def public(key):
         return (tmp_path / f"{key}.pub").read_text().strip()
 
-    sources.commit("by-ssh", {"index.html": "Hello"})
-    unknown = app.failure("--git", f"{ssh_server}{sources.folder('by-ssh')}", "--ssh-key", str(tmp_path / "other"))
-    assert f"--host-key '{public('host')}'" in unknown["detail"]
+    for key in ("deploy", "other"):
+        run("ssh-keygen", "-qt", "ed25519", "-N", "", "-C", "", "-f", key, cwd=tmp_path)
+    app.enforce("baseline")
+    kubectl("-n", name, "run", "git", "--image=buildpack-deps:trixie-sshd", "--port=22", "--expose")
+    kubectl("-n", name, "wait", "--for=condition=ready", "pod/git", "--timeout=120s")
+    app.enforce("restricted")
+    script = ("runuser", "-u", "git", "--", "sh", "-ec", GIT_HOST, public("deploy"))
+    host_key = kubectl("-n", name, "exec", "git", "--", *script).strip()
+
+    unknown = app.failure("--git", f"git@git.{name}:site", "--ssh-key", str(tmp_path / "other"))
+    assert f"--host-key '{host_key}'" in unknown["detail"]
     assert "has another key" in app.failure("--host-key", public("other"))["detail"]
-    assert "does not accept the deploy key" in app.failure("--host-key", public("host"))["detail"]
+    assert "does not accept the deploy key" in app.failure("--host-key", host_key)["detail"]
     lines = (tmp_path / "deploy").read_text().splitlines()
     (tmp_path / "pasted").write_text(" ".join(lines))
     app.deploy("--ssh-key", str(tmp_path / "pasted"))
