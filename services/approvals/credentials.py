@@ -36,6 +36,6 @@ def check(service: Service, user: User | None) -> None:
     """Raise ApprovalRequired unless the user has access, and file nothing: open connections ask repeatedly."""
     if not is_allowed(service, user):
         raise errors.ApprovalRequired(
-            f"Ask for an hour of access to {service.name}: reveal its credentials on its Connect tab, "
-            f"or run `anywhere connect {service.name} --show`."
+            f"Ask for an hour of access to {service.name}: reveal its credentials on its Connect tab "
+            f"(for an app or a model, a link on Overview leads there), or run `anywhere connect {service.name} --show`."
         )
