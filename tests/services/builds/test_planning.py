@@ -115,6 +115,9 @@ def test_a_range_gets_the_default_version_or_the_nearest(wanted, series):
           "gradlew": "", "gradle/wrapper/gradle-wrapper.jar": ""},
          {"Build": "sh gradlew assemble", "Needs": "PostgreSQL (postgresql)"}),
         ({"build.gradle": "plugins { id 'application' }"}, {"Build": "gradle installDist", "Start": "/app/bin/start"}),
+        ({**DJANGO, "requirements.txt": "gunicorn\ndj-database-url\n#psycopg"},
+         {"Install": "pip install -r requirements.txt && "
+                     "(python -c 'import psycopg2' 2>/dev/null || pip install psycopg)"}),
         ({"main.py": "app = create_app()\nweb.run_app(app)"}, {"Start": "python main.py"}),
         ({**package(scripts={"start": "webpack && node api.js"}), "public/index.html": ""}, {"Start": "npm start"}),
         ({"package.json": "{}", "server.js": "mail = {port: 2525}; app.listen(config.port)"}, {"Port": "$PORT"}),

@@ -83,7 +83,7 @@ def fill_java(plan: BuildPlan, tree: SourceTree) -> None:
 def _gradle(plan: BuildPlan, tree: SourceTree, file: str) -> None:
     """Build what Heroku's task `stage` does, else a jar with its dependencies, else a distribution with its script."""
     text, task = "\n".join(map(tree.text, _java_scripts(tree))), "assemble"
-    if re.search(r"""(task |register\(.|task\(.)stage\b""", text):
+    if re.search(r"""(task\s|register\(.|task\(.)stage\b""", text):
         task = "stage"
     elif re.search(r"\.shadow\b|plugins?\.ktor|io\.ktor\.plugin", text):
         task = "shadowJar"

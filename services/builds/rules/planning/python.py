@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import re
 import shlex
-from collections.abc import Collection, Iterable
+from collections.abc import Collection, Iterable, Iterator
 from dataclasses import replace
 from posixpath import dirname, join, normpath
 
@@ -46,12 +46,17 @@ def fill(plan: BuildPlan, tree: SourceTree) -> None:
         plan.migration = Pick("flask db upgrade", tree.path("migrations/env.py"))
     elif "alembic" in found and tree.first("alembic.ini"):
         plan.migration = Pick("alembic upgrade head", tree.path("alembic.ini"))
+    commands = (plan.install.value, *_unlisted(plan.processes.get("web", Pick()).value, found))
+    plan.install = replace(plan.install, value=" && ".join(filter(None, commands)))
+
+
+def _unlisted(start: str, found: Collection[str]) -> Iterator[str]:
+    """Yield the commands that install the server and the database driver, where the source does not list them."""
     for server in ("gunicorn", "uvicorn"):
-        if server not in found and re.search(
-            rf"(^|&& |; |python -m ){server} ", plan.processes.get("web", Pick()).value
-        ):
-            commands = filter(None, (plan.install.value, f"pip install {server}"))
-            plan.install = replace(plan.install, value=" && ".join(commands))
+        if server not in found and re.search(rf"(^|&& |; |python -m ){server} ", start):
+            yield f"pip install {server}"
+    if "dj-database-url" in found and not any("psycopg" in name or _OTHER_DRIVER.search(name) for name in found):
+        yield "(python -c 'import psycopg2' 2>/dev/null || pip install psycopg)"  # a dependency may have brought it
 
 
 def dependencies(tree: SourceTree) -> dict[str, str]:
