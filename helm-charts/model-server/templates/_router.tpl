@@ -72,7 +72,12 @@ http {
     {{- if .Values.auth.enabled }}
     set $lacks_key $is_refused;
     include /tmp/key.conf;
-    if ($lacks_key) { return 401 '{"error": "Send the API key in the header Authorization: Bearer KEY."}'; }
+    # An answer from outside a location would promise to keep the connection, and then close it.
+    if ($lacks_key) { rewrite ^ /-/refused last; }
+    location = /-/refused {
+      add_header WWW-Authenticate Bearer always;
+      return 401 '{"error": "Send the API key in the header Authorization: Bearer KEY."}';
+    }
     {{- end }}
     error_page 413 @large;
     error_page 502 = $otherwise;
