@@ -233,7 +233,8 @@ class Service(Row):
     @property
     def secret_texts(self) -> set[str]:
         """Return the texts to mask in whatever the service or its cluster says."""
-        return found_secrets.texts_of([*(self.secrets or {}).values(), *(self.rendered_secrets or ())])
+        own = (self.secrets or {}).values()
+        return found_secrets.texts_of([*own, *(self.rendered_secrets or ())]) | found_secrets.lines_of(own)
 
 
 class Volume(Row):

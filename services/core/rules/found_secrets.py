@@ -39,6 +39,7 @@ _USUAL = re.compile(
     r"(?i)true|false|yes|no|on|off|none|null|auto|enabled?|disabled?|required?|optional|default|trace|debug|info|warn"
     r"|warning|error|production|staging|development|localhost|\{\{[^{}]*\}\}|\$[{(]\w+[})]"
 )
+SHORTEST_LINE = 8
 _KEY_LINE = re.compile(r"(?m)^[ \t]*([\w+/=-]{12,})\r?$")
 _PLACE = re.compile(r"[a-z][a-z0-9+]*://[^/?@\s]+[^?@\s]{0,15}|(/[a-z0-9._-]+)+/?")  # a short URL or a path
 
@@ -174,6 +175,12 @@ def texts_of(secrets: Iterable[Any]) -> set[str]:
     """Return what to redact for stored secrets: each one, the password inside a URL or a file, and a key's lines."""
     whole = {str(secret) for secret in secrets if secret}
     return whole.union(*(redact.secrets_in(text) | set(_KEY_LINE.findall(text)) for text in whole))
+
+
+def lines_of(secrets: Iterable[Any]) -> set[str]:
+    """Return the lines of secrets that have several, since a log or a parser's error shows one alone."""
+    texts = [text for text in map(str, secrets) if "\n" in text]
+    return {line for text in texts for line in map(str.strip, text.splitlines()) if len(line) >= SHORTEST_LINE}
 
 
 def is_marked(path: str, secret_paths: Collection[str]) -> bool:

@@ -6,9 +6,9 @@ import re
 from collections.abc import Iterable
 
 from anywhere.lib import redact
+from services.core.rules import found_secrets
 
 LONGEST_SECRET = 64 * 1024  # characters; a longer secret is masked only line by line
-SHORTEST_PART = 8  # minimum length for masking one line of a multi-line secret
 KEY_LINES = 100  # maximum lines of a private key
 
 _SEQUENCE = re.compile(r"\x1b(?:\[[0-?]*[ -/]*[@-~]|\][^\x07\x1b]{0,2000}(?:\x07|\x1b\\)|[()][0-9A-B]|[78=>])")
@@ -21,7 +21,8 @@ class Cleaner:
     """Cleans the lines of one log in sequence, because a private key can span many lines."""
 
     def __init__(self, secrets: Iterable[str] = ()) -> None:
-        parts = {part for secret in secrets for part in _parts(secret) if len(part) >= redact.MIN_SECRET_LENGTH}
+        whole = {secret for secret in secrets if len(secret) >= redact.MIN_SECRET_LENGTH}
+        parts = whole | found_secrets.lines_of(whole)
         forms = {form for part in parts for form in redact.forms(part) if len(form) <= LONGEST_SECRET}
         self._forms = sorted((form for form in forms if "\n" not in form), key=len, reverse=True)
         self.longest_form = max((len(form.encode(errors="replace")) for form in self._forms), default=0)  # in bytes
@@ -64,12 +65,6 @@ def _last_drawn(text: str) -> str:
     if len(states) > 2 or not states[0] or "\r\x1b[K" in text or "\x1b[2K" in text:
         return next((state.rstrip("\b") for state in reversed(states) if state.strip(" \b")), "")
     return "\r".join(states)
-
-
-def _parts(secret: str) -> list[str]:
-    """Return a secret and, if it has several lines, each line too, since a log shows them separately."""
-    lines = [line.strip() for line in secret.splitlines()]
-    return [secret, *(line for line in lines if len(line) >= SHORTEST_PART)] if len(lines) > 1 else [secret]
 
 
 def _visible(found: re.Match[str]) -> str:

@@ -114,7 +114,9 @@ def test_a_range_gets_the_default_version_or_the_nearest(wanted, series):
         ({"build.gradle.kts": 'id("org.springframework.boot")\nruntimeOnly("org.postgresql:postgresql")',
           "gradlew": "", "gradle/wrapper/gradle-wrapper.jar": ""},
          {"Build": "sh gradlew assemble", "Needs": "PostgreSQL (postgresql)"}),
-        ({"build.gradle": "plugins { id 'application' }"}, {"Build": "gradle installDist", "Start": "/app/bin/start"}),
+        ({"build.gradle": "application { mainClass = A }"}, {"Build": "gradle installDist", "Start": "/app/bin/start"}),
+        ({"build.gradle": "filesMatching('application.yml') {}"}, {"Build": "gradle assemble"}),
+        ({"Dockerfile": "FROM a\nRUN apk \\\n# why\nadd curl git\nENTRYPOINT tini", "Procfile": "web: b"}, {"Start": "b"}),
         ({**DJANGO, "requirements.txt": "gunicorn\ndj-database-url\n#psycopg"},
          {"Install": "pip install -r requirements.txt && "
                      "(python -c 'import psycopg2' 2>/dev/null || pip install psycopg)"}),
@@ -144,6 +146,11 @@ def test_the_commands_follow_from_the_files(source, rows):
 def test_the_command_of_a_dockerfile_wins_over_that_of_a_procfile():
     source = {"Dockerfile": "FROM a\nCMD serve", "Procfile": "web: other\nworker: work"}
     assert (set(plan(source).processes), shown(source, predates_plans=True)["Start"]) == ({"worker"}, "other")
+
+
+@pytest.mark.parametrize(("base", "notes"), [("python:slim", 1), ("node", 1), ("python:3.12", 0), ("node:lts-slim", 0)])
+def test_a_base_without_a_version_is_named(base, notes):
+    assert len(plan({"Dockerfile": f"FROM {base} AS a"}).notes) == notes
 
 
 def test_settings_win_and_a_member_of_a_workspace_is_installed_from_its_top():

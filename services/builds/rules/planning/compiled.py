@@ -87,7 +87,9 @@ def _gradle(plan: BuildPlan, tree: SourceTree, file: str) -> None:
         task = "stage"
     elif re.search(r"\.shadow\b|plugins?\.ktor|io\.ktor\.plugin", text):
         task = "shadowJar"
-    elif "application" in text and not re.search(r"spring(framework)?\.boot", text):
+    elif "quarkus" in text:
+        plan.start_with("java -Dquarkus.http.port=$PORT -jar build/quarkus-app/quarkus-run.jar", file)
+    elif re.search(r"\bapplication ?\{|\bmainClassName\b", text) and not re.search(r"(?i)spring\w{0,9}\W?boot", text):
         task = "installDist"
         plan.start_with("/app/bin/start", file)
     tool = "sh gradlew" if tree.first("gradlew") and tree.first("gradle/wrapper/gradle-wrapper.jar") else "gradle"

@@ -3,31 +3,34 @@
 from __future__ import annotations
 
 import re
+from itertools import pairwise
 from posixpath import normpath
 
 from services.builds.rules.planning.plan import BuildPlan, Pick
 from services.builds.rules.planning.tree import BadSource, SourceTree
 
+_NEWEST = re.compile(r"(?i)FROM (?:docker\.io/)?(?:library/)?(python|node|ruby)(?::[a-z-]{1,30})?(?: |$)")
 _COPY = re.compile(r"(?i)(?:COPY|ADD)(?: +--(?:chown|chmod|link)\S*){0,3} +([\w.][\w./-]{0,200}) +[^\s\\]")
 
 
 def fill(plan: BuildPlan, tree: SourceTree) -> None:
-    """Add the port, and notes on what kaniko leaves out."""
+    """Add the port, and notes on lines that may fail."""
     if not tree.first(plan.dockerfile):
         raise BadSource(f"The folder has no file {plan.dockerfile}.")
     if exposed := re.search(r"(?im)^EXPOSE +([1-9][0-9]{0,4})\b", _last_stage(plan, tree)):
         plan.port = Pick(exposed[1], tree.path(plan.dockerfile))
     for number, line in enumerate(tree.text(plan.dockerfile).split("\n"), 1):
-        mounts = re.findall(r"--mount=(\S+)", line)
+        where, mounts = f"Line {number} of {tree.path(plan.dockerfile)}", re.findall(r"--mount=(\S+)", line)
+        if (newest := _NEWEST.match(line)) and "lts" not in line and len(plan.notes) < 5:
+            plan.notes.append(f"{where} takes the newest {newest[1]}, where older dependencies fail. Name a version.")
         if any("from=" in mount and "type=cache" not in mount for mount in mounts) and len(plan.notes) < 5:
-            where = f"Line {number} of {tree.path(plan.dockerfile)}"
             plan.notes.append(f"{where} mounts from another stage, which kaniko leaves out. Use COPY --from.")
     plan.build = Pick()
 
 
 def has_command(plan: BuildPlan, tree: SourceTree) -> bool:
-    """Return whether the Dockerfile says how its image starts."""
-    return bool(re.search(r"(?im)^(CMD|ENTRYPOINT) ", _last_stage(plan, tree)))
+    """Return whether the Dockerfile has a command; an entrypoint alone may expect one."""
+    return bool(re.search(r"(?im)^CMD ", _last_stage(plan, tree)))
 
 
 def missing_file(plan: BuildPlan, tree: SourceTree) -> str:
@@ -36,13 +39,18 @@ def missing_file(plan: BuildPlan, tree: SourceTree) -> str:
     if "<<" in stage or tree.at("").first(".gitmodules"):  # a here-document may have such lines; a submodule, files
         return ""
     first = tree.text(plan.dockerfile).count("\n") - stage.count("\n") + 1
-    copies = ((number, _COPY.match(line)) for number, line in enumerate(stage.split("\n"), first))
+    lines = [(number, line.rstrip()) for number, line in enumerate(stage.split("\n"), first) if _is_code(line)]
+    copies = ((number, _COPY.match(line)) for (_, last), (number, line) in pairwise(lines) if last[-1] not in "\\`")
     for number, path in [(number, normpath(match[1])) for number, match in copies if match][:20]:
         parts = path.split("/")
         links = ("/".join(parts[:size]) for size in range(1, len(parts) + 1))
         if parts[0] not in (".", "..") and not tree.first(*links) and not tree.find(f"{re.escape(path)}/.+"):
             return f"Line {number} of {tree.path(plan.dockerfile)} copies {path}, which is not in the source."
     return ""
+
+
+def _is_code(line: str) -> bool:
+    return line.lstrip()[:1] not in ("", "#")
 
 
 def _last_stage(plan: BuildPlan, tree: SourceTree) -> str:

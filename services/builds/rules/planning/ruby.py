@@ -21,7 +21,8 @@ def fill(plan: BuildPlan, tree: SourceTree) -> None:
     plan.version, plan.install = _version(tree), Pick("bundle install", tree.path("Gemfile"))
     if tree.first("bin/rails"):
         file = tree.path("bin/rails")
-        plan.start_with(f"{_RAILS} server -b 0.0.0.0 -p $PORT", file)
+        of_file = f'[ -n "$DATABASE_URL" ] || {_RAILS} db:prepare; ' if "sqlite3" in found else ""
+        plan.start_with(f"{of_file}{_RAILS} server -b 0.0.0.0 -p $PORT", file)
         plan.variables.setdefault("SECRET_KEY_BASE", WantedVariable(file, is_generated=True))
         if pipeline := found.get("propshaft") or found.get("sprockets-rails"):
             plan.build = Pick(f"{_RAILS} assets:precompile", pipeline)

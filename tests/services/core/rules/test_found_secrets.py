@@ -4,7 +4,9 @@ import time
 
 import pytest
 
+from anywhere.lib import redact
 from catalog.rules.values import MASK, move_secrets
+from services.core.models import Service
 from services.core.rules.found_secrets import after_edit, in_objects, in_values, texts_of
 
 
@@ -59,6 +61,11 @@ def test_a_text_that_holds_a_password_is_secret_and_the_password_is_masked_in_lo
     text = text.replace("§", "sw0rdfishXk29")
     assert paths({"a": [text]}) == ["a.0"]
     assert "sw0rdfishXk29" in texts_of([text])
+
+
+def test_a_line_of_a_secret_file_is_masked_when_it_is_quoted_alone():
+    service = Service(secrets={"configFiles./etc/a": 'mode: a\r\n  signing: "9fA3kLm2Qx77zz\r\n'})
+    assert redact.text('Bad line: signing: "9fA3kLm2Qx77zz', service.secret_texts) == f"Bad line: {redact.MASK}"
 
 
 def test_a_list_of_tokens_and_a_token_of_a_known_form_are_secret():
