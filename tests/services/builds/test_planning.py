@@ -116,7 +116,8 @@ def test_a_range_gets_the_default_version_or_the_nearest(wanted, series):
          {"Build": "sh gradlew assemble", "Needs": "PostgreSQL (postgresql)"}),
         ({"build.gradle": "application { mainClass = A }"}, {"Build": "gradle installDist", "Start": "/app/bin/start"}),
         ({"build.gradle": "filesMatching('application.yml') {}"}, {"Build": "gradle assemble"}),
-        ({"Dockerfile": "FROM a\nRUN apk \\\n# why\nadd curl git\nENTRYPOINT tini", "Procfile": "web: b"}, {"Start": "b"}),
+        ({"Dockerfile": "FROM a\nRUN apk \\\n# why\nadd curl git\nENTRYPOINT tini", "Procfile": "web: b"},
+         {"Start": "b"}),
         ({**DJANGO, "requirements.txt": "gunicorn\ndj-database-url\n#psycopg"},
          {"Install": "pip install -r requirements.txt && "
                      "(python -c 'import psycopg2' 2>/dev/null || pip install psycopg)"}),

@@ -64,7 +64,7 @@ def test_a_text_that_holds_a_password_is_secret_and_the_password_is_masked_in_lo
 
 
 def test_a_line_of_a_secret_file_is_masked_when_it_is_quoted_alone():
-    service = Service(secrets={"configFiles./etc/a": 'mode: a\r\n  signing: "9fA3kLm2Qx77zz\r\n'})
+    (service := Service()).secrets = {"configFiles./etc/a": 'mode: a\r\n  signing: "9fA3kLm2Qx77zz\r\n'}
     assert redact.text('Bad line: signing: "9fA3kLm2Qx77zz', service.secret_texts) == f"Bad line: {redact.MASK}"
 
 
