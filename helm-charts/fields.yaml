@@ -451,6 +451,8 @@ source:
           type: string
           title: Deploy key
           description: For an SSH address. A private key without a passphrase, which only has to read.
+          pattern: ^$|^\s*-----BEGIN [A-Z ]*PRIVATE KEY-----[\sA-Za-z0-9+/=-]+$
+          words: a private key, which begins with -----BEGIN, not the content of its .pub file
           maxLength: 20000
           writeOnly: true
           form: {group: Security, widget: password, level: advanced}
@@ -459,7 +461,7 @@ source:
           title: Git host's key
           description: For an SSH address on a host other than GitHub, GitLab and Bitbucket. The first build shows it.
           pattern: ^$|^[a-z0-9-]{1,40} [A-Za-z0-9+/=]{1,1000}$
-          words: a public key without a host or comment, such as ssh-ed25519 AAAA…
+          words: the type of a public key and its text, without a host or a comment
           form: {group: Security, level: advanced}
         secret:
           use: binding
