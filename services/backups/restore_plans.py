@@ -92,8 +92,9 @@ def _replacements(
 
 
 def _notes(source: Service, then: Revision | Service) -> list[str]:
-    workloads = (source.objects_seen or {}).get("workloads") or ()
-    schedules = [one["name"] for one in workloads if one["kind"] == "CronJob"]
+    others = (source.objects_seen or {}).get("others") or ()
+    is_known = "schedule" in then.version.definition.get("backups", {})
+    schedules = [one["name"] for one in others if one["kind"] == "CronJob" and not is_known]
     return [
         *filter(None, [selectors.declared(source).get("note")]),
         *carry.notes(then.version.definition, "restore"),

@@ -9,6 +9,7 @@ import pytest
 import yaml
 
 from catalog.models import Version
+from services.backups import errors
 from services.backups.rules import copies, jobs
 from services.core.models import Service
 from tests.services.backups.test_backups import cell, post, run, service
@@ -30,9 +31,11 @@ def test_the_plan_names_what_is_left_out_and_values_can_be_given(world: World, s
     Version.objects.filter(pk=service.version_id).update(definition=declared, schema={})
     ingress = {"enabled": True, "host": "notes.example.org"}
     service.revisions.update(values={"ingress": ingress, "storageClass": "gone", "service": {"nodePort": 30001}})
+    seen = {"claims": [{"name": "data"}], "others": [{"kind": "CronJob", "name": "mail"}]}
+    Service.objects.filter(pk=service.pk).update(objects_seen=seen)
     plan = post(world, f"services/{service.pk}/volume-backups/restore/plan/").json()
     assert [one["path"] for one in plan["replaced"]] == ["service.nodePort", "ingress.host", "storageClass"]
-    assert plan["notes"] == ["Lost by restore."]
+    assert plan["notes"] == ["Lost by restore.", errors.repeats_schedule("mail")]
     assert run(world, service, "restore/", {"name": "then"}).state == "succeeded"
     assert Service.objects.get(name="then").values == {"ingress": {"enabled": False}}
     given = {"ingress": {"enabled": True, "host": "then.example.org"}}
