@@ -207,6 +207,25 @@ def test_the_line_that_makes_django_refuse_the_host_is_named(hosts, is_refused):
     assert [note.partition(" allows")[0] for note in notes] == ["Line 2 of shop/settings.py"] * is_refused
 
 
+@pytest.mark.parametrize(
+    ("source", "words"),
+    [
+        ({"Procfile": "web: uvicorn a:b"}, "listens only inside"),
+        ({"Procfile": "web: gunicorn -b 127.0.0.1:8000 a"}, "listens only inside"),
+        ({"Procfile": "web: uvicorn a:b --host=0.0.0.0"}, ""),
+        ({"Procfile": "web: gunicorn -k uvicorn.workers.UvicornWorker a"}, ""),
+        ({"package.json": "{}", "index.js": "\napp.listen(3000,'127.0.0.1')"}, "Line 2 of index.js listens on 127"),
+        ({"Aptfile": "ffmpeg"}, "Aptfile are not installed"),
+        ({"Procfile.txt": "web: a"}, "Rename it"),
+        ({"runtime.txt": "python-2.7.18"}, "asks for Python 2"),
+    ],
+)
+def test_a_common_mistake_is_named(source, words):
+    made = plan({"a.py": "", **source})
+    assert [words in note for note in summary.notes(made, DEFAULTS)] == [True] * bool(words)
+    assert "no process wroker" in " ".join(summary.notes(made, DEFAULTS | {"workers": [{"name": "wroker"}]}))
+
+
 def test_what_is_left_out_is_said():
     source = {"main.py": "", "Procfile": "worker: work\nweb serve", "render.yaml": "a: [", "requirements.txt": "rq"}
     notes = " ".join(summary.notes(plan(source), DEFAULTS))

@@ -102,7 +102,7 @@ def deploy(
     )  # fmt: skip
     if bind:
         values = binds.with_bindings(client, form, place, bind, values)
-    for more in (_source(client, service, folder, git, image), options):
+    for more in (_source(client, None if dry_run else service, folder, git, image), options):
         helm_yaml.merge_values(values, more)
     if dry_run or not (service or image):
         build_plan.review(client, package, values, is_dry_run=dry_run, has_notes=dry_run or not wait)

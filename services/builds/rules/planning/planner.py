@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import re
+from collections.abc import Iterator
 from dataclasses import replace
 from posixpath import dirname
 
@@ -29,6 +30,7 @@ _DEPENDENCIES = (
 _FIXED_PORT = re.compile(
     r'(?:\.listen\( ?|\.run\(.{0,80}port=|(?:Serve|Run|Start|Listen)\("(?:0\.0\.0\.0)?:)([1-9][0-9]{3})\b'
 )
+_LOCAL_LISTENER = re.compile(r"""(?:\.listen\([^,()\n]{1,60}, ?|(?:Serve|Run)\()["'](localhost|127\.0\.0\.1)\b""")
 _UNSTORABLE = re.compile("[\x00\ud800-\udfff]")
 LONGEST_COMMAND = 10_000
 
@@ -70,6 +72,7 @@ def _make(tree: SourceTree, recipe: Recipe) -> BuildPlan:
         declared = plan.build
         fill(plan, tree)
         plan.build, plan.port = declared or plan.build, _fixed_port(plan, tree)
+        plan.notes += _left_out(plan, tree)
     if plan.builder.value in ("python", "ruby") and recipe.builder == "auto" and node.build_script(tree):
         plan.assets = BuildPlan(Pick("node", tree.path(node.FILE)))
         node.add_commands(plan.assets, tree)
@@ -82,6 +85,23 @@ def _make(tree: SourceTree, recipe: Recipe) -> BuildPlan:
             "As on Heroku, the Dockerfile beside app.json is not used. To build it: --builder dockerfile."
         )
     return plan
+
+
+def _left_out(plan: BuildPlan, tree: SourceTree) -> Iterator[str]:
+    """Yield notes on files without effect, and on code that listens only inside its own pod."""
+    if tree.first("Aptfile"):
+        yield f"The packages of {tree.path('Aptfile')} are not installed. If the image lacks one, add a Dockerfile."
+    if misnamed := not tree.first("Procfile") and tree.first("Procfile.txt", "procfile", "ProcFile"):
+        yield f"{tree.path(misnamed)} is not read. Rename it to Procfile."
+    for file in _entry_files(plan, tree)[:3]:
+        if local := _LOCAL_LISTENER.search(text := tree.text(file)):
+            line = text.count("\n", 0, local.start()) + 1
+            yield f"Line {line} of {tree.path(file)} listens on {local[1]}, where no request arrives. Use 0.0.0.0."
+
+
+def _entry_files(plan: BuildPlan, tree: SourceTree) -> list[str]:
+    ending = {"python": "py", "node": "[cm]?[jt]s", "go": "go"}.get(plan.builder.value)
+    return tree.find(rf"(src/|cmd/\w+/)?(main|app|server|index)\.{ending}") if ending else []
 
 
 def _begin(tree: SourceTree, recipe: Recipe) -> BuildPlan:
@@ -137,12 +157,15 @@ def _fill_dockerfile(plan: BuildPlan, tree: SourceTree) -> None:
 def _fixed_port(plan: BuildPlan, tree: SourceTree) -> Pick:
     """Return the port in the code of a program that starts its own server and reads no PORT."""
     command = plan.processes.get("web", Pick()).value
-    ending = {"python": "py", "node": "[cm]?[jt]s", "go": "go"}.get(plan.builder.value)
-    if not ending or re.search(r"PORT|gunicorn|next", command) or tree.find(r"next\.config\.\w+"):
+    if (
+        plan.builder.value not in ("python", "node", "go")
+        or re.search(r"PORT|gunicorn|next", command)
+        or tree.find(r"next\.config\.\w+")
+    ):
         return Pick()
     if given := re.search(r"(?:--port[ =]|0\.0\.0\.0:)([1-9][0-9]{3})\b", command):
         return Pick(given[1], plan.processes["web"].file)
-    texts = {file: tree.text(file) for file in tree.find(rf"(src/|cmd/\w+/)?(main|app|server|index)\.{ending}")}
+    texts = {file: tree.text(file) for file in _entry_files(plan, tree)}
     ports = {match[1]: file for file, text in texts.items() for match in _FIXED_PORT.finditer(text)}
     if len(ports) != 1 or any("PORT" in text for text in texts.values()):
         return Pick()

@@ -16,8 +16,10 @@ from services.builds.rules.planning.tree import SourceTree
 SERIES = ("3.13", "3.14", "3.12", "3.11", "3.10", "3.9", "3.8")  # the default first
 REQUIREMENTS = tuple(f"requirements{name}.txt" for name in ("", "/production", "/prod", "/base"))
 _OTHER_DRIVER = re.compile(r"mysql|mariadb|mssql|oracle")
-# By these, settings that were written for another platform allow the host that it gives them.
+# By these, settings allow the app's host. As on Heroku, any is safe: only requests for that host are routed to it.
 _OF_PLATFORMS = {
+    "ALLOWED_HOSTS": "*",
+    "DJANGO_ALLOWED_HOSTS": "*",
     "DYNO": "web.1",
     "RENDER_EXTERNAL_HOSTNAME": "${ANYWHERE_APP_HOST}",
     "RAILWAY_PUBLIC_DOMAIN": "${ANYWHERE_APP_HOST}",
@@ -33,6 +35,9 @@ def fill(plan: BuildPlan, tree: SourceTree) -> None:
     found = dependencies(tree)
     plan.add_needs(found)
     plan.version = _version(tree)
+    if plan.version.value.startswith("2."):
+        plan.notes.append(f"{plan.version.file} asks for Python 2, which needs a Dockerfile. This plan uses Python 3.")
+        plan.version = Pick(SERIES[0])
     plan.manager, plan.install = _install(tree)
     if tree.first("manage.py"):
         _django(plan, tree, has_other_server=any(map(_OTHER_DRIVER.search, found)))
@@ -92,7 +97,7 @@ def _version(tree: SourceTree) -> Pick:
         project, "tool", "poetry", "dependencies", "python"
     )
     return (
-        versions.pinned(tree, (".python-version", "runtime.txt"), "python", r"3\.[0-9]{1,2}")
+        versions.pinned(tree, (".python-version", "runtime.txt"), "python", r"[23]\.[0-9]{1,2}")
         or versions.fitting(text_at(pipfile, "requires", "python_version"), SERIES, tree.path("Pipfile"))
         or versions.fitting(wanted, SERIES, tree.path("pyproject.toml"))
         or Pick(SERIES[0])

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Mapping
 from dataclasses import dataclass
 from typing import Any
@@ -14,6 +15,10 @@ _LANGUAGES = {
     "dockerfile": "Dockerfile", "python": "Python", "node": "Node.js", "go": "Go", "java": "Java",
     "ruby": "Ruby", "static": "Static files", "site": "Static files, built by Node.js",
 }  # fmt: skip
+_LOCAL_SERVER = re.compile(
+    r"\b(uvicorn|daphne|hypercorn|flask run|runserver)( |$)(?!.*(0:|0\.0\.0\.0|::|HOST|--config))"
+    r"|(--host|--bind|-b)[ =](localhost|127\.0\.0\.1)"
+)
 _SERVICES = {"database": "PostgreSQL", "cache": "Valkey or Redis", "kafka": "Kafka"}
 
 
@@ -87,6 +92,12 @@ def notes(plan: BuildPlan, values: Mapping[str, Any]) -> list[str]:
             f"{plan.allowed_hosts.file} allows only {', '.join(allowed)}, so Django answers 400 at the app's URL. "
             'Add os.environ.get("ANYWHERE_APP_HOST", "localhost") to that list.'
         )
+    start = Pick(text_at(values, "command"), SETTINGS) or plan.processes.get("web", Pick())
+    if _LOCAL_SERVER.search(start.value[:500]):
+        found.append(f"The start command of {start.file} listens only inside its pod. Give it 0.0.0.0 and $PORT.")
+    for worker in mappings_at(values, "workers"):
+        if not worker.get("command") and worker.get("name") not in plan.processes:
+            found.append(f"The source has no process {worker.get('name')}. Add it to the Procfile.")
     running = {
         "web",
         "release",
