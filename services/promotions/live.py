@@ -23,7 +23,7 @@ from services.promotions.rules import traffic
 
 NO_REFERENCE = "This version reports no distributions. They need an MLflow model with an input example of 500 rows."
 NO_HISTORY = "The monitoring has no distributions of this version from the time when it was stopped."
-EXAMPLE_CHARACTERS, EXAMPLE_SECONDS = 30_000, 5
+EXAMPLE_BYTES, EXAMPLE_SECONDS = 30_000, 5
 
 
 def example_request(service: Service, user: User) -> Any:
@@ -47,8 +47,12 @@ def example_request(service: Service, user: User) -> Any:
         with open_cluster(access_of(service.cluster)) as gateways:
             ownership.check_owner(gateways.helm, service)
             target = CommandTarget(gateways.kubernetes, service.namespace, workload)
-            text = target.ask(declared["command"], EXAMPLE_SECONDS)
-        return json.loads(text) if len(text) <= EXAMPLE_CHARACTERS else None
+            text = b""
+            for pod in target.ready()[:1]:  # as a stream, since masking would change the row
+                for part in target.stream(pod, declared["command"], EXAMPLE_SECONDS):
+                    if len(text := text + part) > EXAMPLE_BYTES:
+                        return None
+        return json.loads(text)
     except (AppError, ValueError, RecursionError):
         return None
 

@@ -191,6 +191,12 @@ def test_what_the_local_model_refuses_is_refused_with_its_words(serve: Serve) ->
     assert (unseen.status_code, untold.status_code) == (400, 400) and "unknown categories" in unseen.text
 
 
+def test_one_column_of_another_name_is_not_taken_for_all(serve: Serve) -> None:
+    model = serve("pipeline")
+    answer = model.post({"dataframe_records": [{"typo": list(model.rows[0].values())}]})
+    assert answer.status_code == 400 and "missing" in answer.text
+
+
 @pytest.mark.parametrize("name", MODELS)
 def test_the_request_to_try_is_one_row_that_works(serve: Serve, name: str) -> None:
     model = serve(name)

@@ -88,8 +88,8 @@ def test_predictions_are_compared_with_the_first_window_whose_inputs_are_like_th
         return {sample.labels["feature"] for sample in windows.samples if sample.value}
 
     unsure = np.repeat([0.0, 0.5, 1.0], [100, 300, 100])
-    windows = [(1, unsure), (0, unsure), (0, unsure), (0, sure)]
-    assert [drifted(*window) for window in windows] == [{"x", "y"}, set(), set(), {"y"}]
+    windows = [(1, unsure), (0, np.zeros(500)), (0, unsure), (0, unsure), (0, sure)]
+    assert [drifted(*window) for window in windows] == [{"x", "y"}, {"y"}, set(), set(), {"y"}]
 
 
 def test_a_wide_model_has_a_limited_number_of_series_and_another_width_breaks_nothing() -> None:

@@ -13,6 +13,7 @@ from model_tensors import Tensors
 from prometheus_client.core import CounterMetricFamily, GaugeMetricFamily, Metric
 
 MIN_ROWS = 500  # with fewer, chance alone exceeds the usual threshold
+COLLAPSED = 0.99  # a model that puts this share of its predictions in one bin is broken, not unsure
 MAX_FEATURES = {"input": 50, "prediction": 10}
 BATCH_ROWS = 256  # counting this many rows costs little more than counting one
 BATCH_BYTES = 4 << 20
@@ -50,7 +51,7 @@ class WatchedFeature:
         counts = self.total - self.before_window
         if counts.sum() >= rule.rows:
             self.last_window, self.before_window = counts / counts.sum(), self.total.copy()
-            if may_calibrate and not self.is_calibrated:
+            if may_calibrate and not self.is_calibrated and self.last_window.max() < COLLAPSED:
                 self.is_calibrated = True
                 if psi(self.training, self.last_window) > rule.threshold / 2:
                     self.training = self.last_window

@@ -18,7 +18,10 @@ def inputs_of(body: Any, fields: Sequence[SignatureField]) -> dict[str, np.ndarr
     if len(formats) != 1:
         raise ValueError(f"the body needs exactly one of {', '.join(FORMATS)}")
     read = {"dataframe_records": _records, "dataframe_split": _split}.get(formats[0], _values)
-    inputs = fitted(read(body[formats[0]], fields), fields)
+    given, names = read(body[formats[0]], fields), [field.name for field in fields]
+    if UNNAMED not in (*given, *names) and given.keys().isdisjoint(names):  # only V2 lets one tensor have any name
+        raise ValueError(f"these inputs are missing: {', '.join(names)}")
+    inputs = fitted(given, fields)
     for name in inputs.keys() & {field.name for field in fields if field.dtype.kind == "S" and field.takes_null}:
         inputs[name] = cells([_decoded(name, cell) for cell in inputs[name]])
     return inputs

@@ -10,6 +10,9 @@ from typing import Any
 from mlflow.models import convert_input_example_to_serving_input
 from mlflow_bodies import FORMATS
 
+# A model may quote a part of a value, or one that it has changed.
+_DERIVED = re.compile(r"""(?<!\w)('[^']*('|$)|"[^"]*("|$)|\d[\d.]{3,})""")
+
 
 def example_body(model: Any, folder: str) -> dict[str, Any] | None:
     """Return the example as a request body, or None if the model has none."""
@@ -29,6 +32,7 @@ def explained(error: BaseException, body: object) -> str:
     message = str(error).strip().partition("\n")[0][:2000]
     for value in sorted({text for text in _values(body) if len(text) > 2 and text in message}, key=len, reverse=True):
         message = re.sub(rf"(?<!\w){re.escape(value)}(?!\w)", "…", message)
+    message = _DERIVED.sub("…", message)
     place = traceback.extract_tb(error.__traceback__)[-1]
     return f"{type(error).__name__}: {message[:300]} ({Path(place.filename).name}, line {place.lineno})"
 

@@ -85,7 +85,10 @@ def is_refusal(error: Exception, inputs: Tensors, is_proven: bool) -> bool:
     """Return whether a model's error is about the request. A model `is_proven` once it has answered its example."""
     if isinstance(error, MlflowException) and error.error_code == "INVALID_PARAMETER_VALUE":
         return True
-    return (is_proven and isinstance(error, ValueError)) or any(pd.isna(tensor).any() for tensor in inputs.values())
+    if is_proven and isinstance(error, ValueError):
+        return True
+    is_of_values = isinstance(error, ValueError | TypeError | AttributeError | KeyError)
+    return is_of_values and any(pd.isna(tensor).any() for tensor in inputs.values())
 
 
 class ModelEndpoint(kserve.Model):

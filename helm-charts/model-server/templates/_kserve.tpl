@@ -11,7 +11,7 @@
 {{- define "kserve.image" -}}
 {{- $image := .context.Values.pip.image -}}
 {{- if .model.python }}{{ $image = merge (dict "tag" .model.python) (omit $image "digest") -}}
-{{- else if not $image.digest }}{{ $image = merge (dict "tag" (trimSuffix "-slim" $image.tag)) $image }}{{ end -}}
+{{- else if and (not $image.digest) (hasSuffix "library/python" $image.repository) }}{{ $image = merge (dict "tag" (trimSuffix "-slim" $image.tag)) $image }}{{ end -}}
 {{- toJson $image -}}
 {{- end }}
 

@@ -38,7 +38,7 @@ def why_worse(canary: ServedRequests, stable: ServedRequests) -> str:
     """Return how the canary is worse, "" if it is not.
 
     Clients send bad requests to both, so failures count only three standard deviations above the expected number.
-    Predictions differ from those for training rows in many a good model, so an input must differ too.
+    While the inputs of both have drifted, a new version has no reference for its predictions yet.
     """
     share = min(stable.failure_share + EXTRA_FAILURES, 1)
     expected = canary.requests * share
@@ -53,11 +53,10 @@ def why_worse(canary: ServedRequests, stable: ServedRequests) -> str:
             f"It took {canary.mean_seconds * 1000:.0f} ms for a request, "
             f"against {stable.mean_seconds * 1000:.0f} ms of the live version."
         )
-    if canary.has_drifted and stable.has_drifted is False and (own := canary.drifted_inputs - stable.drifted_inputs):
-        return (
-            f"Its predictions and its inputs {', '.join(sorted(own)[:5])} differ from those of its training, "
-            "and those of the live version do not."
-        )
+    own = canary.drifted_inputs - stable.drifted_inputs
+    if canary.has_drifted and stable.has_drifted is False and (own or not canary.drifted_inputs):
+        inputs = f" and its inputs {', '.join(sorted(own)[:5])}" if own else ""
+        return f"Its predictions{inputs} differ from those of its training, and those of the live version do not."
     return ""
 
 

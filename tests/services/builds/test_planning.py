@@ -215,6 +215,7 @@ def test_the_line_that_makes_django_refuse_the_host_is_named(hosts, is_refused):
         ({"Procfile": "web: uvicorn a:b --host=0.0.0.0"}, ""),
         ({"Procfile": "web: gunicorn -k uvicorn.workers.UvicornWorker a"}, ""),
         ({"package.json": "{}", "index.js": "\napp.listen(3000,'127.0.0.1')"}, "Line 2 of index.js listens on 127"),
+        ({"config/config.yaml": "db:\n  port: 5432\nhttp:\n  host: a\n  port: 8000\n"}, "--port 8000"),
         ({"Aptfile": "ffmpeg"}, "Aptfile are not installed"),
         ({"Procfile.txt": "web: a"}, "Rename it"),
         ({"runtime.txt": "python-2.7.18"}, "asks for Python 2"),

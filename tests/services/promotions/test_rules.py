@@ -38,7 +38,7 @@ def test_thresholds(limits: dict, value: float, live: float, failed: list[str]) 
         ((3, 0, 20), (900, 0, 9), ""),
         ((0, 0, 0, True, {"age", "day"}), (0, 0, 0, False, {"day"}), "Its pred"),
         ((0, 0, 0, True, {"day"}), (0, 0, 0, False, {"day"}), ""),
-        ((0, 0, 0, True), (0, 0, 0, False), ""),
+        ((0, 0, 0, True), (0, 0, 0, False), "Its pred"),
         ((0, 0, 0, False, {"age"}), (0, 0, 0, False), ""),
         ((0, 0, 0, True, {"age"}), (), ""),
         ((0, 0, 0, True, {"age"}), (0, 0, 0, True), ""),

@@ -31,6 +31,7 @@ _FIXED_PORT = re.compile(
     r'(?:\.listen\( ?|\.run\(.{0,80}port=|(?:Serve|Run|Start|Listen)\("(?:0\.0\.0\.0)?:)([1-9][0-9]{3})\b'
 )
 _LOCAL_LISTENER = re.compile(r"""(?:\.listen\([^,()\n]{1,60}, ?|(?:Serve|Run)\()["'](localhost|127\.0\.0\.1)\b""")
+_CONFIGURED_PORT = re.compile(r"(?m)^(?:http|server|web):\n(?: .{0,200}\n){0,5} {1,4}port: ([0-9]{2,5})$")
 _UNSTORABLE = re.compile("[\x00\ud800-\udfff]")
 LONGEST_COMMAND = 10_000
 
@@ -88,11 +89,14 @@ def _make(tree: SourceTree, recipe: Recipe) -> BuildPlan:
 
 
 def _left_out(plan: BuildPlan, tree: SourceTree) -> Iterator[str]:
-    """Yield notes on files without effect, and on code that listens only inside its own pod."""
+    """Yield notes on files without effect, and on a server that may listen where no request arrives."""
     if tree.first("Aptfile"):
         yield f"The packages of {tree.path('Aptfile')} are not installed. If the image lacks one, add a Dockerfile."
     if misnamed := not tree.first("Procfile") and tree.first("Procfile.txt", "procfile", "ProcFile"):
         yield f"{tree.path(misnamed)} is not read. Rename it to Procfile."
+    for file in tree.find(r"(config/)?config\.ya?ml")[:1]:
+        if port := _CONFIGURED_PORT.search(tree.text(file)):
+            yield f"{tree.path(file)} names the port {port[1]}. Unless the app reads $PORT, add --port {port[1]}."
     for file in _entry_files(plan, tree)[:3]:
         if local := _LOCAL_LISTENER.search(text := tree.text(file)):
             line = text.count("\n", 0, local.start()) + 1
