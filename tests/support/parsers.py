@@ -274,6 +274,15 @@ PARSERS = {
         "app.py", "app = Flask()\n", ("a", " ", "\n", ":", "= ", "port=", "1", "if __name__ ==")
     ),
     "go.mod": _planned("go.mod", "module a/v2\ngo 1.30\nrequire b v1\n", ("\tm§ v1\n", " ", "\n", "a", "/v1", "9")),
+    "Dockerfile COPY": _planned(
+        "Dockerfile", "FROM a\nCOPY . b\n", ("COPY a b\n", "ADD ", "a/", "--link ", "\\\n", " ")
+    ),
+    "build.gradle": _planned("build.gradle", "application { a = 'b:c:1' }", ("'", "a", "a:", "spring", "task ", " ")),
+    "Gemfile": _planned("Gemfile", "ruby '~> 3.2'\ngem 'pg'\n", ("gem 'a§'\n", "ruby ", " ", "9", "a", "~>")),
+    "settings.py": _planned(
+        "a/settings.py", "ALLOWED_HOSTS = ['a']\n", ("'a',", " ", "\n", "ALLOWED_HOSTS = [", "#"), "a.py"
+    ),
+    "config.yaml": _planned("config.yaml", "http:\n  port: 80\n", ("http:\n", " a\n", " ", "9"), "a.py"),
     "pom.xml": _planned("pom.xml", "<java.version>17</java.version>", ("<artifactId>", "a", "9", " ", "<")),
     "delta of a pack": Parser(
         _pack, "\x04\x05\x90\x04\x01!", ("\x90\x04", "\xff", "\x80", "\x00", "\x01a"), (tree.NotRead,)
