@@ -121,7 +121,8 @@ def test_lightgbm_answers_the_shown_requests_and_a_model_that_fails_on_its_examp
     second = aw.wait_for(lambda: ended(2), 400, "version 2 has failed")
     print(second["reason"])
     assert second["stage"] == "failed" and re.search("own input example. ValueError: could not conv", second["reason"])
-    told = [api.call("GET", f"operations/{second['operation']}/{part}") for part in ("", "events/")]
+    told = [api.client.get(f"/api/v1/operations/{second['operation']}/{part}").text for part in ("", "events/")]
+    assert all("could not convert" in text for text in told)
     assert "s canary" not in f"{told} {second} {kubectl('-n', name, 'logs', 'deployment/churn-version-1')}"
     assert in_cluster("/mnt/work/venv/bin/python", python + texts["python-key"]) == f"{expected}\n"
 
