@@ -1,6 +1,7 @@
 """Every loss of access is announced, and interrupts an open connection without waiting for a poll."""
 
 import asyncio
+from contextlib import suppress
 
 import pytest
 from asgiref.sync import sync_to_async
@@ -68,3 +69,19 @@ async def test_without_valkey_it_polls(person, settings, monkeypatch, tmp_path):
     settings.REDIS_URL = f"unix://{tmp_path}/none"
     monkeypatch.setattr(access_watch, "FALLBACK_SECONDS", 0.01)
     await assert_interrupted(person, lambda _: None)
+
+
+async def test_a_watch_ends_although_a_library_has_swallowed_its_cancellation(person):
+    swallowed = []
+
+    async def check():
+        if not swallowed:
+            watch.cancel()
+            swallowed.append(1)
+            with suppress(asyncio.CancelledError):
+                await asyncio.sleep(0)
+            await sync_to_async(WAYS["token"])(person)
+            await sync_to_async(connections.close_all)()
+
+    watch = asyncio.ensure_future(access_watch.until_revoked(person.pk, check))
+    await wait_for_async(watch.cancelled)

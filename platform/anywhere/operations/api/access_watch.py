@@ -30,6 +30,8 @@ async def until_revoked(user_id: UUID, check: Check) -> AppError:
     await asyncio.sleep(PAUSE_SECONDS)
     async with hub().listening(revocations.channel(user_id)) as announced:
         while True:
+            if (task := asyncio.current_task()) and task.cancelling():  # Valkey's client may have swallowed it
+                raise asyncio.CancelledError
             announced.clear()
             wait = POLL_SECONDS if hub().is_connected else FALLBACK_SECONDS
             try:
