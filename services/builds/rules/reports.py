@@ -18,7 +18,7 @@ _CHATTER = re.compile(
     r"[\d/]+ [\d:]+ (\w+ blob|\S+ digest): "
     r'|time="[^"]*" level=info msg="(?![A-Z]{3,} |Building stage|Using caching)'
 )
-_ERROR = re.compile(r"(?i)(error|exception|fatal)(:| TS\d)|^error |\.go:\d+:\d+: |^E: |: not found$")
+_ERROR = re.compile(r"(?i)(error|exception|fatal)(:| TS\d)|^error |^ERR_PNPM_|\.go:\d+:\d+: |^E: |: not found$")
 _NPM_ERROR = re.compile(r"npm error (?!code |errno |syscall |path |A complete log)\S+ \S")
 _SUMMARY = re.compile(r"error building image|subprocess-exited-with-error|error during build")
 
