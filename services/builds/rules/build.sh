@@ -35,7 +35,7 @@ build_python() {
 build_node() {
   export npm_config_cache=/cache/npm npm_config_update_notifier=false npm_config_fund=false npm_config_audit=false CI=true
   export PATH="/app/src/$PLAN_WORKDIR/node_modules/.bin:/app/src/node_modules/.bin:/app/bin:$PATH"
-  export npm_config_nodedir="${npm_config_nodedir:-/usr/local}"  # else node-gyp downloads the headers that the image has
+  export npm_package_config_node_gyp_nodedir=/usr/local  # else node-gyp downloads the headers that the image has
   case $PLAN_MANAGER in
     pnpm*) export npm_config_store_dir=/cache/pnpm pnpm_config_store_dir=/cache/pnpm ;;
     yarn*) export YARN_CACHE_FOLDER=/cache/yarn ;;
