@@ -23,6 +23,7 @@ WARNING_EXIT_CODE = 75  # the server works, but its use keeps a client out: it i
 PLUGIN_POLICIES = ("CiliumClusterwideNetworkPolicy", "GlobalNetworkPolicy")  # the second is Calico's
 MIN_RECHECK, MAX_RECHECK = timedelta(seconds=10), timedelta(minutes=2)
 _EXCEPTION = re.compile(r"(Error|Exception)\b|^panic:|\b(ERROR|FATAL|CRITICAL)\b|\[error\]|Invalid HTTP_HOST")
+_END_OF_TRACE = re.compile(r"\s{1,9}(at|from|\.\.\.) |\S{1,300}:\d{1,6}:in |\(See full trace|Node\.js v")
 _NAMED_EXCEPTION = re.compile(r"^(Caused by: )?[\w.$]*(Error|Exception|DisallowedHost)\b.*: ")
 _HOST = re.compile(r"[A-Za-z0-9.:-]+")
 _NOT_REACHED = re.compile(
@@ -97,6 +98,11 @@ def last_exception(lines: Sequence[str]) -> str:
     """Return the last line of a log that names an exception, else the last that reports an error, else ""."""
     found = (line for pattern in (_NAMED_EXCEPTION, _EXCEPTION) for line in reversed(lines) if pattern.search(line))
     return next(found, "").strip()[:280]
+
+
+def last_words(lines: Sequence[str]) -> str:
+    """Return the last line of a program that has failed; if that ends a stack trace, the exception above it."""
+    return (_END_OF_TRACE.match(lines[-1]) and last_exception(lines)) or lines[-1]
 
 
 def is_network_problem(message: str) -> bool:

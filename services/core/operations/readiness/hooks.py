@@ -22,10 +22,12 @@ from services.core.models import Service
 from services.core.operations import failures
 from services.core.operations.readiness.settle import CONFIRM_SECONDS, LOG_LINES
 from services.core.operations.release.live_objects import LiveObjects, read_live_objects
+from services.core.rules import probes
 from services.core.rules.refused_apply import hook_failed, hook_timed_out
 
 DEFAULT_SECONDS = 30 * 60
 FIRST_POLL_SECONDS, POLL_SECONDS = 1.0, 2.0
+TRACE_LINES = 200  # in Ruby and Java, an exception stands above its whole stack
 AWAITED_KINDS = ("Job", "Pod")  # the kinds of hook that Helm waits for
 RETRIED_BY_JOB = {"container.exited", "container.out_of_memory"}  # the Job has its own retry limit
 INSTALL_AND_UPGRADE_EVENTS = {"pre-install", "post-install", "pre-upgrade", "post-upgrade"}
@@ -90,7 +92,7 @@ class HookWatcher(threading.Thread):
     def _read(self, hook: str, seen: LiveObjects) -> None:
         pod = max(seen.pods, key=lambda one: str(one["metadata"].get("creationTimestamp")))["metadata"]["name"]
         try:
-            lines = self.gateways.kubernetes.logs(self.namespace, pod, tail=LOG_LINES)
+            lines = self.gateways.kubernetes.logs(self.namespace, pod, tail=TRACE_LINES)
         except GatewayError:
             return  # it has not started
         if lines or self.last[0] != hook:
@@ -153,11 +155,11 @@ def failure(run: Run, watch: HookWatcher, message: str) -> OperationFailed | Non
         title = f"The hook {hook} did not finish in time"
         ways.insert(0, hook_timed_out())
     return OperationFailed(
-        f"{title}. {shown[-1] if shown and why is None else message}",
+        f"{title}. {probes.last_words(shown) if shown and why is None else message}",
         code="helm.hook_failed",
         title=title,
         whose=why.whose if why else "package",
-        cause={**cause_document, "log_tail": shown},
+        cause={**cause_document, "log_tail": shown[-LOG_LINES:]},
         kept=failures.KEEP_APPLIED,
         next=failures.next_actions(run.operation.kind, ways),
     )

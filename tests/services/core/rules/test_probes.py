@@ -82,3 +82,12 @@ def test_a_problem_only_makes_the_health_worse(observed, probed, wanted):
 
 def test_a_lasting_problem_is_checked_less_often():
     assert [probes.recheck_after(timedelta(minutes=m)).seconds for m in (0, 4, 600)] == [10, 60, 120]
+
+
+@pytest.mark.parametrize(
+    ("last", "is_trace"),
+    [("(See full trace by running task with --trace)", True), ("\t... 9 more", True), ("The disk is full.", False)],
+)
+def test_the_last_words_of_a_stack_trace_are_its_exception(last, is_trace):
+    lines = ["bin/rails aborted!", "LoadError: no such file", "a.rb:1:in `require'", last]
+    assert probes.last_words(lines) == (lines[1] if is_trace else last)
