@@ -121,6 +121,8 @@ def released(request: pytest.FixtureRequest) -> Iterator[Released]:
 def test_services_survive_a_portal_upgrade_and_can_be_changed_and_uninstalled(released: Released) -> None:
     now, beacon = Portal(released.home, free_ports()), released.home / "run" / "beacon-beat"
     beacon.unlink(missing_ok=True)
+    # The released beat may have ended with a traceback: Celery closes its schedule in the handler of SIGTERM.
+    (released.home / "logs" / "beat.log").unlink()
     try:
         now.start()
         client = now.client()
