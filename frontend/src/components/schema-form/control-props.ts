@@ -19,3 +19,6 @@ export const aria = ({ described, invalid }: ControlProps) => ({
 /** A value as shown in a text input. */
 export const shownText = (value: Json | undefined): string =>
   value === undefined || value === null ? '' : typeof value === 'object' ? JSON.stringify(value) : String(value)
+
+/** Moves the focus to a control once it has been drawn. */
+export const focus = (id: string) => requestAnimationFrame(() => document.getElementById(id)?.focus())

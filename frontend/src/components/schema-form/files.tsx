@@ -1,13 +1,11 @@
 /** Text files by their paths. A stored file is secret, and shows only its path. */
 import { type ReactElement, useState } from 'react'
-import type { Json, Values } from '../../api/types'
+import type { Json } from '../../api/types'
 import { useReportParseError } from '../../lib/form/parse-errors'
-import { getPath, isTree } from '../../lib/form/values'
+import { getPath, treeOf } from '../../lib/form/values'
 import { Button } from '../button'
 import { useSchemaForm } from './context'
-import { aria, type ControlProps } from './control-props'
-
-const treeOf = (value: unknown): Values => (isTree(value) ? value : {})
+import { aria, type ControlProps, focus } from './control-props'
 
 export function FilesControl(props: ControlProps): ReactElement {
   const { onChange, ownOf, stored, report } = useSchemaForm()
@@ -27,7 +25,6 @@ export function FilesControl(props: ControlProps): ReactElement {
     const { [name]: _, ...others } = own
     onChange(path, value === undefined ? others : { ...others, [name]: value })
   }
-  const focus = (id: string) => requestAnimationFrame(() => document.getElementById(id)?.focus())
   const add = () => {
     const name = typed.trim()
     if (name && !names.includes(name)) set(name, '')

@@ -6,7 +6,7 @@ import { errorsAt } from '../../lib/form/validate'
 import { isTree, sameJson } from '../../lib/form/values'
 import { Button } from '../button'
 import { SchemaFormContext, type SchemaFormState, useSchemaForm } from './context'
-import type { ControlProps } from './control-props'
+import { type ControlProps, focus } from './control-props'
 
 const idOf = (list: ControlProps, path: string) => `${list.id}${path.slice(list.field.path.length)}`
 
@@ -96,7 +96,6 @@ export function RowsControl(props: RowsProps): ReactElement {
   const { path, title } = props.field
   const example = exampleOf(props.field)
   const entries = Array.isArray(props.value) ? props.value.map((entry) => (isTree(entry) ? entry : {})) : []
-  const focus = (id: string) => requestAnimationFrame(() => document.getElementById(id)?.focus())
   const set = (next: Values[]) =>
     onChange(path, next.length === 0 && sameJson(baseOf(path), undefined) ? undefined : next)
   return (

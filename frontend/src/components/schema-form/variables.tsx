@@ -1,15 +1,13 @@
 /** Environment variables, one row each. A stored secret shows only its name. */
 import { type ClipboardEvent, type ReactElement, useState } from 'react'
-import type { Json, Values } from '../../api/types'
+import type { Json } from '../../api/types'
 import { parseDotenv } from '../../lib/form/dotenv'
 import { isMask } from '../../lib/form/masks'
 import { useReportParseError } from '../../lib/form/parse-errors'
-import { getPath, isTree } from '../../lib/form/values'
+import { getPath, treeOf } from '../../lib/form/values'
 import { Button } from '../button'
 import { useSchemaForm } from './context'
-import { aria, type ControlProps } from './control-props'
-
-const treeOf = (value: unknown): Values => (isTree(value) ? value : {})
+import { aria, type ControlProps, focus } from './control-props'
 
 /** Takes over a pasted text of several lines, whose line breaks an input would drop. */
 const onLines = (take: (text: string) => void) => (event: ClipboardEvent) => {
@@ -34,7 +32,6 @@ export function VariablesControl(props: ControlProps): ReactElement {
   const removed = kept.filter((name) => !(name in given) && isChanged(`${path}.${name}`))
   const names = [...new Set([...kept, ...Object.keys(given)])].filter((name) => !removed.includes(name)).sort()
   const set = (name: string, value: Json | undefined) => onChange(`${path}.${name}`, value)
-  const focus = (id: string) => requestAnimationFrame(() => document.getElementById(id)?.focus())
   const add = (text: string) => {
     const parsed = parseDotenv(text)
     if (typeof parsed === 'number')

@@ -94,3 +94,5 @@ export function leafPaths(values: Values, prefix = ''): string[] {
     return isTree(value) && Object.keys(value).length > 0 ? leafPaths(value, path) : [path]
   })
 }
+
+export const treeOf = (value: unknown): Values => (isTree(value) ? value : {})
