@@ -146,7 +146,7 @@ def set_deploy_on_push(service: Service, user: User, changes: Mapping[str, bool]
     row, recipe = _locked_trigger(service), selectors.recipe_of(service)
     if any(changes.values()) and not (recipe and recipe.url):
         raise errors.no_repository(service.name)
-    if changes.get("poll") and recipe and ssh.is_address(recipe.url):
+    if changes.get("poll") and recipe and ssh.host_of(recipe.url):
         raise errors.not_pollable()
     before = row.webhook, row.poll
     row.webhook, row.poll = changes.get("webhook", row.webhook), changes.get("poll", row.poll)

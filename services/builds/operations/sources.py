@@ -63,7 +63,7 @@ class GitHost:
 
     def commit(self) -> str:
         """Return the commit that the ref names."""
-        if host := ssh.variables(self.url, "").get("GIT_HOST"):
+        if host := ssh.host_of(self.url):
             raise RequestError(f"ssh://{host}", "is reached by SSH, which only builds do.")
         listing = self._request("GET", "info/refs?service=git-upload-pack", {}).decode(errors="replace")
         self.can_filter = " filter" in listing[:2000]

@@ -88,7 +88,7 @@ def secrets(build: BuildJob) -> list[Object]:
     """Return the Secrets of a job: its credentials and variables, and the parts of an uploaded source."""
     texts = {f"variable.{name}": value for name, value in build.variables.items()}
     texts |= {"username": build.recipe.username, "password": build.recipe.token}
-    texts |= {"ssh-key": build.recipe.ssh_key, "passwd": ssh.PASSWD} if ssh.is_address(build.recipe.url) else {}
+    texts |= {"ssh-key": build.recipe.ssh_key, "passwd": ssh.PASSWD} if ssh.host_of(build.recipe.url) else {}
     auths = auths_to_push(build.registry, build.repository, build.pull_secrets | build.logins)
     texts |= {LOGINS: json.dumps({"auths": auths}), "pull-logins": json.dumps({"auths": build.logins}), "ca": build.ca}
     contents = {build.name: {key: text.encode() for key, text in texts.items()}}
@@ -132,7 +132,7 @@ def _pod(build: BuildJob) -> Object:
     for volume, key in {"login": LOGINS, **({"pull": "pull-logins"} if is_kaniko and build.logins else {})}.items():
         config = {"secretName": build.name, "items": [{"key": key, "path": "config.json"}]}
         volumes.append({"name": volume, "secret": config})
-    if ssh.is_address(build.recipe.url):
+    if ssh.host_of(build.recipe.url):
         passwd = {"secretName": build.name, "items": [{"key": "passwd", "path": "passwd"}]}
         volumes.append({"name": "passwd", "secret": passwd})
     if parts := [{"secret": {"name": f"{build.name}-{key}"}} for key in build.parts]:

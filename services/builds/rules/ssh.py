@@ -14,14 +14,15 @@ _HOST_KEYS = {
 PASSWD = "root:x:0:0::/tmp:/bin/sh\nbuild:x:1000:1000::/tmp:/bin/sh\n"  # ssh refuses to run as a user without a name
 
 
-def is_address(url: str) -> bool:
-    """Return whether git reaches this repository by SSH."""
-    return bool(_ADDRESS.fullmatch(url))
+def host_of(url: str) -> str:
+    """Return the host of an SSH address; "" for another one."""
+    match = _ADDRESS.fullmatch(url)
+    return (match[1] or match[3]) if match else ""
 
 
 def variables(url: str, host_key: str) -> dict[str, str]:
     """Return what source.sh reads about an SSH address; nothing for another one."""
     if not (match := _ADDRESS.fullmatch(url)):
         return {}
-    host = match[1] or match[3]
+    host = host_of(url)
     return {"GIT_HOST": host, "GIT_PORT": match[2] or "22", "GIT_HOST_KEY": host_key or _HOST_KEYS.get(host, "")}

@@ -97,7 +97,7 @@ def _gradle(plan: BuildPlan, tree: SourceTree, file: str) -> None:
 
 
 def _java_scripts(tree: SourceTree) -> list[str]:
-    return tree.find(r"pom\.xml") or tree.find(_GRADLE_SCRIPTS)
+    return ["pom.xml"] if tree.first("pom.xml") else tree.find(_GRADLE_SCRIPTS)
 
 
 def java_dependencies(tree: SourceTree) -> dict[str, str]:
