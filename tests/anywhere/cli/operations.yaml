@@ -206,6 +206,19 @@ commands:
   stacks uninstall: [stacks_removal, stacks_uninstall]
   status: [status_show]
   support ask: [support_ask]
+  environments copy: [environments_copy]
+  environments create: [environments_create]
+  environments forget: [environments_forget]
+  environments promote: [environments_promote]
+  environments remove: [environments_remove]
+  environments set-cluster: [environments_set_cluster]
+  environments show: [environments_get]
+  previews allow: [previews_allow]
+  previews list: [previews_get]
+  previews on: [previews_set, previews_webhook_secret]
+  projects create: [projects_create]
+  projects delete: [projects_delete]
+  projects list: [projects_list, projects_suggestions]
   support end: [support_end]
   support show: [support_list]
   support write: [support_write]
@@ -229,7 +242,7 @@ commands:
   volumes list: [volumes_list]
 exceptions:
   a command lists them with all their fields: [tokens_show, alerts_show, invitations_show, mutes_show,
-    organizations_show, admin_organizations_show, support_show, volumes_show, providers_show_job,
+    organizations_show, projects_get, admin_organizations_show, support_show, volumes_show, providers_show_job,
     packages_show_channel, packages_show_share, prices_show, rollouts_show, policies_show]
   it serves a page of the browser app: [session_show, session_sign_in, session_sign_out, organizations_events,
     organizations_overview, operations_summaries, services_summaries,
@@ -238,11 +251,11 @@ exceptions:
     clusters_inspect, services_consoles]
   it needs the session of a browser: [session_steps, session_send_factor, session_challenge, session_start_sso,
     account_set_up_factor, account_add_factor, account_remove_factor]
-  other programs call it: [alerts_receive, builds_webhook, providers_chart, providers_chart_index]
+  other programs call it: [alerts_receive, builds_webhook, previews_webhook, providers_chart, providers_chart_index]
   '`services change` sends a patch instead': [services_change]
   '`anywhere api` is the way': [account_change_password, clusters_replace_credential,
     packages_remove_channel, packages_shares, services_alert_rules,
-    providers_adoption, providers_publishers,
+    providers_adoption, providers_publishers, providers_trends, status_trends,
     providers_installs, providers_export, providers_packages, providers_versions,
     providers_support, providers_support_status, providers_support_logs,
     providers_support_messages, providers_support_write]

@@ -41,11 +41,15 @@ def load() -> Config:
 
 def save(config: Config) -> Path:
     """Write the configuration with mode 0600 and return the file's path."""
-    file = path()
+    return write(path(), asdict(config))
+
+
+def write(file: Path, document: object) -> Path:
+    """Replace a JSON file that only its owner can read, and return its path."""
     file.parent.mkdir(parents=True, exist_ok=True, mode=0o700)
     temporary = file.with_suffix(".new")
     descriptor = os.open(temporary, os.O_WRONLY | os.O_CREAT | os.O_TRUNC, 0o600)
     with os.fdopen(descriptor, "w", encoding="utf-8") as out:
-        json.dump(asdict(config), out, indent=2)
+        json.dump(document, out, indent=2)
     temporary.replace(file)
     return file

@@ -132,6 +132,52 @@ def organization_needed(names: Iterable[str]) -> CliError:
     return CliError("Choose an organization", f"Choose one with --org: {', '.join(names) or 'none'}.", USAGE)
 
 
+def project_needed(environment: str = "") -> CliError:
+    """Return the error for a command that needs a project where none is named or linked."""
+    detail = f"Write PROJECT/{environment or 'ENVIRONMENT'}, or link this folder: anywhere link PROJECT"
+    return CliError("Choose a project", detail, USAGE)
+
+
+def choice_not_found(missing: CliError, origin: str) -> CliError:
+    """Return the error for an unknown project or environment, with where its name came from."""
+    hint = f" The name is {origin}. `anywhere link` and `anywhere unlink` change a link." if origin else ""
+    return CliError(missing.title, missing.detail + hint, NOT_FOUND)
+
+
+def linked_elsewhere(folder: str, project: str, organization: str, server: str) -> CliError:
+    """Return the error for a folder whose link is of another organization or server than the one in use."""
+    detail = (
+        f"{folder} is linked to {project} of {organization} on {server}. Sign in there or add --org {organization}, "
+        "or end the link: anywhere unlink"
+    )
+    return CliError("This folder is linked to another organization", detail, USAGE)
+
+
+def places_differ(environment: str, cluster: str, namespace: str) -> CliError:
+    """Return the error for --cluster or --namespace with an environment that is elsewhere."""
+    detail = f"{environment} is the namespace {namespace} on {cluster}. Leave out --cluster and --namespace."
+    return CliError("The options name different places", detail, USAGE)
+
+
+def environment_without_service() -> CliError:
+    """Return the error for --project or --environment in a command where they only say which service is meant."""
+    return CliError("The service is missing", "Here --project and --environment say where --service is.", USAGE)
+
+
+def removal_unconfirmed(environment: str, services: Iterable[str]) -> CliError:
+    """Return the error for the removal of an environment whose name was not typed again."""
+    detail = (
+        f"This uninstalls the services of {environment} and deletes their data: {', '.join(services) or 'none'}. "
+        f"Add --confirm {environment.rpartition('/')[2]}."
+    )
+    return CliError("The removal needs a confirmation", detail, REFUSED)
+
+
+def no_scrub() -> CliError:
+    """Return the error for a malformed --scrub; it is not repeated, since a command may hold a secret."""
+    return CliError("Invalid scrub", "Write --scrub SERVICE=COMMAND, once for each service.", USAGE)
+
+
 def invalid_link() -> CliError:
     """Return the error for a text that is not a one-time link; it is not repeated, since it may be a secret."""
     return CliError("This is not a one-time link", "Paste the whole link, with the part after #.", USAGE)

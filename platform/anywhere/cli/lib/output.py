@@ -51,6 +51,8 @@ class GlobalOptions:
     json: bool = False
     org: str = ""
     server: str = ""
+    project: str = ""
+    environment: str = ""
 
 
 options = GlobalOptions()

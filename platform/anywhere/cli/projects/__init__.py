@@ -1,0 +1,1 @@
+"""Commands for projects, their environments and previews."""

@@ -1,0 +1,121 @@
+"""Commands for the previews of pull requests."""
+
+from __future__ import annotations
+
+from typing import Annotated, Any
+
+import typer
+
+from anywhere.cli.lib import environments, errors, files, output
+from anywhere.cli.lib.client import Client
+from anywhere.cli.lib.environments import EnvironmentName, EnvironmentOrLinked, reference
+from anywhere.cli.lib.session import connected
+from anywhere.cli.projects import copy_options, views
+from anywhere.cli.projects.copy_options import CopyCluster, Data, KeepPlans, Scrubs, Secrets, Shares
+
+app = typer.Typer(no_args_is_help=True)
+EVENTS = (
+    "“Pull requests” on GitHub, with the content type application/json; “Merge request events” on GitLab; "
+    "“Pull Request” and “Pull Request Synchronized” on Gitea"
+)
+
+
+def _address(source: dict[str, Any]) -> str:
+    return f"environments/{source['id']}/previews/"
+
+
+def _save(client: Client, source: dict[str, Any], changes: dict[str, Any]) -> Any:
+    """Change some settings and keep the others, which the request would otherwise reset."""
+    return client.edit(
+        "PUT", _address(source), lambda now: {**now["options"], "limit": now["limit"], "hours": now["hours"], **changes}
+    )
+
+
+@app.command("on")
+def turn_on(
+    source: EnvironmentOrLinked = "",
+    data: Data = None,
+    scrub: Scrubs = None,
+    share: Shares = None,
+    secrets: Secrets = None,
+    keep_plans: KeepPlans = None,
+    cluster: CopyCluster = None,
+    limit: Annotated[int | None, typer.Option(help="How many previews may exist; further requests wait.")] = None,
+    hours: Annotated[int | None, typer.Option(help="Remove a preview so long after its last commit.")] = None,
+    token_stdin: Annotated[
+        bool, typer.Option("--token-stdin", help="Read a token that may set commit statuses from standard input.")
+    ] = False,
+    renew_secret: Annotated[bool, typer.Option("--renew-secret", help="Replace the webhook's secret.")] = False,
+) -> None:
+    """Copy an environment for each pull request, and print the webhook for the git host.
+
+    Settings that are not named stay as they are. An empty --scrub, --share or --cluster resets that setting.
+    """
+    client = connected()
+    changes = copy_options.given(
+        scrub, share, data=data, secrets=secrets, keep_plans=keep_plans, cluster=cluster, limit=limit, hours=hours,
+        token=files.read_password() if token_stdin else None,
+    )  # fmt: skip
+    found = environments.named(client, source)
+    state = _save(client, found, ({"scrub": {}} if data is False else {}) | changes | {"enabled": True})
+    if not output.options.json:  # before the secret, which may need an approval of its own
+        output.out.print(f"Previews of {reference(found)} are on. {_settings(state)}", soft_wrap=True)
+    state |= client.post(f"{_address(found)}secret/", {"renew": renew_secret})
+    webhook = f"URL: {state['webhook_url']}\nSecret: {state['secret']}\nEvents: {EVENTS}"
+    output.result(state, f"Add this webhook to the repository.\n{webhook}")
+
+
+def _settings(state: dict[str, Any]) -> str:
+    options = state["options"]
+    gets = [
+        "with data" if options["data"] else "without data",
+        *(f"{name} scrubbed" for name in options["scrub"]),
+        *(f"{name} shared" for name in options["share"]),
+        "with secrets" if options["secrets"] else "without secrets",
+        "with the same plans" if options["keep_plans"] else "with the smallest plans",
+    ]
+    return f"At most {state['limit']}, each for {state['hours']} h after its last commit: {', '.join(gets)}."
+
+
+@app.command("off")
+def turn_off(source: EnvironmentOrLinked = "") -> None:
+    """Make no more previews, and remove those that exist with their data. The settings are kept."""
+    client = connected()
+    found = environments.named(client, source)
+    state = _save(client, found, {"enabled": False})
+    names = ", ".join(one["environment"] for one in state["results"] if one["environment"])
+    output.result(state, f"Previews of {reference(found)} are off." + (f" Being removed: {names}." if names else ""))
+
+
+@app.command("list")
+def list_previews(source: EnvironmentOrLinked = "") -> None:
+    """List the pull requests with their previews."""
+    client = connected()
+    found = environments.named(client, source)
+    state = client.get(_address(found))
+    if output.options.json:
+        output.document(state["results"])
+        return
+    views.print_previews(reference(found), state)
+    if state["enabled"]:
+        output.out.print(_settings(state), style="dim", soft_wrap=True)
+
+
+@app.command("allow")
+def allow(
+    source: EnvironmentName,
+    number: Annotated[int, typer.Argument(help="The number of the pull request.")],
+    commit: Annotated[str, typer.Option(help="The commit that you have read, or its beginning.")],
+    trusted: Annotated[bool, typer.Option("--trusted", help="Give it the secrets and data of other previews.")] = False,
+) -> None:
+    """Let one commit of a pull request from a fork run, without secrets and data unless it is trusted."""
+    client = connected()
+    found = environments.named(client, source)
+    requests = [one for one in client.get(_address(found))["results"] if one["number"] == number]
+    if not requests:
+        raise errors.not_found("pull request", str(number), f"See them: anywhere previews list {reference(found)}")
+    # Apps of several repositories may each have a request of this number.
+    request = next((one for one in requests if one["commit"].startswith(commit)), requests[0])
+    allowed = client.post(f"previews/{request['id']}/allow/", {"commit": commit, "trusted": trusted})
+    gets = "with" if trusted else "without"
+    output.result(allowed, f"Request {number} gets a preview of {reference(found)}, {gets} its secrets and data.")

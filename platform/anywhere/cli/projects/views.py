@@ -1,0 +1,91 @@
+"""How projects, environments and previews are printed."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from typing import Any
+
+from rich.text import Text
+
+from anywhere.cli.lib import output
+from anywhere.cli.lib.environments import reference
+from anywhere.cli.lib.errors import FINAL
+from anywhere.cli.lib.times import local
+
+NO_PROJECTS = "No projects yet. Create one: anywhere projects create NAME"
+COMMIT_LENGTH = 12
+
+
+def place(environment: dict[str, Any]) -> str:
+    """Return "namespace shop on home"."""
+    return f"namespace {environment['namespace']} on {environment['cluster']['name']}"
+
+
+def _health(row: dict[str, Any]) -> Text:
+    return Text("empty", "dim") if row.get("service_count") == 0 else output.verdict({"health": row})
+
+
+def _doing(operation: dict[str, Any] | None) -> str:
+    """Return an operation that runs or has failed; "" for any other."""
+    if not operation or operation["state"] in FINAL - {"failed"}:
+        return ""
+    return f"{operation['summary'] or output.operation_title(operation)}: {operation['state']}"
+
+
+def print_projects(projects: Sequence[dict[str, Any]]) -> None:
+    """Print one line for each project, with the health and the app of its main environment."""
+
+    def row(project: dict[str, Any]) -> Sequence[Any]:
+        known, app = project["environments"], project["app"] or {"url": "", "commit": ""}
+        names = (
+            one["name"] + (f" ({one['verdict']})" if one["verdict"] in ("failed", "degraded") else "") for one in known
+        )
+        name = project["name"] + (" (sample)" if project["is_sample"] else "")
+        return name, _health(known[0]) if known else "", ", ".join(names), app["url"], app["commit"][:COMMIT_LENGTH]
+
+    output.listing(projects, ("NAME", "HEALTH", "ENVIRONMENTS", "URL", "COMMIT"), row, NO_PROJECTS)
+
+
+def print_environments(environments: Sequence[dict[str, Any]]) -> None:
+    """Print one line for each environment."""
+
+    def row(one: dict[str, Any]) -> Sequence[Any]:
+        note = _doing(one["operation"]) or (f"preview until {local(one['expires_at'])}" if one["expires_at"] else "")
+        return reference(one), one["cluster"]["name"], one["namespace"], _health(one), one["service_count"], note
+
+    empty = "No environments yet. `anywhere projects create` and `anywhere environments create` add one."
+    output.listing(environments, ("NAME", "CLUSTER", "NAMESPACE", "HEALTH", "SERVICES", ""), row, empty)
+
+
+def print_environment(environment: dict[str, Any]) -> None:
+    """Print an environment with its services."""
+    name, services = reference(environment), environment["services"]
+    output.out.print(Text.assemble((name, "bold"), "  ", _health(environment), f"  {place(environment)}"))
+    if doing := _doing(environment["operation"]):
+        output.out.print(f"{doing}. See: anywhere operations watch {environment['operation']['id']}", soft_wrap=True)
+    if environment["expires_at"]:
+        output.out.print(f"This preview is removed at {local(environment['expires_at'])}.")
+    names = {one["id"]: f"{one['namespace']}/{one['name']}" if one["is_outside"] else one["name"] for one in services}
+    rows = [
+        (names[one["id"]], one["package"]["title"], _health(one), ", ".join(names[other] for other in one["bound_to"]),
+         one["url"], one["commit"][:COMMIT_LENGTH], _doing(one["operation"]) or one["reason"])
+        for one in services
+    ]  # fmt: skip
+    empty = f"No services yet. Add one: anywhere install PACKAGE NAME --environment {name}"
+    output.table(("SERVICE", "PACKAGE", "HEALTH", "USES", "URL", "COMMIT", ""), rows, empty)
+
+
+def print_previews(source: str, previews: dict[str, Any]) -> None:
+    """Print the pull requests of an environment, and the command for each that needs permission."""
+    rows = [
+        (one["number"], one["title"], one["state"].replace("_", " "), one["environment"], one["commit"][:COMMIT_LENGTH],
+         one["app_url"], one["problem"] or one["report_problem"])
+        for one in previews["results"]
+    ]  # fmt: skip
+    off = f"Previews are off. Turn them on: anywhere previews on {source}"
+    empty = "Previews are on, and no pull request is open." if previews["enabled"] else off
+    output.table(("REQUEST", "TITLE", "STATE", "ENVIRONMENT", "COMMIT", "URL", ""), rows, empty)
+    for one in previews["results"]:
+        if one["state"] == "needs_permission":
+            command = f"anywhere previews allow {source} {one['number']} --commit {one['commit']}"
+            output.out.print(f"{one['number']} is from a fork. Read its changes, then run: {command}", soft_wrap=True)
