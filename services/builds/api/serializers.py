@@ -21,7 +21,7 @@ HOST = r"[a-z0-9-]+((\.[a-z0-9-]+)+(:[0-9]{1,5})?|:[0-9]{1,5})"
 REGISTRY = rf"{HOST}(/[a-z0-9][a-z0-9._-]*)*"
 PROXY = r"https?://([A-Za-z0-9._~%!*+=-]+:[A-Za-z0-9._~%!*+=-]+@)?[A-Za-z0-9.-]+:[0-9]{1,5}/?"
 STATES = ["queued", "building", "deploying", "live", "superseded", "failed", "cancelled"]
-TRIGGERS = ["install", "change", "manual", "webhook", "poll"]
+TRIGGERS = ["install", "change", "manual", "webhook", "poll", "promotion"]
 
 
 class PullLoginIn(In):
@@ -148,7 +148,9 @@ class BuildPlanIn(In):
     """A source and the settings of the service that it would become."""
 
     package = serializers.CharField(max_length=200, default="webapp")
-    values = ValuesField(help_text="As for an install, with `source`.")
+    values = ValuesField(help_text="As for an install, with `source`; with `service`, a merge patch of its values.")
+    name = serializers.CharField(required=False, help_text="Of the new service. It is refused as by an install.")
+    service = serializers.UUIDField(required=False, help_text="An existing service, in place of `package`.")
 
 
 class BuildPlanRowOut(Out):
@@ -176,6 +178,9 @@ class BuildPlanOut(Out):
     rows = BuildPlanRowOut(many=True, help_text="Empty when the portal cannot read the source; a note says why.")
     notes = serializers.ListField(child=serializers.CharField())
     variables = BuildPlanVariableOut(many=True)
+    needs = serializers.ListField(
+        child=serializers.CharField(), help_text="The paths of the bindings that the source needs, bound or not."
+    )
     problem = serializers.CharField(allow_blank=True, help_text="Why the build would fail, and what to change.")
 
 

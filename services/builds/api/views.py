@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from typing import Any
 from urllib.parse import parse_qs
 from uuid import UUID
 
@@ -27,8 +28,10 @@ from services.builds.operations import previews
 from services.builds.rules import network, pushes, recipes
 from services.core.access import get_service
 from services.core.actions.preconditions import require_unchanged
-from services.core.actions.service_choices import validated_choice
+from services.core.actions.service_choices import choice_after_change, validated_choice
 from services.core.api.views import ACCEPTED, IF_MATCH
+from services.core.errors import InvalidServiceName
+from services.core.rules import names
 from services.core.selectors import effective_values
 
 AFTER = OpenApiParameter("after", int, description="The number of lines to skip.")
@@ -91,12 +94,22 @@ class SourcePlan(ApiView):
         """Return the plan. The portal reads a few files of the source, and runs and stores nothing."""
         organization = get_organization(request.user, org, to="change", applies_limit=True)
         body = self.read(serializers.BuildPlanIn)
-        version = catalog.get_offered(request.user, catalog.get_package(request.user, body["package"]), "")
-        choice = validated_choice(version, None, body["values"])
-        values = insert_secrets(effective_values.merged(version, choice.plan, choice.values), choice.secrets)
-        if (recipe := recipes.of_values(version.definition, values)) is None:
+        if "name" in body and (problem := names.problem_with_name(body["name"])):
+            raise InvalidServiceName.of_field("name", problem)
+        if "service" in body:
+            service = get_service(request.user, body["service"], to="change")
+            organization = service.organization
+            choice = choice_after_change(service, {"values": body["values"], "merge": True})
+        else:
+            version = catalog.get_offered(request.user, catalog.get_package(request.user, body["package"]), "")
+            choice = validated_choice(version, None, body["values"])
+        values = insert_secrets(effective_values.merged(choice.version, choice.plan, choice.values), choice.secrets)
+        if (recipe := recipes.of_values(choice.version.definition, values)) is None:
             raise errors.no_source("This")
-        return self.show(serializers.BuildPlanOut, previews.preview(organization.pk, recipe, values))
+        shown = previews.preview(organization.pk, recipe, values)
+        if "service" in body:
+            shown = previews.of_existing(shown, service.secret_texts)
+        return self.show(serializers.BuildPlanOut, shown)
 
 
 class ServiceDeployments(GenerationView):
@@ -172,6 +185,16 @@ class PushSecret(ApiView):
         return self.show(serializers.PushSecretOut, {"secret": secret})
 
 
+def signed_event(request: ApiRequest, secret: str) -> Any:
+    """Return the event that a git host has sent; raise WebhookRefused unless it is signed with the secret."""
+    if not (secret and pushes.is_signed(secret, request.headers, request.body)):
+        raise errors.webhook_refused()
+    text = request.body.decode(errors="replace")
+    if text.startswith("payload="):  # GitHub's default content type
+        text = parse_qs(text, keep_blank_values=True)["payload"][0]
+    return parsers.loads(text)
+
+
 class PushWebhook(ApiView):
     """Where a git host reports pushes."""
 
@@ -185,12 +208,9 @@ class PushWebhook(ApiView):
     def post(self, request: ApiRequest, id: UUID) -> Response:
         """Deploy after a push event with the header X-Hub-Signature-256 or X-Gitlab-Token."""
         trigger = PushTrigger.objects.filter(service=id, webhook=True).first()
-        if trigger is None or not pushes.is_signed(trigger.secret, request.headers, request.body):
+        if trigger is None:
             raise errors.webhook_refused()
-        text = request.body.decode(errors="replace")
-        if text.startswith("payload="):  # GitHub's default content type
-            text = parse_qs(text, keep_blank_values=True)["payload"][0]
-        recipe = selectors.recipe_of(trigger.service)
-        commit = pushes.pushed_commit(parsers.loads(text), recipe.ref) if recipe else ""
+        event, recipe = signed_event(request, trigger.secret), selectors.recipe_of(trigger.service)
+        commit = pushes.pushed_commit(event, recipe.ref) if recipe else ""
         operation = actions.notice_commit(trigger.service, commit, "webhook") if commit else None
         return self.show(serializers.PushReceiptOut, {"operation": operation and operation.pk})

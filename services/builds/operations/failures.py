@@ -18,6 +18,10 @@ _TITLES = {
 }
 _SETTINGS = "`anywhere deployments settings`"
 _IN_SETTINGS = "in the build settings (`anywhere deployments settings {}`)."
+_NO_COMPILER = (
+    r"No such file or directory: '(\S*-)?(gcc|g\+\+|cc)'|command '(\S*-)?(gcc|g\+\+|cc)' failed: No such file"
+    r"|\b(gcc|g\+\+|cc): (command )?not found"
+)
 # By a pattern of the failing line.
 _WAYS_OUT = {
     r"^Anybody can pull": "Make that repository private, and retry. Or an owner allows public ones "
@@ -32,6 +36,8 @@ _WAYS_OUT = {
     r"|(not found|missing|KeyError).{0,40}\b(DATABASE_URL|REDIS_URL|[A-Z_]*(SECRET|TOKEN|_KEY)[A-Z_]*)\b": (
         "A build gets no secret and no binding unless you name it: add --build-secret NAME."
     ),
+    _NO_COMPILER: "The base image has no C compiler. Name one without slim or alpine in the Dockerfile's FROM.",
+    r"cross-stage bind mounts": "kaniko leaves out a mount from another stage. Use COPY --from.",
     r"ephemeral local storage": "An owner can request more disk " + _IN_SETTINGS.format("--disk-gib 10"),
 }
 
@@ -67,7 +73,8 @@ def step_failed(pod: str, container: str, reason: str, lines: Sequence[str]) -> 
     if reason == "OOMKilled":
         line = f"It ran out of memory. An owner can allow more with {_SETTINGS}."
     cause = {"kind": "Pod", "name": pod, "reason": reason, "message": line, "log_tail": list(lines[-20:])}
-    detail = _with_way_out(line, lines[-5:])  # pip ends with a line that hides the cause
+    of_compiler = [one for one in lines[-60:] if re.search(_NO_COMPILER, one)]
+    detail = _with_way_out(line, [*lines[-5:], *of_compiler])  # pip ends with lines that hide the cause
     return _failure("build.failed", _TITLES.get(container, "The build failed"), detail, cause=cause)
 
 

@@ -22,6 +22,10 @@ build_python() {
   export PATH="/app/venv/bin:/tmp/pip:/tmp/manager/bin:$PATH" VIRTUAL_ENV=/app/venv PIPENV_VERBOSITY=-1
   export UV_PROJECT_ENVIRONMENT=/app/venv UV_PYTHON=/app/venv/bin/python UV_LINK_MODE=copy POETRY_NO_INTERACTION=1
   run "$PLAN_INSTALL"
+  # A lock file names its index, so it is also compared as without the organization's mirror.
+  [ "$PLAN_MANAGER" != uv ] || uv lock --check --offline -q 2>/dev/null \
+    || (unset UV_INDEX UV_INDEX_URL UV_DEFAULT_INDEX UV_EXTRA_INDEX_URL UV_FIND_LINKS; uv lock --check --offline -q 2>/dev/null) \
+    || echo 'Warning: uv.lock does not match pyproject.toml, and was installed as it is. Run `uv lock`, and commit the result.'
   if [ -f manage.py ]; then
     stand_in_for_secrets SECRET_KEY
     export DATABASE_URL="${DATABASE_URL:-sqlite://:memory:}"

@@ -4,11 +4,13 @@ from __future__ import annotations
 
 import json
 import zlib
+from uuid import uuid4
 
 import pytest
 import yaml
 
 from services.builds import selectors
+from services.builds.operations import previews
 from services.builds.operations.sources import GitHost
 from services.builds.rules.planning import git_objects, node, planner, python, summary, tree, versions
 from services.builds.rules.recipes import PLANNED, Recipe, archive_of
@@ -219,12 +221,33 @@ def test_the_line_that_makes_django_refuse_the_host_is_named(hosts, is_refused):
         ({"Aptfile": "ffmpeg"}, "Aptfile are not installed"),
         ({"Procfile.txt": "web: a"}, "Rename it"),
         ({"runtime.txt": "python-2.7.18"}, "asks for Python 2"),
+        ({"Dockerfile": "FROM python:slim"}, "Name a version, without slim"),
     ],
 )
 def test_a_common_mistake_is_named(source, words):
     made = plan({"a.py": "", **source})
     assert [words in note for note in summary.notes(made, DEFAULTS)] == [True] * bool(words)
     assert "no process wroker" in " ".join(summary.notes(made, DEFAULTS | {"workers": [{"name": "wroker"}]}))
+
+
+@pytest.mark.parametrize("path", ['os.path.join(BASE_DIR, "data", "db.sqlite3")', "BASE_DIR / 'data/db.sqlite3'"])
+def test_the_missing_folder_of_a_sqlite_file_is_made_and_named(path):
+    source = {**DJANGO, "requirements.txt": "gunicorn", "shop/settings/base.py": f"NAME = {path}"}
+    made, kept = plan(source), plan({**source, "data/.keep": ""})
+    assert made.install.value == f"{kept.install.value} && mkdir -p data"
+    assert "--volume /app/src/data" in made.notes[0] and not kept.notes
+
+
+@pytest.mark.parametrize(
+    ("kind", "env", "offered", "warnings"),
+    [("ClusterIP", {}, ["*"], 0), ("NodePort", {}, [], 1), ("LoadBalancer", {"ALLOWED_HOSTS": "*"}, [], 1),
+     ("LoadBalancer", {"ALLOWED_HOSTS": "shop.example.org"}, [], 0)],
+)  # fmt: skip
+def test_every_host_is_allowed_only_behind_an_ingress(kind, env, offered, warnings):
+    recipe = Recipe(files={**DJANGO, "shop/settings.py": "ALLOWED_HOSTS = env.list('ALLOWED_HOSTS')"})
+    made = previews.preview(uuid4(), recipe, DEFAULTS | {"service": {"type": kind}, "env": env})
+    assert [one["value"] for one in made.variables] == offered
+    assert ["--env ALLOWED_HOSTS=HOST" in note for note in made.notes] == [True] * warnings
 
 
 def test_what_is_left_out_is_said():
@@ -315,5 +338,8 @@ def test_the_api_shows_a_plan_or_why_there_is_none(sources):
     assert (first["commit"], "--command" in first["problem"], second["problem"]) == (commit, True, "")
     assert [(one["name"], one["is_generated"]) for one in second["variables"]] == [("KEY", True)]
     assert second["notes"] == ["app.json asks for values of MAIL."]
+    sources.commit("data", {"requirements.txt": "psycopg2\nredis"})
+    assert ask("data", bindings={"cache": "cache-binding"})["needs"] == ["bindings.database", "bindings.cache"]
+    assert ask("data", secrets={"DATABASE_URL": "postgres://elsewhere"})["needs"] == ["bindings.cache"]
     assert "answered 401" in ask("private")["notes"][0]
     assert "g.example is reached by SSH" in ask("", source={"git": {"url": "git@g.example:a/b.git"}})["notes"][0]

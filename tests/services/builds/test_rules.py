@@ -7,12 +7,15 @@ import json
 import os
 import re
 import subprocess
+import sys
 from base64 import b64decode
 from importlib.resources import files
+from pathlib import Path
 
 import pytest
 
 from anywhere.cli.apps import source_folder
+from services.builds.operations import failures
 from services.builds.rules import jobs, pushes, reports, variables
 from services.builds.rules.planning import tree
 from services.builds.rules.planning.plan import BuildPlan, Pick
@@ -88,6 +91,36 @@ def test_an_upload_leaves_out_secrets_and_what_git_ignores(fetch, tmp_path):
 )
 def test_the_failing_line_is_the_cause_and_not_the_summary(log):
     assert f">{reports.failing_line(log.replace('>', '').splitlines())}" in log.splitlines()
+
+
+@pytest.mark.parametrize(
+    ("log", "way"),
+    [
+        (["error: [Errno 2] No such file or directory: 'gcc'", *["note"] * 9, "error: failed-wheel"], "no C compiler"),
+        (["Kaniko does not support cross-stage bind mounts (from=a) - skipping", "cp: can't stat"], "COPY --from"),
+    ],
+)
+def test_a_cause_above_the_failing_line_gets_its_way_out(log, way):
+    assert way in failures.step_failed("pod", "build", "Error", log).detail
+
+
+@pytest.mark.parametrize(("added", "warnings"), [("", 0), ('"flask"', 1)])
+def test_a_build_warns_of_a_lock_file_of_uv_that_is_out_of_date(tmp_path, added, warnings):
+    script = files("services.builds.rules").joinpath("build.sh").read_text()
+    script = re.sub(r"/(app|tmp)\b", rf"{tmp_path}/\1", script)
+    for name in ("app", "tmp", "bin"):
+        (tmp_path / name).mkdir()
+    (tmp_path / "bin/pip").symlink_to("/bin/true")  # uv is on the path already
+    env = dict.fromkeys(("PLAN_BUILD", "PLAN_START"), "") | {"PLAN_MANAGER": "uv", "PLAN_INSTALL": "uv sync --frozen"}
+    env |= {"PATH": f"{tmp_path}/bin:{Path(sys.executable).parent}:/usr/bin:/bin", "HOME": str(tmp_path)}
+    project = '[project]\nname = "shop"\nversion = "1"\nrequires-python = ">=3.11"\ndependencies = [{}]\n'
+    (tmp_path / "pyproject.toml").write_text(project.format(""))
+    subprocess.run(["uv", "lock", "--offline", "-q"], cwd=tmp_path, env=env, check=True)
+    (tmp_path / "pyproject.toml").write_text(project.format(added))
+    done = subprocess.run(
+        ["sh", "-c", script, "sh", "python"], cwd=tmp_path, env=env, capture_output=True, text=True, check=True
+    )
+    assert done.stdout.count("Warning: uv.lock does not match") == warnings
 
 
 def test_an_annotated_tag_stands_for_its_commit():

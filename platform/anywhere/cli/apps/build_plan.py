@@ -1,4 +1,4 @@
-"""The plan of a new app's build, shown before anything is created."""
+"""The plan of an app's build, shown before anything is created or changed."""
 
 from __future__ import annotations
 
@@ -18,9 +18,11 @@ OPTIONS = {
 }  # fmt: skip
 
 
-def review(client: Client, package: str, values: dict[str, Any], *, is_dry_run: bool, has_notes: bool) -> None:
+def review(
+    client: Client, subject: dict[str, str], values: dict[str, Any], *, is_dry_run: bool, has_notes: bool
+) -> None:
     """Print the plan, and add the variables that it asks for to the values; raise CliError if it would fail."""
-    plan = client.post(f"{client.org}build-plan/", {"package": package, "values": values})
+    plan = client.post(f"{client.org}build-plan/", {**subject, "values": values})
     rows = [
         (row["title"], row["value"], row["file"], OPTIONS.get(row["setting"]) or OPTIONS.get(row["setting"][:8], ""))
         for row in plan["rows"]

@@ -75,7 +75,7 @@ def deploy(
     """Deploy an app from a folder, a git repository or an image. Without any of them, build its source again."""
     client = connected()
     service = _existing(client, name, cluster, namespace)
-    if sum(map(bool, (folder, git, image))) not in ((0, 1) if service and not dry_run else (1,)):
+    if sum(map(bool, (folder, git, image))) not in ((0, 1) if service else (1,)):
         raise CliError("Name one source", f"Run: anywhere deploy {name} FOLDER | --git URL | --image REF", REFUSED)
     if service:
         package = reference_of(service["package"])
@@ -83,8 +83,8 @@ def deploy(
         place = {"cluster": service["cluster"]["id"], "namespace": service["namespace"]}
     else:
         form = client.form(package, client.package(package)["version"])
-        where = client.cluster(cluster) if cluster else client.only_cluster()
-        place = {"cluster": where["id"], "namespace": namespace or name}
+        cluster, namespace = client.destination(cluster, namespace)
+        place = {"cluster": cluster, "namespace": namespace or name}
     if "built" not in form["schema"].get("properties", {}):
         raise CliError(f"{name} is not an app", "Its package is not built from source. Choose another name.", REFUSED)
 
@@ -102,10 +102,11 @@ def deploy(
     )  # fmt: skip
     if bind:
         values = binds.with_bindings(client, form, place, bind, values)
-    for more in (_source(client, None if dry_run else service, folder, git, image), options):
+    for more in (_source(client, service, folder, git, image), options):
         helm_yaml.merge_values(values, more)
     if dry_run or not (service or image):
-        build_plan.review(client, package, values, is_dry_run=dry_run, has_notes=dry_run or not wait)
+        subject = {"service": service["id"]} if service else {"package": package, "name": name}
+        build_plan.review(client, subject, values, is_dry_run=dry_run, has_notes=dry_run or not wait)
     if dry_run:
         return errors.DONE
     if service:
@@ -134,12 +135,8 @@ def _workers(client: Client, service: Any, names: list[str]) -> list[dict[str, A
 
 
 def _existing(client: Client, name: str, cluster: str, namespace: str) -> Any:
-    try:
-        return client.service(name, cluster, namespace)
-    except CliError as error:
-        if error.exit_code != errors.NOT_FOUND:
-            raise
-    return None
+    found = client.namesakes("service", name, cluster, namespace)
+    return client.only("service", name, found) if found else None
 
 
 def _source(client: Client, service: Any, folder: Path | None, git: str, image: str) -> dict[str, Any]:
@@ -177,5 +174,5 @@ def _print_address(client: Client, subject: dict[str, str]) -> None:
     connection = client.get(f"services/{subject['id']}/connect/")
     host = (connection["domain"] or {}).get("host")
     urls = [one["url"] for one in connection["endpoints"] if one["host"] == host and one["url"]]
-    way = f"Open it: anywhere open {subject['name']}" if connection["endpoints"] else ""
+    way = f"Open it: anywhere open {subject['name']}{output.here()}" if connection["endpoints"] else ""
     output.out.print(Text(f"{subject['name']} is deployed. {urls[0] if urls else way}".strip()), soft_wrap=True)

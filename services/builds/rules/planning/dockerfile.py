@@ -22,7 +22,10 @@ def fill(plan: BuildPlan, tree: SourceTree) -> None:
     for number, line in enumerate(tree.text(plan.dockerfile).split("\n"), 1):
         where, mounts = f"Line {number} of {tree.path(plan.dockerfile)}", re.findall(r"--mount=(\S+)", line)
         if (newest := _NEWEST.match(line)) and "lts" not in line and len(plan.notes) < 5:
-            plan.notes.append(f"{where} takes the newest {newest[1]}, where older dependencies fail. Name a version.")
+            way = ", without slim or alpine: those have no compiler" if re.search("slim|alpine", newest[0]) else ""
+            plan.notes.append(
+                f"{where} takes the newest {newest[1]}, where older dependencies fail. Name a version{way}."
+            )
         if any("from=" in mount and "type=cache" not in mount for mount in mounts) and len(plan.notes) < 5:
             plan.notes.append(f"{where} mounts from another stage, which kaniko leaves out. Use COPY --from.")
     plan.build = Pick()

@@ -16,7 +16,7 @@ from services.builds.rules.planning.tree import SourceTree
 SERIES = ("3.13", "3.14", "3.12", "3.11", "3.10", "3.9", "3.8")  # the default first
 REQUIREMENTS = tuple(f"requirements{name}.txt" for name in ("", "/production", "/prod", "/base"))
 _OTHER_DRIVER = re.compile(r"mysql|mariadb|mssql|oracle")
-# By these, settings allow the app's host. As on Heroku, any is safe: only requests for that host are routed to it.
+# By these, settings allow the app's host. Any is safe while only requests for that host are routed to it.
 _OF_PLATFORMS = {
     "ALLOWED_HOSTS": "*",
     "DJANGO_ALLOWED_HOSTS": "*",
@@ -27,6 +27,9 @@ _OF_PLATFORMS = {
 _ENTRIES = ("main", "app", "server", "api", "application", "run", "wsgi", "asgi", "__init__")
 _APP = re.compile(r"(?m)^(\w+) *(?::[\w. ]{1,40})?= *(?:\w+\.)?(Flask|FastAPI|Starlette|Litestar|Quart|create_app)\(")
 _OWN_SERVER = re.compile(r"\b(run|serve)\(.{0,200}0\.0\.0\.0|run_app\(")
+_SQLITE_FOLDER = re.compile(
+    r"""BASE_DIR(?:, ?| ?/ ?)["'](\w{1,40})(?:["'](?:, ?| ?/ ?)["']|/)[\w.-]{1,40}\.sqlite3?["']"""
+)
 _UVICORN = "uvicorn {} --host 0.0.0.0 --port $PORT"
 
 
@@ -51,7 +54,8 @@ def fill(plan: BuildPlan, tree: SourceTree) -> None:
         plan.migration = Pick("flask db upgrade", tree.path("migrations/env.py"))
     elif "alembic" in found and tree.first("alembic.ini"):
         plan.migration = Pick("alembic upgrade head", tree.path("alembic.ini"))
-    commands = (plan.install.value, *_unlisted(plan.processes.get("web", Pick()).value, found))
+    start = plan.processes.get("web", Pick()).value
+    commands = (plan.install.value, *_unlisted(start, found), _sqlite_folder(plan, tree))
     plan.install = replace(plan.install, value=" && ".join(filter(None, commands)))
 
 
@@ -62,6 +66,18 @@ def _unlisted(start: str, found: Collection[str]) -> Iterator[str]:
             yield f"pip install {server}"
     if "dj-database-url" in found and not any("psycopg" in name or _OTHER_DRIVER.search(name) for name in found):
         yield "(python -c 'import psycopg2' 2>/dev/null || pip install psycopg)"  # a dependency may have brought it
+
+
+def _sqlite_folder(plan: BuildPlan, tree: SourceTree) -> str:
+    """Return the command that makes the folder of Django's SQLite file, which git does not keep while it is empty."""
+    for file in tree.find(r"(\w+/){1,2}settings(/base|/common)?\.py")[:2]:
+        if (kept := _SQLITE_FOLDER.search(tree.text(file))) and not tree.find(rf"(\w+/)?{kept[1]}(/.+)?"):
+            plan.notes.append(
+                f"{tree.path(file)} keeps a SQLite file in the folder {kept[1]}, which lasts only on a volume "
+                f"(--volume /app/src/{kept[1]})."
+            )
+            return f"mkdir -p {kept[1]}"
+    return ""
 
 
 def dependencies(tree: SourceTree) -> dict[str, str]:

@@ -3,12 +3,12 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Mapping
+from collections.abc import Iterator, Mapping
 from dataclasses import dataclass
 from typing import Any
 
 from anywhere.kubernetes.objects import mapping_at, mappings_at, text_at, value_at
-from services.builds.rules.planning.plan import SETTINGS, BuildPlan, Pick
+from services.builds.rules.planning.plan import SETTINGS, BuildPlan, Pick, WantedVariable
 from services.builds.rules.planning.tree import BadSource
 
 _LANGUAGES = {
@@ -20,6 +20,7 @@ _LOCAL_SERVER = re.compile(
     r"|(--host|--bind|-b)[ =](localhost|127\.0\.0\.1)"
 )
 _SERVICES = {"database": "PostgreSQL", "cache": "Valkey or Redis", "kafka": "Kafka"}
+_ADDRESSES = {"database": "DATABASE_URL", "cache": "REDIS_URL"}
 
 
 @dataclass(frozen=True)
@@ -50,6 +51,12 @@ def _is_app(values: Mapping[str, Any]) -> bool:
     return "release" in values  # a job has none, and no port
 
 
+def lets_any_host_in(name: str, wanted: WantedVariable, values: Mapping[str, Any]) -> bool:
+    """Return whether a variable allows every host, while requests reach the app without an Ingress that checks it."""
+    is_open = text_at(values, "service", "type") in ("NodePort", "LoadBalancer")
+    return is_open and name.endswith("ALLOWED_HOSTS") and wanted.value == "*"
+
+
 def rows(plan: BuildPlan, values: Mapping[str, Any]) -> list[PlanRow]:
     """Return the choices that apply with these merged values."""
 
@@ -78,20 +85,20 @@ def rows(plan: BuildPlan, values: Mapping[str, Any]) -> list[PlanRow]:
     return [PlanRow(title, choice.value, choice.file, setting) for title, choice, setting in choices if choice]
 
 
+def needs(plan: BuildPlan, values: Mapping[str, Any]) -> list[str]:
+    """Return the bindings that the source needs, except those whose address the merged values give as a variable."""
+    given = {*mapping_at(values, "env"), *mapping_at(values, "secrets")}
+    return [binding for binding in _SERVICES if binding in plan.needs and _ADDRESSES.get(binding) not in given]
+
+
 def notes(plan: BuildPlan, values: Mapping[str, Any]) -> list[str]:
     """Return what the source asks for and these merged values do not give."""
     given = {*mapping_at(values, "env"), *mapping_at(values, "secrets")}
     found = list(plan.notes)
-    for binding, variable in (("database", "DATABASE_URL"), ("cache", "REDIS_URL"), ("kafka", "")):
-        if binding in plan.needs and not text_at(values, "bindings", binding) and variable not in given:
+    for binding in needs(plan, values):
+        if not text_at(values, "bindings", binding):
             found.append(f"It seems to need {_SERVICES[binding]}, and is bound to none. Bind one (--bind SERVICE).")
-    host, allowed = text_at(values, "ingress", "host"), plan.allowed_hosts.value.split()
-    is_allowed = any(f".{host}".endswith(one) if one[0] == "." else host == one for one in allowed)
-    if allowed and _is_app(values) and not is_allowed:
-        found.append(
-            f"{plan.allowed_hosts.file} allows only {', '.join(allowed)}, so Django answers 400 at the app's URL. "
-            'Add os.environ.get("ANYWHERE_APP_HOST", "localhost") to that list.'
-        )
+    found += _notes_on_hosts(plan, values, given)
     start = Pick(text_at(values, "command"), SETTINGS) or plan.processes.get("web", Pick())
     if _LOCAL_SERVER.search(start.value[:500]):
         found.append(f"The start command of {start.file} listens only inside its pod. Give it 0.0.0.0 and $PORT.")
@@ -111,6 +118,22 @@ def notes(plan: BuildPlan, values: Mapping[str, Any]) -> list[str]:
     ]:
         found.append(f"{plan.variables[missing[0]].file} asks for values of {', '.join(missing)}.")
     return found
+
+
+def _notes_on_hosts(plan: BuildPlan, values: Mapping[str, Any], given: set[str]) -> Iterator[str]:
+    host, allowed = text_at(values, "ingress", "host"), plan.allowed_hosts.value.split()
+    is_allowed = any(f".{host}".endswith(one) if one[0] == "." else host == one for one in allowed)
+    if allowed and _is_app(values) and not is_allowed:
+        yield (
+            f"{plan.allowed_hosts.file} allows only {', '.join(allowed)}, so Django answers 400 at the app's URL. "
+            'Add os.environ.get("ANYWHERE_APP_HOST", "localhost") to that list.'
+        )
+    for name, wanted in plan.variables.items():
+        if lets_any_host_in(name, wanted, values) and (name not in given or text_at(values, "env", name) == "*"):
+            yield (
+                f"{wanted.file} reads {name}. Behind a {text_at(values, 'service', 'type')}, * would let a visitor "
+                f"choose the host in the app's links. Set it to the app's own (--env {name}=HOST)."
+            )
 
 
 def lines(plan: BuildPlan, values: Mapping[str, Any]) -> list[str]:

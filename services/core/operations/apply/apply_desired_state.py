@@ -250,9 +250,12 @@ def _preflight(
         request, upgrade = helm_request(run, service, wanted), newest is not None
         if upgrade:
             _check_adopted_chart(run, service, wanted, gateways)
+        # Helm renders as it begins. What a chart looks up may change before the apply: a restored chart's Secrets are
+        # not back yet, and most upgrades may first expand volumes or scale.
+        can_begin = not service.restorable_until and (not upgrade or _changes_only_variables(run, service))
+        install = request if can_begin else None
+        if upgrade and not can_begin:
             gateways.helm.warm_up(request)
-        # Helm renders as it begins, and the Secrets that a restored chart looks up are not back yet.
-        install = None if upgrade or service.restorable_until else request
         try:
             checked = preflight.check(
                 service.cluster, gateways, wanted, upgrade=upgrade, owner=service, install=install
@@ -271,6 +274,13 @@ def _preflight(
             raise failures.preflight_failed(errors, run.operation.kind)
         guided_scaling.plan_rounds(run, service, wanted, gateways, newest, checked.objects)
     return checked.objects
+
+
+def _changes_only_variables(run: Run, service: Service) -> bool:
+    """Return whether only an app's variables differ from what was last applied."""
+    changed = {str(one.get("path")).partition(".")[0] for one in run.operation.changes or ()}
+    is_next = service.generation == service.applied_generation + 1
+    return "build" in service.version.definition and is_next and bool(changed) and changed <= {"env", "secrets"}
 
 
 def _check_adopted_chart(run: Run, service: Service, wanted: DesiredRelease, gateways: Gateways) -> None:

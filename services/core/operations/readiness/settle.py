@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Mapping, Sequence
+from dataclasses import replace
 from datetime import UTC, datetime, timedelta
 from itertools import takewhile
 from typing import Any
@@ -11,15 +12,18 @@ from anywhere.clusters.gateways import Gateways
 from anywhere.kubernetes.errors import GatewayError
 from anywhere.kubernetes.health import Cause
 from anywhere.kubernetes.release_health import cause, service_health, waits_for_work, workload_rows
+from anywhere.kubernetes.release_health.event_causes import events_about
 from anywhere.lib import redact
 from anywhere.operations import process_heartbeats
 from anywhere.operations.errors import CheckAgain
 from anywhere.operations.run import Run
 from services.core.models import Service, ServiceState
 from services.core.operations import failures
+from services.core.operations.readiness import wrong_port
 from services.core.operations.readiness.broken_pods import delete_blocking_pods
 from services.core.operations.release.live_objects import LiveObjects, read_live_objects
 from services.core.rules.containers import LOG_REMOVED
+from services.core.rules.probes import last_exception
 
 TIMEOUT_SECONDS = 600  # Deployment's own progressDeadlineSeconds default
 MIN_POLL_SECONDS, MAX_POLL_SECONDS, BACKOFF_FACTOR = 0.05, 1.5, 1.5
@@ -27,6 +31,7 @@ CONFIRM_SECONDS = 3.0  # `cause` returns only what waiting does not fix; it must
 CONFIRM_SECONDS_BY_CAUSE = {
     "workload.no_service_account": 30.0
 }  # a new namespace gets its service account a moment later, or after an outage
+SECOND_PULL_SECONDS = 30.0  # the kubelet pulls again after ten
 LOG_LINES = 20
 HOLD_SECONDS = 2.0  # until then, polling notices readiness sooner than the watcher does
 RECHECK_SECONDS = (2, 5, 10, 20, 30)  # the longest that is safe: for changes that no watcher reports
@@ -70,14 +75,16 @@ def settle(
             break
         run.detail(step, health.reason)
         delete_blocking_pods(run, gateways, service, seen)
-        why = cause(seen.objects, seen.pods, seen.events, seen.claims, now)
+        app = next(wrong_port.starting_apps(service, seen.pods), None)
+        why = wrong_port.check(run, gateways, service, app, now) if app else None
+        why = why or cause(seen.objects, seen.pods, seen.events, seen.claims, now)
         if why is None:
             blamed = ""
         elif why.code != blamed:
             blamed, blamed_since = why.code, run.clock.now()
-        elif run.clock.now() - blamed_since >= CONFIRM_SECONDS_BY_CAUSE.get(why.code, CONFIRM_SECONDS):
+        elif run.clock.now() - blamed_since >= _confirm_seconds(why, seen):
             log_tail = [redact.text(line, run.secrets, 400) for line in _log_tail(gateways, why, namespace)]
-            raise failures.unhealthy(why, log_tail, run.operation.kind)
+            raise failures.unhealthy(_with_exception(why, log_tail), log_tail, run.operation.kind)
         if run.clock.now() > end:
             if not seen.missing and waits_for_work(seen.objects, seen.pods, seen.claims, seen.events, now):
                 break
@@ -85,12 +92,20 @@ def settle(
             raise failures.not_ready_in_time(health.reason, missing, seconds // 60, run.operation.kind)
         if is_wakeable and why is None:
             is_watched = service.state == ServiceState.PRESENT
-            pauses = RECHECK_SECONDS if is_watched else RECHECK_SECONDS[:1]
+            pauses = (RECHECK_SECONDS[:2] if app else RECHECK_SECONDS) if is_watched else RECHECK_SECONDS[:1]
             _suspend(seen, now, min(end - run.clock.now(), run.seconds_left()), pauses)
         run.sleep(pause)
         pause = min(pause * BACKOFF_FACTOR, MAX_POLL_SECONDS)
     run.end_wait()
     return seen
+
+
+def _confirm_seconds(why: Cause, seen: LiveObjects) -> float:
+    """Return how long a cause must last. A busy API server lets a node read a new pod's pull Secret too late."""
+    reasons = {event.get("reason") for event in events_about(seen.events, why.kind, why.name)}
+    if why.code.startswith("image.") and "FailedToRetrieveImagePullSecret" in reasons:
+        return SECOND_PULL_SECONDS
+    return CONFIRM_SECONDS_BY_CAUSE.get(why.code, CONFIRM_SECONDS)
 
 
 def _suspend(seen: LiveObjects, now: datetime, seconds_left: float, pauses: Sequence[int]) -> None:
@@ -103,6 +118,12 @@ def _suspend(seen: LiveObjects, now: datetime, seconds_left: float, pauses: Sequ
 
     if process_heartbeats.is_running("watcher") and (safe := list(takewhile(cannot_fail_within, pauses))):
         raise CheckAgain(safe[-1])
+
+
+def _with_exception(why: Cause, log_tail: Sequence[str]) -> Cause:
+    """Return the cause with the log's error in place of the kubelet's words on its back-off."""
+    exception = why.code == "container.exited" and why.message.startswith("back-off ") and last_exception(log_tail)
+    return replace(why, detail=f"Its log says: {exception}") if exception else why
 
 
 def _log_tail(gateways: Gateways, why: Cause, namespace: str) -> list[str]:
