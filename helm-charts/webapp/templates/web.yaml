@@ -54,7 +54,9 @@ spec:
           ports:
             - {name: http, containerPort: {{ include "webapp.port" . }}}
           startupProbe: {{ merge (dict "periodSeconds" 1 "timeoutSeconds" 5 "failureThreshold" .Values.health.startSeconds) $started | toJson }}
-          readinessProbe: {{ merge (dict "periodSeconds" 5 "timeoutSeconds" 5) $check | toJson }}
+          {{- /* A started pod may wait a whole period to be ready. A port is cheap to ask, and a path fills the log. */}}
+          {{- $pace := ternary (dict "periodSeconds" 1 "failureThreshold" 15) (dict "periodSeconds" 5) (empty .Values.health.path) }}
+          readinessProbe: {{ merge (dict "timeoutSeconds" 5) $pace $check | toJson }}
           livenessProbe: {tcpSocket: {port: http}, periodSeconds: 10, timeoutSeconds: 10}
           # Requests arrive until every proxy has seen that the pod is stopping.
           lifecycle:

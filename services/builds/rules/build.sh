@@ -61,7 +61,11 @@ build_go() {
   set -- /app/bin/*
   [ -f "$1" ] || [ -n "$PLAN_START" ] || fail "The module has no main package."
   [ -e bin ] || ln -s /app/bin bin
-  [ $# -gt 1 ] || [ ! -f "$1" ] || start 'exec /app/bin/* "$@"'
+  if [ $# -gt 1 ]; then
+    [ -n "$PLAN_START" ] || start 'echo "error: The module has several programs:" /app/bin/* "- start one with --command or a Procfile." >&2' 'exit 1'
+  elif [ -f "$1" ]; then
+    start 'exec /app/bin/* "$@"'
+  fi
 }
 
 build_ruby() {

@@ -122,8 +122,9 @@ def _suspend(seen: LiveObjects, now: datetime, seconds_left: float, pauses: Sequ
 
 def _with_exception(why: Cause, log_tail: Sequence[str]) -> Cause:
     """Return the cause with the log's error in place of the kubelet's words on its back-off."""
-    exception = why.code == "container.exited" and why.message.startswith("back-off ") and last_exception(log_tail)
-    return replace(why, detail=f"Its log says: {exception}") if exception else why
+    if not (log_tail and why.code == "container.exited" and why.message.startswith("back-off ")):
+        return why
+    return replace(why, detail=f"Its log says: {last_exception(log_tail) or log_tail[-1]}")
 
 
 def _log_tail(gateways: Gateways, why: Cause, namespace: str) -> list[str]:
