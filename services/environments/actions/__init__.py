@@ -1,0 +1,1 @@
+"""Requests about all services of an environment."""

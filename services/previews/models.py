@@ -1,0 +1,68 @@
+"""Which environments have previews, and the pull requests that are known."""
+
+from __future__ import annotations
+
+from django.db import models
+
+from anywhere.lib.encryption import Sealed, SealedField
+from anywhere.lib.models import Row
+from services.projects.models import Environment
+
+
+class PreviewSettings(Row):
+    """How an environment is copied for pull requests. `options` are those of a copy, with the id of its cluster."""
+
+    source = models.OneToOneField(Environment, on_delete=models.CASCADE, related_name="+")
+    enabled = models.BooleanField(default=False)
+    requested_by = models.ForeignKey("accounts.User", null=True, on_delete=models.SET_NULL, related_name="+")
+    options = models.JSONField(default=dict)
+    limit = models.PositiveSmallIntegerField(default=5)
+    hours = models.PositiveSmallIntegerField(default=72)
+    secret_blob = SealedField()
+    tokens_blob = SealedField()  # for commit statuses, by the origin of the git host that it was given for
+
+    secret = Sealed("secret_blob")
+    tokens = Sealed("tokens_blob")
+
+    def __str__(self) -> str:
+        return str(self.source_id)
+
+
+class Preview(Row):
+    """A pull request. It outlives its settings until its environment is removed."""
+
+    settings = models.ForeignKey(PreviewSettings, null=True, on_delete=models.SET_NULL, related_name="previews")
+    organization = models.ForeignKey("accounts.Organization", on_delete=models.CASCADE, related_name="+")
+    # as the git host has reported it
+    host = models.CharField(max_length=10)
+    repository = models.CharField(max_length=300)
+    number = models.PositiveIntegerField()
+    title = models.CharField(max_length=200)
+    url = models.CharField(max_length=500)
+    commit = models.CharField(max_length=64)
+    is_fork = models.BooleanField()
+    is_open = models.BooleanField()
+    changed_at = models.DateTimeField(null=True)
+    expires_at = models.DateTimeField()
+    # as a member has allowed it, for a fork
+    allowed_commit = models.CharField(max_length=64, blank=True)
+    is_trusted = models.BooleanField(default=False)
+    # what the portal has done
+    environment = models.OneToOneField(Environment, null=True, on_delete=models.SET_NULL, related_name="+")
+    deployed_commit = models.CharField(max_length=64, blank=True)
+    has_secrets = models.BooleanField(default=False)
+    problem = models.TextField(blank=True)
+    reported = models.CharField(max_length=80, blank=True)  # the commit and the state that the git host was told
+    report_problem = models.TextField(blank=True)
+    due_at = models.DateTimeField(db_index=True)
+
+    class Meta:
+        constraints = [models.UniqueConstraint(fields=["settings", "repository", "number"], name="preview_once")]
+
+    def __str__(self) -> str:
+        return f"{self.repository}#{self.number}"
+
+    @property
+    def needs_permission(self) -> bool:
+        """Return whether it comes from a fork, and no member has allowed its commit."""
+        return self.is_fork and self.allowed_commit != self.commit

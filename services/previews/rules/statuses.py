@@ -1,0 +1,64 @@
+"""The request that sets the status of a commit.
+
+GitHub: https://docs.github.com/en/rest/commits/statuses. Gitea has the same below /api/v1.
+GitLab: https://docs.gitlab.com/api/commits/#set-the-pipeline-status-of-a-commit.
+"""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+from urllib.parse import quote, urlsplit
+
+from services.builds.rules import ssh
+from services.previews.rules.events import GITEA, GITLAB
+
+# For each state of a preview: that of GitHub and Gitea, that of GitLab, and the text, which strangers may read.
+STATUSES = {
+    "needs_permission": ("pending", "pending", "A member has to allow the preview of this commit."),
+    "waiting": ("pending", "pending", "The preview waits."),
+    "deploying": ("pending", "running", "The preview is being deployed."),
+    "ready": ("success", "success", "The preview is ready."),
+    "failed": ("failure", "failed", "The preview has failed."),
+}
+
+
+@dataclass(frozen=True)
+class CommitStatus:
+    """What the git host shows beside a commit. `name` tells it from other checks, and `url` is its link."""
+
+    commit: str
+    state: str
+    name: str
+    url: str
+
+
+def is_repository(git_url: str, path: str) -> bool:
+    """Return whether an address is that of the repository with this path, by HTTP or SSH."""
+    return _trimmed(git_url).lower().endswith((f"/{path}", f":{path}"))
+
+
+def origin_of(git_url: str) -> str:
+    """Return the origin of the web server that has a repository."""
+    if host := ssh.host_of(git_url):
+        return f"https://{host}"
+    parts = urlsplit(git_url)
+    return f"{parts.scheme}://{parts.netloc}"
+
+
+def request(host: str, git_url: str, path: str, status: CommitStatus) -> tuple[str, dict[str, str]]:
+    """Return the URL to post to, and the JSON body. The URL follows from the app's own source, never from an event."""
+    # A host may be served below a path of its own.
+    root = origin_of(git_url) if ssh.host_of(git_url) else _trimmed(git_url)[: -len(path) - 1]
+    common, of_gitlab, text = STATUSES[status.state]
+    body = {"target_url": status.url, "description": text}
+    if host == GITLAB:
+        url = f"{root}/api/v4/projects/{quote(path, safe='')}/statuses/{status.commit}"
+        return url, body | {"state": of_gitlab, "name": status.name}
+    api = f"{root}/api/v1" if host == GITEA else "https://api.github.com" if root == "https://github.com" else None
+    return f"{api or root + '/api/v3'}/repos/{path}/statuses/{status.commit}", body | {
+        "state": common, "context": status.name
+    }  # fmt: skip
+
+
+def _trimmed(git_url: str) -> str:
+    return git_url.rstrip("/").removesuffix(".git")

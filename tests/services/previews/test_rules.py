@@ -1,0 +1,69 @@
+"""The events of git hosts and the statuses of commits, with the fields that their documentation lists."""
+
+from __future__ import annotations
+
+from datetime import UTC, datetime
+
+import pytest
+
+from services.previews.rules import statuses
+from services.previews.rules.events import pull_request
+
+FIRST = "a" * 40
+
+
+def github_event(number=7, commit=FIRST, state="open", minute=0, *, is_fork=False, repository="Acme/shop", ref="topic"):  # noqa: PLR0913
+    request = {
+        "number": number, "state": state, "title": "Add a\nbasket", "updated_at": f"2026-01-02T03:0{minute}:00Z",
+        "html_url": f"https://github.com/{repository}/pull/{number}",
+        "head": {"sha": commit, "ref": ref, "repo": {"id": 2 if is_fork else 1}}, "base": {"repo": {"id": 1}},
+    }  # fmt: skip
+    return {"action": "opened", "number": number, "pull_request": request, "repository": {"full_name": repository}}
+
+
+def test_a_merge_request_of_gitlab_is_read():
+    attributes = {
+        "iid": 3, "state": "merged", "title": "Basket", "url": "javascript:alert(1)", "last_commit": {"id": FIRST},
+        "source_project_id": 14, "target_project_id": 14, "updated_at": "2026-01-02 03:04:05 UTC",
+    }  # fmt: skip
+    event = {
+        "object_kind": "merge_request",
+        "project": {"path_with_namespace": "a/b/c"},
+        "object_attributes": attributes,
+    }
+    found = pull_request({}, event)
+    assert (found.host, found.repository, found.number, found.is_fork, found.is_open, found.url) == (
+        "gitlab", "a/b/c", 3, False, False, "",
+    )  # fmt: skip
+    assert found.changed_at == datetime(2026, 1, 2, 3, 4, 5, tzinfo=UTC)
+
+
+def test_a_request_that_no_branch_of_the_repository_has_counts_as_a_fork():
+    deleted = github_event()
+    deleted["pull_request"]["head"]["repo"] = None
+    events = (github_event(), github_event(is_fork=True), github_event(ref="refs/pull/7/head"), deleted)
+    assert [pull_request({"X-Gitea-Event": "pull_request"}, one).is_fork for one in events] == [False, True, True, True]
+
+
+@pytest.mark.parametrize(
+    "event",
+    [None, [], {"zen": "ping"}, {"pull_request": 1}, github_event(number=True), github_event(commit="--upload-pack=x")],
+)
+def test_other_events_are_ignored(event):
+    assert pull_request({}, event) is None
+
+
+@pytest.mark.parametrize(
+    ("host", "git_url", "path", "expected"),
+    [
+        ("github", "https://github.com/Acme/shop.git", "acme/shop", "https://api.github.com/repos/acme/shop"),
+        ("github", "git@github.com:acme/shop.git", "acme/shop", "https://api.github.com/repos/acme/shop"),
+        ("github", "https://code.example/acme/shop", "acme/shop", "https://code.example/api/v3/repos/acme/shop"),
+        ("gitea", "http://h:3000/git/acme/shop.git/", "acme/shop", "http://h:3000/git/api/v1/repos/acme/shop"),
+        ("gitlab", "ssh://git@gitlab.com:22/a/b/c.git", "a/b/c", "https://gitlab.com/api/v4/projects/a%2Fb%2Fc"),
+    ],
+)
+def test_a_status_goes_to_the_host_of_the_app(host, git_url, path, expected):
+    url, body = statuses.request(host, git_url, path, statuses.CommitStatus(FIRST, "failed", "Anywhere", "https://a"))
+    assert statuses.is_repository(git_url, path) and not statuses.is_repository(git_url, path[1:])
+    assert (url, body["state"]) == (f"{expected}/statuses/{FIRST}", "failed" if host == "gitlab" else "failure")
