@@ -16,8 +16,9 @@ def visible_requests(user: User, org: str) -> QuerySet[HeldRequest]:
     """Return the organization's requests; only their requester and the people who may approve have `shows_plan`."""
     organization = access.get_organization(user, org, applies_limit=True)
     rows = selectors.requests().filter(organization=organization)
-    if user.token and (user.token.cluster_id or user.token.namespace):
+    if limit := access.limit_of(user, organization):  # the requests of others may reach any place
         rows = rows.filter(requested_by=user, token=calls.token_of(user))
+        rows = rows.filter(created_at__gte=limit.since) if limit.since else rows
     return rows.annotate(
         shows_plan=Q(requested_by=user) | Exists(selectors.approvers(organization.pk).filter(user=user))
     )

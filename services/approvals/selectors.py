@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from uuid import UUID
 
-from django.db.models import QuerySet
+from django.db.models import Q, QuerySet
 from django.utils import timezone
 
 from anywhere.accounts.models import Membership, Role
@@ -26,14 +26,16 @@ def guard_of_changes(service: Service) -> Cluster | None:
     return guard_of(service) or next(filter(None, (find(service) for find in extensions.FURTHER_GUARDS)), None)
 
 
-def approvers(organization: UUID) -> QuerySet[Membership]:
-    """Return the memberships of the people who may change the organization's services."""
-    return active_memberships().filter(organization=organization, role__gte=Role.MEMBER, user__is_service_account=False)
+def approvers(organization: UUID, service: Service | None = None) -> QuerySet[Membership]:
+    """Return the memberships of the people who may change all services of the organization, or this one."""
+    reach = Q(cluster_id=None) | (Q(cluster_id=service.cluster_id, namespace=service.namespace) if service else Q())
+    rows = active_memberships().filter(reach, organization=organization)
+    return rows.filter(role__gte=Role.MEMBER, user__is_service_account=False)
 
 
-def given(approval: Approval) -> int:
-    """Return how many people have approved and still may."""
-    return approvers(approval.organization_id).filter(user__in=approval.sign_offs.values("user")).count()
+def given(approval: Approval, service: Service | None = None) -> int:
+    """Return how many people have approved and still may; `service` is the only one that the approval is about."""
+    return approvers(approval.organization_id, service).filter(user__in=approval.sign_offs.values("user")).count()
 
 
 def requests() -> QuerySet[HeldRequest]:

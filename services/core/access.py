@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from typing import Any
+from uuid import UUID
 
 from anywhere.accounts import access
 from anywhere.accounts.models import Organization, User
@@ -33,21 +34,22 @@ def get_stack(user: User | None, stack_id: Any, *, to: access.To = "view") -> St
 
 
 def get_service_across_clusters(user: User | None, service_id: Any, *, to: access.To = "view") -> Service:
-    """Like `get_service`, for a request that also reaches other clusters: a token with a limit is refused."""
-    access.check_unlimited(user)
-    return get_service(user, service_id, to=to)
+    """Like `get_service`, for a request that also reaches other clusters: whoever has a limit is refused."""
+    service = get_service(user, service_id, to=to)
+    access.check_unlimited(user, service.organization_id)
+    return service
 
 
-def only_namespace(user: User | None) -> str:
-    """Return the namespace that the request's token is limited to, or ""."""
-    limit = access.limit_of(user)
+def only_namespace(user: User | None, organization: Organization | UUID) -> str:
+    """Return the namespace that the request is limited to in this organization, or ""."""
+    limit = access.limit_of(user, organization)
     return limit.namespace if limit else ""
 
 
 def check_reach(user: User | None, service: Service) -> None:
-    """Raise TokenNotAllowed if the service, or a binding that it does not have yet, is outside the token's limit."""
-    access.check_place(user, service.cluster_id, service.namespace)
-    if not only_namespace(user):
+    """Raise ForbiddenFault if the service, or a binding that it does not have yet, is outside the request's limit."""
+    access.check_place(user, service.organization_id, service.cluster_id, service.namespace)
+    if not only_namespace(user, service.organization_id):
         return
     applied = qualified_names(service.revisions.order_by("-number").values_list("values", flat=True).first())
     added = {name: namespace for name, namespace in qualified_names(service.values).items() if name not in applied}
@@ -55,7 +57,7 @@ def check_reach(user: User | None, service: Service) -> None:
     for name, namespace in added.items():
         is_binding = name.endswith(f"-binding.{namespace}") or "-binding-" in name  # of a service that may come later
         if name in existing or is_binding:
-            access.check_place(user, service.cluster_id, namespace)
+            access.check_place(user, service.organization_id, service.cluster_id, namespace)
 
 
 def check_preview(

@@ -6,6 +6,7 @@ from typing import Any
 
 from django.db.models import Q, QuerySet
 
+from anywhere.accounts.models import Membership
 from services.approvals import selectors as approvals
 from services.core.models import Service, ServiceState
 from services.core.selectors import bindings
@@ -50,8 +51,13 @@ def registry_of(service: Service) -> Service | None:
 
 
 def job_of(service: Service, name: str) -> Service | None:
-    """Return the member of the service's stack with this name, else the nearest service on its cluster."""
+    """Return the member of the service's stack with this name, else the nearest service on its cluster.
+
+    Where a limited member can set the name, it reaches no other namespace.
+    """
     rows = Service.objects.filter(cluster=service.cluster_id, state=ServiceState.PRESENT)
+    if Membership.objects.filter(cluster_id=service.cluster_id, namespace=service.namespace).exists():
+        rows = rows.filter(namespace=service.namespace)
     member = rows.filter(stack=service.stack_id, member=name).first() if service.stack_id else None
     named = list(rows.filter(name=name, namespace=service.namespace) or rows.filter(name=name))
     return member or (named[0] if len(named) == 1 else None)
@@ -86,7 +92,8 @@ def approvals_missing(version: ModelVersion) -> int:
     """Return how many people must still approve a version that waits."""
     if version.stage != ModelStage.WAITING:
         return 0
-    return max(0, approvals_needed(version.service) - (approvals.given(version.approval) if version.approval else 0))
+    given = approvals.given(version.approval, version.service) if version.approval else 0
+    return max(0, approvals_needed(version.service) - given)
 
 
 def overview(service: Service) -> dict[str, Any]:

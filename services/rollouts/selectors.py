@@ -194,7 +194,7 @@ def _problem(policy: Policy) -> str:
 def _update_choice(service: Service) -> dict[str, Any]:
     choice = UpdateChoice.objects.select_related("allowed_by").filter(service=service).first()
     allowed_by = choice.allowed_by if choice else None
-    is_allowed = choice is None or may_change(allowed_by, service.organization_id)
+    is_allowed = choice is None or may_change(allowed_by, service)
     return {
         "automatic": choice is not None,
         "level": levels.ROLLOUTS if choice else None,
@@ -207,9 +207,11 @@ def _update_choice(service: Service) -> dict[str, Any]:
     }
 
 
-def may_change(user: User | None, organization: UUID) -> bool:
-    """Return whether the person may still change services of the organization."""
-    return access.may(user, organization, "change")
+def may_change(user: User | None, service: Service) -> bool:
+    """Return whether the person may still change the service."""
+    limit = access.limit_of(user, service.organization_id)
+    is_in_reach = limit is None or limit.covers(service.cluster_id, service.namespace)
+    return is_in_reach and access.may(user, service.organization_id, "change")
 
 
 def _last_update(service: Service) -> dict[str, Any] | None:

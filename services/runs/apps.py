@@ -11,4 +11,8 @@ class RunsConfig(AppConfig):
 
     def ready(self) -> None:
         """Register the operation handlers."""
+        from anywhere.operations.access import PLACED_SUBJECTS
+        from services.core.models import Service
         from services.runs.operations import handlers  # noqa: F401
+
+        PLACED_SUBJECTS["runs"] = Service.objects.all()

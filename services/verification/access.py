@@ -19,4 +19,4 @@ def verifications(user: User, org: str, cluster: str) -> QuerySet[PackageVerific
     )
     shown = ("cluster__name", "version__version", "version__package__name", "version__package__title")
     rows = rows.only("outcome", "report", "created_at", "version__package__provider__slug", *shown)
-    return access.within_limit(rows, user)
+    return access.within_limit(rows, user, "cluster__organization")

@@ -11,7 +11,7 @@ from django.apps import apps
 from django.utils import timezone
 
 from anywhere.accounts import administration, memberships
-from anywhere.accounts.models import Invitation, Role, User
+from anywhere.accounts.models import Invitation, Place, Role, User
 from anywhere.clusters import joins
 from anywhere.clusters.models import Cluster
 from anywhere.lib.errors import AppError
@@ -49,12 +49,18 @@ class Departure:
         return factories.client(invited), invitation
 
 
+def limit_elsewhere(it: Departure) -> None:
+    memberships.grant(it.acme, it.leo, SOURCE, Role.MEMBER)
+    memberships.change_access(it.membership, it.olga, None, Place(it.service.cluster_id, "elsewhere"))
+
+
 WAYS: dict[str, Callable[[Departure], Any]] = {
     "stays": lambda it: None,
     "removed": lambda it: factories.client(it.olga).delete(f"{ACME}members/{it.membership.pk}/"),
     "demoted": lambda it: memberships.grant(it.acme, it.leo, SOURCE, Role.VIEWER),
     "disabled": lambda it: administration.change_person(it.leo, it.olga, is_active=False),
     "suspended": lambda it: memberships.suspend(it.acme, it.leo, SOURCE),
+    "limited": limit_elsewhere,
 }
 
 
@@ -139,7 +145,7 @@ def operation(it: Departure) -> Works:
 
 
 def automatic_updates(it: Departure) -> Works:
-    return lambda: may_change(it.person(), it.acme.pk)
+    return lambda: may_change(it.person(), it.service)
 
 
 # Open connections repeat these checks whenever a person's access changes.
@@ -187,6 +193,7 @@ WHILE_SUSPENDED = (support_access,)  # a routine suspension must not end it for 
 # Every column that names a person: the case above that ends it, or why nothing has to.
 RECORD, OWN = "it only records who did something", "it belongs to the account and gives no role"
 COLUMNS: dict[str, Any] = {
+    "accounts.FormerLimit.user": "it only restricts",
     "accounts.Membership.user": personal_token,
     "accounts.ApiToken.user": personal_token,
     "accounts.Invitation.invited_by": invitation_by_id,

@@ -26,6 +26,8 @@ WITH_A_LIMIT = {
     ),
     *((ORGANIZATION + path, "post") for path in ("services/", "stacks/", "preflight/", "fetch/", "uploads/")),
     (ORGANIZATION + "build-plan/", "post"),
+    (ORGANIZATION + "events/", "get"),
+    (ORGANIZATION + "projects/", "get"),
     (ORGANIZATION + "apply/", "post"),
 }
 

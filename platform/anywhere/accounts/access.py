@@ -2,16 +2,18 @@
 
 from __future__ import annotations
 
+from collections.abc import Callable
 from datetime import timedelta
+from functools import partial
 from typing import Any, Literal, TypeVar
 from uuid import UUID
 
 from django.core.exceptions import ValidationError
-from django.db.models import Model, QuerySet, Subquery
+from django.db.models import Model, Q, QuerySet, Subquery
 from django.utils import timezone
 
 from anywhere.accounts import errors
-from anywhere.accounts.models import SECOND_FACTOR, ApiToken, Membership, Organization, Role, TokenScope, User
+from anywhere.accounts.models import SECOND_FACTOR, Limit, Membership, Organization, Role, TokenScope, User
 from anywhere.lib.api.faults import SignInNeeded
 from anywhere.lib.errors import UserFault
 
@@ -82,37 +84,58 @@ def check_person(user: User) -> None:
         raise errors.people_only()
 
 
-def limit_of(user: User | None) -> ApiToken | None:
-    """Return the request's token if it is limited to a cluster or a namespace."""
+def _limit_of_token(user: User | None) -> Limit | None:
     token = user.token if user else None
-    return token if token and (token.cluster_id or token.namespace) else None
+    return Limit(token.cluster_id, token.namespace) if token and (token.cluster_id or token.namespace) else None
 
 
-def check_place(user: User | None, cluster_id: UUID | None, namespace: str) -> None:
-    """Raise TokenNotAllowed if the request's token is limited to another cluster or namespace."""
-    limit = limit_of(user)
-    if limit and (limit.cluster_id not in (None, cluster_id) or limit.namespace not in ("", namespace)):
+def limit_of(user: User | None, organization: Organization | UUID) -> Limit | None:
+    """Return the limit of the request's token, or that of the person's membership in this organization."""
+    key = organization if isinstance(organization, UUID) else organization.pk
+    return _limit_of_token(user) or (user.limits.get(key) if user else None)
+
+
+def check_place(user: User | None, organization: Organization | UUID, cluster_id: UUID | None, namespace: str) -> None:
+    """Raise TokenNotAllowed or BeyondEnvironment if the request is limited to another cluster or namespace."""
+    limit = limit_of(user, organization)
+    if limit and not limit.covers(cluster_id, namespace):
+        if limit.since:
+            raise errors.beyond_environment(limit.namespace)
         raise errors.beyond_limit(limit.cluster_id is not None, limit.namespace)
 
 
-def check_unlimited(user: User | None) -> None:
-    """Raise TokenNotAllowed if the request's token is limited to any cluster or namespace."""
-    check_place(user, None, "")
+def check_unlimited(user: User | None, organization: Organization | UUID) -> None:
+    """Raise as `check_place` does if the request has any limit in this organization."""
+    check_place(user, organization, None, "")
 
 
-def within_limit(rows: QuerySet[Row], user: User | None) -> QuerySet[Row]:
-    """Return the rows in the token's cluster and namespace; a model's `PLACE` has the paths to them.
+def in_place(model: type[Model], limit: Limit) -> Q:
+    """Return the condition for rows within a limit; a model's `PLACE` has the paths to cluster and namespace.
 
-    A limited token gets no rows of a model without `PLACE`.
+    No row of a model without `PLACE` is within one.
     """
-    limit = limit_of(user)
-    if limit is None:
-        return rows
-    paths = getattr(rows.model, "PLACE", None)
-    if paths is None:
-        return rows.none()
+    if (paths := getattr(model, "PLACE", None)) is None:
+        return Q(pk__in=())
     pairs = zip(paths, (limit.cluster_id, limit.namespace), strict=True)
-    return rows.filter(**{path: value for path, value in pairs if path and value})
+    return Q(**{path: value for path, value in pairs if path and value})
+
+
+def within_limit(
+    rows: QuerySet[Row], user: User | None, through: str = "organization", inside: Callable[[Limit], Q] | None = None
+) -> QuerySet[Row]:
+    """Return the rows that no limit of the request hides; `through` is the path from a row to its organization.
+
+    `inside` gives the condition for rows within a limit, by default `in_place`.
+    """
+    inside = inside or partial(in_place, rows.model)
+    if limit := _limit_of_token(user):
+        return rows.filter(inside(limit))
+    if user is None or not user.limits:
+        return rows
+    condition = ~Q(**{f"{through}__in": list(user.limits)})
+    for organization, limit in user.limits.items():
+        condition |= Q(**{through: organization}) & inside(limit)
+    return rows.filter(condition)
 
 
 def check_administrator(user: User) -> None:
@@ -127,7 +150,7 @@ def get_organization(
     """Return the organization when the person's role in it allows `to`, with its `role`.
 
     Record it as the person's current organization, except for background requests of an open page (`is_used=False`).
-    A token with a limit is refused, unless the caller applies that limit with `check_place` or `within_limit`.
+    A token or member with a limit is refused, unless the caller applies it with `check_place` or `within_limit`.
     """
     own = Membership.objects.filter(user=_signed_in(user), is_suspended=False)
     newest = own.filter(used_at__isnull=False).order_by("-used_at").values("used_at")[:1]
@@ -139,7 +162,7 @@ def get_organization(
     if refusal := _refusal(user, Role(membership.role), to):
         raise refusal
     if not applies_limit:
-        check_unlimited(user)
+        check_unlimited(user, organization)
     organization.role = Role(membership.role)  # type: ignore[attr-defined]
     if is_used:
         _record_use(membership)
@@ -174,7 +197,7 @@ def visible_to(
     """Return the rows of the person's organizations; `through` is the path from a row to its organization."""
     if user is None:
         return rows.none()
-    rows = rows if applies_limit else within_limit(rows, user)
+    rows = rows if applies_limit else within_limit(rows, user, through)
     return rows.filter(**{f"{through}__in": open_memberships(user).values("organization")})
 
 

@@ -51,7 +51,8 @@ def appoint_owner(organization: Organization, actor: User, email: str) -> None:
             raise errors.unknown_person()
         if not organization.memberships.filter(user=person).exists():
             _check_confirmed(person)
-        memberships.grant(organization, person, DIRECT, Role.OWNER, actor)
+        if membership := memberships.grant(organization, person, DIRECT, Role.OWNER, actor):
+            memberships.set_limit(membership, actor, None)
         write_audit(None, actor, "organization.appoint_owner", organization, {"owner": person.email})
 
 

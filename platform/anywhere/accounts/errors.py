@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from anywhere.lib.api.faults import TooManyRequests
+from anywhere.lib.api.faults import InvalidRequest, TooManyRequests
 from anywhere.lib.errors import ConflictFault, ForbiddenFault, NotFoundFault, UserFault
 
 
@@ -39,6 +39,38 @@ def beyond_limit(has_cluster: bool, namespace: str) -> TokenNotAllowed:
     parts = [f"the namespace {namespace}" if namespace else "", "one cluster" if has_cluster else ""]
     place = " of ".join(filter(None, parts))
     return TokenNotAllowed(f"This token is limited to services in {place}, and the request reaches beyond them.")
+
+
+class BeyondEnvironment(ForbiddenFault):
+    """A member who is limited to one environment asked for something outside it."""
+
+    code = "member.limited"
+    title = "You are limited to one environment"
+
+
+def beyond_environment(namespace: str) -> BeyondEnvironment:
+    """Return the error for a request that reaches beyond the member's environment."""
+    return BeyondEnvironment(
+        f"You can work on the services in the namespace {namespace} of one cluster, and this reaches beyond them. "
+        "Ask an owner of the organization."
+    )
+
+
+class LimitedOwner(ConflictFault):
+    """A person would be both an owner and limited to one environment."""
+
+    code = "member.limited_owner"
+    title = "An owner cannot be limited"
+
+
+def limited_owner() -> LimitedOwner:
+    """Return the error for limiting an owner, or for making an owner of a limited member."""
+    return LimitedOwner("An owner reaches the whole organization. Choose a lower role, or no environment.")
+
+
+def unknown_environment(name: str) -> InvalidRequest:
+    """Return the error for a limit to an environment that the organization does not have."""
+    return InvalidRequest.of_field("environment", f"There is no environment {name}. Name it as PROJECT/ENVIRONMENT.")
 
 
 def administrators_only() -> ForbiddenFault:

@@ -7,8 +7,8 @@ from django.db import transaction
 from anywhere.accounts import errors, invitation_links
 from anywhere.accounts.access import found
 from anywhere.accounts.actions import new_person, write_audit
-from anywhere.accounts.memberships import changing_members, set_source
-from anywhere.accounts.models import DIRECT, Invitation, Membership, Organization, Role, User
+from anywhere.accounts.memberships import changing_members, check_limitable, set_limit, set_source, write_limit_audit
+from anywhere.accounts.models import DIRECT, Invitation, Membership, Organization, Place, Role, User
 from anywhere.accounts.selectors import valid_invitations
 from anywhere.lib.locks import lock_until_commit
 
@@ -16,16 +16,18 @@ MAX_INVITATIONS = 500  # pending in one organization
 
 
 def invite(
-    organization: Organization, actor: User, email: str, role: Role, *, name: str = "", password: str = ""
-) -> tuple[Invitation | Membership, str]:
+    organization: Organization, actor: User, email: str, role: Role, *, name: str = "", password: str = "",
+    place: Place | None = None,
+) -> tuple[Invitation | Membership, str]:  # fmt: skip
     """Invite any address; return the invitation and its one-time link, which cannot be retrieved again.
 
     A portal administrator who gives a password for an address without an account creates a member at once, and gets no
-    link. Raise AlreadyMember, AlreadyInvited, TooManyInvitations or WeakPassword.
+    link. Raise AlreadyMember, AlreadyInvited, TooManyInvitations, LimitedOwner or WeakPassword.
     """
     address = email.strip().lower()
     if address.endswith(".invalid"):  # the domain of service accounts
         raise errors.reserved_address()
+    check_limitable(role, place)
     with transaction.atomic():
         if actor.is_staff and password and not User.objects.filter(email=address).exists():
             organization.invitations.filter(email=address).delete()
@@ -33,6 +35,7 @@ def invite(
                 organization=organization, user=new_person(address, name, password), role=role
             )
             write_audit(organization, actor, "member.add", ("member", joined.pk, address), {"role": role.label})
+            set_limit(joined, actor, place)
             return joined, ""
         if Membership.objects.filter(organization=organization, user__email=address).exists():
             raise errors.already_member()
@@ -44,6 +47,9 @@ def invite(
         if not is_new:
             raise errors.already_invited()
         write_audit(organization, actor, "member.invite", ("member", invitation.pk, address), {"role": role.label})
+        if place:
+            invitation.set_place(place)  # saved with its links
+            write_limit_audit(invitation, address, actor)
         return invitation, invitation_links.issue(invitation, actor)
 
 
@@ -88,6 +94,8 @@ def accept(invitation: Invitation, person: User) -> Membership:
             defaults={"id": invitation.pk, "role": invitation.role},
         )
         set_source(membership, DIRECT, membership.granted.get(DIRECT, invitation.role), person)  # if sign-on was first
+        if invitation.place and not membership.place and membership.role < Role.OWNER:
+            set_limit(membership, invitation.invited_by, invitation.place)
         subject = ("member", membership.pk, person.email)
         write_audit(invitation.organization, person, "member.join", subject, {"role": Role(membership.role).label})
         Invitation.objects.filter(pk=invitation.pk).delete()
@@ -112,10 +120,24 @@ def _end(invitation: Invitation, actor: User, action: str) -> None:
 
 def change_offered_role(invitation: Invitation, actor: User, role: Role) -> Invitation:
     """Change the role that the invitation offers, and return the invitation."""
-    before, invitation.role = Role(invitation.role).label, role
     with transaction.atomic():
+        invitation = found(Invitation.objects.select_for_update().filter(pk=invitation.pk))
+        check_limitable(role, invitation.place)
+        before, invitation.role = Role(invitation.role).label, role
         invitation.save(update_fields=["role"])
         subject = ("member", invitation.pk, invitation.email)
         detail = {"before": before, "role": role.label}
         write_audit(invitation.organization, actor, "member.change_role", subject, detail)
     return invitation
+
+
+def change_offered_access(invitation: Invitation, actor: User, role: Role | None, place: Place | None) -> Invitation:
+    """Set or lift the invitation's limit, together with a new role if one is given; raise LimitedOwner."""
+    with transaction.atomic():
+        current = found(Invitation.objects.select_for_update().filter(pk=invitation.pk))
+        check_limitable(role or Role(current.role), place)
+        if place != current.place:
+            current.set_place(place)
+            current.save(update_fields=["cluster_id", "namespace"])
+            write_limit_audit(current, current.email, actor)
+        return change_offered_role(current, actor, role) if role and role != current.role else current

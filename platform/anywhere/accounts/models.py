@@ -2,17 +2,45 @@
 
 from __future__ import annotations
 
-from typing import Any
+from datetime import datetime
+from functools import cached_property
+from typing import Any, NamedTuple
+from uuid import UUID
 
 from django.contrib.auth.models import AbstractBaseUser, BaseUserManager, PermissionsMixin
 from django.db import models
 from django.db.models.functions import Lower
+from django.utils import timezone
 
 from anywhere.lib.encryption import Sealed, SealedField
 from anywhere.lib.models import Row
 
 SECOND_FACTOR = "second_factor"  # a proof; the others name an identity provider
 DIRECT = "direct"  # the source of a role that an owner gave to the person
+
+
+class Place(NamedTuple):
+    """The cluster and namespace of an environment."""
+
+    cluster_id: UUID
+    namespace: str
+
+
+class Limit(NamedTuple):
+    """What a request is limited to. A token's limit may leave the cluster or the namespace open, and has no `since`."""
+
+    cluster_id: UUID | None
+    namespace: str
+    since: datetime | None = None
+
+    def covers(self, cluster_id: UUID | None, namespace: str) -> bool:
+        """Return whether a place is within the limit."""
+        return self.cluster_id in (None, cluster_id) and self.namespace in ("", namespace)
+
+
+def has_limits(user: str) -> models.Exists:
+    """Return the annotation that spares `User.limits` its query; `user` is the path to the person."""
+    return models.Exists(Membership.objects.filter(user=models.OuterRef(user), limited_at__isnull=False))
 
 
 class UserManager(BaseUserManager["User"]):
@@ -23,6 +51,11 @@ class UserManager(BaseUserManager["User"]):
         user = self.model(email=email.strip().lower(), **extra)
         user.set_password(password)
         user.save(using=self._db)
+        return user
+
+    def get(self, *args: Any, **kwargs: Any) -> User:
+        """Return a user with `may_have_limits` known. Django loads the person of a session by this."""
+        user: User = self.annotate(may_have_limits=has_limits("pk")).get(*args, **kwargs)
         return user
 
     def create_superuser(self, email: str, password: str | None = None, **extra: Any) -> User:
@@ -45,6 +78,7 @@ class User(Row, AbstractBaseUser, PermissionsMixin):
 
     token: ApiToken | None = None  # that authenticated the request; not stored
     proofs: list[str] | None = None  # how the person of the request signed in; None for machines and background work
+    may_have_limits = True  # False if the query that authenticated the request saw none
 
     objects = UserManager()
     USERNAME_FIELD = "email"
@@ -55,6 +89,12 @@ class User(Row, AbstractBaseUser, PermissionsMixin):
 
     def __str__(self) -> str:
         return self.email
+
+    @cached_property
+    def limits(self) -> dict[UUID, Limit]:
+        """Return the limits of the person's memberships, by organization."""
+        rows = self.memberships.exclude(limited_at=None) if self.may_have_limits else ()
+        return {row.organization_id: Limit(row.cluster_id, row.namespace, row.limited_at) for row in rows}
 
     def get_session_auth_hash(self) -> str:
         """Return what a session must hold to be valid; enabling a person again does not revive their sessions."""
@@ -94,8 +134,30 @@ class Organization(Row):
         return self.slug
 
 
-class Membership(Row):
-    """A person's role in an organization: the highest of those that its sources and its teams give."""
+class PlaceLimit(Row):
+    """The place of the environment to which an owner has limited a person, if any."""
+
+    cluster_id = models.UUIDField(null=True, blank=True)  # no foreign key: the limit outlives cluster and environment
+    namespace = models.CharField(max_length=63, blank=True, default="", db_default="")
+
+    class Meta:
+        abstract = True
+
+    @property
+    def place(self) -> Place | None:
+        """Return the place, or None without a limit."""
+        return Place(self.cluster_id, self.namespace) if self.cluster_id else None
+
+    def set_place(self, place: Place | None) -> None:
+        """Set or lift the limit, without saving."""
+        self.cluster_id, self.namespace = place or (None, "")
+
+
+class Membership(PlaceLimit):
+    """A person's role in an organization: the highest of those that its sources and its teams give.
+
+    With a limit it is at most that of a member.
+    """
 
     organization = models.ForeignKey(Organization, on_delete=models.CASCADE, related_name="memberships")
     user = models.ForeignKey(User, on_delete=models.CASCADE, related_name="memberships")
@@ -104,9 +166,17 @@ class Membership(Row):
     # Its only source, an identity provider, waits for the person to sign in again. Until then it gives no access.
     is_suspended = models.BooleanField(default=False, db_default=False)
     used_at = models.DateTimeField(null=True, blank=True)  # last use, accurate to a few minutes
+    limited_at = models.DateTimeField(null=True, blank=True)  # when the present limit was set
 
     class Meta:
-        constraints = [models.UniqueConstraint(fields=["organization", "user"], name="membership_once")]
+        constraints = [
+            models.UniqueConstraint(fields=["organization", "user"], name="membership_once"),
+            models.CheckConstraint(
+                condition=models.Q(cluster_id=None, limited_at=None)
+                | models.Q(cluster_id__isnull=False, limited_at__isnull=False, role__lt=Role.OWNER),
+                name="no_limited_owner",
+            ),
+        ]
 
     def __str__(self) -> str:
         return f"{self.user_id} in {self.organization_id}"
@@ -115,6 +185,24 @@ class Membership(Row):
     def granted(self) -> dict[str, int]:
         """Return the role that each source gives, without teams; a row that names no source is a direct member."""
         return self.sources or {DIRECT: self.role}
+
+    def set_place(self, place: Place | None) -> None:
+        """Set or lift the limit as of now, without saving."""
+        super().set_place(place)
+        self.limited_at = timezone.now() if place else None
+
+
+class FormerLimit(PlaceLimit):
+    """The limit of a membership that has ended. It holds again if single sign-on brings the person back."""
+
+    organization = models.ForeignKey(Organization, on_delete=models.CASCADE, related_name="former_limits")
+    user = models.ForeignKey(User, on_delete=models.CASCADE, related_name="+")
+
+    class Meta:
+        constraints = [models.UniqueConstraint(fields=["organization", "user"], name="former_limit_once")]
+
+    def __str__(self) -> str:
+        return f"{self.user_id} in {self.organization_id}"
 
 
 class Team(Row):
@@ -141,7 +229,7 @@ class MailState(models.TextChoices):
     FAILED = "failed"
 
 
-class Invitation(Row):
+class Invitation(PlaceLimit):
     """An offer of a role in an organization, to the person with this address.
 
     It has two one-time links, stored as digests: the inviter sees one, and the other is only mailed, so that using it

@@ -14,7 +14,7 @@ from rest_framework.authentication import BaseAuthentication, get_authorization_
 from rest_framework.exceptions import AuthenticationFailed
 from rest_framework.request import Request
 
-from anywhere.accounts.models import ApiToken, User
+from anywhere.accounts.models import ApiToken, User, has_limits
 
 TOKEN_PREFIX = "aw_"
 PREFIX_LENGTH = 10
@@ -72,13 +72,14 @@ def _signed_in(token: str) -> tuple[User, ApiToken]:
     """Return the token's user and the token; raise AuthenticationFailed if the token is not valid."""
     now = timezone.now()
     alive = Q(expires_at__isnull=True) | Q(expires_at__gt=now)
-    found = ApiToken.objects.select_related("user").filter(alive, digest=digest(token), user__is_active=True).first()
+    rows = ApiToken.objects.select_related("user").annotate(has_limits=has_limits("user"))
+    found = rows.filter(alive, digest=digest(token), user__is_active=True).first()
     if found is None:
         raise AuthenticationFailed("The token is unknown or has expired.")
     if found.suspended_by:
         raise AuthenticationFailed("The token is suspended until its owner signs in with single sign-on again.")
     if found.last_used_at is None or found.last_used_at < now - USE_INTERVAL:
         ApiToken.objects.filter(pk=found.pk).update(last_used_at=now)
-    found.user.token = found
+    found.user.token, found.user.may_have_limits = found, found.has_limits
     found.user.proofs = None if found.user.is_service_account else found.proofs
     return found.user, found

@@ -17,9 +17,10 @@ from anywhere.lib.ids import uuid_of
 
 def get_cluster(user: User | None, cluster_id: Any, *, to: access.To = "view") -> Cluster:
     """Return the cluster if the user's role in its organization allows `to`; NotFoundFault for non-members."""
+    cluster = access.get_row(present(), user, cluster_id, to=to)
     if to != "view":
-        access.check_unlimited(user)
-    return access.get_row(present(), user, cluster_id, to=to)
+        access.check_unlimited(user, cluster.organization_id)
+    return cluster
 
 
 def get_join(organization: Organization, join_id: Any) -> Join:

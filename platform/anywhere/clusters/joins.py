@@ -109,6 +109,7 @@ def find(code: Any, token: str = "") -> Join:
     if join is None or not (join.state == JoinState.WAITING or _joined_with_token(join, token)):
         raise errors.join_code_refused()
     people.require(join.requested_by, join.organization, "change")
+    people.check_unlimited(join.requested_by, join.organization)
     return join
 
 

@@ -49,12 +49,13 @@ def request_install(
     hook_seconds: int | None = None,
     labels: Mapping[str, str] | None = None,
     secrets: Mapping[str, str] | None = None,
+    summary: str = "",
 ) -> tuple[Service, Operation]:
     """Return the new service and the operation that installs it; `secrets` go with another service's `values`.
 
     Raise ServiceNameTaken, InvalidServiceName, InvalidLabels, InvalidValues or ClusterNotConnected.
     """
-    check_place(user, cluster.pk, namespace)
+    check_place(user, cluster.organization_id, cluster.pk, namespace)
     check_cluster(cluster)
     if problem := names.problem_with_install(version.package.provider.slug, version.package.name, name, namespace):
         raise errors.InvalidServiceName.of_field(*problem)
@@ -74,7 +75,7 @@ def request_install(
             )  # fmt: skip
             service.secrets = choice.secrets
             service.save(force_insert=True)
-            operation = start_operation(service, user, "install", install_summary(service))
+            operation = start_operation(service, user, "install", summary or install_summary(service))
     except IntegrityError as exc:
         if "service_name_once" not in str(exc):
             raise

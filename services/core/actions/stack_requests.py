@@ -128,7 +128,7 @@ def request_install(
 ) -> tuple[Stack, Operation]:
     """Return the new stack and the operation that installs its members; nothing is created on the cluster until all
     members pass preflight. Raises ServiceNameTaken, ClusterNotConnected and the errors of `choose_members`."""
-    check_place(user, cluster.pk, wanted.namespace)
+    check_place(user, cluster.organization_id, cluster.pk, wanted.namespace)
     service_requests.check_cluster(cluster)
     chosen = choose_members(wanted, cluster)
     try:
@@ -176,7 +176,7 @@ def _start_operation(
     extra: Mapping[str, Any] | None = None,
     changes: Sequence[Mapping[str, Any]] | None = None,
 ) -> Operation:
-    if only_namespace(user):
+    if only_namespace(user, stack.organization_id):
         for service in Service.objects.filter(stack=stack):
             check_reach(user, service)
     operation = operations.request(

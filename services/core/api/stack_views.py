@@ -64,7 +64,7 @@ class Stacks(ApiView):
         body = self.read(shapes.StackIn)
         cluster = clusters.get_cluster_by_name(organization, body["cluster"])
         version = catalog.get_stack(request.user, body["stack"], body.get("version", ""))
-        namespace = body.get("namespace") or access.only_namespace(request.user)
+        namespace = body.get("namespace") or access.only_namespace(request.user, organization)
         namespace = namespace or name_suggestions.namespace_for(cluster, body["name"])
         wanted = stack_requests.stack_choice(version, body, namespace=namespace)
         _, operation = stack_requests.request_install(organization, request.user, cluster=cluster, wanted=wanted)

@@ -42,6 +42,7 @@ from services.core.selectors import (
 
 ALLOWED = {  # allowed values of the query parameters that have choices
     "verdict": Verdict.values,
+    "offers": list(service_lists.OFFERS),
     "state": [*ServiceState.values, "all"],
     "sort": [sign + name for name in service_lists.SORTS for sign in ("", "-")],
 }
@@ -54,6 +55,7 @@ FILTERS = {
     "stack": "Name or id.",
     "label": "`name=value`, or a name alone for any value. Filters on different labels must all match.",
     "state": "`present` when left out.",
+    "offers": "What the service can have.",
     "q": "Words that must all be found in the names of service, package, cluster, stack or namespace.",
 }
 QUERY = [
@@ -97,7 +99,7 @@ class Services(ApiView):
         body = self.read(shapes.InstallIn)
         cluster = clusters.get_cluster_by_name(organization, body["cluster"])
         version = catalog.get_chart(request.user, body["package"], body.get("version", ""))
-        namespace = body.get("namespace") or access.only_namespace(request.user)
+        namespace = body.get("namespace") or access.only_namespace(request.user, organization)
         namespace = namespace or name_suggestions.namespace_for(cluster, body["name"], version.package)
         values = body.get("values") or {}
         if body.get("use_app_domain"):
@@ -152,8 +154,13 @@ class Names(ApiView):
     @extend_schema(operation_id="services_names", request=shapes.NamesIn, responses=shapes.NamesOut)
     def post(self, request: ApiRequest, org: str) -> Response:
         """Return a suggested name and any problems with the given name and namespace."""
-        organization = organizations.get_organization(request.user, org)
-        return self.show(shapes.NamesOut, name_suggestions.suggest_names(organization, **self.read(shapes.NamesIn)))
+        organization = organizations.get_organization(request.user, org, applies_limit=True)
+        body, limit = self.read(shapes.NamesIn), organizations.limit_of(request.user, organization)
+        if limit is None:
+            return self.show(shapes.NamesOut, name_suggestions.suggest_names(organization, **body))
+        if not limit.since:  # a token may leave cluster or namespace open
+            organizations.check_unlimited(request.user, organization)
+        return self.show(shapes.NamesOut, name_suggestions.suggest_names_within(limit, organization, body))
 
 
 class Bindable(ApiView):
@@ -172,8 +179,9 @@ class Bindable(ApiView):
         organization = organizations.get_organization(request.user, org, applies_limit=True)
         where = [request.query_params.get(name, "") for name in ("cluster", "namespace")]
         is_wide = request.query_params.get("scope") == "cluster"
-        if limit := organizations.limit_of(request.user):
-            organizations.check_place(request.user, clusters.get_cluster_by_name(organization, where[0]).pk, where[1])
+        if limit := organizations.limit_of(request.user, organization):
+            cluster = clusters.get_cluster_by_name(organization, where[0])
+            organizations.check_place(request.user, organization, cluster.pk, where[1])
             is_wide = is_wide and not limit.namespace
         offered = (bindings.bindable_on_cluster if is_wide else bindings.bindable)(organization, *where)
         return Response(shapes.BindableOut(offered, many=True).data)
@@ -196,9 +204,9 @@ class Preflight(ApiView):
             request.user, catalog.get_package(request.user, body["package"]), body.get("version", "")
         )
         where = list(organizations.within_limit(found, request.user)[:50])
-        if limit := organizations.limit_of(request.user):
+        if limit := organizations.limit_of(request.user, organization):
             body["namespace"] = body.get("namespace") or limit.namespace
-            organizations.check_place(request.user, limit.cluster_id, body["namespace"])
+            organizations.check_place(request.user, organization, limit.cluster_id, body["namespace"])
         access.check_preview(request.user, organization, body.get("values"), version)
         if version.package.kind == PackageKind.STACK:
             operation = stack_requests.request_preflight(

@@ -2,12 +2,13 @@
 
 from __future__ import annotations
 
+from collections.abc import Mapping
 from dataclasses import dataclass
 from typing import Any
 
 from django.db.models import Q
 
-from anywhere.accounts.models import Organization
+from anywhere.accounts.models import Limit, Organization
 from anywhere.clusters import selectors as clusters
 from anywhere.clusters.models import Cluster, ClusterState
 from catalog import references
@@ -64,6 +65,18 @@ def suggest_names(
     if required:
         problem = rules.problem_with_place(*package_id, space) or document["namespace"]["reason"]
         document["namespace"] |= {"suggested": required, "reason": problem}
+    return document
+
+
+def suggest_names_within(limit: Limit, organization: Organization, typed: Mapping[str, str]) -> dict[str, Any]:
+    """Like `suggest_names`, for a member who is limited to one place: it looks at no other."""
+    place = {"cluster": str(limit.cluster_id), "namespace": limit.namespace}
+    document = suggest_names(organization, **{**typed, **place})
+    document["namespace"]["suggested"] = limit.namespace
+    if typed.get("namespace", "") not in ("", limit.namespace):
+        document["namespace"] |= {"exists": None, "reason": f"You are limited to the namespace {limit.namespace}."}
+    if document["kept"] and document["kept"]["cluster"] != limit.cluster_id:
+        document["kept"] = None
     return document
 
 

@@ -30,7 +30,7 @@ def begin(offer: Offer, rollout: Rollout) -> None:
     if service.state != ServiceState.PRESENT or _is_busy(service) or service.suspension or choice is None:
         return
     user = choice.allowed_by
-    if user is None or not selectors.may_change(user, service.organization_id):
+    if user is None or not selectors.may_change(user, service):
         _refuse(offer, PERMISSIONS_LOST)
         return
     try:
@@ -76,12 +76,7 @@ def roll_back(offer: Offer, rollout: Rollout) -> None:
     is_changed_by_customer = service.version_id != rollout.version_id or selectors.is_touched(service, offer.operation)
     revision = selectors.revision_before(service, rollout.version_id)
     user = offer.operation.requested_by if offer.operation else None
-    if (
-        is_changed_by_customer
-        or revision is None
-        or user is None
-        or not selectors.may_change(user, service.organization_id)
-    ):
+    if is_changed_by_customer or revision is None or user is None or not selectors.may_change(user, service):
         return
     try:
         with transaction.atomic():

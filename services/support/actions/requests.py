@@ -65,13 +65,16 @@ def end(request: SupportRequest, user: User) -> SupportRequest:
 
 
 def end_with_role(instance: Membership | User, signal: ModelSignal, **_: Any) -> None:
-    """End the requests of a person who is removed, demoted or disabled: they may work for the provider."""
+    """End the requests of a person who is removed, demoted, limited or disabled: they may work for the provider."""
     if isinstance(instance, User):
         if instance.is_active:
             return
         own = SupportRequest.objects.filter(created_by=instance)
     elif signal is post_delete or instance.role < Role.MEMBER:
         own = SupportRequest.objects.filter(created_by=instance.user_id, organization=instance.organization_id)
+    elif instance.place:
+        own = SupportRequest.objects.filter(created_by=instance.user_id, organization=instance.organization_id)
+        own = own.exclude(service__cluster=instance.cluster_id, service__namespace=instance.namespace)
     else:
         return
     for request in own.filter(ended_at=None).select_related("provider"):

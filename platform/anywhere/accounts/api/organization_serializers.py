@@ -9,7 +9,7 @@ from drf_spectacular.utils import extend_schema_field
 from rest_framework import serializers
 
 from anywhere.accounts.actions import SLUG
-from anywhere.accounts.api.serializers import RoleField
+from anywhere.accounts.api.serializers import LimitField, RoleField
 from anywhere.accounts.models import DIRECT, ConsoleUsers, Invitation, MailState, Membership, Organization, Role
 from anywhere.lib.api.serializers import In, Out, PartialIn
 
@@ -63,6 +63,7 @@ class MemberOut(Out):
     email = serializers.SerializerMethodField()
     name = serializers.SerializerMethodField()
     role = RoleField()
+    limit = LimitField()
     state = serializers.SerializerMethodField()
     joined_at = serializers.SerializerMethodField()
     link = serializers.SerializerMethodField()
@@ -130,6 +131,7 @@ class InvitationOut(Out):
     organization = OrganizationNameOut()
     email = serializers.EmailField()
     role = RoleField()
+    limit = LimitField()
     invited_by = serializers.SerializerMethodField()
     invited_at = serializers.DateTimeField(source="created_at")
     link_expires_at = serializers.SerializerMethodField()
@@ -154,19 +156,24 @@ class InvitationOut(Out):
         return invitations_page()
 
 
+ENVIRONMENT_HELP = "Limit the person to this environment, as `project/environment`; null for the whole organization."
+
+
 class MemberIn(In):
     """A person to invite. Administrators of the portal can pass `password` to create an account for a new person."""
 
     email = serializers.EmailField(max_length=254)
     role = RoleField()
+    environment = serializers.CharField(max_length=61, required=False, allow_null=True, help_text=ENVIRONMENT_HELP)
     name = serializers.CharField(max_length=120, required=False, allow_blank=True)
     password = serializers.CharField(max_length=500, required=False, trim_whitespace=False)
 
 
-class RoleIn(In):
-    """A new role."""
+class RoleIn(PartialIn):
+    """A new role, a new limit, or both."""
 
-    role = RoleField()
+    role = RoleField(required=False)
+    environment = serializers.CharField(max_length=61, required=False, allow_null=True, help_text=ENVIRONMENT_HELP)
 
 
 class AuditActorOut(Out):

@@ -7,7 +7,7 @@ from uuid import UUID
 from drf_spectacular.utils import extend_schema
 from rest_framework.response import Response
 
-from anywhere.accounts import access, actions, invitations, memberships
+from anywhere.accounts import access, actions, invitations, memberships, places
 from anywhere.accounts.api import organization_serializers as shapes
 from anywhere.accounts.api.serializers import OwnOrganizationOut
 from anywhere.accounts.models import Invitation, Membership, Organization
@@ -80,7 +80,9 @@ class OrganizationMembers(ApiView):
     def post(self, request: ApiRequest, org: str) -> Response:
         """Invite any address. `link` is shown only now; the invitation is also mailed if there is a mail server."""
         organization = access.get_organization(request.user, org, to="own")
-        member, link = invitations.invite(organization, request.user, **self.read(shapes.MemberIn))
+        body = self.read(shapes.MemberIn)
+        place = places.place_of(organization.pk, body.pop("environment", None))
+        member, link = invitations.invite(organization, request.user, place=place, **body)
         return self.show(shapes.MemberOut, member, status=201, link=link)
 
 
@@ -88,7 +90,11 @@ class Member(ApiView):
     """One member of an organization, or one invited person."""
 
     def _member(self, request: ApiRequest, org: str, id: UUID, to: access.To) -> Membership | Invitation:
-        organization = access.get_organization(request.user, org, to=to)
+        organization = access.get_organization(request.user, org, to=to, applies_limit=True)
+        if access.limit_of(request.user, organization):  # to see their own membership, and to leave
+            if own := members_of(organization).filter(pk=id, user=request.user).first():
+                return own
+            access.check_unlimited(request.user, organization)
         invited = invitations_of(organization).filter(pk=id).first()
         return invited or access.found(members_of(organization).filter(pk=id))
 
@@ -99,9 +105,15 @@ class Member(ApiView):
 
     @extend_schema(operation_id="members_change_role", request=shapes.RoleIn, responses=shapes.MemberOut)
     def patch(self, request: ApiRequest, org: str, id: UUID) -> Response:
-        """Change the person's direct role; a team or a sign-on provider may still give a higher one."""
+        """Change the person's direct role or their limit; a team or a sign-on provider may still give a higher role."""
         member = self._member(request, org, id, "own")
-        role = self.read(shapes.RoleIn)["role"]
+        body = self.read(shapes.RoleIn)
+        if "environment" in body:
+            wanted = request.user, body.get("role"), places.place_of(member.organization_id, body["environment"])
+            if isinstance(member, Invitation):
+                return self.show(shapes.MemberOut, invitations.change_offered_access(member, *wanted))
+            return self.show(shapes.MemberOut, memberships.change_access(member, *wanted))
+        role = body["role"]
         if isinstance(member, Invitation):
             return self.show(shapes.MemberOut, invitations.change_offered_role(member, request.user, role))
         return self.show(shapes.MemberOut, memberships.change_role(member, request.user, role))

@@ -7,8 +7,9 @@ from typing import Any
 from drf_spectacular.utils import extend_schema_field
 from rest_framework import serializers
 
+from anywhere.accounts import places
 from anywhere.accounts.access import unmet_requirements
-from anywhere.accounts.models import ApiToken, Role, User
+from anywhere.accounts.models import ApiToken, Invitation, Membership, Role, User
 from anywhere.accounts.selectors import invitations_for, last_used
 from anywhere.lib.api.clock_fields import TimeZoneField
 from anywhere.lib.api.serializers import In, Out
@@ -32,12 +33,37 @@ class RoleField(serializers.ChoiceField):
         return next(role for role in Role if role.label == word)
 
 
+class MemberLimitOut(Out):
+    """The place to which a person is limited."""
+
+    environment = serializers.SerializerMethodField()
+    cluster_id = serializers.UUIDField()
+    namespace = serializers.CharField()
+
+    def get_environment(self, row: Membership | Invitation) -> str | None:
+        """Return `project/environment`; null if no environment has this place any more. The limit still holds."""
+        return places.name_of(row.organization_id, row.place) if row.place else None
+
+
+@extend_schema_field(MemberLimitOut(allow_null=True))
+class LimitField(serializers.Field):  # type: ignore[type-arg]
+    """The limit of a membership or an invitation."""
+
+    def __init__(self) -> None:
+        super().__init__(source="*", read_only=True, allow_null=True, help_text="Null for the whole organization.")
+
+    def to_representation(self, value: Membership | Invitation) -> Any:
+        """Return the limit, or None."""
+        return MemberLimitOut(value).data if value.place else None
+
+
 class OwnOrganizationOut(Out):
     """An organization of the person, with their role."""
 
     slug = serializers.CharField(source="organization.slug")
     name = serializers.CharField(source="organization.name")
     role = RoleField()
+    limit = LimitField()
     needs = serializers.ListField(
         child=serializers.CharField(),
         required=False,

@@ -57,7 +57,8 @@ def approvals(
 @app.command("people")
 def people() -> None:
     """List the people of the organization, and who is invited."""
-    output.listing(_people(connected()), ("EMAIL", "NAME", "ROLE", "STATE"), _person_row, "There are no members.")
+    columns = ("EMAIL", "NAME", "ROLE", "STATE", "LIMITED TO")
+    output.listing(_people(connected()), columns, _person_row, "There are no members.")
 
 
 def _person_row(person: dict[str, Any]) -> tuple[str, ...]:
@@ -66,14 +67,24 @@ def _person_row(person: dict[str, Any]) -> tuple[str, ...]:
         state += ", suspended until sign-in"
     if error := person.get("mail_error"):
         state += f", not mailed: {error}"
-    return person["email"], person["name"], person["role"], state
+    return person["email"], person["name"], person["role"], state, _limit_of(person)
+
+
+def _limit_of(person: dict[str, Any]) -> str:
+    limit = person.get("limit")
+    return (limit["environment"] or f"the namespace {limit['namespace']}") if limit else ""
 
 
 @app.command("invite")
-def invite(email: str, role: Role = "member") -> None:
+def invite(
+    email: str,
+    role: Role = "member",
+    limit: Annotated[str, typer.Option(metavar="PROJECT/ENVIRONMENT", help="Limit them to this environment.")] = "",
+) -> None:
     """Invite any address, and print its one-time link; the person is a member once they accept."""
     client = connected()
-    _print_link(client.post(f"{client.org}members/", {"email": email, "role": role}))
+    body = {"email": email, "role": role} | ({"environment": limit} if limit else {})
+    _print_link(client.post(f"{client.org}members/", body))
 
 
 @app.command("renew-link")
@@ -95,6 +106,19 @@ def change_role(email: str, role: Annotated[str, typer.Argument(help="viewer, op
     changed = client.save("PATCH", _member_address(client, email), {"role": role})
     reason = "" if changed["role"] == role else f" through a team or single sign-on; without that, {role}"
     output.result(changed, f"{changed['email']} has the role {changed['role']}{reason}.")
+
+
+@app.command("limit")
+def change_limit(
+    email: str,
+    environment: Annotated[str, typer.Argument(help="PROJECT/ENVIRONMENT, or none for the whole organization.")],
+) -> None:
+    """Limit a member, or somebody who is invited, to one environment."""
+    client = connected()
+    body = {"environment": None if environment == "none" else environment}
+    changed = client.save("PATCH", _member_address(client, email), body)
+    reach = f"is limited to {_limit_of(changed)}" if changed["limit"] else "reaches the whole organization"
+    output.result(changed, f"{changed['email']} {reach}.")
 
 
 @app.command("remove")

@@ -10,7 +10,7 @@ import json
 import logging
 from collections.abc import AsyncGenerator, AsyncIterator, Callable
 from contextlib import asynccontextmanager, suppress
-from typing import ParamSpec, TypeVar
+from typing import NamedTuple, ParamSpec, TypeVar
 from uuid import UUID
 
 from asgiref.sync import sync_to_async
@@ -22,12 +22,15 @@ from rest_framework.exceptions import APIException
 from rest_framework.response import Response
 
 from anywhere.accounts import access
+from anywhere.accounts.errors import not_found
+from anywhere.accounts.models import Limit
 from anywhere.lib.api.errors import as_app_error
 from anywhere.lib.api.faults import as_response
 from anywhere.lib.api.serializers import Out
 from anywhere.lib.api.views import ApiRequest, ApiView
 from anywhere.lib.errors import AppError
 from anywhere.operations import changes
+from anywhere.operations.access import changes_within
 from anywhere.operations.api.access_watch import while_allowed
 from anywhere.operations.api.hub import hub
 from anywhere.operations.api.serializers import OperationMessageOut
@@ -139,30 +142,45 @@ def _poller() -> ChangePoller:
     return _pollers.setdefault(asyncio.get_running_loop(), ChangePoller())
 
 
-def _allowed(request: HttpRequest, slug: str) -> tuple[UUID, UUID]:
-    """Return the ids of the organization and of the user, who may see it."""
+class _Reader(NamedTuple):
+    """Whose stream it is."""
+
+    organization: UUID
+    user: UUID
+    limit: Limit | None
+
+
+def _allowed(request: HttpRequest, slug: str, before: _Reader | None = None) -> _Reader:
+    """Return who reads the stream. Refuse if they have got another limit than they had `before`."""
     user = authenticated_user(request)
-    organization = access.get_organization(user, slug, is_used=False)
+    organization = access.get_organization(user, slug, is_used=False, applies_limit=True)
     assert user is not None
-    return organization.pk, user.pk
+    reader = _Reader(organization.pk, user.pk, access.limit_of(user, organization))
+    if before and reader != before:
+        raise not_found()
+    return reader
 
 
 async def stream(request: HttpRequest, org: str) -> HttpResponse | StreamingHttpResponse:
-    """Return the stream; it ends when the client disconnects or loses access to the organization."""
+    """Return the stream; it ends when the client disconnects, loses access or gets another limit."""
     try:
-        organization, user = await in_thread(_allowed, request, org)
+        reader = await in_thread(_allowed, request, org)
     except (AppError, APIException) as exc:
         return as_response(as_app_error(exc))
     after = request.headers.get("Last-Event-ID") or request.GET.get("after") or ""
-    parts = _change_stream(organization, after)
-    return as_stream(while_allowed(parts, user, lambda: in_thread(_allowed, request, org)))
+    parts = _change_stream(reader, after)
+    return as_stream(while_allowed(parts, reader.user, lambda: in_thread(_allowed, request, org, reader)))
 
 
-async def _change_stream(organization: UUID, after: str) -> AsyncGenerator[bytes]:
+async def _for_reader(found: Changes, reader: _Reader) -> Changes:
+    return await in_thread(changes_within, found, reader.user, reader.limit) if reader.limit else found
+
+
+async def _change_stream(reader: _Reader, after: str) -> AsyncGenerator[bytes]:
     yield b"retry: 2000\n\n"
-    async with _poller().listening(organization) as listener:
-        found = await in_thread(changes.changes_after, organization, after)
-        yield _message(found)
+    async with _poller().listening(reader.organization) as listener:
+        found = await in_thread(changes.changes_after, reader.organization, after)
+        yield _message(await _for_reader(found, reader))
         until = found.until
         while True:
             try:
@@ -171,9 +189,9 @@ async def _change_stream(organization: UUID, after: str) -> AsyncGenerator[bytes
             except TimeoutError:
                 pass
             until = _poller().until or until
-            rows = listener.take()
+            found = await _for_reader(changes.summarize(until, listener.take()), reader)
             # A message with only an id fires no event, but tells the client where to resume after a disconnect.
-            yield _message(changes.summarize(until, rows)) if rows else f"id: {until}\n\n".encode()
+            yield _message(found) if found.rows or found.everything else f"id: {until}\n\n".encode()
 
 
 def _message(found: Changes) -> bytes:
@@ -223,8 +241,9 @@ class OrganizationChanges(ApiView):
     )
     def get(self, request: ApiRequest, org: str) -> Response:
         """Return what changed after `after`; `everything` is true when `after` is omitted or too old."""
-        organization = access.get_organization(request.user, org)
+        organization = access.get_organization(request.user, org, applies_limit=True)
         found = changes.changes_after(organization.pk, request.query_params.get("after", ""))
+        found = changes_within(found, request.user.pk, access.limit_of(request.user, organization))
         return Response({"id": str(found.until), **found.document()})
 
 
