@@ -1,30 +1,39 @@
-"""What needs a person: failures, then approvals, then gaps in protection."""
+"""What needs a person: failures, then approvals, then gaps in protection; and the first steps of an organization."""
 
 from __future__ import annotations
 
 from collections.abc import Iterator
+from datetime import timedelta
 from itertools import islice
 from typing import Any
 from uuid import UUID
 
-from django.db.models import Exists, OuterRef, Q, QuerySet
+from django.db.models import Exists, F, OuterRef, Q, QuerySet, Subquery, Value
+from django.db.models.functions import Concat
+from django.utils import timezone
 
 from anywhere.accounts.models import Organization
 from anywhere.alerts.models import Alert, AlertState, Channel
 from anywhere.alerts.rules.matching import Route, matches
 from anywhere.alerts.selectors import filter_of_channel
+from anywhere.clusters.models import ClusterState
+from anywhere.operations.models import State
+from catalog.rules.values import find
 from services.approvals import selectors as approvals
 from services.backups import selectors as backups
 from services.backups.models import VolumeBackup
 from services.core.models import Service, ServiceState
 from services.core.selectors import attention
 from services.core.selectors.attention import Item, item, reference
-from services.core.selectors.effective_values import is_standby
+from services.core.selectors.effective_values import is_standby, merged_values
 from services.home.models import ALERTS, BACKUPS, Dismissal
+from services.projects import selectors as projects
+from services.projects.models import Environment
 from services.protection import selectors as protection
 
 MOST = 200  # items of each sort; one more says where the rest is
 NAMED = 5  # services in the sentence about alerts
+NEW_FOR = timedelta(days=30)  # how long an organization is shown its first steps
 
 
 def failures(organization: Organization, limit: int = 50) -> list[Item]:
@@ -42,12 +51,9 @@ def failures(organization: Organization, limit: int = 50) -> list[Item]:
 def everything(organization: Organization) -> list[Item]:
     """Return the whole list, most urgent first. An item with a `key` can be dismissed."""
     home = f"/o/{organization.slug}"
-    return [
+    items = [
         *_bounded(iter(failures(organization, MOST + 1)), "failures", f"{home}/services"),
-        *_bounded(_approvals(organization), "approvals", f"{home}/activity/approvals"),
-        *_bounded(
-            _from_alerts(organization, "model.waiting", "approval", "Review", "versions"), "models", f"{home}/alerts"
-        ),
+        *waiting(organization),
         *_bounded(
             _from_alerts(organization, "backup.failing", "backups_failing", "Open backups", "backups"),
             "failing backups",
@@ -55,6 +61,42 @@ def everything(organization: Organization) -> list[Item]:
         ),
         *_bounded(_without_backups(organization), "services without backups", f"{home}/backups"),
         *_nobody_notified(organization),
+    ]
+    return _with_environments(items)
+
+
+def _with_environments(items: list[Item]) -> list[Item]:
+    """Name the environment of each item's service, since its copies have the same name."""
+    around = Environment.objects.filter(cluster=OuterRef("cluster"), namespace=OuterRef("namespace"))
+    name = Subquery(around.values(reference=Concat("project__name", Value("/"), "name")))
+    rows = Service.objects.filter(pk__in={one["service"]["id"] for one in items if "service" in one})
+    names = {str(pk): {"environment": found} for pk, found in rows.values_list("pk", name) if found}
+    return [one | names.get(str(one.get("service", {}).get("id")), {}) for one in items]
+
+
+def first_steps(organization: Organization) -> dict[str, bool] | None:
+    """Return which first steps are done; None once all are, or the organization has a cluster and is no longer new."""
+    has_cluster = organization.clusters.exclude(state__in=(ClusterState.FAILED, ClusterState.REMOVED)).exists()
+    if has_cluster and organization.created_at < timezone.now() - NEW_FOR:
+        return None
+    services = _lasting(organization)
+    done = {
+        "has_cluster": has_cluster,
+        "has_database": services.filter(package__category="databases").exists(),
+        "has_backups": services.filter(backup_schedule__enabled=True).exists(),
+        "has_app": services.filter(version__in=projects.app_versions()).exists(),
+        "has_channel": Channel.objects.filter(organization=organization, enabled=True).exists(),
+    }
+    return None if all(done.values()) else done
+
+
+def waiting(organization: Organization) -> list[Item]:
+    """Return the requests that wait for approval, then the versions of models that wait for sign-off."""
+    home = f"/o/{organization.slug}"
+    versions = _from_alerts(organization, "model.waiting", "approval", "Review", "versions")
+    return [
+        *_bounded(_approvals(organization), "approvals", f"{home}/inbox/approvals"),
+        *_bounded(versions, "models", f"{home}/services"),
     ]
 
 
@@ -85,10 +127,16 @@ def _from_alerts(organization: Organization, code: str, kind: str, label: str, t
         yield item(kind, alert.title, alert.detail, alert.started_at, label, href, service=service)
 
 
-def _installed(organization: Organization, unless_dismissed: str) -> QuerySet[Service]:
+def _lasting(organization: Organization) -> QuerySet[Service]:
+    """Return the installed services, without those of previews and of the sample, which nobody has to protect."""
+    passing = Environment.objects.filter(Q(expires_at__isnull=False) | Q(project__is_sample=True))
     rows = Service.objects.filter(organization=organization, state=ServiceState.PRESENT, applied_generation__gt=0)
+    return rows.filter(~projects.is_in(passing))
+
+
+def _installed(organization: Organization, unless_dismissed: str) -> QuerySet[Service]:
     is_dismissed = Exists(Dismissal.objects.filter(service=OuterRef("pk"), what=unless_dismissed))
-    return rows.filter(~is_dismissed).order_by("name", "pk")
+    return _lasting(organization).filter(~is_dismissed).order_by("name", "pk")
 
 
 def _without_backups(organization: Organization) -> Iterator[Item]:
@@ -96,9 +144,10 @@ def _without_backups(organization: Organization) -> Iterator[Item]:
     is_on = Q(backup_schedule__enabled=True)
     has_backup = Exists(VolumeBackup.objects.filter(repository__service=OuterRef("pk")))
     rows = _installed(organization, BACKUPS).filter(objects_seen__claims__0__isnull=False).exclude(is_on & has_backup)
+    rows = rows.annotate(is_applied=Q(operation__state=State.SUCCEEDED, applied_generation__gte=F("generation")))
     rows = rows.select_related("backup_schedule").prefetch_related("cluster", "version", "package__latest")
     for service in rows.iterator(MOST + 1):
-        if _lacks_backups(service):
+        if not (service.is_applied and _asks_for_own_schedule(service)) and _lacks_backups(service):
             is_scheduled = hasattr(service, "backup_schedule") and service.backup_schedule.enabled
             detail = (
                 "They are on, but none has been taken." if is_scheduled else "If its volumes are lost, so is its data."
@@ -109,6 +158,13 @@ def _without_backups(organization: Organization) -> Iterator[Item]:
                 f"/o/{organization.slug}/services/{service.pk}/backups", key=f"{BACKUPS}:{service.pk}",
                 service=reference(service), cluster=reference(service.cluster),
             )  # fmt: skip
+
+
+def _asks_for_own_schedule(service: Service) -> bool:
+    """Return whether its values schedule its package's own backups. Unlike `own_backups`, this takes no query."""
+    declared = protection.declared_backups(service)
+    values = merged_values(service) if "schedule" in declared else {}
+    return bool(values and find(values, declared["enabled"]) and find(values, declared["schedule"]))
 
 
 def _lacks_backups(service: Service) -> bool:
@@ -133,7 +189,7 @@ def unnotified(organization: Organization) -> list[tuple[UUID, str]]:
 
 
 def _nobody_notified(organization: Organization) -> Iterator[Item]:
-    if names := [name for _, name in unnotified(organization)]:
+    if names := list(dict.fromkeys(name for _, name in unnotified(organization))):
         listed = ", ".join(names[:NAMED]) + (f" and {len(names) - NAMED} more" if len(names) > NAMED else "")
         yield item(
             "no_channel", "Nobody is notified of failures", f"No notification channel gets the alerts of {listed}.",

@@ -18,6 +18,7 @@ export const linePaths = {
       <path d="M2.6 4.8 8 7.6l5.4-2.8M8 7.6v6.4" />
     </>
   ),
+  project: <path d="M1.8 6h4v4h-4zM10.2 1.8h4v4h-4zM10.2 10.2h4v4h-4zM5.8 8H8M10.2 3.8H8v8.4h2.2" />,
   catalogue: (
     <>
       <rect x="2.2" y="2.2" width="4.8" height="4.8" rx="1" />

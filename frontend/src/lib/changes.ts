@@ -62,6 +62,9 @@ const lists: Record<string, Kind[]> = {
   overview: ['services', 'operations', 'stacks', 'clusters', 'alerts'],
   attention: ['services', 'operations', 'stacks', 'clusters', 'alerts', 'audit'],
   services: ['services', 'stacks'],
+  projects: ['services', 'operations', 'audit'],
+  'project-offers': ['operations', 'audit'],
+  sample: ['operations', 'audit'],
   stacks: ['stacks', 'services'],
   clusters: ['clusters', 'services'],
   operations: ['operations'],
@@ -117,6 +120,9 @@ const also: Record<string, (id: string, changes: Changes) => boolean> = {
   'service/alert-rules': (_, { alerts }) => alerts.length > 0,
   'service/copies': (_, { everything, services, operations }) => everything || services.length + operations.length > 0,
   'cluster/monitoring': (_, { operations }) => operations.length > 0,
+  'environment/': (_, { everything, services, operations, audit }) =>
+    everything || services.length + operations.length + audit.length > 0,
+  'environment/previews': (_, { operations, audit }) => operations.length + audit.length > 0,
   'operation/': (id, { steps }) => steps.includes(id),
 }
 

@@ -111,8 +111,8 @@ def _by_cause(unhealthy: Sequence[Service]) -> dict[Service, list[Service]]:
     def root(service: Service) -> Service:
         return root(causes[service]) if service in causes else service
 
-    for service in unhealthy:
-        for other in bindings.bound_among(service, unhealthy):
+    for service, bound in bindings.bound_within(unhealthy).items():
+        for other in bound:
             if other.severity <= service.severity and root(other) != service:
                 causes.setdefault(service, other)
     return {one: [other for other in causes if root(other) == one] for one in unhealthy if one not in causes}

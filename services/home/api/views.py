@@ -16,11 +16,22 @@ from services.core.selectors import attention
 from services.home import actions, selectors
 
 
+class FirstStepsOut(Out):
+    """What a new organization has set up. Previews and the sample project do not count."""
+
+    has_cluster = serializers.BooleanField()
+    has_database = serializers.BooleanField()
+    has_backups = serializers.BooleanField()
+    has_app = serializers.BooleanField()
+    has_channel = serializers.BooleanField()
+
+
 class AttentionListOut(Out):
     """Failures, approvals and gaps in protection, most urgent first."""
 
     results = AttentionOut(many=True)
     has_dismissed = serializers.BooleanField()
+    first_steps = FirstStepsOut(allow_null=True, required=False, help_text="Null once all are done, or after 30 days.")
 
 
 class DismissalIn(In):
@@ -42,6 +53,7 @@ class Overview(ApiView):
             "needs_attention": selectors.failures(organization),
             "counts": attention.counts(organization),
             "open_alerts": alerts.open_counts(organization),
+            "waiting": selectors.waiting(organization),
             "recent": operations.list_operations(organization).filter(parent=None).order_by("-created_at")[:10],
         }
         return self.show(OverviewOut, overview)
@@ -59,6 +71,7 @@ class AttentionList(ApiView):
         found = {
             "results": selectors.everything(organization),
             "has_dismissed": selectors.dismissals(organization).exists(),
+            "first_steps": selectors.first_steps(organization),
         }
         return self.show(AttentionListOut, found)
 

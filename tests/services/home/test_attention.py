@@ -18,6 +18,7 @@ from services.approvals.models import HeldRequest
 from services.backups.models import BackupSchedule, VolumeBackup, VolumeRepository
 from services.core.models import Service
 from services.home import selectors
+from services.projects.models import Environment, Project
 from tests.services.protection.test_selectors import BACKED_UP, installed
 from tests.support import factories
 
@@ -97,7 +98,7 @@ def test_gaps_are_dismissed_and_brought_back_and_a_new_service_is_a_new_gap(shop
     backups, alerts = shop.items()
     assert alerts["detail"].endswith(" of cache.")
     assert [shop.dismiss(one["key"]) for one in (backups, alerts, backups)] == [204, 204, 409]
-    assert shop.client.get(shop.address).json() == {"results": [], "has_dismissed": True}
+    assert (shop.items(), shop.client.get(shop.address).json()["has_dismissed"]) == ([], True)
     shop.service("web")
     assert shop.items()[0]["detail"].endswith(" of web.")
     shop.client.delete(f"{shop.address}dismissals/")
@@ -142,3 +143,82 @@ def test_approvals_and_failing_backups_are_listed_while_they_last(shop: Shop) ->
     HeldRequest.objects.update(expires_at=now)
     Alert.objects.update(is_failing=False)
     assert shop.items() == []
+
+
+def test_previews_and_the_sample_have_no_gaps_and_their_failures_name_the_environment(shop: Shop) -> None:
+    Channel.objects.all().delete()
+    for name in ("production", "staging", "pr-1"):
+        factories.environment(shop.service("db", namespace=name, objects_seen=WITH_VOLUME), name)
+    factories.environment(shop.service("events", namespace="demo", objects_seen=WITH_VOLUME), project="demo")
+    Environment.objects.filter(name="pr-1").update(expires_at=timezone.now())
+    Project.objects.filter(name="demo").update(is_sample=True)
+    Service.objects.filter(namespace="pr-1").update(verdict="failed")
+    assert sorted((one["kind"], one.get("environment", "")) for one in shop.items()) == [
+        ("no_backups", "shop/production"), ("no_backups", "shop/staging"), ("no_channel", ""),
+        ("service_failed", "shop/pr-1"),
+    ]  # fmt: skip
+    assert shop.items()[-1]["detail"].endswith(" of db.")
+    Service.objects.filter(namespace__in=("production", "staging")).update(state="uninstalled")
+    assert shop.titles() == ["db does not work"]
+
+
+def test_the_first_steps_are_ticked_off_one_by_one_and_then_go_away(shop: Shop) -> None:
+    def left() -> list[str] | None:
+        steps = shop.client.get(shop.address).json()["first_steps"]
+        return steps and [name.removeprefix("has_") for name, is_done in steps.items() if not is_done]
+
+    Cluster.objects.update(state="failed")
+    Channel.objects.update(enabled=False)
+    assert left() == ["cluster", "database", "backups", "app", "channel"]
+    Cluster.objects.update(state="registered")
+    factories.environment(shop.service("sample", namespace="demo"))
+    Project.objects.update(is_sample=True)
+    assert left() == ["database", "backups", "app", "channel"]
+    BackupSchedule.objects.create(service=shop.service("db"), enabled=True, cron="0 3 * * *", saved_at=timezone.now())
+    assert left() == ["app", "channel"]
+    apps = factories.package(category="web")
+    apps.versions.update(definition={"build": {}, "domain": {}})
+    shop.service("web", package=apps)
+    assert left() == ["channel"]
+    Channel.objects.update(enabled=True)
+    assert left() is None
+
+
+def test_an_older_organization_is_shown_its_first_steps_only_without_a_cluster(shop: Shop) -> None:
+    shop.organization.created_at -= selectors.NEW_FOR
+    assert selectors.first_steps(shop.organization) is None
+    Cluster.objects.update(state="removed")
+    assert (selectors.first_steps(shop.organization) or {})["has_cluster"] is False
+
+
+def test_home_takes_no_more_queries_for_more_projects_and_services(shop: Shop) -> None:
+    database, app = installed("postgresql").package, installed("webapp").package
+    error = OperationFailed("Back-off.", code="x", title="It does not start").as_error()
+
+    def add_project(name: str) -> None:
+        done = factories.operation(shop.organization, "install", state="succeeded")
+        failed = factories.operation(shop.organization, "change", state="failed", error=error)
+        data = {"package": database, "namespace": name, "objects_seen": WITH_VOLUME, "generation": 1}
+        shop.service("db", verdict="failed", **data)
+        shop.service("archived", values=BACKED_UP, operation=done, **data)
+        shop.service("worker", package=app, namespace=name, operation=failed)
+        bound = {"bindings": {"database": "db-binding"}}
+        factories.environment(
+            shop.service("web", package=app, namespace=name, verdict="failed", values=bound), project=name
+        )
+
+    def queries() -> list[int]:
+        counts = []
+        for part in ("overview", "attention", "projects"):
+            with CaptureQueriesContext(connection) as captured:
+                assert shop.client.get(f"/api/v1/organizations/shop/{part}/").status_code == 200
+            counts.append(len(captured))
+        return counts
+
+    add_project("first")
+    queries()  # the session's own queries
+    few = queries()
+    for name in ("second", "third", "fourth"):
+        add_project(name)
+    assert queries() == few
+    assert sorted(shop.titles()) == sorted(["db does not work", "worker: change failed", "db has no backups"] * 4)

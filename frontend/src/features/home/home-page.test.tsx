@@ -1,7 +1,8 @@
 import { screen, waitFor, within } from '@testing-library/react'
-import { expect, test } from 'vitest'
+import { beforeEach, expect, test } from 'vitest'
 import { sharedTexts } from '../../lib/texts'
 import { violations } from '../../test/axe'
+import { shop } from '../../test/project'
 import { renderAt } from '../../test/render'
 import { answer, listOf, problem, session } from '../../test/server'
 import { homeTexts } from './rules/texts'
@@ -17,15 +18,6 @@ const attention = {
   operation: 'o1',
   action: { label: 'Choose a fix', href: '/o/tern/operations/o1' },
 }
-const cluster = (name: string, of: object, more = {}) => ({
-  id: name,
-  name,
-  is_practice: false,
-  state: 'registered',
-  reachable: true,
-  counts: of,
-  ...more,
-})
 const kafka = { name: 'kafka', title: 'Kafka', icon_url: '', counts: { healthy: 1, failed: 1 } }
 const clicks = {
   id: 's1',
@@ -35,26 +27,21 @@ const clicks = {
   cluster: { name: 'prod-eu' },
   health: { verdict: 'failed', reason: 'Its pods do not start.' },
 }
-function totals(clusters: object[], packages: object[]) {
-  answer('get', 'organizations/tern/services/totals/', { clusters, packages, namespaces: [], labels: [] })
-  answer('get', 'organizations/tern/services/summaries/', listOf(packages.length > 0 ? [clicks] : []))
-}
+const noSteps = { has_cluster: true, has_database: false, has_backups: false, has_app: false, has_channel: false }
 
-test('the title shows what needs attention, each line its fix, then the services and counts by cluster', async () => {
+beforeEach(() => {
+  localStorage.clear()
+  answer('get', 'organizations/tern/services/summaries/', listOf([clicks]))
+})
+
+test('the title shows what needs attention, each line its fix, and without projects the services', async () => {
   answer('get', 'organizations/tern/overview/', { needs_attention: [attention], counts, recent: [] })
   answer('get', 'organizations/tern/attention/', { results: [{ ...attention, affected: [{ id: 's2', name: 'web' }] }] })
-  totals([cluster('prod-us', {}, { reachable: false }), cluster('prod-eu', { healthy: 1, failed: 1 })], [kafka])
   renderAt('/o/tern')
   expect(await screen.findByRole('heading', { name: homeTexts.toDo(1) })).toBeInTheDocument()
   expect(screen.getByRole('link', { name: 'Choose a fix' })).toHaveAttribute('href', '/o/tern/operations/o1')
   expect(screen.getByText(homeTexts.affected(['web']))).toBeInTheDocument()
-  const lines = within(await screen.findByRole('region', { name: 'By cluster' })).getAllByRole('listitem')
-  expect(lines.map((line) => line.textContent)).toEqual(['prod-eu 12 services', 'prod-usis unreachable0 services'])
-  expect(within(lines[0] as HTMLElement).getByRole('link', { name: /Failed/ })).toHaveAttribute(
-    'href',
-    '/o/tern/services?cluster=prod-eu&verdict=failed',
-  )
-  const services = within(screen.getByRole('region', { name: 'Services' }))
+  const services = within(await screen.findByRole('region', { name: 'Services' }))
   expect(services.getByRole('link', { name: 'clicks' })).toHaveAttribute('href', '/o/tern/services/s1')
   expect(document.title).toBe('Home · Anywhere')
   expect(await violations()).toEqual([])
@@ -65,7 +52,6 @@ test('a gap is dismissed, and brought back', async () => {
   answer('get', 'organizations/tern/attention/', { results: [gap], has_dismissed: false })
   const dismissed = answer('post', 'organizations/tern/attention/dismissals/', null, 204)
   const restored = answer('delete', 'organizations/tern/attention/dismissals/', null, 204)
-  totals([cluster('prod-eu', { healthy: 1 })], [kafka])
   const { user } = renderAt('/o/tern')
   const button = await screen.findByRole('button', { name: 'Dismiss: zebra has no backups' })
   answer('get', 'organizations/tern/attention/', { results: [], has_dismissed: true })
@@ -76,16 +62,33 @@ test('a gap is dismissed, and brought back', async () => {
   await waitFor(() => expect(restored).toHaveLength(1))
 })
 
-test('it stays short with many clusters', async () => {
-  answer('get', 'organizations/tern/overview/', { needs_attention: [], counts, recent: [] })
-  totals(
-    Array.from({ length: 40 }, (_, i) => cluster(`c${i}`, { healthy: 1 })),
-    [kafka],
-  )
+test('each project has a card in place of the services, and an item names its environment', async () => {
+  answer('get', 'organizations/tern/overview/', { needs_attention: [attention], counts, recent: [] })
+  answer('get', 'organizations/tern/attention/', { results: [{ ...attention, environment: 'shop/staging' }] })
+  const others = Array.from({ length: 40 }, (_, i) => ({ ...shop, id: `p${i}x`, name: `other-${i}`, app: null }))
+  answer('get', 'organizations/tern/projects/', listOf([shop, ...others]))
   renderAt('/o/tern')
-  const card = await screen.findByRole('region', { name: 'By cluster' })
-  expect(within(card).getAllByRole('listitem')).toHaveLength(6)
-  expect(card).toHaveTextContent('34 more')
+  const projects = within(await screen.findByRole('region', { name: 'Projects' }))
+  expect(projects.getAllByRole('listitem')).toHaveLength(12)
+  expect(projects.getByRole('link', { name: 'All projects (41)' })).toBeInTheDocument()
+  expect(projects.getAllByRole('listitem')[0]).toHaveTextContent(/Healthy.*shop\.example.*Deployed abc1234/)
+  expect(screen.getByRole('region', { name: 'Needs attention' })).toHaveTextContent('in shop/staging')
+  expect(screen.queryByRole('region', { name: 'Services' })).not.toBeInTheDocument()
+  expect(await violations()).toEqual([])
+})
+
+test('the first steps link to what is left, and can be hidden', async () => {
+  answer('get', 'organizations/tern/attention/', { results: [], first_steps: { ...noSteps, has_database: true } })
+  const { user } = renderAt('/o/tern')
+  const steps = await screen.findByRole('region', { name: 'First steps' })
+  expect(steps).toHaveTextContent(homeTexts.stepsDone(2, 5))
+  expect(
+    within(steps)
+      .getAllByRole('link')
+      .map((one) => one.getAttribute('href')),
+  ).toEqual(['/o/tern/backups', '/o/tern/catalogue/webapp/install?source=git', '/o/tern/settings/channels?add=true'])
+  await user.click(screen.getByRole('button', { name: 'Hide the first steps' }))
+  expect(steps).not.toBeInTheDocument()
 })
 
 test('the empty state asks for a first cluster and creates a practice cluster in one click', async () => {
@@ -132,7 +135,6 @@ test('a portal without practice clusters offers none', async () => {
 
 test('a failed first connection shows the cause and the fix beside the setup options', async () => {
   answer('get', 'catalog/packages/', { ...listOf([]), facets: { categories: [], badges: [] }, did_you_mean: null })
-  totals([cluster('lab', {}, { state: 'failed', reachable: null })], [])
   answer('get', 'organizations/tern/overview/', {
     counts: { ...counts, healthy: 0, failed: 0 },
     recent: [],
@@ -161,7 +163,6 @@ test('a viewer sees what is there and no button to install', async () => {
     user: { ...session.user, organizations: [{ slug: 'tern', name: 'Tern', role: 'viewer' }] },
   })
   answer('get', 'organizations/tern/overview/', { needs_attention: [], counts, recent: [] })
-  totals([cluster('prod-eu', { healthy: 1 })], [kafka])
   renderAt('/o/tern')
   expect(await screen.findByRole('heading', { name: homeTexts.nothingToDo })).toBeInTheDocument()
   expect(screen.queryByRole('link', { name: 'Install a service' })).not.toBeInTheDocument()
@@ -174,7 +175,6 @@ test('an error says what happened and offers to retry', async () => {
     problem('portal.database_down', 'The portal cannot read its database', 'Your services keep running.'),
     503,
   )
-  totals([cluster('prod-eu', { healthy: 1 })], [kafka])
   const { user } = renderAt('/o/tern')
   expect(
     await screen.findByRole('heading', { level: 1, name: 'The portal cannot read its database' }),

@@ -1,75 +1,56 @@
-/** Home: what needs a person, the services, clusters, operations; short at any scale. */
-import { useInfiniteQuery, useQuery } from '@tanstack/react-query'
+/** Home: one sentence of state, what needs a person, the projects, and the first steps; short at any scale. */
+import { useQuery } from '@tanstack/react-query'
 import { Link } from '@tanstack/react-router'
 import type { ReactElement } from 'react'
-import type { Attention, Overview, ServiceSummary, ServiceTotals } from '../../api/types'
+import type { Output } from '../../api/client'
+import type { Overview, Project } from '../../api/types'
 import { ButtonLink } from '../../components/button'
 import { Icon } from '../../components/icon'
-import { OperationLine } from '../../components/operation-line'
 import { PageHead } from '../../components/page'
-import { ServiceHealthTable } from '../../components/service-health-table'
 import { QueryView, Skeleton, SkeletonCard } from '../../components/states'
 import { Verdict, verdictLabels, verdictOrder } from '../../components/verdict'
-import { count } from '../../lib/format'
-import { unhealthyFirst } from '../../lib/service-totals'
-import { servicesQuery, totalsQuery } from '../../lib/services'
+import { projectsQuery } from '../../lib/projects'
+import { servicesCount } from '../../lib/service-totals'
 import { useMayChange, useOrg } from '../../lib/session'
+import { Offers, ProjectCards } from '../projects'
 import { attentionQuery } from './api/attention'
 import { overviewQuery } from './api/overview'
 import { AttentionCard } from './components/attention-card'
+import { Checklist } from './components/checklist'
 import { FirstSteps } from './components/first-steps'
-import { TotalsCard, type TotalsLine } from './components/totals-card'
-import { clusterNote, isNew } from './rules/first'
+import { ServicesCard } from './components/services-card'
 import { homeTitle } from './rules/title'
 
-/** The number of operations shown; the rest are on their own page. */
-const recent = 6
-const mostServices = 8
+const MOST_PROJECTS = 12
+const MOST_OFFERS = 3
 
-function HomeSkeleton(): ReactElement {
-  return (
-    <div className="stack">
-      <Skeleton width="16rem" height="1.6rem" />
-      <SkeletonCard lines={3} />
-      <div className="cols">
-        <SkeletonCard lines={4} />
-        <SkeletonCard lines={4} />
-      </div>
-      <SkeletonCard lines={5} />
+const skeleton = (
+  <div className="stack">
+    <Skeleton width="16rem" height="1.6rem" />
+    <SkeletonCard lines={3} />
+    <div className="cols">
+      <SkeletonCard lines={4} />
+      <SkeletonCard lines={4} />
     </div>
-  )
-}
+  </div>
+)
 
 export function HomePage(): ReactElement {
   const org = useOrg()
   const overview = useQuery(overviewQuery(org))
   const attention = useQuery(attentionQuery(org))
-  const totals = useQuery(totalsQuery(org))
-  const services = useInfiniteQuery(servicesQuery(org))
+  const projects = useQuery(projectsQuery(org))
   // Wait for all queries before rendering, to avoid layout shift.
   return (
-    <QueryView page query={overview} what="the overview" skeleton={<HomeSkeleton />}>
+    <QueryView page query={overview} what="the overview" skeleton={skeleton}>
       {(seen) => (
-        <QueryView page query={totals} what="your services" skeleton={<HomeSkeleton />}>
-          {(counted) =>
-            isNew(counted) ? (
+        <QueryView page query={attention} what="what needs attention" skeleton={skeleton}>
+          {(needs) =>
+            needs.first_steps?.has_cluster === false && servicesCount(seen) === 0 ? (
               <FirstSteps org={org} problems={seen.needs_attention} />
             ) : (
-              <QueryView page query={services} what="your services" skeleton={<HomeSkeleton />}>
-                {({ pages }) => (
-                  <QueryView page query={attention} what="what needs attention" skeleton={<HomeSkeleton />}>
-                    {({ results, has_dismissed }) => (
-                      <Ready
-                        org={org}
-                        overview={seen}
-                        items={results}
-                        hasDismissed={has_dismissed}
-                        totals={counted}
-                        services={pages[0]?.results.slice(0, mostServices) ?? []}
-                      />
-                    )}
-                  </QueryView>
-                )}
+              <QueryView page query={projects} what="your projects" skeleton={skeleton}>
+                {(own) => <Ready org={org} overview={seen} needs={needs} projects={own} />}
               </QueryView>
             )
           }
@@ -82,29 +63,16 @@ export function HomePage(): ReactElement {
 function Ready({
   org,
   overview,
-  items,
-  hasDismissed,
-  totals,
-  services,
+  needs,
+  projects,
 }: {
   org: string
   overview: Overview
-  items: Attention[]
-  hasDismissed: boolean
-  totals: ServiceTotals
-  services: ServiceSummary[]
+  needs: Output<'get', '/organizations/{org}/attention/'>
+  projects: Project[]
 }): ReactElement {
   const mayChange = useMayChange()
-  const title = homeTitle({ needs_attention: items, counts: overview.counts })
-  const clusters = unhealthyFirst(totals.clusters).map(
-    (each): TotalsLine => ({
-      ...each,
-      title: each.name,
-      search: { cluster: each.name },
-      icon: <Icon name="cluster" />,
-      note: clusterNote(each),
-    }),
-  )
+  const title = homeTitle({ needs_attention: needs.results, counts: overview.counts })
   return (
     <>
       <PageHead
@@ -133,57 +101,25 @@ function Ready({
             ))}
         </div>
       </PageHead>
-      <AttentionCard org={org} items={items} hasDismissed={hasDismissed} />
-      <section className="card" aria-labelledby="services-head">
-        <header>
-          <h2 id="services-head">Services</h2>
-          <span className="faint small">most severe first</span>
-          <Link className="end small" to="/o/$org/services" params={{ org }}>
-            All services
-          </Link>
-        </header>
-        {services.length > 0 ? (
-          <ServiceHealthTable org={org} services={services} last="cluster" />
-        ) : (
-          <p className="pad dim">
-            Nothing is installed yet.{' '}
-            <Link to="/o/$org/catalogue" params={{ org }}>
-              Choose something from the catalogue
+      <AttentionCard org={org} items={needs.results} hasDismissed={needs.has_dismissed} />
+      {projects.length > 0 && (
+        <section aria-labelledby="projects-head">
+          <div className="sec-head">
+            <h2 id="projects-head">Projects</h2>
+            <Link className="end small" to="/o/$org/projects" params={{ org }}>
+              All projects{projects.length > MOST_PROJECTS && ` (${projects.length})`}
             </Link>
-            .
-          </p>
-        )}
-      </section>
-      <div className="cols" style={{ '--min': '19rem' }}>
-        <TotalsCard
-          org={org}
-          title="By cluster"
-          lines={clusters}
-          all={
-            <Link to="/o/$org/clusters" params={{ org }}>
-              All clusters
-            </Link>
-          }
-        />
-        <section className="card" aria-labelledby="recent-head">
-          <header>
-            <h2 id="recent-head">Recent operations</h2>
-            <Link className="end small" to="/o/$org/activity/operations" params={{ org }}>
-              All operations
-            </Link>
-          </header>
-          <div className="pad">
-            {overview.recent.length === 0 && (
-              <p className="dim">Installs, changes and checks are listed here with who requested them.</p>
-            )}
-            <ol className="time" aria-label={count(Math.min(recent, overview.recent.length), 'operation')}>
-              {overview.recent.slice(0, recent).map((operation) => (
-                <OperationLine key={operation.id} org={org} operation={operation} />
-              ))}
-            </ol>
           </div>
+          <ProjectCards org={org} projects={projects.slice(0, MOST_PROJECTS)} />
         </section>
-      </div>
+      )}
+      {mayChange && needs.first_steps && <Checklist org={org} done={needs.first_steps} />}
+      {projects.length === 0 && servicesCount(overview) > 0 && (
+        <>
+          <ServicesCard org={org} />
+          <Offers org={org} most={MOST_OFFERS} />
+        </>
+      )}
     </>
   )
 }

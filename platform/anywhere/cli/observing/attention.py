@@ -25,6 +25,7 @@ def list_items() -> None:
     for item in found["results"]:
         affected = ", ".join(one["name"] for one in item.get("affected") or ())
         place = f" (on {item['cluster']['name']})" if item.get("service") and item.get("cluster") else ""
+        place = f" (in {item['environment']})" if item.get("environment") else place
         lines = (item["detail"], affected and f"Also affected: {affected}", item.get("key") and f"Key: {item['key']}")
         text.append(f"{item['title']}{place}\n", "bold").append("".join(f"  {line}\n" for line in lines if line))
     text.rstrip()

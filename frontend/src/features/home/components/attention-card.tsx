@@ -26,6 +26,7 @@ function Line({ item, onDismiss }: { item: Attention; onDismiss?: (key: string) 
   const place = [item.service?.name, item.cluster && `on ${item.cluster.name}`]
     .filter((part) => part && !item.title.includes(part.replace(/^on /, '')))
     .join(' ')
+  const where = [item.environment && `in ${item.environment}`, place].filter(Boolean).join(' ')
   return (
     <div className="act">
       <VerdictIcon verdict={verdict} label={item.kind === 'approval' ? 'Waiting' : verdictLabels[verdict]} />
@@ -36,7 +37,7 @@ function Line({ item, onDismiss }: { item: Attention; onDismiss?: (key: string) 
           </a>
         </b>{' '}
         <span className="faint small">
-          {place && `· ${place} `}
+          {where && `· ${where} `}
           {item.since && (
             <>
               · <Since at={item.since} />

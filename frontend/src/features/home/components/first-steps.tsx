@@ -1,4 +1,5 @@
 /** The empty state of Home: two ways to start, and the error of a failed first attempt. */
+
 import { useQuery } from '@tanstack/react-query'
 import { Link, useNavigate } from '@tanstack/react-router'
 import type { ReactElement } from 'react'
@@ -11,6 +12,7 @@ import { Tile } from '../../../components/tile'
 import { referenceOf } from '../../../lib/packages'
 import { useMayChange, useSession } from '../../../lib/session'
 import { useStartPractice } from '../../../lib/start-practice'
+import { SampleButton } from '../../sample'
 import { popularQuery } from '../api/popular'
 import { homeTexts } from '../rules/texts'
 import { AttentionCard } from './attention-card'
@@ -75,12 +77,13 @@ export function FirstSteps({ org, problems }: { org: string; problems: Attention
               </p>
             </div>
             <ol>
-              <li>Install PostgreSQL or Kafka in three clicks.</li>
+              <li>See a sample project: an app, its database with backups, Kafka and a model.</li>
               <li>Simulate failures and see how they are reported.</li>
               <li>Install the same on a real cluster later.</li>
             </ol>
             <div className="row">
-              <Button busy={practice.isPending} disabled={!mayChange} onClick={start}>
+              <SampleButton org={org} />
+              <Button variant="quiet" busy={practice.isPending} disabled={!mayChange} onClick={start}>
                 Create a practice cluster
               </Button>
               <span className="faint small">Services there are simulated: they have no real data.</span>

@@ -10,5 +10,6 @@ export const homeTexts = {
   someHealthy: (healthy: number, all: number) =>
     `${healthy} of ${count(all, 'service')} ${pluralize(all === 1 ? 1 : healthy, 'is', 'are')} healthy.`,
   urgentFirst: 'The most urgent comes first.',
+  stepsDone: (done: number, all: number) => `${done} of ${all} done`,
   firstCluster: 'Where should your services run?',
 }

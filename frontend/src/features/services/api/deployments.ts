@@ -53,9 +53,5 @@ export function useSetDeployOnPush(id: string) {
   })
 }
 
-export const useWebhookSecret = (id: string) =>
-  useMutation({
-    mutationFn: (renew: boolean) =>
-      api.post('/services/{id}/deploy-on-push/secret/', { path: { id }, body: { renew } }),
-    gcTime: 0,
-  })
+export const revealWebhookSecret = (id: string, renew: boolean) =>
+  api.post('/services/{id}/deploy-on-push/secret/', { path: { id }, body: { renew } })

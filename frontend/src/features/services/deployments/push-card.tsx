@@ -1,48 +1,13 @@
 /** Whether a push to the repository deploys the service. */
 import { useQuery } from '@tanstack/react-query'
-import { type ReactElement, useState } from 'react'
-import { Button } from '../../../components/button'
+import type { ReactElement } from 'react'
 import { CodeBlock } from '../../../components/code-block'
-import { Dialog, FormFooter } from '../../../components/dialog'
 import { ProblemPanel } from '../../../components/problem-panel'
 import { QueryView, Skeleton } from '../../../components/states'
 import { TimeAgo } from '../../../components/time'
+import { WebhookSecret } from '../../../components/webhook-secret'
 import { useMayChange } from '../../../lib/session'
-import { deployOnPushQuery, useSetDeployOnPush, useWebhookSecret } from '../api/deployments'
-
-function WebhookSecret({ service }: { service: string }): ReactElement {
-  const secret = useWebhookSecret(service)
-  const [isRenewing, setRenewing] = useState(false)
-  const close = () => setRenewing(false)
-  return (
-    <>
-      <div className="row">
-        <Button small busy={secret.isPending} onClick={() => (secret.data ? secret.reset() : secret.mutate(false))}>
-          {secret.data ? 'Hide the secret' : 'Show the secret'}
-        </Button>
-        <Button small onClick={() => setRenewing(true)}>
-          Replace the secret
-        </Button>
-      </div>
-      {secret.data && <CodeBlock text={secret.data.secret} label="the webhook secret" />}
-      {secret.error ? <ProblemPanel problem={secret.error} alert /> : null}
-      <Dialog title="Replace the webhook secret" opened={isRenewing} onClose={close}>
-        <form
-          className="stack"
-          onSubmit={(event) => {
-            event.preventDefault()
-            secret.mutate(true, { onSettled: close })
-          }}
-        >
-          <p>The webhook is refused until your git host has the new secret.</p>
-          <FormFooter busy={secret.isPending} onCancel={close}>
-            Replace
-          </FormFooter>
-        </form>
-      </Dialog>
-    </>
-  )
-}
+import { deployOnPushQuery, revealWebhookSecret, useSetDeployOnPush } from '../api/deployments'
 
 export function PushCard({ service }: { service: string }): ReactElement {
   const query = useQuery(deployOnPushQuery(service))
@@ -85,7 +50,7 @@ export function PushCard({ service }: { service: string }): ReactElement {
                 <>
                   <p className="small dim">In the repository, add a webhook for pushes with this URL and the secret.</p>
                   <CodeBlock text={push.webhook_url} label="the webhook URL" />
-                  {mayChange && <WebhookSecret service={service} />}
+                  {mayChange && <WebhookSecret reveal={(renew) => revealWebhookSecret(service, renew)} />}
                 </>
               )}
             </>

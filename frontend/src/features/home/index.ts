@@ -1,0 +1,2 @@
+/** What other features use of Home. */
+export { overviewQuery } from './api/overview'
