@@ -2,116 +2,151 @@
 
 from __future__ import annotations
 
+import re
 from copy import copy
 from importlib import import_module
-from typing import Annotated
+from typing import Annotated, Any
 
 import typer
 from typer.core import TyperGroup
+from typer.models import CommandInfo
 
 from anywhere import __version__
-from anywhere.cli.lib import output
+from anywhere.cli.lib import environment_options, output
 
 # A function or a group in this package, and its line in the list of commands. A command of a group follows that group.
-COMMANDS = {
-    "up": ("portal.up.up", "Run Anywhere on this machine until Ctrl-C."),
-    "login": ("people.auth.login", "Sign in through a browser on this or any other machine."),
-    "logout": ("people.auth.logout", "Revoke the token and remove it from this machine."),
-    "account": ("people.auth.account", "Show or change your name and time zone."),
-    "api": ("api.api", "Send a request to the REST API and print the response."),
-    "audit": ("people.audit.audit", "Show the audit trail of the organization, newest first."),
-    "install": ("services.install.install", "Install a package or a stack on a cluster."),
-    "deploy": ("apps.deploy.deploy", "Deploy an app from a folder, a git repository or an image."),
-    "env": ("apps.env.app", "List, set and remove the variables of an app or a job."),
-    "run": ("connecting.console.run", "Run a command in a new pod of an app."),
-    "rollback": ("services.services.rollback", "Undo the last deployment or change."),
-    "apply": ("services.sets.apply", "Make services, apps and stacks match YAML files."),
-    "diff": ("services.sets.diff", "Show what apply would do."),
-    "deployments": ("apps.deployments.app", "See the builds of an app, roll back, and deploy on push."),
-    "logs": ("observing.logs.logs", "Print the logs of all containers of a service."),
-    "connect": ("connecting.connect.connect", "Show how to connect to a service, or forward a local port to it."),
-    "console": ("connecting.console.console", "Open a console of a service, such as psql, or a shell."),
-    "open": ("connecting.pages.open_page", "Open a service's web page once it responds, and print its URL."),
-    "metrics": ("observing.metrics.metrics", "Show a service's usage, now or over time."),
-    "publish": ("catalog.publish.publish", "Publish a chart and print the findings by file and line."),
-    "status": ("portal.status.status", "Show the state of the portal itself, for its administrators."),
-    "report": ("observing.reports.report", "Show running queries, locks, consumer lag or a slow log."),
-    "timeline": ("observing.timeline.timeline", "Show what happened to a service, oldest first."),
-    "usage": ("services.usage.usage", "Show the usage of a month and what it costs."),
-    "projects": ("projects.projects.app", "Group the services that belong together."),
-    "environments": ("projects.environments.app", "Copy, promote and remove the environments of a project."),
-    "previews": ("projects.previews.app", "Give each pull request a copy of an environment."),
-    "clusters": ("clusters.clusters.app", "Connect and show clusters."),
-    "shares": ("clusters.shares.app", "Offer namespaces of a cluster to other organizations, with quotas."),
-    "approvals": ("people.approvals.app", "Require a second person on a cluster, and approve requests."),
-    "catalog": ("catalog.catalog.app", "Find packages, and maintain your own."),
-    "repositories": ("catalog.repositories.app", "Import packages from Helm repositories and OCI registries."),
-    "providers": ("catalog.providers.app", "See and create the providers that your organizations publish for."),
-    "rollouts": ("catalog.rollouts.app", "Offer a version to a growing share of the services."),
-    "prices": ("services.usage.prices_app", "See and set what the plans of packages cost."),
-    "services": ("services.services.app", "Manage services."),
-    "services connect": ("connecting.connect.connect", ""),
-    "services public": ("connecting.public.public", ""),
-    "users": ("data.users.app", "Create the users inside a service, and rotate their passwords."),
-    "databases": ("data.users.databases_app", "List, create and delete the databases inside a service."),
-    "standbys": ("data.standbys.app", "Keep a standby of a database on another cluster, and promote it."),
-    "import": ("data.imports.app", "Bring in a database that runs elsewhere, or its dump file."),
-    "services move": ("data.move.move", ""),
-    "copies": ("services.copies.app", "Run a service without volumes on several clusters."),
-    "policies": ("services.policies.app", "Let the portal act on services by itself."),
-    "healing": ("services.healing.app", "Find and repair what was changed by hand or is stuck."),
-    "runs": ("apps.runs.app", "Run a job or an app's cron entry now, and read the run history."),
-    "models": ("apps.model_versions.app", "Approve and promote the versions of a model, and see their drift."),
-    "backups": ("data.backups.app", "Back services up, verify the backups and restore them."),
-    "backups storage": ("data.backup_storage.app", "Where the organization's backups go."),
-    "stacks": ("services.stacks.app", "Manage stacks: several services installed as one."),
-    "volumes": ("data.volumes.app", "Manage volumes that were kept when their service was uninstalled."),
-    "attention": ("observing.attention.app", "List what needs a person: failures, approvals, gaps in protection."),
-    "alerts": ("observing.alerts.app", "List the open alerts; acknowledge and mute them."),
-    "alerts channels": (
-        "observing.channels.app",
-        "",
-    ),
-    "support": ("services.support.app", "Ask the provider of a package for support with a service."),
-    "authentication": ("people.sign_on.app", "Set up single sign-on, and require it or a second factor."),
-    "tokens": ("people.tokens.app", "List, create and revoke your API tokens."),
-    "service-accounts": (
-        "people.service_accounts.app",
-        "Give programs and CI jobs their own, limited access. For owners.",
-    ),
-    "releases": ("clusters.helm_releases.app", "Adopt what Helm has installed on a cluster."),
-    "operations": ("observing.operations.app", "List, watch and cancel operations."),
-    "organizations": (
-        "people.organizations.app",
-        "See your organizations and their people, invite, accept an invitation.",
-    ),
-    "teams": ("people.teams.app", "Give a role to a group of members."),
-    "reset-password": ("people.links.reset_password", "Choose a new password with a reset link."),
-    "organizations join": ("people.links.join", ""),
-    "admin": ("portal.administration.app", "Administer the portal."),
-    "admin people": ("portal.administration.people_app", "Manage the accounts of all people."),
-    "admin organizations": ("portal.administration.organizations_app", "Manage all organizations."),
-    "admin mail": ("portal.mail.app", "Set the server that mails invitations, password resets and alerts."),
-    "admin audit": ("people.audit.portal_audit", ""),
+SECTIONS = {
+    "Every day": {
+        "status": ("projects.status.status", "Show the services, health, URLs and previews of a project."),
+        "deploy": ("apps.deploy.deploy", "Deploy an app from a folder, a git repository or an image."),
+        "logs": ("observing.logs.logs", "Print the logs of all containers of a service."),
+        "env": ("apps.env.app", "List, set and remove the variables of an app or a job."),
+        "run": ("connecting.console.run", "Run a command in a new pod of an app."),
+        "console": ("connecting.console.console", "Open a console of a service, such as psql, or a shell."),
+        "connect": ("connecting.connect.connect", "Show how to connect to a service, or forward a local port to it."),
+        "open": ("connecting.pages.open_page", "Open a service's web page once it responds, and print its URL."),
+        "rollback": ("services.services.rollback", "Undo the last deployment or change."),
+        "install": ("services.install.install", "Install a package or a stack."),
+        "uninstall": ("services.services.uninstall", "Uninstall a service or a stack; its data is kept."),
+    },
+    "Projects": {
+        "projects": ("projects.projects.app", "Group the services that belong together."),
+        "environments": ("projects.environments.app", "Copy, promote and remove the environments of a project."),
+        "previews": ("projects.previews.app", "Give each pull request a copy of an environment."),
+        "link": ("projects.linking.link", "Let the commands in this folder act on one environment."),
+        "unlink": ("projects.linking.unlink", "End this folder's link."),
+        "apply": ("services.sets.apply", "Make services, apps and stacks match YAML files."),
+        "diff": ("services.sets.diff", "Show what apply would do."),
+    },
+    "Services and apps": {
+        "services": ("services.services.app", "List, change, scale, restart, suspend and move services."),
+        "services connect": ("connecting.connect.connect", ""),
+        "services public": ("connecting.public.public", ""),
+        "services move": ("data.move.move", ""),
+        "stacks": ("services.stacks.app", "Manage stacks: several services installed as one."),
+        "deployments": ("apps.deployments.app", "See the builds of an app, roll back, and deploy on push."),
+        "runs": ("apps.runs.app", "Run a job or an app's cron entry now, and read the run history."),
+        "models": ("apps.model_versions.app", "Approve and promote the versions of a model, and see their drift."),
+        "copies": ("services.copies.app", "Run a service without volumes on several clusters."),
+        "policies": ("services.policies.app", "Let the portal act on services by itself."),
+        "healing": ("services.healing.app", "Find and repair what was changed by hand or is stuck."),
+        "support": ("services.support.app", "Ask the provider of a package for support with a service."),
+    },
+    "Data": {
+        "backups": ("data.backups.app", "Back services up, verify the backups and restore them."),
+        "backups storage": ("data.backup_storage.app", "Where the organization's backups go."),
+        "users": ("data.users.app", "Create the users inside a service, and rotate their passwords."),
+        "databases": ("data.users.databases_app", "List, create and delete the databases inside a service."),
+        "standbys": ("data.standbys.app", "Keep a standby of a database on another cluster, and promote it."),
+        "import": ("data.imports.app", "Bring in a database that runs elsewhere, or its dump file."),
+        "volumes": ("data.volumes.app", "Manage volumes that were kept when their service was uninstalled."),
+    },
+    "Health and history": {
+        "attention": ("observing.attention.app", "List what needs a person: failures, approvals, gaps in protection."),
+        "alerts": ("observing.alerts.app", "List the open alerts; acknowledge and mute them."),
+        "alerts channels": ("observing.channels.app", ""),
+        "metrics": ("observing.metrics.metrics", "Show a service's usage, now or over time."),
+        "report": ("observing.reports.report", "Show running queries, locks, consumer lag or a slow log."),
+        "timeline": ("observing.timeline.timeline", "Show what happened to a service, oldest first."),
+        "operations": ("observing.operations.app", "List, watch and cancel operations."),
+        "audit": ("people.audit.audit", "Show the audit trail of the organization, newest first."),
+        "usage": ("services.usage.usage", "Show the usage of a month and what it costs."),
+    },
+    "Clusters": {
+        "clusters": ("clusters.clusters.app", "Connect and show clusters."),
+        "releases": ("clusters.helm_releases.app", "Adopt what Helm has installed on a cluster."),
+        "shares": ("clusters.shares.app", "Offer namespaces of a cluster to other organizations, with quotas."),
+        "approvals": ("people.approvals.app", "Require a second person on a cluster, and approve requests."),
+    },
+    "Catalogue and publishing": {
+        "catalog": ("catalog.catalog.app", "Find packages, and maintain your own."),
+        "repositories": ("catalog.repositories.app", "Import packages from Helm repositories and OCI registries."),
+        "publish": ("catalog.publish.publish", "Publish a chart and print the findings by file and line."),
+        "providers": ("catalog.providers.app", "See and create the providers that your organizations publish for."),
+        "rollouts": ("catalog.rollouts.app", "Offer a version to a growing share of the services."),
+        "prices": ("services.usage.prices_app", "See and set what the plans of packages cost."),
+    },
+    "Account and organization": {
+        "login": ("people.auth.login", "Sign in through a browser on this or any other machine."),
+        "logout": ("people.auth.logout", "Revoke the token and remove it from this machine."),
+        "account": ("people.auth.account", "Show or change your name and time zone."),
+        "reset-password": ("people.links.reset_password", "Choose a new password with a reset link."),
+        "tokens": ("people.tokens.app", "List, create and revoke your API tokens."),
+        "organizations": (
+            "people.organizations.app",
+            "See your organizations and their people, invite, accept an invitation.",
+        ),
+        "organizations join": ("people.links.join", ""),
+        "teams": ("people.teams.app", "Give a role to a group of members."),
+        "service-accounts": (
+            "people.service_accounts.app",
+            "Give programs and CI jobs their own, limited access. For owners.",
+        ),
+        "authentication": ("people.sign_on.app", "Set up single sign-on, and require it or a second factor."),
+    },
+    "The portal": {
+        "up": ("portal.up.up", "Run Anywhere on this machine until Ctrl-C."),
+        "admin": ("portal.administration.app", "Administer the portal."),
+        "admin people": ("portal.administration.people_app", "Manage the accounts of all people."),
+        "admin organizations": ("portal.administration.organizations_app", "Manage all organizations."),
+        "admin mail": ("portal.mail.app", "Set the server that mails invitations, password resets and alerts."),
+        "admin audit": ("people.audit.portal_audit", ""),
+        "admin status": ("portal.status.status", ""),
+        "api": ("api.api", "Send a request to the REST API and print the response."),
+    },
 }
+COMMANDS = {path: entry for section in SECTIONS.values() for path, entry in section.items()}
+HIDDEN = {"services connect"}  # earlier names, which keep working; a group marks its own with `hidden=True`
+
+
+class _ByTask(TyperGroup):
+    """The program, whose help lists the commands by task."""
+
+    def format_commands(self, ctx: Any, formatter: Any) -> None:
+        """Write a section for each task."""
+        width = max(len(path) for path in COMMANDS if " " not in path)
+        for heading, section in SECTIONS.items():
+            with formatter.section(heading):
+                formatter.write_dl(
+                    [(path.ljust(width), line) for path, (_, line) in section.items() if " " not in path]
+                )
 
 
 def application(command: str = "", subcommand: str = "") -> typer.Typer:
     """Return the program with this command alone, or with all if there is none of this name.
 
-    The options that end the program at once need only the list of commands, so none is loaded for them.
+    The options that end the program at once need only the table, so no command is loaded for them.
     """
     app = typer.Typer(
-        name="anywhere", cls=TyperGroup, no_args_is_help=True, add_completion=True, pretty_exceptions_enable=False,
+        name="anywhere", cls=_ByTask, no_args_is_help=True, add_completion=True, pretty_exceptions_enable=False,
+        rich_markup_mode=None,  # Rich's panels take twice the time, and show a type for each flag
         help="Install and manage open-source services on your own Kubernetes clusters.",
         epilog="ANYWHERE_SERVER, ANYWHERE_TOKEN and ANYWHERE_ORGANIZATION take the place of `anywhere login`; "
-        "ANYWHERE_CONFIG names the file that it writes.",
+        "ANYWHERE_CONFIG names the file that it writes. ANYWHERE_PROJECT and ANYWHERE_ENVIRONMENT take the place of "
+        "`anywhere link`.",
     )  # fmt: skip
     app.callback()(common)
     if command in ("--help", "--version"):
-        app.rich_markup_mode = None  # in Rich's panels the list takes twice the time
-        for name in (path for path in COMMANDS if " " not in path):
-            app.command(name, short_help=COMMANDS[name][1])(lambda: None)
         return app
     groups = {"": app}
     for path in [path for path in COMMANDS if path.split()[0] == command] or COMMANDS:
@@ -121,11 +156,22 @@ def application(command: str = "", subcommand: str = "") -> typer.Typer:
         if isinstance(found, typer.Typer):
             called = [one for one in found.registered_commands if (path, one.name) == (command, subcommand)]
             groups[path] = copy(found)
-            groups[path].registered_commands = called or [*found.registered_commands]
+            groups[path].registered_commands = [_completed(one) for one in called or found.registered_commands]
             groups[group].add_typer(groups[path], name=name, help=summary or found.info.help)
         else:
-            groups[group].command(name, short_help=summary or None)(found)
+            info = CommandInfo(name, callback=found, short_help=summary, hidden=path in HIDDEN)
+            groups[group].registered_commands.append(_completed(info))
     return app
+
+
+def _completed(command: CommandInfo) -> CommandInfo:
+    """Return the command with the options for environments, and with a whole sentence for its group's list."""
+    assert command.callback
+    done = copy(command)
+    done.callback = environment_options.added_to(command.callback)
+    first = re.split(r"(?<=\.)\s", command.help or command.callback.__doc__ or "", maxsplit=1)[0]
+    done.short_help = command.short_help or " ".join(first.split())
+    return done
 
 
 def _version(wanted: bool) -> None:

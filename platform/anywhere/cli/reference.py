@@ -6,9 +6,21 @@ import html
 import subprocess
 import sys
 
+import typer
+
 from anywhere.cli.commands import application
 
+
+def _without_aliases(group: typer.Typer) -> typer.Typer:
+    group.registered_commands = [one for one in group.registered_commands if not one.hidden]
+    for inner in group.registered_groups:
+        if inner.typer_instance:
+            _without_aliases(inner.typer_instance)
+    return group
+
+
 app = application()
+listed = _without_aliases(application())
 
 
 def markdown() -> str:
@@ -16,7 +28,7 @@ def markdown() -> str:
     docs = [
         "typer",
         "--app",
-        "app",
+        "listed",
         "anywhere.cli.reference",
         "utils",
         "docs",

@@ -509,7 +509,7 @@ def delete_hook_failed(name: str, message: str) -> OperationFailed:
     without = {
         "action": "uninstall_without_hooks", "title": "Uninstall without hooks",
         "detail": "What the hook would save or clean up is not done, so something may be lost or left behind. "
-        f"Volumes are kept. In a shell: anywhere services uninstall {name} --skip-hooks",
+        f"Volumes are kept. In a shell: anywhere uninstall {name} --skip-hooks",
     }  # fmt: skip
     title = "A hook of the uninstall failed"
     return OperationFailed(message, code="helm.hook_failed", title=title, whose="package", next=[again, without])

@@ -55,6 +55,7 @@ def test_the_list_of_commands_is_whole_although_it_loads_none():
     listed = " ".join(done.stdout.replace("-\n", "-").split())
     for name, command in typer.main.get_command(application()).commands.items():
         assert f" {name} {command.short_help or command.help} " in listed
+    assert listed.index("Every day: status") < listed.index(" deploy ") < listed.index("The portal: up")
     assert not set(done.stderr.split()) & {"anywhere.cli.services.services", "httpx2", "pydantic", "yaml"}
 
 

@@ -171,11 +171,14 @@ def test_ctrl_c_says_that_the_operation_goes_on_and_how_to_follow_it(serve):
 def twins(path: str) -> Answer:
     rows = [
         {
-            "id": space, "name": "shop", "namespace": space, "cluster": {"name": "home"}, "package": {"title": "Web"},
-            "server_version": "", "version": "1", "health": {"verdict": "healthy", "since": None, "reason": ""},
+            "id": space, "name": "shop", "namespace": space, "cluster": {"id": "c1", "name": "home"}, "version": "1",
+            "package": {"title": "Web"}, "server_version": "",
+            "health": {"verdict": "healthy", "since": None, "reason": ""},
         }
         for space in ("blue", "green")
     ]  # fmt: skip
+    if "/projects/" in path:  # as a portal of an earlier release
+        return 404, {"title": "Not found"}
     return 200, {"results": [] if "/services/green/" in path else rows, "next": None}
 
 
@@ -503,7 +506,8 @@ def test_a_kubeconfig_is_read_from_standard_input(serve, tmp_path, encoding):
 
 
 def test_the_operation_of_a_set_is_named_like_its_command() -> None:
-    assert output.headline(OPERATION | {"kind": "apply_set"}) == "apply shop: running"
+    assert output.headline(OPERATION | {"kind": "apply_set"}) == "Apply shop: running"
+    assert output.headline(OPERATION | {"kind": "back_up"}) == "Back up shop: running"
 
 
 @pytest.mark.parametrize("chosen", ["open", "strict"])

@@ -33,6 +33,7 @@ def test_status_lists_the_processes_of_the_portal(aw: CommandLine):
     assert {one["kind"] for one in found["processes"]} == {"web", "events", "gate", "worker", "watcher", "beat"}
     shown = aw.run("status")
     assert "Everything is running" in shown and "worker@" in shown
+    assert aw.json("admin", "status").keys() == found.keys()
 
 
 def test_clusters_refresh_updates_the_inventory(aw: CommandLine):

@@ -22,7 +22,10 @@ def test_a_stack_that_was_waited_for_ends_with_the_command_that_lists_its_servic
     message, _, command = done.stderr.splitlines()[-1].partition(": anywhere ")
     assert done.returncode == 0 and "first" in message.split()
     assert "first-db" in aw.run(*command.split())
-    aw.run("stacks", "uninstall", "first", "--delete-data", "--confirm", "first", "--wait")
+    aw.run("services", "uninstall", "first", code=3)
+    aw.run("uninstall", "first", "--forget", code=2)
+    ended = aw.json("uninstall", "first", "--delete-data", "--confirm", "first", "--wait")
+    assert (ended["kind"], ended["state"]) == ("uninstall_stack", "succeeded")
 
 
 def test_a_stack_is_installed_by_the_same_verb_and_managed_as_one(aw: CommandLine):

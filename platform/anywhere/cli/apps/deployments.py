@@ -34,7 +34,8 @@ def list_deployments(name: ServiceName, cluster: ClusterOfService = "", namespac
     output.table(("NUMBER", "STATE", "COMMIT", "BY", "AGE", ""), rows, f"Nothing was built for {name}.")
 
 
-@app.command("log")
+@app.command("log", hidden=True)
+@app.command("logs")
 def log(
     name: ServiceName,
     number: Annotated[int, typer.Argument(help="The deployment; the newest by default.", min=0)] = 0,
@@ -79,7 +80,7 @@ def roll_back(
         live += 1  # after a failed deployment, the way back is to the live one
     chosen = worked.get(number or max((key for key in worked if key < live), default=0))
     if chosen is None:
-        detail = f"Choose one that was live. See: anywhere deployments list {name}"
+        detail = f"Choose one that was live. See: anywhere deployments list {name}{output.here()}"
         raise errors.CliError("There is no such deployment to go back to", detail, errors.REFUSED)
     return output.follow(client, client.act(service, "rollback", {"revision": chosen["revision"]}), wait, timeout)
 

@@ -44,7 +44,7 @@ def list_variables(
     output.listing(
         sorted(found, key=lambda one: one["name"]), ("NAME", "VALUE"),
         lambda one: (one["name"], "••••" if isinstance(one["value"], dict) else one["value"]),
-        f"{name} has no variables of its own. Set one: anywhere env set {name} NAME=VALUE",
+        f"{name} has no variables of its own. Set one: anywhere env set {name}{output.here()} NAME=VALUE",
     )  # fmt: skip
 
 
@@ -93,7 +93,8 @@ def unset_variables(
     service = client.service(name, cluster, namespace)
     present = _present(client, service)
     if unknown := [key for key in variables if not any(key in present[kind] for kind in KINDS)]:
-        detail = f"{name} has no variable or file {unknown[0].partition('=')[0]}. See: anywhere env list {name}"
+        missing = unknown[0].partition("=")[0]
+        detail = f"{name} has no variable or file {missing}. See: anywhere env list {name}{output.here()}"
         raise CliError("Nothing was removed", detail, REFUSED)
     patch = {kind: dict.fromkeys(keys) for kind in KINDS if (keys := present[kind].keys() & variables)}
     return output.follow(client, client.call("PATCH", f"services/{service['id']}/", {"values": patch}), wait, timeout)

@@ -63,7 +63,7 @@ def start(
     number = operation["result"]["number"]
     if wait:
         return _follow(client, f"{runs}{number}/", timeout or math.inf)
-    sentence = f"Run {number} has started. Follow it: anywhere runs logs {name} {number} --follow"
+    sentence = f"Run {number} has started. Follow it: anywhere runs logs {name}{output.here()} {number} --follow"
     output.result(client.get(f"{runs}{number}/"), sentence)
     return DONE
 
@@ -117,7 +117,7 @@ def _history(client: Client, runs: str, cron: str) -> Any:
 def _run_address(client: Client, runs: str, name: str, number: int | None, cron: str) -> str:
     number = number or next((run["number"] for run in _history(client, runs, cron)["runs"]), None)
     if number is None:
-        way = f"Start one: anywhere runs start {name}{cron and f' --cron {cron}'}"
+        way = f"Start one: anywhere runs start {name}{output.here()}{cron and f' --cron {cron}'}"
         raise CliError(f"{cron or name} has no runs", way, errors.NOT_FOUND)
     return f"{runs}{number}/"
 

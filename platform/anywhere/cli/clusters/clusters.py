@@ -156,7 +156,8 @@ def _of(node: dict[str, Any], key: str, unit: int, name: str) -> str:
     return f"{requested:.1f} of {have:.1f} {name}"
 
 
-@app.command("set")
+@app.command("set", hidden=True)
+@app.command("change")
 def set_(
     name: ClusterName,
     log_link: Annotated[

@@ -91,7 +91,7 @@ def _describe(client: Client, service: dict[str, Any], answer: dict[str, Any], s
     for url in filter(None, (e["url"] for e in answer["endpoints"])):
         output.out.print(Text(url), soft_wrap=True)
     for key, value in (answer["credentials"] or {}).items():
-        shown = f"run `anywhere connect {service['name']} --authority`" if key == AUTHORITY else value
+        shown = f"run `anywhere connect {service['name']}{output.here()} --authority`" if key == AUTHORITY else value
         output.out.print(Text(f"{key}: {shown}"), soft_wrap=True)
     is_outside = any(point["scope"] == "outside" and not point["url"] for point in answer["endpoints"])
     if is_outside and client.get(f"services/{service['id']}/public/")["is_clear_text"]:
@@ -101,7 +101,9 @@ def _describe(client: Client, service: dict[str, Any], answer: dict[str, Any], s
     if answer.get("is_found") and not answer["credential_keys"]:
         output.out.print(NO_LOGIN, soft_wrap=True)
     if answer["port_forward"]:
-        command = f"anywhere connect {service['name']}" + "".join(f" --{key} {text}" for key, text in login.items())
+        command = f"anywhere connect {service['name']}{output.here()}" + "".join(
+            f" --{key} {text}" for key, text in login.items()
+        )
         output.out.print(Text(f"On this machine: {command} --forward, or {command} --exec CLIENT"), soft_wrap=True)
         output.out.print(Text(answer["port_forward"], "dim"), soft_wrap=True)
 
@@ -194,9 +196,9 @@ class _Forwarding:
         for snippet in self.offer["snippets"]:
             if snippet["language"] == "shell":
                 output.out.print(Text(f"\n{_fill(snippet['text'], facts).strip()}"), soft_wrap=True)
-        output.out.print(Text(f"\nThe password: anywhere connect {name} --show", "dim"), soft_wrap=True)
+        output.out.print(Text(f"\nThe password: anywhere connect {name}{output.here()} --show", "dim"), soft_wrap=True)
         for client in self.offer["clients"][:1]:
-            text = f"Start a signed-in client: anywhere connect {name} --exec {client['name']}"
+            text = f"Start a signed-in client: anywhere connect {name}{output.here()} --exec {client['name']}"
             output.out.print(Text(text, "dim"), soft_wrap=True)
         output.flush()
 

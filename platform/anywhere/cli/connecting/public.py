@@ -47,7 +47,7 @@ def _sentences(name: str, found: dict[str, Any]) -> str:
         return f"{name} is private. {found['refusal']}".strip()
     lines = [f"{name} is public for {', '.join(found['allowed']) or 'everybody'}."]
     if found["uri"]:
-        lines += [found["uri"], f"Its authority: anywhere connect {name} --authority >ca.crt"]
+        lines += [found["uri"], f"Its authority: anywhere connect {name}{output.here()} --authority >ca.crt"]
     if found["is_clear_text"]:
         lines.append(CLEAR_TEXT.format(name))
     elif not found["uri"]:

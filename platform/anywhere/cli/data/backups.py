@@ -3,13 +3,14 @@
 from __future__ import annotations
 
 import sys
+from operator import itemgetter
 from pathlib import Path
 from typing import Annotated, Any
 
 import typer
 from rich.text import Text
 
-from anywhere.cli.lib import completion, errors, files, output, times
+from anywhere.cli.lib import completion, environments, errors, files, output, times
 from anywhere.cli.lib.client import Client
 from anywhere.cli.lib.completion import ClusterOfService, Namespace, ServiceName
 from anywhere.cli.lib.session import connected
@@ -31,13 +32,14 @@ STATES = {
 def _service(client: Client, name: str, cluster: str, namespace: str) -> Any:
     """Return the installed service, else the one of this name that was installed last."""
     for state in ("present", "uninstalled"):
-        rows = client.pages(f"{client.org}services/", cluster=cluster, state=state)
-        if rows := [row for row in rows if name in (row["name"], row["id"]) and namespace in ("", row["namespace"])]:
-            if len({(row["cluster"]["name"], row["namespace"]) for row in rows}) > 1:
-                places = [f"{row['cluster']['name']}/{row['namespace']} ({row['id']})" for row in rows]
-                raise errors.ambiguous("service", sorted(places), "Name it by its id.")
-            return max(rows, key=lambda row: row["created_at"])
-    raise errors.not_found("service", name)
+        rows = sorted(client.namesakes("service", name, cluster, namespace, state=state), key=itemgetter("created_at"))
+        if latest := {(row["cluster"]["id"], row["namespace"]): row for row in rows}:
+            break
+    if len(latest) > 1:
+        found = list(latest.values())
+        places = [f"{place} {row['id']}" for place, row in zip(client.places_of(found), found, strict=True)]
+        raise errors.ambiguous("service", sorted(places), "Choose with --environment, or name it by its id.")
+    return client.only("service", name, list(latest.values()))
 
 
 def _own_restore(client: Client, service: Any) -> Any:
@@ -72,6 +74,7 @@ def list_backups(
     """List the backups of a service, or their state for all, also uninstalled ones, with the results of the drills."""
     client = connected()
     if not name:
+        cluster, namespace = client.place(cluster, namespace)
         found = [
             row
             for row in client.pages(f"{client.org}backups/")
@@ -157,7 +160,8 @@ def hooks(
     if off:
         client.call("DELETE", address)
     elif body:
-        advice = f"The hooks are set. Try them: `anywhere backups create {name} --wait`, then restore that backup."
+        trial = f"anywhere backups create {name}{output.here()} --wait"
+        advice = f"The hooks are set. Try them: `{trial}`, then restore that backup."
         return output.result(client.post(address, body), advice)
     saved = client.get(address)
     lines = [f"{key.removesuffix('_command')}: {value}" for key, value in saved.items() if value]
@@ -211,6 +215,9 @@ def restore(
     at: Annotated[str, typer.Option(help="The newest backup up to this time; for PostgreSQL, this moment.")] = "",
     cluster: Annotated[str, typer.Option(help="The new service's cluster; by default the same.")] = "",
     namespace: Annotated[str, typer.Option(help="The new service's namespace; by default the same.")] = "",
+    origin: Annotated[
+        str, typer.Option("--from", help="The environment of the backup, if the new service goes to another one.")
+    ] = "",
     value_files: Files = None,
     sets: Sets = None,
     dry_run: Annotated[bool, typer.Option("--dry-run", help="Only show what the new service would not get.")] = False,
@@ -220,8 +227,14 @@ def restore(
     """Install a new service with the data of a backup. The old one is not changed, and may be gone."""
     client = connected()
     moment = times.moment(at).isoformat() if at else ""
-    source = _service(client, name, "", "")
-    former = [row for row in client.pages(f"{client.org}services/", state="uninstalled") if row["name"] == name]
+    within = ("", "")
+    if origin:
+        found = environments.named(client, origin)
+        within = found["cluster"]["id"], found["namespace"]
+        cluster, namespace = client.place(cluster, namespace)
+    finder = Client(client.config) if origin else client  # which knows nothing of --environment
+    source = _service(finder, name, *within)
+    former = [row for row in finder.namesakes("service", name, *within, state="uninstalled") if row["name"] == name]
     former = [row for row in former if client.get(f"services/{row['id']}/volume-backups/")["results"]]
     if len(namesakes := {row["id"]: row for row in (source, *former)}) > 1:
         choices = [f"{id_} (installed {times.local(row['created_at'])})" for id_, row in namesakes.items()]

@@ -66,9 +66,9 @@ def start(
     except errors.CliError as missing:
         if missing.exit_code != errors.NOT_FOUND or not (uri or file):
             raise
-        where = client.cluster(cluster) if cluster else client.only_cluster()
+        cluster, namespace = client.destination(cluster, namespace)
         chosen = {"package": package or _package_for(client, uri), "plan": plan, "namespace": namespace}
-        body = {"name": name, "cluster": where["id"]} | {key: text for key, text in chosen.items() if text}
+        body = {"name": name, "cluster": cluster} | {key: text for key, text in chosen.items() if text}
         install = client.post(f"{client.org}services/", body)
         service = install["subject"]
         if wait and (ended := output.watch(client, install, timeout))["state"] != "succeeded":
@@ -139,7 +139,7 @@ def _state(name: str, latest: dict[str, Any]) -> str:
     if operation and operation["state"] not in errors.FINAL:
         return f"{operation['summary']}: anywhere operations watch {operation['id']}"
     pause = output.duration(timedelta(seconds=latest["pause_seconds"] or 0))
-    finish = f"Writes will pause for about {pause} when you run: anywhere import finish {name}"
+    finish = f"Writes will pause for about {pause} when you run: anywhere import finish {name}{output.here()}"
     if stage == "copied" and latest["follows"]:
         behind, age = latest["lag_bytes"], output.age(latest["measured_at"])
         lag = "" if behind is None else f", and was {quantities.size(behind)} behind {age} ago"
@@ -148,10 +148,11 @@ def _state(name: str, latest: dict[str, Any]) -> str:
         )  # fmt: skip
     return {
         "new": f"The check of {source} has not passed.",
-        "checked": f"{source} is not copied yet. Writes would pause for about {pause}. Start: anywhere import {name}",
-        "copying": f"The import was not cleaned up. Run: anywhere import cancel {name}",
+        "checked": f"{source} is not copied yet. Writes would pause for about {pause}. "
+        f"Start: anywhere import {name}{output.here()}",
+        "copying": f"The import was not cleaned up. Run: anywhere import cancel {name}{output.here()}",
         "copied": f"{name} has a trial copy of {source}, which the finish replaces. {finish}",
-        "finished": f"{name} was imported from {source}. Connect: anywhere connect {name}",
+        "finished": f"{name} was imported from {source}. Connect: anywhere connect {name}{output.here()}",
         "cancelled": f"The import from {source} was cancelled.",
     }[stage]
 

@@ -19,8 +19,7 @@ Yes = Annotated[bool, typer.Option("--yes", help="Do not ask for a confirmation.
 
 def _pairs(client: Client, name: str, cluster: str, namespace: str) -> list[Any]:
     """Return the pairs of all services with this name: a standby often has that of its source."""
-    rows = client.pages(f"{client.org}services/", cluster=cluster, state="all")
-    named = [row for row in rows if name in (row["name"], row["id"]) and namespace in ("", row["namespace"])]
+    named = client.namesakes("service", name, cluster, namespace, state="all")
     pairs = [pair for row in named for pair in client.get(f"services/{row['id']}/standbys/")["results"]]
     return list({pair["standby"]["id"]: pair for pair in pairs}.values())
 
@@ -58,7 +57,9 @@ def list_standbys(name: ServiceName, cluster: ClusterOfService = "", namespace: 
     client, empty = connected(), ""
     if not (pairs := _pairs(client, name, cluster, namespace)):
         refusal = client.get(f"services/{client.service(name, cluster, namespace)['id']}/standbys/")["refusal"]
-        empty = f"{name} has no standby. " + (refusal or f"Create one: anywhere standbys create {name} --cluster NAME")
+        empty = f"{name} has no standby. " + (
+            refusal or f"Create one: anywhere standbys create {name}{output.here()} --cluster NAME"
+        )
     output.listing(pairs, ("STANDBY", "SOURCE", "STATE", "LAG", "COMMITS UP TO", ""), _row, empty)
 
 

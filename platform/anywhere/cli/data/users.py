@@ -56,7 +56,7 @@ def create_user(
     client, body = connected(), {"name": user, "access": access.value, "database": database}
     operation = client.post(f"services/{client.service(name, cluster, namespace)['id']}/users/", body)
     return output.follow(
-        client, operation, wait, timeout, f"Its password: anywhere connect {name} --user {user} --show"
+        client, operation, wait, timeout, f"Its password: anywhere connect {name}{output.here()} --user {user} --show"
     )
 
 
@@ -115,7 +115,7 @@ def create_database(
     """Create a database."""
     client = connected()
     service = client.service(name, cluster, namespace)
-    done = f"Give it a user: anywhere users create {name} USER --database {database} --access owner"
+    done = f"Give it a user: anywhere users create {name}{output.here()} USER --database {database} --access owner"
     operation = client.post(f"services/{service['id']}/databases/", {"name": database, "app": app})
     return output.follow(client, operation, wait, timeout, "" if app else done)
 

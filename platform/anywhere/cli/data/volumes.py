@@ -8,6 +8,7 @@ import typer
 
 from anywhere.cli.lib import errors, output
 from anywhere.cli.lib.client import Client
+from anywhere.cli.lib.completion import Namespace
 from anywhere.cli.lib.session import connected
 from anywhere.cli.lib.waiting import Timeout, WaitForEnd
 
@@ -16,10 +17,10 @@ Cluster = Annotated[str, typer.Option("--cluster", help="Only those of this clus
 
 
 @app.command("list")
-def list_volumes(cluster: Cluster = "") -> None:
+def list_volumes(cluster: Cluster = "", namespace: Namespace = "") -> None:
     """List the volumes that are kept."""
     client = connected()
-    found = client.pages(f"{client.org}volumes/", cluster=cluster)
+    found = client.placed("volume", cluster, namespace)
     if output.options.json:
         output.document(found)
         return
@@ -37,21 +38,22 @@ def delete(
     name: str,
     confirm: Annotated[str, typer.Option(help="The volume's name, typed again: its data is deleted permanently.")] = "",
     cluster: Cluster = "",
+    namespace: Namespace = "",
     wait: WaitForEnd = False,
     timeout: Timeout = 300,
 ) -> int:
     """Delete a kept volume and its data permanently."""
     client = connected()
-    volume = _volume(client, name, cluster)
+    volume = _volume(client, name, cluster, namespace)
     operation = client.post(f"volumes/{volume['id']}/delete/", {"confirm": confirm})
     return output.follow(client, operation, wait, timeout, f"{name} is deleted.")
 
 
-def _volume(client: Client, name: str, cluster: str) -> Any:
-    found = [v for v in client.pages(f"{client.org}volumes/", cluster=cluster) if name in (v["name"], v["id"])]
+def _volume(client: Client, name: str, cluster: str, namespace: str) -> Any:
+    found = client.namesakes("volume", name, cluster, namespace)
     if not found:
         raise errors.not_found("volume", name)
     if len(found) > 1:
         places = [f"{v['cluster']['name']}/{v['namespace']} {v['id']}" for v in found]
-        raise errors.ambiguous("volume", places, "Choose with --cluster or the id.")
+        raise errors.ambiguous("volume", places, "Choose with --environment, --cluster, --namespace or the id.")
     return found[0]

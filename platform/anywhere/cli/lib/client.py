@@ -4,11 +4,12 @@ from __future__ import annotations
 
 import itertools
 import json
+import re
 import ssl
 import time
 import uuid
-from collections.abc import Callable, Iterator, Mapping
-from contextlib import contextmanager
+from collections.abc import Callable, Iterable, Iterator, Mapping
+from contextlib import contextmanager, suppress
 from typing import Any
 from urllib.parse import quote, urlsplit, urlunsplit
 
@@ -24,6 +25,7 @@ EDIT_ATTEMPTS = 3
 QUIET_ATTEMPTS = 4  # failed attempts before the user is told about the wait
 SILENT_SECONDS = 15.0  # after which an event stream counts as broken
 SILENT_CLUSTER_SECONDS = 75.0  # longer than the portal waits for a cluster, so that its error arrives
+_ID = re.compile(r"[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}")
 UNAVAILABLE = (502, 503, 504)  # returned by a proxy or the portal during startup
 
 
@@ -281,6 +283,25 @@ class Client:
         """Return the install form of a version: its schema, its values and the paths of its secrets."""
         return self.get(f"{package_address(package)}versions/{quote(version, safe='')}/form/")
 
+    def place(self, cluster: str = "", namespace: str = "", *, only_named: bool = False) -> tuple[str, str]:
+        """Return the cluster and the namespace that a command means; "" for any. See `session.ClientOfCommand`."""
+        return cluster, namespace
+
+    def destination(self, cluster: str, namespace: str) -> tuple[str, str]:
+        """Return the id of a new service's cluster, and its namespace or ""."""
+        cluster, namespace = self.place(cluster, namespace)
+        return (self.cluster(cluster) if cluster else self.only_cluster())["id"], namespace
+
+    def placed(self, noun: str, cluster: str = "", namespace: str = "", name: str = "", **filters: Any) -> list[Any]:
+        """Return the services, stacks or volumes of the place that is meant; with `name`, those of this name or id."""
+        cluster, namespace = self.place(cluster, namespace, only_named=bool(_ID.fullmatch(name)))
+        rows = self.pages(f"{self.org}{noun}s/", cluster=cluster, **filters)
+        return [row for row in rows if name in ("", row["name"], row["id"]) and namespace in ("", row["namespace"])]
+
+    def namesakes(self, noun: str, name: str, cluster: str = "", namespace: str = "", **filters: Any) -> list[Any]:
+        """Return what has this name or id in the place that is meant. An empty name matches nothing."""
+        return self.placed(noun, cluster, namespace, name, **filters) if name else []
+
     def service(
         self,
         name: str,
@@ -290,22 +311,40 @@ class Client:
         cluster_option: str = "--cluster",
     ) -> Any:
         """Return the service with this name or id; cluster and namespace disambiguate duplicate names."""
-        rows = self.pages(f"{self.org}services/", cluster=cluster, state=state)
-        return self._only("service", name, rows, namespace, cluster_option)
+        return self.only(
+            "service", name, self.namesakes("service", name, cluster, namespace, state=state), cluster_option
+        )
 
     def stack(self, name: str, cluster: str = "", namespace: str = "") -> Any:
         """Return the stack with this name or id; cluster and namespace disambiguate duplicate names."""
-        return self._only("stack", name, self.pages(f"{self.org}stacks/", cluster=cluster), namespace)
+        return self.only("stack", name, self.namesakes("stack", name, cluster, namespace))
 
-    @staticmethod
-    def _only(noun: str, name: str, rows: list[Any], namespace: str, cluster_option: str = "--cluster") -> Any:
-        found = [row for row in rows if name in (row["name"], row["id"]) and namespace in ("", row["namespace"])]
-        if not found:
-            raise errors.not_found(noun, name, f"Namespace: {namespace}." if namespace else "")
+    def only(self, noun: str, name: str, found: list[Any], cluster_option: str = "--cluster") -> Any:
+        """Return the one that was found; raise CliError, with the places that have this name, for none or several."""
         if len(found) > 1:
-            places = [f"{row['cluster']['name']}/{row['namespace']}" for row in found]
-            raise errors.ambiguous(noun, places, f"Choose with {cluster_option}, --namespace or its id.")
+            hint = f"Choose with --environment, or with {cluster_option}, --namespace or its id."
+            raise errors.ambiguous(noun, self.places_of(found), hint)
+        if not found:
+            elsewhere = self.places_of(row for row in self.pages(f"{self.org}{noun}s/") if row["name"] == name)
+            raise errors.not_here(noun, name, elsewhere)
         return found[0]
+
+    def places_of(self, rows: Iterable[Any]) -> list[str]:
+        """Return CLUSTER/NAMESPACE of each, with the option that chooses its environment."""
+        rows = list(rows)
+        return [
+            f"{row['cluster']['name']}/{row['namespace']}" + (f" (--environment {name})" if name else "")
+            for row, name in zip(rows, self.environments_of(rows), strict=True)
+        ]
+
+    def environments_of(self, rows: list[Any]) -> list[str]:
+        """Return PROJECT/ENVIRONMENT of each service, stack or volume; "" where it is in none."""
+        names: dict[tuple[str, str], str] = {}
+        with suppress(CliError):  # an older portal has no projects
+            for project in self.pages(f"{self.org}projects/") if rows else ():
+                for one in project["environments"]:
+                    names[one["cluster"]["id"], one["namespace"]] = f"{project['name']}/{one['name']}"
+        return [names.get((row["cluster"]["id"], row["namespace"]), "") for row in rows]
 
     # operations
 

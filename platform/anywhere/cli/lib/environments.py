@@ -106,5 +106,7 @@ def named(client: Client, text: str) -> Any:
 
 
 def announce(environment: dict[str, Any], origin: str = "") -> None:
-    """Say on standard error which environment the command acts on."""
-    output.err.print(f"In {reference(environment)}{f' ({origin})' if origin else ''}", style="dim", soft_wrap=True)
+    """Say once, on standard error, which environment the command acts on."""
+    if output.options.acts_on != (name := reference(environment)):
+        output.options.acts_on = name
+        output.err.print(f"In {name}{f' ({origin})' if origin else ''}", style="dim", soft_wrap=True)

@@ -109,6 +109,16 @@ def not_found(noun: str, name: str, hint: str = "") -> CliError:
     return CliError(f"There is no such {noun}", f"No {noun} is called {name}. {hint}".strip(), NOT_FOUND)
 
 
+def not_here(noun: str, name: str, elsewhere: Sequence[str]) -> CliError:
+    """Return the error for a name that the chosen place lacks, with the places that have it."""
+    if not elsewhere:
+        return not_found(noun, name)
+    detail = (
+        f"No {noun} is called {name} here, but in {', '.join(elsewhere)}. Choose with --environment or --namespace."
+    )
+    return CliError(f"There is no such {noun}", detail, NOT_FOUND)
+
+
 def changed_meanwhile(fields: Iterable[str]) -> CliError:
     """Return the error for an edit whose fields somebody else has just changed."""
     detail = f"Nothing was saved: somebody else changed {', '.join(fields)}. Review it, and run the command again."
@@ -136,6 +146,13 @@ def project_needed(environment: str = "") -> CliError:
     """Return the error for a command that needs a project where none is named or linked."""
     detail = f"Write PROJECT/{environment or 'ENVIRONMENT'}, or link this folder: anywhere link PROJECT"
     return CliError("Choose a project", detail, USAGE)
+
+
+def link_needs_project(names: Sequence[str]) -> CliError:
+    """Return the error for `link` without a name when there is not exactly one project."""
+    if names:
+        return CliError("Choose a project", f"Run `anywhere link PROJECT` with one of: {', '.join(names)}.", USAGE)
+    return CliError("There is no project yet", "Create one first: anywhere projects create NAME", USAGE)
 
 
 def choice_not_found(missing: CliError, origin: str) -> CliError:
@@ -272,7 +289,7 @@ def no_support_request(service: str) -> CliError:
 
 def no_pages(service: str) -> CliError:
     """Return the error for a service without a web page."""
-    detail = f"Its package declares no HTTP port. Try: anywhere services connect {service}"
+    detail = f"Its package declares no HTTP port. Try: anywhere connect {service}"
     return CliError(f"{service} has no web page", detail, NOT_FOUND)
 
 
@@ -328,6 +345,11 @@ def without_needs_stack(package: str) -> CliError:
 def stack_without_hooks() -> CliError:
     """Return the error for --hook-timeout on a stack."""
     return CliError("A stack has no hooks", "--hook-timeout is for packages.", USAGE)
+
+
+def only_for_services(stack: str) -> CliError:
+    """Return the error for an option of `uninstall` that a stack does not take."""
+    return CliError(f"{stack} is a stack", "--force, --forget, --skip-hooks and --skip-backup are for services.", USAGE)
 
 
 def stack_without_labels() -> CliError:

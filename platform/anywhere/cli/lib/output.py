@@ -53,9 +53,15 @@ class GlobalOptions:
     server: str = ""
     project: str = ""
     environment: str = ""
+    acts_on: str = ""  # PROJECT/ENVIRONMENT, once the options, the variables or the link have led to one
 
 
 options = GlobalOptions()
+
+
+def here() -> str:
+    """Return the option that a suggested command needs to act on the environment that this one has named, or ""."""
+    return f" --environment {options.acts_on}" if options.acts_on and (options.project or options.environment) else ""
 
 
 def document(data: Any) -> None:
@@ -182,22 +188,36 @@ def problem(error: dict[str, Any], service: str = "") -> None:
         if action.get("manifest"):
             out.print(Text(str(action["manifest"])), soft_wrap=True)  # alone on stdout, to be piped to kubectl
         if service and action.get("action") in RETRIES:
-            err.print(Text(f"  anywhere services retry {service} {RETRIES[action['action']]}", "dim"), soft_wrap=True)
+            retry = f"anywhere services retry {service}{here()} {RETRIES[action['action']]}"
+            err.print(Text(f"  {retry}", "dim"), soft_wrap=True)
+
+
+TITLES = {  # of the kinds whose own words do not say it
+    "apply_set": "apply", "register": "connect", "make_public": "set the public address of", "drill": "run a drill of",
+    "rollback": "roll back", "preflight": "check", "upgrade_check": "check the upgrade of", "start_run": "run",
+    "stop_run": "stop the run of", "deploy_environment": "deploy to", "copy_environment": "create the copy",
+    "delete_database": "delete a database of", "rotate": "rotate the password of",
+    "furnish_sample": "furnish", "remove_sample": "remove",
+}  # fmt: skip
 
 
 def operation_title(operation: dict[str, Any]) -> str:
-    """Return what an operation does: its kind, or for a procedure the name that the package gives it."""
-    if operation["kind"] == "apply_set":
-        return "apply"
-    summary = operation.get("summary") if operation["kind"] == "procedure" else ""
-    return f"“{summary}”" if summary else str(operation["kind"])
+    """Return what an operation does: its kind in words, or for a procedure the name that the package gives it."""
+    kind = str(operation["kind"])
+    summary = operation.get("summary") if kind == "procedure" else ""
+    return f"“{summary}”" if summary else TITLES.get(kind, kind.replace("_", " "))
+
+
+def operation_label(operation: dict[str, Any]) -> str:
+    """Return the title for a place where no subject follows it."""
+    return operation_title(operation).removesuffix(" of").removesuffix(" to")
 
 
 def headline(operation: dict[str, Any]) -> str:
     """Return an operation's title, subject and state as one line."""
     name = operation["subject"]["name"]
-    what = f"{operation_title(operation)} {name}" if name else operation["summary"] or operation["kind"]
-    return f"{what}: {operation_state(operation)}"
+    what = f"{operation_title(operation)} {name}" if name else operation["summary"] or operation_label(operation)
+    return f"{what[:1].upper()}{what[1:]}: {operation_state(operation)}"
 
 
 def operation_state(operation: dict[str, Any]) -> str:

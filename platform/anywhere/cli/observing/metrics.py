@@ -88,7 +88,9 @@ def _print_now(name: str, answer: dict[str, Any]) -> None:
     output.table(("WHAT", "USED", "REQUESTED", "LIMIT"), rows, "")
     if answer["panels"]:
         output.out.print(f"\nPanels: {', '.join(one['id'] for one in answer['panels'])}", soft_wrap=True)
-        output.out.print(f"Show one: anywhere metrics {name} --panel {answer['panels'][0]['id']}", soft_wrap=True)
+        output.out.print(
+            f"Show one: anywhere metrics {name}{output.here()} --panel {answer['panels'][0]['id']}", soft_wrap=True
+        )
 
 
 def _volume_name(volume: dict[str, Any]) -> str:

@@ -21,12 +21,14 @@ def list_operations(
 ) -> None:
     """List the last operations."""
     client = connected()
+    if service and any(client.place()):
+        service = client.service(service)["id"]
     found = client.get(f"{client.org}operations/", service=service, state=state, limit=50)["results"]
     if output.options.json:
         output.document(found)
         return
     rows = [
-        (o["id"], output.operation_title(o), o["subject"]["name"], output.operation_state(o),
+        (o["id"], output.operation_label(o), o["subject"]["name"], output.operation_state(o),
          output.age(o["created_at"]), (o["error"] or {}).get("title", ""))
         for o in found
     ]  # fmt: skip

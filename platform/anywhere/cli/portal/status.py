@@ -1,4 +1,4 @@
-"""`anywhere status`: the state of the portal itself."""
+"""`anywhere admin status`: the state of the portal itself."""
 
 from __future__ import annotations
 

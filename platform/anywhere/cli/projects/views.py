@@ -14,11 +14,17 @@ from anywhere.cli.lib.times import local
 
 NO_PROJECTS = "No projects yet. Create one: anywhere projects create NAME"
 COMMIT_LENGTH = 12
+UNWELL = ("failed", "degraded")
 
 
 def place(environment: dict[str, Any]) -> str:
     """Return "namespace shop on home"."""
     return f"namespace {environment['namespace']} on {environment['cluster']['name']}"
+
+
+def names(environments: Sequence[dict[str, Any]]) -> str:
+    """Return "production, staging (failed)"."""
+    return ", ".join(one["name"] + (f" ({one['verdict']})" if one["verdict"] in UNWELL else "") for one in environments)
 
 
 def _health(row: dict[str, Any]) -> Text:
@@ -29,7 +35,7 @@ def _doing(operation: dict[str, Any] | None) -> str:
     """Return an operation that runs or has failed; "" for any other."""
     if not operation or operation["state"] in FINAL - {"failed"}:
         return ""
-    return f"{operation['summary'] or output.operation_title(operation)}: {operation['state']}"
+    return f"{operation['summary'] or output.operation_label(operation)}: {operation['state']}"
 
 
 def print_projects(projects: Sequence[dict[str, Any]]) -> None:
@@ -37,11 +43,8 @@ def print_projects(projects: Sequence[dict[str, Any]]) -> None:
 
     def row(project: dict[str, Any]) -> Sequence[Any]:
         known, app = project["environments"], project["app"] or {"url": "", "commit": ""}
-        names = (
-            one["name"] + (f" ({one['verdict']})" if one["verdict"] in ("failed", "degraded") else "") for one in known
-        )
         name = project["name"] + (" (sample)" if project["is_sample"] else "")
-        return name, _health(known[0]) if known else "", ", ".join(names), app["url"], app["commit"][:COMMIT_LENGTH]
+        return name, _health(known[0]) if known else "", names(known), app["url"], app["commit"][:COMMIT_LENGTH]
 
     output.listing(projects, ("NAME", "HEALTH", "ENVIRONMENTS", "URL", "COMMIT"), row, NO_PROJECTS)
 
@@ -65,9 +68,9 @@ def print_environment(environment: dict[str, Any]) -> None:
         output.out.print(f"{doing}. See: anywhere operations watch {environment['operation']['id']}", soft_wrap=True)
     if environment["expires_at"]:
         output.out.print(f"This preview is removed at {local(environment['expires_at'])}.")
-    names = {one["id"]: f"{one['namespace']}/{one['name']}" if one["is_outside"] else one["name"] for one in services}
+    shown = {one["id"]: f"{one['namespace']}/{one['name']}" if one["is_outside"] else one["name"] for one in services}
     rows = [
-        (names[one["id"]], one["package"]["title"], _health(one), ", ".join(names[other] for other in one["bound_to"]),
+        (shown[one["id"]], one["package"]["title"], _health(one), ", ".join(shown[other] for other in one["bound_to"]),
          one["url"], one["commit"][:COMMIT_LENGTH], _doing(one["operation"]) or one["reason"])
         for one in services
     ]  # fmt: skip

@@ -35,7 +35,7 @@ def with_bindings(
     fields = dict(_fields(form["schema"], form["schema"]))
     for text in binds:
         path, _, name = text.rpartition("=")
-        service = _service(name, offered)
+        service = _service(name, offered, where["namespace"])
         taking = [field for field, accepts in fields.items() if accepts in ("", service["type"])]
         taking = [field for field in taking if not path or field == path or field.endswith(f".{path}")]
         if len(taking) != 1:
@@ -51,12 +51,12 @@ def with_bindings(
 
 
 def bindable(
-    cluster: Annotated[str, typer.Option(help="The cluster.", autocompletion=completion.clusters)],
+    cluster: Annotated[str, typer.Option(help="The cluster.", autocompletion=completion.clusters)] = "",
     namespace: Annotated[str, typer.Option(help="The namespace of the service that will use the binding.")] = "",
 ) -> None:
     """List the services of a cluster that others can be bound to, whatever their namespace."""
     client = connected()
-    found = _offered(client, client.cluster(cluster)["id"], namespace)
+    found = _offered(client, *client.destination(cluster, namespace))
     if output.options.json:
         output.document(found)
         return
@@ -82,10 +82,12 @@ def _fields(root: Mapping[str, Any], node: Mapping[str, Any], above: str = "") -
             yield from _fields(root, field, f"{above}{key}.")
 
 
-def _service(name: str, offered: Sequence[dict[str, Any]]) -> dict[str, Any]:
+def _service(name: str, offered: Sequence[dict[str, Any]], namespace: str) -> dict[str, Any]:
+    """Return the service of this name; of several, the one in the namespace of the service that will use it."""
     found = [one for one in offered if name in (one["service"], f"{one['namespace']}/{one['service']}")]
     if not found:
         raise errors.not_found("service with a binding", name, HOW)
+    found = [one for one in found if one["namespace"] == namespace] or found
     if len(found) > 1:
         names = [f"{one['namespace']}/{one['service']}" for one in found]
         raise errors.ambiguous("service", names, "Choose one of these.")

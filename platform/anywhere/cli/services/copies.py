@@ -24,8 +24,7 @@ Target = Annotated[str, typer.Option("--cluster", help="The cluster.", autocompl
 
 def _oldest(client: Client, name: str, cluster: str, namespace: str) -> Any:
     """Return the oldest copy of this name; services that are no copies of each other are ambiguous, as elsewhere."""
-    rows = client.pages(f"{client.org}services/", cluster=cluster, state="present")
-    found = [row for row in rows if row["name"] == name and namespace in ("", row["namespace"])]
+    found = client.namesakes("service", name, cluster, namespace)
     if len({(row["namespace"], reference_of(row["package"])) for row in found}) == 1:
         return min(found, key=lambda row: row["created_at"])
     return client.service(name, cluster, namespace)
@@ -53,7 +52,9 @@ def list_copies(name: ServiceName, source: Source = "", namespace: Namespace = "
         output.out.print(Text(f"{operation['summary']}: {operation['state']}. {cause}".rstrip()), soft_wrap=True)
         for verb in ("continue", "undo"):
             if change[f"can_{verb}"]:
-                output.out.print(Text(f"{verb.capitalize()} it: anywhere copies {verb} {service['name']}"))
+                output.out.print(
+                    Text(f"{verb.capitalize()} it: anywhere copies {verb} {service['name']}{output.here()}")
+                )
 
 
 @app.command("add")

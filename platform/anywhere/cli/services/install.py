@@ -29,11 +29,11 @@ def install(
     ],
     name: Annotated[str, typer.Argument(help="What to call the service; the services of a stack are named after it.")],
     cluster: Annotated[
-        str, typer.Option(help="The cluster; needed when there are several.", autocompletion=completion.clusters)
+        str, typer.Option(help="Without a project: needed when there are several.", autocompletion=completion.clusters)
     ] = "",
     plan: Annotated[str, typer.Option(help="The plan; the recommended one when not given.")] = "",
     version: Annotated[str, typer.Option(help="The version; the newest when not given.")] = "",
-    namespace: Annotated[str, typer.Option(help="The namespace; one named like the service when not given.")] = "",
+    namespace: Annotated[str, typer.Option(help="Without a project: by default one named like the service.")] = "",
     files: Files = None,
     sets: Sets = None,
     strings: Strings = None,
@@ -47,7 +47,7 @@ def install(
     wait: Wait = False,
     timeout: Timeout = 900,
 ) -> int:
-    """Install a package or a stack on a cluster. The values of a stack are by member: --set kafka.replicas=3."""
+    """Install a package or a stack. The values of a stack are by member: --set kafka.replicas=3."""
     client = connected()
     found = client.package(package)
     _warn_if_deprecated(found, version)
@@ -58,8 +58,8 @@ def install(
         raise errors.stack_without_hooks()
     if label and what == "stack":
         raise errors.stack_without_labels()
-    where = client.cluster(cluster) if cluster else client.only_cluster()
-    body = {what: package, "name": name, "cluster": where["id"]}
+    cluster, namespace = client.destination(cluster, namespace)
+    body: dict[str, Any] = {what: package, "name": name, "cluster": cluster}
 
     def form() -> Any:
         return client.form(package, version or found["version"])
@@ -75,7 +75,7 @@ def install(
     body |= {key: value for key, value in chosen.items() if value}
     if dry_run:
         checked = {key: body[key] for key in CHECKED if key in body}
-        return _preflight(client, {**checked, "package": package, "clusters": [where["id"]]}, timeout)
+        return _preflight(client, {**checked, "package": package, "clusters": [cluster]}, timeout)
     address = {"package": "services/", "stack": "stacks/"}[what]
     operation = client.post(client.org + address, body)
     code = output.follow(client, operation, wait, timeout)
@@ -117,7 +117,9 @@ def _offer_backup_storage(client: Client, package: dict[str, Any], plan: str, su
         is_needed = subject["type"] == "service" and client.get(address)["status"]["state"] == "no_storage"
     if is_needed:
         name = subject["name"] if subject["type"] == "service" else "SERVICE"
-        advice = f"`anywhere backups storage set` (an owner, once), then `anywhere backups schedule {name}`"
+        advice = (
+            f"`anywhere backups storage set` (an owner, once), then `anywhere backups schedule {name}{output.here()}`"
+        )
         output.err.print(Text(f"There is no backup storage. To get backups: {advice}.", "yellow"), soft_wrap=True)
 
 
@@ -130,6 +132,6 @@ def _print_installed(client: Client, address: str, subject_id: str) -> None:
     elif made.get("is_job", made.get("has_runs")):
         way, verb = "See its runs", ["runs", "list"]
     org = ["--org", output.options.org] if output.options.org else []
-    place = ["--cluster", made["cluster"]["name"], "--namespace", made["namespace"]]
+    place = output.here().split() or ["--cluster", made["cluster"]["name"], "--namespace", made["namespace"]]
     command = shlex.join(["anywhere", *org, *verb, made["name"], *place])
     output.err.print(Text(f"{made['name']} is installed. {way}: {command}"), soft_wrap=True)

@@ -17,22 +17,23 @@ from anywhere.cli.lib.errors import DONE
 from anywhere.cli.lib.session import connected
 from anywhere.cli.lib.values import Files, Jsons, SetFiles, Sets, Strings, ValueOptions
 from anywhere.cli.lib.waiting import HookTimeout, Timeout, Wait, WaitForEnd
-from anywhere.cli.services import binds, edits, exports, labels, major_upgrade, removal, sharing, sizing, undo, updates
+from anywhere.cli.services import (
+    binds,
+    edits,
+    exports,
+    labels,
+    major_upgrade,
+    removal,
+    sharing,
+    sizing,
+    stacks,
+    undo,
+    updates,
+)
 from anywhere.cli.services.binds import Binds
 from anywhere.lib import helm_yaml
 
 app = typer.Typer(no_args_is_help=True)
-app.command("bindable")(binds.bindable)
-app.command("follow")(releases.follow)
-app.command("label")(labels.label)
-app.command("updates")(updates.updates)
-app.command("upgrade")(major_upgrade.upgrade)
-app.command("export")(exports.export)
-app.command("deleted")(undo.deleted)
-app.command("restore")(undo.restore)
-app.command("delete-data")(undo.delete_data)
-app.command("protect")(undo.protect)
-app.command("right-size")(sizing.right_size)
 Cluster = Annotated[
     str,
     typer.Option("--cluster", help="The cluster, when several have a service of this name.", autocompletion=clusters),
@@ -49,9 +50,11 @@ def list_services(
         list[str] | None, typer.Option(help="Only with this label: name=value, or a name for any value. Repeatable.")
     ] = None,
     state: Annotated[str, typer.Option(help="present, uninstalled or all.")] = "present",
+    everywhere: Annotated[bool, typer.Option("--all", help="Of all environments, also in a linked folder.")] = False,
 ) -> None:
     """List the services."""
     client = connected()
+    cluster, namespace = client.place(cluster, namespace, only_named=everywhere)
     found = client.pages(
         f"{client.org}services/", cluster=cluster, package=package, verdict=verdict, label=label or "", state=state
     )
@@ -83,17 +86,21 @@ def show(name: ServiceName, cluster: Cluster = "", namespace: Namespace = "") ->
     server = f"{service['package']['title']} {service['server_version']}".strip()
     place = f"{service['cluster']['name']}, namespace {service['namespace']}"
     output.out.print(Text.assemble((service["name"], "bold"), f"  {server} on {place}"))
+    if environment := client.environments_of([service])[0]:
+        output.out.print(f"Environment    {environment}")
     desired, operation = service["desired"], service["operation"]
     output.out.print(f"Desired        package {desired['version']}, plan {desired['plan'] or 'none'}")
-    doing = f"{output.operation_title(operation)} {operation['state']}" if operation else "nothing"
+    doing = f"{output.operation_label(operation)}: {operation['state']}" if operation else "nothing"
     output.out.print(Text(f"Operation      {doing}"))
     output.out.print(Text.assemble("Health         ", output.verdict(service), f"  {service['health']['reason']}"))
     if service.get("has_variables") and not service.get("is_job"):
         urls = (one["url"] for one in client.get(f"services/{service['id']}/connect/")["endpoints"] if one["url"])
-        url = next(urls, f"none; anywhere open {service['name']} opens it through the portal")
+        url = next(urls, f"none; anywhere open {service['name']}{output.here()} opens it through the portal")
         output.out.print(Text(f"URL            {url}"), soft_wrap=True)
     if service.get("is_standby"):
-        output.out.print(f"Role           read-only standby: anywhere standbys list {service['name']}", soft_wrap=True)
+        output.out.print(
+            f"Role           read-only standby: anywhere standbys list {service['name']}{output.here()}", soft_wrap=True
+        )
     if service.get("availability"):
         output.out.print(f"Availability   {_availability(service['availability'])}", soft_wrap=True)
     if service.get("version_state") in ("withdrawn", "deprecated"):
@@ -190,7 +197,7 @@ def change(
     return output.follow(client, edits.patch(client, service, body), wait, timeout)
 
 
-@app.command("rollback")
+@app.command("rollback", hidden=True)
 def rollback(
     name: ServiceName,
     revision: Annotated[int, typer.Argument(help="The revision, as in the history; the previous one by default.")] = 0,
@@ -368,13 +375,16 @@ def _procedures(name: str, offered: list[dict[str, Any]], off: dict[str, list[st
         )
         for procedure, settings in off.items():
             sets = shlex.join(word for one in settings for word in ("--set", one))
-            hint = f"{procedure} is switched off. To switch it on: anywhere services change {name} {sets}"
+            hint = (
+                f"{procedure} is switched off. To switch it on: anywhere services change {name}{output.here()} {sets}"
+            )
             output.out.print(Text(hint), soft_wrap=True)
     return DONE
 
 
-@app.command("nodes")
-def nodes(name: ServiceName, cluster: Cluster = "", namespace: Namespace = "") -> None:
+@app.command("nodes", hidden=True)
+@app.command("pods")
+def pods(name: ServiceName, cluster: Cluster = "", namespace: Namespace = "") -> None:
     """Show the pods of a service, with the state that they report."""
     client = connected()
     found = client.get(f"services/{client.service(name, cluster, namespace)['id']}/nodes/")["results"]
@@ -421,8 +431,9 @@ def history(name: ServiceName, cluster: Cluster = "", namespace: Namespace = "")
     output.table(("REVISION", "STATUS", "VERSION", "PACKAGE", "PLAN", "AGE", "WHAT"), rows, "It has no revisions yet.")
 
 
-@app.command("uninstall")
+@app.command("uninstall", hidden=True)
 def uninstall(
+    context: typer.Context,
     name: ServiceName,
     cluster: Cluster = "",
     namespace: Namespace = "",
@@ -443,9 +454,18 @@ def uninstall(
     wait: WaitForEnd = False,
     timeout: Timeout = 900,
 ) -> int:
-    """Uninstall a service; its volumes are kept unless you say otherwise. What is deleted and kept is listed first."""
+    """Uninstall a service or a stack; volumes are kept unless you say otherwise. What goes is listed first."""
     client = connected()
-    service = client.service(name, cluster, namespace)
+    found = client.namesakes("service", name, cluster, namespace)
+    takes_stacks = context.parent is context.find_root()  # as `install` does, unlike `services uninstall`
+    if not found and takes_stacks and client.namesakes("stack", name, cluster, namespace):
+        if force or forget or skip_hooks or skip_backup:
+            raise errors.only_for_services(name)
+        return stacks.uninstall(
+            name, cluster, namespace, delete_data=delete_data, delete_data_later=delete_data_later, confirm=confirm,
+            dry_run=dry_run, wait=wait, timeout=timeout,
+        )  # fmt: skip
+    service = client.only("service", name, found)
     if dry_run or not (forget or output.options.json or service.get("deletion_protection")):
         removal.show(client.get(f"services/{service['id']}/uninstall/"), delete_data)
     if dry_run:
@@ -458,3 +478,16 @@ def uninstall(
     body |= {"skip_backup": True} if skip_backup else {}
     done = f"{service['name']} is {'removed from the portal' if forget else 'uninstalled'}."
     return output.follow(client, client.act(service, "uninstall", body), wait, timeout, done)
+
+
+app.command("bindable")(binds.bindable)
+app.command("follow")(releases.follow)
+app.command("label")(labels.label)
+app.command("updates")(updates.updates)
+app.command("upgrade")(major_upgrade.upgrade)
+app.command("export")(exports.export)
+app.command("deleted")(undo.deleted)
+app.command("restore")(undo.restore)
+app.command("delete-data")(undo.delete_data)
+app.command("protect")(undo.protect)
+app.command("right-size")(sizing.right_size)

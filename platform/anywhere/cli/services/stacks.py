@@ -25,11 +25,13 @@ Cluster = Annotated[
 
 @app.command("list")
 def list_stacks(
-    cluster: Cluster = "", state: Annotated[str, typer.Option(help="present, uninstalled or all.")] = "present"
+    cluster: Cluster = "",
+    namespace: Namespace = "",
+    state: Annotated[str, typer.Option(help="present, uninstalled or all.")] = "present",
 ) -> None:
     """List the stacks."""
     client = connected()
-    found = client.pages(f"{client.org}stacks/", cluster=cluster, state=state)
+    found = client.placed("stack", cluster, namespace, state=state)
     if output.options.json:
         output.document(found)
         return
@@ -54,7 +56,9 @@ def show(name: StackName, cluster: Cluster = "", namespace: Namespace = "") -> N
     output.out.print(Text.assemble((stack["name"], "bold"), f"  {title}"))
     output.out.print(f"Desired        plan {stack['plan']}")
     operation = stack["operation"]
-    output.out.print(f"Operation      {operation['kind'] + ' ' + operation['state'] if operation else 'nothing'}")
+    output.out.print(
+        f"Operation      {output.operation_label(operation) + ': ' + operation['state'] if operation else 'nothing'}"
+    )
     output.out.print(Text.assemble("Health         ", output.verdict(stack), f"  {stack['health']['reason']}"))
     rows = [
         (m["title"], m["name"], m["plan"], _health(m), ", ".join(m["bound_to"]), m["reason"])

@@ -18,10 +18,10 @@ DeleteDataLater = Annotated[
 ]
 
 
-def deleted(cluster: ClusterOfService = "") -> None:
+def deleted(cluster: ClusterOfService = "", namespace: Namespace = "") -> None:
     """List the uninstalled services that can be restored."""
     client = connected()
-    found = client.pages(f"{client.org}services/", cluster=cluster, state="uninstalled")
+    found = client.placed("service", cluster, namespace, state="uninstalled")
     found = [service for service in found if service["restorable_until"]]
     if output.options.json:
         output.document(found)
@@ -38,17 +38,13 @@ def deleted(cluster: ClusterOfService = "") -> None:
 def _uninstalled(client: Client, noun: str, name: str, cluster: str, namespace: str) -> Any:
     """Return the uninstalled service or stack; of several that had the name in one place, the newest."""
     places: dict[tuple[str, str], Any] = {}
-    for row in client.pages(f"{client.org}{noun}s/", cluster=cluster, state="uninstalled"):
-        if name in (row["name"], row["id"]) and namespace in ("", row["namespace"]):
-            place = row["cluster"]["name"], row["namespace"]
-            if place not in places or (row["restorable_until"] and not places[place]["restorable_until"]):
-                places[place] = row
-    if len(places) > 1:
-        where = [f"{cluster}/{namespace}" for cluster, namespace in places]
-        raise errors.ambiguous(noun, where, "Choose with --cluster, --namespace or its id.")
+    for row in client.namesakes(noun, name, cluster, namespace, state="uninstalled"):
+        place = row["cluster"]["name"], row["namespace"]
+        if place not in places or (row["restorable_until"] and not places[place]["restorable_until"]):
+            places[place] = row
     if not places:
         raise errors.not_found(f"uninstalled {noun}", name)
-    return next(iter(places.values()))
+    return client.only(noun, name, list(places.values()))
 
 
 def restore(
