@@ -38,6 +38,7 @@ _WAYS_OUT = {
     ),
     _NO_COMPILER: "The base image has no C compiler. Name one without slim or alpine in the Dockerfile's FROM.",
     r"cross-stage bind mounts": "kaniko leaves out a mount from another stage. Use COPY --from.",
+    r"from chown: user ": "Add that user in the Dockerfile, or remove the --chown.",
     r"ephemeral local storage": "An owner can request more disk " + _IN_SETTINGS.format("--disk-gib 10"),
 }
 

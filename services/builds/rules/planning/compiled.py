@@ -42,6 +42,12 @@ def fill_go(plan: BuildPlan, tree: SourceTree) -> None:
     for one in (*(programs if len(programs) == 1 else ()), "server", "web", "api", "app", name):
         if one in programs:
             plan.start_with(f"/app/bin/{one}", tree.path(programs[one]))
+    mains = tree.find(r"(.+/)?main\.go")
+    if "web" not in plan.processes and len(mains) == 1 and re.fullmatch(r"examples?/[\w-]+/main\.go", mains[0]):
+        plan.notes.append(
+            f"The only main.go is an example, {tree.path(mains[0])}. If that is the app, start it with the arguments "
+            f"of its manual (--command '/app/bin/{mains[0].split('/')[1]} ARGUMENTS')."
+        )
     if len(programs) < 2:
         plan.start_with("/bin/sh /app/start", "")  # the only program, wherever it is
 

@@ -10,6 +10,7 @@ from services.builds.rules.planning.plan import BuildPlan, Pick
 from services.builds.rules.planning.tree import BadSource, SourceTree
 
 _NEWEST = re.compile(r"(?i)FROM (?:docker\.io/)?(?:library/)?(python|node|ruby)(?::[a-z-]{1,30})?(?: |$)")
+_OWNER = re.compile(r"(?i)COPY .{0,99}--chown=(app|appuser|python|nonroot)[: ]")  # kaniko fails if there is none
 _COPY = re.compile(r"(?i)(?:COPY|ADD)(?: +--(?:chown|chmod|link)\S*){0,3} +([\w.][\w./-]{0,200}) +[^\s\\]")
 
 
@@ -19,6 +20,7 @@ def fill(plan: BuildPlan, tree: SourceTree) -> None:
         raise BadSource(f"The folder has no file {plan.dockerfile}.")
     if exposed := re.search(r"(?im)^EXPOSE +([1-9][0-9]{0,4})\b", _last_stage(plan, tree)):
         plan.port = Pick(exposed[1], tree.path(plan.dockerfile))
+    has_no_users = _has_no_users(tree.text(plan.dockerfile))
     for number, line in enumerate(tree.text(plan.dockerfile).split("\n"), 1):
         where, mounts = f"Line {number} of {tree.path(plan.dockerfile)}", re.findall(r"--mount=(\S+)", line)
         if (newest := _NEWEST.match(line)) and "lts" not in line and len(plan.notes) < 5:
@@ -28,7 +30,16 @@ def fill(plan: BuildPlan, tree: SourceTree) -> None:
             )
         if any("from=" in mount and "type=cache" not in mount for mount in mounts) and len(plan.notes) < 5:
             plan.notes.append(f"{where} mounts from another stage, which kaniko leaves out. Use COPY --from.")
+        if has_no_users and (owner := _OWNER.match(line)) and len(plan.notes) < 5:
+            plan.notes.append(f"{where} gives files to the user {owner[1]}, whom no line adds. Remove its --chown.")
     plan.build = Pick()
+
+
+def _has_no_users(text: str) -> bool:
+    """Return whether every stage is known to have only the system's users."""
+    bases = re.findall(r"(?im)^FROM (\S+)", text)
+    is_python = all(base.startswith(("python:", "ghcr.io/astral-sh/uv:")) for base in bases)
+    return is_python and not re.search(r"useradd|adduser|/etc/passwd", text)
 
 
 def has_command(plan: BuildPlan, tree: SourceTree) -> bool:

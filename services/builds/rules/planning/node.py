@@ -39,11 +39,12 @@ def fill(plan: BuildPlan, tree: SourceTree) -> None:
         plan.folder, plan.workdir = "", tree.folder
     add_commands(plan, tree)
     plan.add_needs(dependencies(tree))
-    for file in tree.find(r"([^/]+/)?schema\.prisma"):
+    for file in tree.find(r"([^/]+/)?schema\.prisma|src/prisma/schema\.prisma"):
         if re.search(r'provider *= *"postgres', tree.text(file)):
             plan.needs.setdefault("database", Pick("postgresql", tree.path(file)))
-            if tree.find(r"([^/]+/)?migrations/migration_lock\.toml"):
-                plan.migration = Pick("prisma migrate deploy", tree.path(file))
+            if tree.find(r"([^/]+/|src/prisma/)?migrations/migration_lock\.toml"):
+                option = f" --schema {file}" if file.startswith("src/prisma/") else ""
+                plan.migration = Pick(f"prisma migrate deploy{option}", tree.path(file))
     if plan.builder.value == "node":
         _start(plan, tree)
 
