@@ -45,6 +45,7 @@ COPY platform platform
 COPY catalog catalog
 COPY services services
 COPY helm-charts helm-charts
+COPY docs docs
 RUN [ "$ANYWHERE_PRACTICE" != 0 ] || rm -r platform/practice
 
 # ---- What runs

@@ -1,4 +1,4 @@
-"""Adds the portal's runtime data files to the wheel: charts, the browser app, the pinned Helm.
+"""Adds the portal's runtime data files to the wheel: charts, the manual, the browser app, the pinned Helm.
 
 They go into anywhere/files at the same paths as in the repository; anywhere.lib.installation finds them there.
 ANYWHERE_PRACTICE=0 leaves the package of the practice cluster out.
@@ -14,7 +14,7 @@ from setuptools import setup
 from setuptools.command.build_py import build_py
 
 ROOT = Path(__file__).resolve().parent
-COPIED = ("helm-charts", "frontend/dist", "requirements/helm.txt")
+COPIED = ("helm-charts", "docs", "frontend/dist", "requirements/helm.txt")
 sys.path[:0] = [str(ROOT / "scripts" / "bootstrap"), str(ROOT / "platform")]
 
 

@@ -20,7 +20,7 @@ from typing import Any
 import yaml
 
 CHARTS = Path(__file__).resolve().parents[1] / "helm-charts"
-GROUPS = ("Basics", "Size", "Storage", "Security", "Network", "Monitoring", "Advanced", "Promotion")
+GROUPS = ("Basics", "Size", "Storage", "Security", "Network", "Monitoring", "Advanced", "Go-live rules")
 BEGIN, END = "<!-- values -->", "<!-- /values -->"
 OPEN = object()
 

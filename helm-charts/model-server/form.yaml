@@ -123,18 +123,18 @@ properties:
         use: binding
         title: Model registry
         description: The MLflow service that versions come from. Bind the object store that it uses, too.
-        form: {accepts: mlflow, group: Promotion}
+        form: {accepts: mlflow, group: Go-live rules}
   promotion:
     type: object
-    title: Promotion
+    title: Go-live rules
     properties:
       model:
         type: string
         title: Registered model
-        description: Its name in MLflow. From then on only the gate sets the versions, and it cannot be turned off once one has arrived.
+        description: Its name in MLflow. From then on only these rules set the versions, and they cannot be turned off once one has arrived.
         pattern: ^$|^[A-Za-z0-9_][A-Za-z0-9_. -]{0,99}$
         words: a name of at most 100 letters, digits, spaces, dots, hyphens and underscores
-        form: {group: Promotion}
+        form: {group: Go-live rules}
       thresholds:
         type: array
         title: Thresholds
@@ -152,12 +152,12 @@ properties:
             atMost: {type: number, title: At most}
             atLeast: {type: number, title: At least}
             worseByPercent: {type: number, title: Tolerance, description: The percentage by which it may be worse than the live version., minimum: 0}
-        form: {group: Promotion, widget: list, showIf: &gated {path: promotion.model, not: ""}}
+        form: {group: Go-live rules, widget: list, showIf: &gated {path: promotion.model, not: ""}}
       signOff:
         type: boolean
         title: Require sign-off
         description: A member approves each version. Where the organization requires a second person, two always do.
-        form: {group: Promotion, showIf: *gated}
+        form: {group: Go-live rules, showIf: *gated}
       canary:
         type: object
         title: Canary
@@ -168,21 +168,21 @@ properties:
             description: "The percentage of the requests that a new version gets at first. 0: no canary."
             minimum: 0
             maximum: 50
-            form: {group: Promotion, showIf: *gated}
+            form: {group: Go-live rules, showIf: *gated}
           minutes:
             type: integer
             title: Canary duration
             description: The shortest time that it runs.
             minimum: 0
             maximum: 10080
-            form: {group: Promotion, unit: minutes, showIf: *gated}
+            form: {group: Go-live rules, unit: minutes, showIf: *gated}
           requests:
             type: integer
             title: Canary requests
             description: It must answer this many. Counting them needs monitoring on the cluster.
             minimum: 0
             maximum: 100000000
-            form: {group: Promotion, showIf: *gated}
+            form: {group: Go-live rules, showIf: *gated}
       retraining:
         type: object
         title: Retraining
@@ -193,21 +193,21 @@ properties:
             description: The name of a job on this cluster, or of a member of the same stack. It runs when the inputs drift.
             pattern: ^$|^[a-z]([a-z0-9-]{0,51}[a-z0-9])?$
             words: the name of a service, such as train
-            form: {group: Promotion, showIf: *gated}
+            form: {group: Go-live rules, showIf: *gated}
           cooldownHours:
             type: integer
             title: Retraining cooldown
             description: The shortest time between two such runs.
             minimum: 0
             maximum: 8760
-            form: {group: Promotion, unit: hours, showIf: &retrains {path: promotion.retraining.job, not: ""}}
+            form: {group: Go-live rules, unit: hours, showIf: &retrains {path: promotion.retraining.job, not: ""}}
           perDay:
             type: integer
             title: Retraining limit
             description: The most such runs in 24 hours.
             minimum: 1
             maximum: 24
-            form: {group: Promotion, showIf: *retrains}
+            form: {group: Go-live rules, showIf: *retrains}
   auth:
     type: object
     title: Access
@@ -233,9 +233,8 @@ properties:
     form: {group: Size}
   autoscaling:
     use: autoscaling
-    title: Autoscaling
     properties:
-      enabled: {title: Autoscaling, description: "Scales each version separately by its CPU utilization."}
+      enabled: {description: The plan or the values scale each version by its CPU. Turn this off to scale by hand or by a policy.}
   parallelWorkers:
     type: integer
     title: Worker processes

@@ -73,7 +73,7 @@ def hold(
     )  # fmt: skip
     outcome = "You get access for one hour" if service else "Nothing has changed yet. Your request is carried out"
     error = errors.ApprovalRequired(
-        f"{outcome} when another member approves it under Activity → Approvals.",
+        f"{outcome} when another member approves it in the Inbox.",
         next=[{"action": "approval", "title": "Send them this link", "detail": settings.PUBLIC_URL + held.page}],
         approval={"id": str(held.pk), "page": held.page},
     )

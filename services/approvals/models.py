@@ -79,4 +79,4 @@ class HeldRequest(Row):
     @property
     def page(self) -> str:
         """Return the path of its page in the browser."""
-        return f"/o/{self.organization.slug}/activity/approvals?request={self.pk}"
+        return f"/o/{self.organization.slug}/inbox/approvals?request={self.pk}"

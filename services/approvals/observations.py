@@ -19,7 +19,7 @@ def waiting_requests(known: Known, now: datetime) -> Iterator[Observation]:
         yield Observation(
             held.organization_id, key, since=held.created_at, severity="info", code="approval.waiting", page=held.page,
             title=f"Waiting for approval: {held.name}", detail=f"Requested by {held.requested_by.email}.",
-            next="Review its plan under Activity → Approvals.",
+            next="Review its plan in the Inbox.",
         )  # fmt: skip
     for organization, key in known:
         if key.startswith(PREFIX) and key not in waiting:

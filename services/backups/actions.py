@@ -236,7 +236,7 @@ def request_drill(service: Service, user: User | None) -> Operation:
     _check_archive_on(service)
     BackupSchedule.objects.filter(service=service).update(drilled_at=timezone.now())
     write_audit(service.organization, user, "service.drill", service)
-    return _request(service, user, "drill", "Verify the newest backup by restoring it")
+    return _request(service, user, "drill", "Run a drill of the newest backup")
 
 
 def _request(service: Service, user: User | None, kind: str, summary: str) -> Operation:
@@ -279,6 +279,7 @@ def request_restore(
         source.organization, user, cluster=cluster, version=plan.version, name=name, namespace=namespace,
         plan=plan.state.plan or None, values=patched(plan.values, values or {}), labels=source.labels,
         secrets=plan.state.secrets, hook_seconds=source.hook_seconds,
+        summary=f"Create a standby of {source.name}" if as_standby else f"Restore a backup of {source.name}",
     )  # fmt: skip
     succession.inherit(source, service, Occasion.RESTORE)
     if plan.backups:

@@ -47,7 +47,7 @@ def of_organization(organization: Organization, month: str) -> dict[str, Any]:
 
 def of_provider(provider: Provider, month: str) -> dict[str, Any]:
     """Return the month's usage of a provider's packages, without practice clusters."""
-    return _answer(_provider_lines(provider, month), _first_usage(provider, _provider_spans(provider)), month)
+    return _answer(_provider_lines(provider, month), _first_usage(provider, provider_spans(provider)), month)
 
 
 def export_organization(organization: Organization, month: str) -> str:
@@ -65,7 +65,8 @@ def prices(package: Package) -> QuerySet[Price]:
     return Price.objects.filter(package=package).order_by("plan", "-since")
 
 
-def _provider_spans(provider: Provider) -> QuerySet[UsageSpan]:
+def provider_spans(provider: Provider) -> QuerySet[UsageSpan]:
+    """Return the usage of a provider's packages on real clusters."""
     return UsageSpan.objects.filter(package__provider=provider, service__cluster__is_practice=False)
 
 
@@ -82,7 +83,7 @@ def _organization_lines(organization: Organization, month: str) -> dict[Any, bil
 
 def _provider_lines(provider: Provider, month: str) -> dict[Any, bill.BillLine]:
     return _lines(
-        _provider_spans(provider), month, lambda span: CustomerKey(span.organization.slug, span.package.name, span.plan)
+        provider_spans(provider), month, lambda span: CustomerKey(span.organization.slug, span.package.name, span.plan)
     )
 
 

@@ -15,7 +15,7 @@ LOCAL_STORAGE = (
 )
 IS_STORAGE = "It is the backup storage, which cannot travel through itself. Set another storage first."
 IS_STANDBY = "It is a standby. Create a standby on the other cluster, and uninstall this one."
-HAS_STANDBY = "It has a standby, which would not follow. Promote or uninstall that first."
+HAS_STANDBY = "It has a standby, which would not follow. Let it take over or uninstall it first."
 KEEPS_WAY_BACK = "It keeps the data of its former major version. Finish that upgrade first, or roll it back."
 SUSPENDED = "It is suspended. Resume it first."
 NOT_RUNNING = "It has not been seen running with its present values. Wait for that, or roll it back."

@@ -88,7 +88,7 @@ def promote(service: Service, user: User, version: int) -> None:
 def _locked(service: Service, number: int) -> ModelVersion:
     version = lock_present(service).model_versions.filter(number=number).order_by("-created_at").first()
     if version is None:
-        raise errors.ModelVersionNotFound(f"The gate of {service.name} has not seen a version {number}.")
+        raise errors.ModelVersionNotFound(f"{service.name} has not seen a version {number}.")
     return version
 
 

@@ -31,8 +31,8 @@ def refusals(service: Service, choice: Choice) -> Iterator[GuardRefusal]:
         return
     values = merged(choice.version, choice.plan, choice.values)
     if without_sizes(values.get("models") or []) != without_sizes(selectors.entries_of(service)):
-        detail = "The gate sets the versions and their weights. Only their replicas, CPU and memory can be edited."
-        way = "Promote a version on the Versions tab, or with `anywhere models promote`."
+        detail = "Go-live rules set the versions and their weights. Only their replicas, CPU and memory can be edited."
+        way = "Let a version go live on the Versions tab, or with `anywhere models promote`."
         yield GuardRefusal(code=CODE, path="models", detail=detail, way=way)
     is_strict = service.organization.needs_second_person
     stays_on = "promotion" in choice.version.definition and find(values, "promotion.model")

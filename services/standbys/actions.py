@@ -57,7 +57,7 @@ def request_promotion(standby: Service, user: User, *, is_source_off: bool = Fal
     write_audit(standby.organization, user, "service.promote_standby", standby, {"source_is_off": is_source_off})
     plans.note(row.source.cluster, row.source.name, "Suspend: its standby takes over")
     twins.note_promotion(row.source, standby)
-    summary = f"Promote in place of {errors.named(row.source)}"
+    summary = f"Take over from {errors.named(row.source)}"
     return _request(row, standby, user, "promote_standby", summary, is_source_off=is_source_off)
 
 

@@ -12,7 +12,7 @@ IS_STANDBY = "It is a standby itself."
 NOT_RUNNING = "It is not running."
 NOT_ARCHIVED = "A standby is fed from the backup storage. Turn on its backups there first."
 NO_BACKUP = "A standby starts from a backup of the running major version. Wait for it, or back it up now."
-IS_PRIMARY = "It takes writes: it was promoted outside the portal."
+IS_PRIMARY = "It takes writes: it took over outside the portal."
 
 
 def named(service: Service) -> str:
@@ -36,7 +36,7 @@ class NotPromotable(ConflictFault):
     """The service is no standby, does not run as it should, or another standby has taken over."""
 
     code = "standby.not_promotable"
-    title = "It cannot be promoted"
+    title = "It cannot take over"
 
 
 def not_a_standby(service: Service) -> NotPromotable:
@@ -92,7 +92,7 @@ def former_primary(source: Service, successor: Service) -> FormerPrimary:
     """Return the error of starting a former primary."""
     return FormerPrimary(
         f"{named(source)} stays stopped, so that only {named(successor)} takes writes. To run it as a separate "
-        f"service, release it on its Backups tab or with `anywhere standbys release {source.name}`."
+        f"service, release it under Settings → Availability or with `anywhere standbys release {source.name}`."
     )
 
 

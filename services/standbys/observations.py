@@ -48,7 +48,7 @@ def _problems(now: datetime) -> Iterator[Observation]:
     for row in rows.filter(selectors.FENCE_IS_LEFT).exclude(
         operation__state__in=ACTIVE, operation__requested_by__isnull=False
     ):
-        title, detail = f"{named(row.source)} may refuse clients", "It was fenced for the promotion of a standby."
+        title, detail = f"{named(row.source)} may refuse clients", "It was fenced for the takeover by a standby."
         way = "Bring all its servers back. The portal then admits clients again."
         yield _observation(row.source, "standby.source_fenced", "critical", title, detail, way)
 

@@ -10,6 +10,7 @@ from anywhere.clusters import joins
 from anywhere.machines import actions as machines
 from catalog.charts import cache
 from services.builds.models import Build
+from services.core.models import Service
 from tests.catalog import archives
 from tests.support import factories
 
@@ -23,6 +24,7 @@ CASES: dict[tuple[str, str], str] = {
     ("openapi.yaml", "get"): PUBLIC,
     # the portal itself
     ("status/", "get"): ADMINISTRATOR,
+    ("status/trends/", "get"): ADMINISTRATOR,
     # accounts
     ("auth/session/", "get"): PUBLIC,
     ("auth/session/", "post"): PUBLIC,
@@ -84,6 +86,9 @@ CASES: dict[tuple[str, str], str] = {
     ("organizations/<slug:org>/clusters/join/<uuid:join>/", "get"): CHANGE,
     ("organizations/<slug:org>/clusters/join/<uuid:join>/", "delete"): CHANGE,
     ("organizations/<slug:org>/clusters/practice/", "post"): CHANGE,
+    ("organizations/<slug:org>/sample/", "get"): VIEW,
+    ("organizations/<slug:org>/sample/", "post"): CHANGE,
+    ("organizations/<slug:org>/sample/", "delete"): CHANGE,
     ("clusters/<uuid:cluster>/", "get"): VIEW,
     ("clusters/<uuid:cluster>/", "patch"): CHANGE,
     ("clusters/<uuid:cluster>/", "delete"): CHANGE,
@@ -203,6 +208,7 @@ CASES: dict[tuple[str, str], str] = {
     ("support/<uuid:support>/messages/", "post"): CHANGE,
     ("services/<uuid:service>/support/", "get"): VIEW,
     ("services/<uuid:service>/support/", "post"): CHANGE,
+    ("providers/<slug:provider>/trends/", "get"): VIEW,
     ("providers/<slug:provider>/usage/", "get"): VIEW,
     ("providers/<slug:provider>/usage/export/", "get"): VIEW,
     ("providers/<slug:provider>/packages/<slug:package>/prices/", "get"): SIGNED_IN,
@@ -337,6 +343,23 @@ CASES: dict[tuple[str, str], str] = {
     ("services/<uuid:service>/deploy-on-push/", "put"): CHANGE,
     ("services/<uuid:service>/deploy-on-push/secret/", "post"): CHANGE,
     ("services/<uuid:service>/deploy-on-push/webhook/", "post"): PUBLIC,
+    ("organizations/<slug:org>/projects/", "get"): VIEW,
+    ("organizations/<slug:org>/projects/", "post"): CHANGE,
+    ("organizations/<slug:org>/projects/suggestions/", "get"): VIEW,
+    ("projects/<uuid:project>/", "get"): VIEW,
+    ("projects/<uuid:project>/", "delete"): CHANGE,
+    ("projects/<uuid:project>/environments/", "post"): CHANGE,
+    ("environments/<uuid:environment>/", "get"): VIEW,
+    ("environments/<uuid:environment>/", "put"): CHANGE,
+    ("environments/<uuid:environment>/", "delete"): CHANGE,
+    ("environments/<uuid:environment>/copy/", "post"): CHANGE,
+    ("environments/<uuid:environment>/promote/", "post"): CHANGE,
+    ("environments/<uuid:environment>/remove/", "post"): CHANGE,
+    ("environments/<uuid:environment>/previews/", "get"): VIEW,
+    ("environments/<uuid:environment>/previews/", "put"): CHANGE,
+    ("environments/<uuid:environment>/previews/secret/", "post"): CHANGE,
+    ("environments/<uuid:environment>/previews/webhook/", "post"): PUBLIC,
+    ("previews/<uuid:preview>/allow/", "post"): CHANGE,
     ("organizations/<slug:org>/backup-storage/", "get"): VIEW,
     ("organizations/<slug:org>/backup-storage/", "post"): OWN,
     ("organizations/<slug:org>/backup-storage/trial/", "post"): OWN,
@@ -398,7 +421,7 @@ CASES: dict[tuple[str, str], str] = {
     ("services/<uuid:service>/objects/", "get"): VIEW,
 }
 # What a role allows and no scope does.
-PEOPLE_ONLY = {("services/<uuid:service>/model-versions/approve/", "post")}
+PEOPLE_ONLY = {("services/<uuid:service>/model-versions/approve/", "post"), ("previews/<uuid:preview>/allow/", "post")}
 PEOPLE_ONLY |= {(f"organizations/<slug:org>/approvals/<uuid:held>/{verb}/", "post") for verb in ("approve", "reject")}
 BY_NAME, BY_PROVIDER = "catalog/packages/<slug:package>/", "providers/<slug:provider>/packages/<slug:package>/"
 # The same views also serve the URLs that include the provider.
@@ -471,9 +494,13 @@ def build() -> World:
         "factor": "987654",
         "token": "00000000-0000-4000-8000-000000000000",
     }
+    acme.projects.create(name="sample", is_sample=True)
     machine = machines.create_account(acme, people["owner"], "ci")
     names["machine"], names["machine_job"] = str(machine.pk), str(machine.jobs.create(scopes=["read"], **job).pk)
     names["machine_token"] = str(machines.create_token(machine, people["owner"], "ci", 60, scopes=["read"])[0].pk)
     names["deployment"] = str(Build.objects.create(service_id=names["service"], number=1, trigger="install").number)
     names["run"] = str(factories.job_run(names["service"]).number)
+    environment = factories.environment(Service.objects.get(pk=names["service"]))
+    names["project"], names["environment"] = str(environment.project_id), str(environment.pk)
+    names["preview"] = str(factories.preview(environment).pk)
     return World(people, names)

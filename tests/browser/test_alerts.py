@@ -64,7 +64,7 @@ def test_a_failure_alert_is_sent_shown_acknowledged_and_resolved(
     org = str(api.organization("alerts"))
     cluster = api.practice(org, "rehearsal")
     seat = sit()
-    page = seat.open(f"/o/{org}/alerts")
+    page = seat.open(f"/o/{org}/inbox")
     all_well = page.get_by_role("main").locator(".empty")
     all_well.get_by_role("link", name="Add a channel").click(timeout=PATIENT)
     dialog = page.get_by_role("dialog")
@@ -78,14 +78,14 @@ def test_a_failure_alert_is_sent_shown_acknowledged_and_resolved(
     expect(page.get_by_text(area_text("alerts", "alertTexts.testDelivered"))).to_be_visible(timeout=PATIENT)
     assert len(receiver.messages) == 1
 
-    page.get_by_role("navigation", name="Main", exact=True).get_by_role("link", name="Alerts").click()
+    page.get_by_role("navigation", name="Main", exact=True).get_by_role("link", name="Inbox").click()
     expect(page.get_by_role("button", name="Test On call")).to_have_count(0, timeout=PATIENT)
     expect(all_well).to_contain_text(area_text("alerts", "alertTexts.sentTo", ["On call"]), timeout=PATIENT)
     api.behave(cluster, fail="crash_loop")
     api.install(org, "valkey", "sessions", cluster)
     critical = page.get_by_role("region", name="Critical")
     expect(critical).to_contain_text("sessions", timeout=LONG)
-    alerts = api.call("GET", f"organizations/{org}/alerts/")["results"]
+    alerts = api.call("GET", f"organizations/{org}/inbox/")["results"]
     [title] = [alert["title"] for alert in alerts if alert["severity"] == "critical"]
     expect(critical).to_contain_text(title)
     expect(all_well).to_have_count(0)

@@ -28,6 +28,8 @@ def test_each_approves_what_the_other_requests(api, portal, sit, tmp_path):
     page.get_by_role("link", name="Open the request").click()
     expect(page.get_by_role("button", name="Withdraw")).to_be_visible()
     assert bob.json("services", "list") == []
+    seat.open(f"/o/{org}/inbox").get_by_role("link", name="Review").click()
+    expect(page.get_by_role("button", name="Withdraw")).to_be_visible()
     [request] = bob.json("approvals", "list")
     assert "package: anywhere/valkey" in bob.run("approvals", "show", request["id"][:8])
     bob.run("approvals", "approve", request["id"][:8], "--yes", "--wait")

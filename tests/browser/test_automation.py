@@ -26,7 +26,7 @@ def test_a_schedule_from_the_page_scales_and_one_from_the_command_line_suspends(
     days, nights = (api.finished(one)["subject"]["id"] for one in installs)
     aw = CommandLine(portal, tmp_path)
     seat = sit(width=360)
-    page = seat.open(f"/o/{org}/services/{days}/settings/automation")
+    page = seat.open(f"/o/{org}/services/{days}/settings/plan")
     page.get_by_role("button", name="Add a schedule").click()
     page.get_by_label("Replicas").fill("2")
     page.get_by_label("Time zone").select_option("UTC")
@@ -60,7 +60,7 @@ def test_scaling_by_load_and_disk_growth_are_set_on_the_page(api: Api, sit: Call
     org = api.organization("autoscaling")
     service = api.finished(api.install(org, "spark", "jobs", api.practice(org, "try")))["subject"]["id"]
     seat = sit()
-    page = seat.open(f"/o/{org}/services/{service}/settings/automation")
+    page = seat.open(f"/o/{org}/services/{service}/settings/plan")
     page.get_by_role("button", name="Add scaling by load").click()
     page.get_by_label("Minimum").fill("2")
     page.get_by_role("button", name="Save").click()

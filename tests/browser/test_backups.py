@@ -14,7 +14,7 @@ from tests.support.waiting import wait_for
 from tests.support.wording import area_text
 
 pytestmark = pytest.mark.long
-VERIFIED = re.compile(r"Verified .*: [0-9\s]+ keys")
+VERIFIED = re.compile(r"Passed .*: [0-9\s]+ keys")
 
 
 def followed(page: Page, api: Any) -> Any:
@@ -51,7 +51,7 @@ def test_a_service_is_backed_up_verified_deleted_and_restored(sit: Callable[...,
 
     seat.open(f"{address}/backups")
     expect(page.get_by_text(area_text("services/backups", "backupTexts.simulated"))).to_be_visible()
-    page.get_by_role("button", name="Verify now").click()
+    page.get_by_role("button", name="Run a drill").click()
     expect(page.get_by_role("cell", name=VERIFIED)).to_be_visible()
     assert seat.violations("light") == []
 
@@ -87,8 +87,8 @@ def test_an_existing_database_gets_the_offer_and_is_restored_to_a_moment(sit: Ca
     page.get_by_role("button", name="Turn on backups").click()
     page.get_by_role("dialog").get_by_role("button", name="Turn on").click()
     wait_for(lambda: api.call("GET", f"services/{service}/volume-backups/")["results"], "the first backup", 120)
-    page.get_by_role("button", name="Verify now").click()
-    expect(page.get_by_role("cell", name=re.compile(r"Verified .*: [0-9\s]+ rows"))).to_be_visible()
+    page.get_by_role("button", name="Run a drill").click()
+    expect(page.get_by_role("cell", name=re.compile(r"Passed .*: [0-9\s]+ rows"))).to_be_visible()
 
     page.get_by_role("row").get_by_role("button", name="Restore").click()
     page.get_by_label("A point in time").check()

@@ -121,7 +121,7 @@ def test_switching_the_release_channel_of_a_service_keeps_a_concurrent_change(
         "id"
     ]
     address = f"services/{service}/channel/"
-    page = sit().open(f"/o/{org}/services/{service}/settings/automation")
+    page = sit().open(f"/o/{org}/services/{service}/settings/updates")
     choice = page.get_by_label("Channel", exact=True)
     choice.select_option("stable")
     expect(page.get_by_role("button", name="Undo")).to_be_visible(timeout=WAIT)

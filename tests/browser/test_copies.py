@@ -33,7 +33,7 @@ def test_a_change_stops_at_the_cluster_where_it_fails(
         return [[one["path"] for one in copy["differences"]] for copy in aw.json("copies", "list", "web")["results"]]
 
     seat = sit(width=360)
-    settings = f"/o/{org}/services/{service}/settings"
+    settings = f"/o/{org}/services/{service}/settings/availability"
     page = seat.open(settings)
     page.get_by_role("button", name="Add a cluster").click()
     expect(page.get_by_label("Cluster", exact=True)).to_have_value(clusters["west"])

@@ -54,7 +54,7 @@ def record_traffic(page: Page) -> tuple[list[int], Counter[str]]:
 
 
 IDLE = {
-    "organization": ["", "/services", "/activity", "/activity/operations", "/clusters", "/alerts"],
+    "organization": ["", "/services", "/activity", "/activity/operations", "/clusters", "/inbox"],
     "settings": ["/settings", "/settings/repositories", "/settings/members", "/stacks", "/p/anywhere"],
     "others": ["/catalogue", "/catalogue/valkey/install", "/clusters/{cluster}", "/operations/{operation}", "/volumes"],
     "service": [

@@ -57,7 +57,7 @@ def _finds_the_package_despite_a_typing_error(page: Page, org: str) -> None:
     expect(page.get_by_role("main").locator("em", has_text="postgrse")).to_be_visible(timeout=PATIENT)
     assert page.url.endswith(f"/o/{org}/catalogue?q=postgrse")
     page.get_by_role("main").get_by_role("link", name=re.compile("^PostgreSQL")).click()
-    expect(page.get_by_role("heading", level=1)).to_have_text(re.compile(r"^PostgreSQL 18\.\d+$"), timeout=PATIENT)
+    expect(page.get_by_role("heading", level=1)).to_have_text("PostgreSQL", timeout=PATIENT)
     expect(page.get_by_text(f"practice {area_text('package', 'packageTexts.fits')}")).to_be_visible(timeout=PATIENT)
     page.get_by_role("link", name="Install PostgreSQL").click()
 
@@ -106,7 +106,7 @@ def _connects(page: Page) -> None:
 
 
 def _changes_after_seeing_the_plan(page: Page) -> None:
-    open_tab(page, "Settings", "Configuration")
+    open_tab(page, "Settings", "Advanced")
     page.get_by_role("link", name="Change", exact=True).click()
     page.locator("summary", has_text="Size").click()
     page.get_by_label("Connections").fill("60")
@@ -116,7 +116,7 @@ def _changes_after_seeing_the_plan(page: Page) -> None:
     dialog.get_by_role("button", name="Apply changes").click()
     ends(page, operation_title("change", "orders-db"))
     page.get_by_role("link", name="Open the service").click()
-    open_tab(page, "Settings", "Configuration")
+    open_tab(page, "Settings", "Advanced")
     expect(page.get_by_role("region", name="Custom values")).to_contain_text("maxConnections: 60", timeout=PATIENT)
 
 
@@ -128,7 +128,7 @@ def _rolls_back(page: Page) -> None:
     dialog.get_by_role("button", name="Roll back").click()
     ends(page, operation_title("rollback", "orders-db"))
     page.get_by_role("link", name="Open the service").click()
-    open_tab(page, "Settings", "Configuration")
+    open_tab(page, "Settings", "Advanced")
     own = page.get_by_role("region", name="Custom values")
     expect(own).to_be_visible(timeout=PATIENT)
     expect(own).not_to_contain_text("maxConnections")

@@ -29,7 +29,7 @@ def test_the_upgrade_is_checked_rolled_back_and_finished(
         return aw.run("--org", org, "services", "upgrade", "orders", *options, code=code)
 
     def opened(button: str) -> Locator:
-        page = seat.open(f"/o/{org}/services/{service}/settings")
+        page = seat.open(f"/o/{org}/services/{service}/settings/updates")
         page.get_by_role("region", name="Major upgrade").get_by_role("button", name=button).click()
         return page.get_by_role("dialog")
 

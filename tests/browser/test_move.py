@@ -29,7 +29,8 @@ def test_a_database_and_a_stack_move(api, portal, sit, tmp_path):
     aw.run("backups", "storage", "set", "--service", "files")
     orders = aw.json("install", "postgresql", "orders", "--cluster", "east", "--wait")["subject"]["id"]
     aw.wait_for(lambda: aw.json("backups", "list", "orders")["results"], 120, "the first backup")
-    seat.open(f"/o/{org}/services/{orders}/settings").get_by_role("button", name="Move to another cluster").click()
+    page = seat.open(f"/o/{org}/services/{orders}/settings/availability")
+    page.get_by_role("button", name="Move to another cluster").click()
     expect(dialog).to_contain_text("A standby takes over")
     assert seat.overflow() <= 0 and seat.violations("dark") == []
     dialog.get_by_role("button", name="Move").click()

@@ -26,8 +26,11 @@ MOVED = [
     ("/o/{org}/alerts/channels?add=true", "/o/{org}/settings/channels?add=true", "Notification channels"),
     ("/o/{org}/repositories/", "/o/{org}/settings/repositories", "Repositories and registries"),
     ("/o/{org}/account", "/account", "Profile"),
-    ("/status", "/admin/status", "Portal status"),
-    ("/approvals", "/admin/approvals", "Approvals"),
+    ("/status", "/admin/status", "Overview"),
+    ("/approvals", "/admin/providers", "Providers"),
+    ("/admin/approvals", "/admin/providers", "Providers"),
+    ("/o/{org}/alerts?severity=critical", "/o/{org}/inbox?severity=critical", "Inbox"),
+    ("/o/{org}/activity/approvals?all=true", "/o/{org}/inbox/approvals?all=true", "Inbox"),
     ("/invitations", "/organizations", "Organizations"),
 ]
 KEPT = {
@@ -35,7 +38,6 @@ KEPT = {
     "/o/{org}/services?state=uninstalled": "Services",
     "/o/{org}/volumes": "Kept volumes",
     "/o/{org}/usage": "Usage",
-    "/o/{org}/alerts": "Alerts",
     "/o/{org}/publish": "Publish packages",
     "/o/{org}/clusters/{cluster}?do=rename": "first",
     "/p/anywhere/packages": "Packages",
@@ -53,9 +55,11 @@ def names(api: Any) -> dict[str, str]:
 
 
 def click(page: Page, label: str) -> None:
-    """Click the only control with this label, which must be in view without scrolling."""
+    """Click the only control with this label, which must be in view without scrolling the page."""
     control = page.get_by_role("menuitem", name=label).or_(page.get_by_role("link", name=label))
     control = control.or_(page.get_by_role("button", name=label)).and_(page.locator("nav *, .top *, [role=menu] *"))
+    if control.evaluate("link => link.closest('.settings > nav, .tabs') !== null"):  # these rows scroll on a phone
+        control.scroll_into_view_if_needed()
     expect(control).to_be_in_viewport(ratio=0.99, timeout=PATIENCE)
     control.click()
 
@@ -100,6 +104,7 @@ def test_new_leads_to_everything_that_can_be_created(
     page = seat.page
     reached = {
         "From the catalogue": page.get_by_role("heading", name="Catalogue", level=1),
+        "From a backup": page.get_by_role("heading", name="Backups", level=1),
         "An existing database": page.get_by_text("No real cluster is connected"),
         "From a Helm release": page.get_by_text("No other Helm releases in this cluster."),
         "Cluster": page.get_by_role("dialog", name="Connect a cluster"),

@@ -8,7 +8,7 @@ from typing import Any
 import pytest
 
 from tests.support import stacks
-from tests.support.browser import AXE, Seat
+from tests.support.browser import AXE, Seat, open_advanced
 from tests.support.portal import Portal
 
 PAGES = {
@@ -30,6 +30,8 @@ PAGES = {
     "configuration": "/o/{org}/services/{service}/settings/configuration",
     "change": "/o/{org}/services/{service}/settings/configuration?do=change",
     "networking": "/o/{org}/services/{service}/settings/networking",
+    "availability": "/o/{org}/services/{service}/settings/availability",
+    "updates": "/o/{org}/services/{service}/settings/updates",
     "metrics": "/o/{org}/services/{kafka}/metrics",
     "uninstall": "/o/{org}/services/{service}?do=uninstall",
     "restart": "/o/{org}/services/{service}?do=restart",
@@ -62,14 +64,14 @@ PAGES = {
     "stacks": "/o/{org}/stacks",
     "backups of all services": "/o/{org}/backups",
     "quotas": "/o/{org}/settings/quotas",
-    "held requests": "/o/{org}/activity/approvals",
+    "held requests": "/o/{org}/inbox/approvals",
     "backup storage": "/o/{org}/settings/backup-storage",
     "service accounts": "/o/{org}/settings/service-accounts",
     "sign-in of the command line": "/device",
     "kept volumes": "/o/{org}/volumes",
     "connect a cluster": "/o/{org}/clusters/new",
-    "alerts": "/o/{org}/alerts",
-    "alerts of nobody yet": "/o/{empty}/alerts",
+    "alerts": "/o/{org}/inbox",
+    "alerts of nobody yet": "/o/{empty}/inbox",
     "channels": "/o/{org}/settings/channels",
     "new channel": "/o/{org}/settings/channels?add=true",
     "activity": "/o/{org}/activity",
@@ -87,7 +89,8 @@ PAGES = {
     "organizations of the portal": "/admin/organizations",
     "mail": "/admin/mail",
     "audit trail of the portal": "/admin/audit",
-    "approvals": "/admin/approvals",
+    "providers of the portal": "/admin/providers",
+    "repositories of the portal": "/admin/repositories",
     "portal status": "/admin/status",
     "overview of a provider": "/p/anywhere",
     "installs of a provider": "/p/anywhere/installs",
@@ -191,6 +194,7 @@ def test_the_readme_of_a_package_is_folded_until_it_is_asked_for(
 
 def test_the_editor_of_a_program_is_as_wide_as_the_form(sit: Callable[..., Seat], places: dict[str, str]) -> None:
     page = sit().open(f"/o/{places['org']}/catalogue/spark-job/install")
+    open_advanced(page)
     editor = page.locator('[data-path="main.text"] .editor')
     assert editor.evaluate("(editor) => editor.offsetWidth / editor.closest('.fields').offsetWidth") > 0.95
 

@@ -18,7 +18,7 @@ def test_a_member_without_its_disk_is_rebuilt(api: Api, sit: Callable[..., Seat]
     api.behave(cluster, fail="lost_disk")
     wait_for(lambda: api.call("GET", f"services/{service}/healing/")["signs"])
     seat = sit(width=360)
-    page = seat.open(f"/o/{org}/services/{service}/settings/automation")
+    page = seat.open(f"/o/{org}/services/{service}/settings/availability")
     page.get_by_role("button", name="Rebuild").click()
     page.get_by_role("dialog").get_by_role("textbox").fill("cache-2")
     assert seat.overflow() <= 0 and seat.violations("dark") == []

@@ -30,10 +30,10 @@ def test_a_rollout_is_started_and_updates_are_chosen(api: Any, sit: Callable[...
         assert seat.violations(scheme) == []
 
     seat = sit(width=360)
-    page = seat.open(f"/o/{org}/services/{service}/settings/automation")
+    page = seat.open(f"/o/{org}/services/{service}/settings/updates")
     page.get_by_text(area_text("services", "serviceTexts.notifiedOfUpdates")).wait_for()
     page.get_by_role("button", name="Change the update policy").click()
-    page.get_by_label("Versions that the publisher rolls out").check()
+    page.get_by_label("Versions that the provider rolls out").check()
     page.get_by_label("Only in a maintenance window").check()
     assert seat.overflow() <= 0
     page.get_by_role("button", name="Save").click()

@@ -100,6 +100,7 @@ def test_the_failover_of_a_database_with_replicas_is_tested_from_its_overview(
     ("{id}/history", "/activity"),
     ("{id}/values?do=change", "/settings/configuration?do=change"),
     ("{id}#scale", "/settings/plan"),
+    ("{id}/settings/automation", "/settings/plan"),
     ("orders", ""),
     ("orders/values?do=change", "/settings/configuration?do=change"),
 ])  # fmt: skip

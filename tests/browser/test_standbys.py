@@ -29,20 +29,20 @@ def test_a_standby_is_created_and_promoted(api: Api, portal: Portal, sit: Callab
     aw.env["ANYWHERE_ORGANIZATION"] = org
     source = aw.json("install", "postgresql", "orders", "--cluster", "north", "--wait")["subject"]["id"]
 
-    seat, tab = sit(width=360), f"/o/{org}/services/{source}/backups"
+    seat, tab = sit(width=360), f"/o/{org}/services/{source}/settings/availability"
     page = seat.open(tab)
     card, dialog = page.get_by_role("region", name="Standby"), page.get_by_role("dialog")
     card.get_by_role("button", name="Create a standby").click(timeout=WAIT)
     expect(dialog.get_by_label("Cluster", exact=True)).to_have_value(clusters["south"])
     dialog.get_by_role("button", name="Create").click()
-    expect(page.get_by_role("heading", name="orders is installed")).to_be_visible(timeout=WAIT)
+    expect(page.get_by_role("heading", name="orders is a standby")).to_be_visible(timeout=WAIT)
     seat.open(tab)
     expect(card).to_contain_text("Up to date", timeout=WAIT)
     assert seat.overflow() <= 0 and seat.violations("dark") == []
     assert "following" in aw.run("standbys", "list", "orders")
     assert "PostgreSQL (standby)" in aw.run("services", "list")
     assert "Subscriptions are disabled" in aw.run("backups", "restore", source, "--as", "then", "--dry-run")
-    page.get_by_role("button", name="Restore").first.click()
+    seat.open(f"/o/{org}/services/{source}/backups").get_by_role("button", name="Restore").first.click()
     expect(dialog.get_by_role("list")).to_contain_text("Subscriptions are disabled")
     assert seat.overflow() <= 0 and seat.violations("light") == []
     seat.open(f"/o/{org}/services")
@@ -53,11 +53,11 @@ def test_a_standby_is_created_and_promoted(api: Api, portal: Portal, sit: Callab
     failed = aw.json("standbys", "promote", "orders", "--yes", "--wait", code=None)
     assert failed["error"]["code"] == "standby.unavailable"
     api.behave(clusters["south"], fail=None)
-    seat.open(tab).get_by_role("button", name="Promote").click()
+    seat.open(tab).get_by_role("button", name="Take over").click()
     expect(dialog.get_by_role("checkbox")).not_to_be_checked()
     expect(dialog.get_by_role("list")).to_contain_text("Unlogged tables")
-    dialog.get_by_role("button", name="Promote").click()
-    expect(page.get_by_role("heading", name="orders is promoted")).to_be_visible(timeout=WAIT)
+    dialog.get_by_role("button", name="Take over").click()
+    expect(page.get_by_role("heading", name="orders has taken over")).to_be_visible(timeout=WAIT)
 
     seat.open(tab).get_by_role("button", name="Release this service").click()
     dialog.get_by_role("textbox").fill("orders")

@@ -24,7 +24,7 @@ def test_a_server_is_backed_up_and_gets_its_patch(
     aw.json("--org", org, "install", "valkey", "cache", "--cluster", "try", "--set", "serverVersion=9.1.1", "--wait")
     service = aw.json("--org", org, "services", "show", "cache")["id"]
     seat = sit(width=360)
-    page = seat.open(f"/o/{org}/services/{service}/settings/automation")
+    page = seat.open(f"/o/{org}/services/{service}/settings/updates")
     page.get_by_role("button", name="Change the update policy").click()
     page.get_by_role("radio", name="Patch versions, such as 1.4.2 to 1.4.3").check()
     expect(page.get_by_role("dialog")).to_contain_text("A backup comes first.")

@@ -22,7 +22,7 @@ from services.core.rules.costs import counted
 from tests.charts.chart import REPOSITORY, ROOT, Chart, leaves, of_kind, only, told_pods
 
 RULES = json.loads((REPOSITORY / "catalog/rules/package.schema.json").read_text())
-GROUPS = {"Basics", "Size", "Storage", "Security", "Network", "Monitoring", "Advanced", "Promotion"}
+GROUPS = {"Basics", "Size", "Storage", "Security", "Network", "Monitoring", "Advanced", "Go-live rules"}
 WIDGETS = {
     "password",
     "textarea",

@@ -124,6 +124,7 @@ def test_a_package_installed_from_git_runs_and_installs_a_service(from_git: Envi
         script = re.search(r'src="(/assets/[^"]+\.js)"', httpx.get(portal.address, timeout=PATIENCE).text)
         assert script and httpx.get(portal.address + script[1], timeout=PATIENCE).status_code == 200
         assert "practice.unavailable" in httpx.get(f"{portal.address}/docs/errors", timeout=PATIENCE).text
+        assert 'href="/docs/how-to/connect"' in httpx.get(f"{portal.address}/docs/", timeout=PATIENCE).text
         use(portal, from_git, tmp_path)
     finally:
         stop(portal)

@@ -15,6 +15,9 @@ export type ClusterShare = Schemas['ClusterShare']
 export type HeldRequest = Schemas['HeldRequest']
 export type Deployment = Schemas['Deployment']
 export type DeploymentLog = Schemas['DeploymentLog']
+export type Project = Schemas['Project']
+export type Environment = Schemas['Environment']
+export type EnvironmentDetail = Schemas['EnvironmentDetail']
 
 export type Role = Schemas['RoleEnum']
 export type VerdictName = Schemas['VerdictEnum']
@@ -62,6 +65,7 @@ export type Operation = Schemas['Operation']
 export type OperationEvent = Omit<Schemas['OperationEvent'], 'data'> & { data: unknown }
 
 export type Finding = Schemas['Finding']
+export type ProviderTrends = Schemas['ProviderTrends']
 export type PortalStatus = Schemas['PortalStatus']
 /** Cores, bytes and counts. */
 export interface Amounts {

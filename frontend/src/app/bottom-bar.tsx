@@ -5,7 +5,7 @@ import { Menu, type MenuItem } from '../components/menu'
 import { NewMenu } from './new-menu'
 import { PlaceLink } from './place-link'
 import { useContexts } from './use-contexts'
-import { helpPages, useSwitcherItems, useUserItems } from './use-menus'
+import { useSwitcherItems, useUserItems } from './use-menus'
 
 export function BottomBar(): ReactElement {
   const { current } = useContexts()
@@ -13,9 +13,9 @@ export function BottomBar(): ReactElement {
   const shown = places.filter(({ label }) => current?.onPhone.includes(label))
   const more: MenuItem[] = [
     ...places.filter((place) => !shown.includes(place)),
+    { label: 'Docs', icon: 'help', href: '/docs/' },
     ...useUserItems().map((item) => ({ ...item, group: 'You' })),
     ...useSwitcherItems(),
-    ...helpPages.map((item) => ({ ...item, group: 'Help' })),
   ]
   return (
     <nav className="bottom" aria-label="Main, bottom bar">

@@ -11,7 +11,7 @@ const keys: [string, string][] = [
   ['g s', 'Services'],
   ['g c', 'Catalogue'],
   ['g k', 'Clusters'],
-  ['g l', 'Alerts'],
+  ['g l', 'Inbox'],
   ['g a', 'Activity'],
   ['g o', 'Operations'],
   ['g ,', 'Settings'],

@@ -32,7 +32,7 @@ export type KeyAction =
   | 'services'
   | 'catalogue'
   | 'clusters'
-  | 'alerts'
+  | 'inbox'
   | 'operations'
   | 'activity'
   | 'settings'
@@ -46,7 +46,7 @@ const afterG: Record<string, KeyAction> = {
   s: 'services',
   c: 'catalogue',
   k: 'clusters',
-  l: 'alerts',
+  l: 'inbox',
   o: 'operations',
   a: 'activity',
   ',': 'settings',
@@ -84,7 +84,7 @@ const paths = {
   services: '/o/$org/services',
   catalogue: '/o/$org/catalogue',
   clusters: '/o/$org/clusters',
-  alerts: '/o/$org/alerts',
+  inbox: '/o/$org/inbox',
   operations: '/o/$org/activity/operations',
   activity: '/o/$org/activity',
   settings: '/o/$org/settings',

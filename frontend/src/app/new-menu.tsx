@@ -1,13 +1,16 @@
 /** The New button: everything that can be created in an organization. */
+
 import type { ReactElement } from 'react'
 import { Icon } from '../components/icon'
 import { Menu, type MenuItem } from '../components/menu'
+import { useLimit, worksWithLimit } from '../lib/limit'
 import { useMayChange, useOrg, useRole } from '../lib/session'
 
-export function NewMenu({ className }: { className?: string }): ReactElement {
+export function useNewItems(): MenuItem[] {
   const params = { org: useOrg() }
   const forMembers = useMayChange() ? undefined : 'Owners and members can do this'
   const forOwners = useRole() === 'owner' ? undefined : 'Owners can do this'
+  const limit = useLimit()
   const items: MenuItem[] = [
     {
       group: 'Service',
@@ -59,6 +62,12 @@ export function NewMenu({ className }: { className?: string }): ReactElement {
       disabled: forMembers,
       link: { to: '/o/$org/adopt', params },
     },
+    {
+      label: 'Project',
+      icon: 'project',
+      disabled: forMembers,
+      link: { to: '/o/$org/projects', params, search: { add: true } },
+    },
     { label: 'Cluster', icon: 'cluster', disabled: forMembers, link: { to: '/o/$org/clusters/new', params } },
     {
       label: 'Notification channel',
@@ -73,8 +82,12 @@ export function NewMenu({ className }: { className?: string }): ReactElement {
       link: { to: '/o/$org/settings/repositories', params, search: { add: true } },
     },
   ]
+  return items.filter(({ link }) => !limit || worksWithLimit(link?.to))
+}
+
+export function NewMenu({ className }: { className?: string }): ReactElement {
   return (
-    <Menu label="New" items={items}>
+    <Menu label="New" items={useNewItems()}>
       <button type="button" className={className}>
         <Icon name="plus" />
         New

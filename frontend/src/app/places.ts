@@ -1,6 +1,8 @@
 /** The contexts of the app and their pages; the side bar, the bottom bar and the command palette list these. */
+
 import type { LinkProps } from '@tanstack/react-router'
 import type { IconName } from '../components/icon'
+import { type Limit, worksWithLimit } from '../lib/limit'
 
 export type Target = Pick<LinkProps, 'to' | 'params' | 'search'>
 
@@ -36,6 +38,7 @@ export function organizationContext(org: string, name: string): Context {
     name,
     places: [
       { label: 'Home', icon: 'home', link: { to: '/o/$org', params }, isFirst: true },
+      { label: 'Projects', icon: 'project', link: { to: '/o/$org/projects', params }, names: ['environments'] },
       {
         label: 'Services',
         icon: 'services',
@@ -49,13 +52,13 @@ export function organizationContext(org: string, name: string): Context {
         names: ['packages', 'catalog'],
       },
       { label: 'Clusters', icon: 'cluster', link: { to: '/o/$org/clusters', params } },
-      { label: 'Backups', icon: 'shield', link: { to: '/o/$org/backups', params }, names: ['restore'] },
       {
-        label: 'Alerts',
+        label: 'Inbox',
         icon: 'bell',
-        link: { to: '/o/$org/alerts', params },
-        names: ['incidents', 'mute', 'acknowledge'],
+        link: { to: '/o/$org/inbox', params },
+        names: ['alerts', 'approvals', 'sign-offs', 'incidents', 'mute', 'acknowledge'],
       },
+      { label: 'Backups', icon: 'shield', link: { to: '/o/$org/backups', params } },
       {
         label: 'Activity',
         icon: 'clock',
@@ -73,8 +76,32 @@ export function organizationContext(org: string, name: string): Context {
       },
       { label: 'Settings', icon: 'settings', link: { to: '/o/$org/settings', params } },
     ],
-    onPhone: ['Home', 'Services', 'Alerts'],
+    onPhone: ['Home', 'Services', 'Inbox'],
   }
+}
+
+/** Where a limited member lands: their environment, or their services if no environment has that place any more. */
+export function limitedHome(org: string, limit: Limit): Target {
+  const [project, environment] = limit.environment?.split('/') ?? []
+  return project && environment
+    ? { to: '/o/$org/projects/$project/$environment', params: { org, project, environment } }
+    : { to: '/o/$org/services', params: { org } }
+}
+
+/** An organization as a member sees it who is limited to one environment. */
+export function limitedContext(org: string, name: string, limit: Limit): Context {
+  const whole = organizationContext(org, name)
+  const params = { org }
+  const own: Place[] = limit.environment
+    ? [{ label: limit.environment, icon: 'project', link: limitedHome(org, limit) }]
+    : []
+  const places: Place[] = [
+    ...own,
+    ...whole.places.filter(({ link }) => worksWithLimit(link.to)),
+    { label: 'Operations', icon: 'clock', link: { to: '/o/$org/activity/operations', params } },
+    { label: 'Your requests', icon: 'bell', link: { to: '/o/$org/inbox/approvals', params } },
+  ]
+  return { ...whole, places, foot: [], onPhone: places.slice(0, 2).map(({ label }) => label) }
 }
 
 export function providerContext(provider: string, name: string): Context {
@@ -103,16 +130,21 @@ export const administrationContext: Context = {
   id: 'admin',
   name: 'Administration',
   places: [
-    { label: 'Status', icon: 'shield', link: { to: '/admin/status' }, names: ['portal status'] },
+    { label: 'Overview', icon: 'home', link: { to: '/admin/status' }, names: ['portal status'] },
     { label: 'People', icon: 'user', link: { to: '/admin/people' }, names: ['disable', 'reset password'] },
-    { label: 'Organizations', icon: 'home', link: { to: '/admin/organizations' } },
-    { label: 'Approvals', icon: 'check', link: { to: '/admin/approvals' } },
-    { label: 'Sign-in', icon: 'key', link: { to: '/admin/sign-in' }, names: ['sso', 'single sign-on'] },
-    { label: 'Mail', icon: 'bell', link: { to: '/admin/mail' }, names: ['smtp'] },
-    { label: 'Audit trail', icon: 'clock', link: { to: '/admin/audit' }, names: ['sign-ins'] },
+    { label: 'Organizations', icon: 'services', link: { to: '/admin/organizations' } },
+    { label: 'Providers', icon: 'box', link: { to: '/admin/providers' }, names: ['publishers', 'listing requests'] },
+    { label: 'Repositories', icon: 'catalogue', link: { to: '/admin/repositories' } },
+    {
+      label: 'Sign-in and mail',
+      icon: 'key',
+      link: { to: '/admin/sign-in' },
+      names: ['sso', 'single sign-on', 'smtp'],
+      owns: /^\/admin\/mail/,
+    },
   ],
-  foot: [],
-  onPhone: ['Status', 'People', 'Approvals'],
+  foot: [{ label: 'Audit trail', icon: 'clock', link: { to: '/admin/audit' }, names: ['sign-ins'] }],
+  onPhone: ['Overview', 'People', 'Providers'],
 }
 
 export function settingsSections(org: string): Place[] {

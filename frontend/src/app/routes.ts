@@ -3,7 +3,7 @@ import { createRoute, lazyRouteComponent, redirect } from '@tanstack/react-route
 import { accountRoutes, organizationSettingsRoutes, organizationsRoutes } from '../features/account/routes'
 import { activityRoutes, portalAuditRoute } from '../features/activity/routes'
 import { administrationRoutes } from '../features/administration/routes'
-import { alertsRoute, channelsRoute } from '../features/alerts/routes'
+import { channelsRoute, inboxRoutes } from '../features/alerts/routes'
 import { authenticationRoute, authRoutes, portalSignInRoute } from '../features/auth/routes'
 import { catalogRoutes } from '../features/catalog/routes'
 import { clusterRoutes, quotasRoute } from '../features/clusters/routes'
@@ -13,8 +13,9 @@ import { linkRoutes } from '../features/links/routes'
 import { deviceRoute, serviceAccountsRoute } from '../features/machines/routes'
 import { operationRoutes } from '../features/operations/routes'
 import { packageRoutes } from '../features/package/routes'
-import { approvalsRoute, newProviderRoute, providerRoutes } from '../features/providers/routes'
-import { repositoriesRoute } from '../features/repositories/routes'
+import { projectRoutes } from '../features/projects/routes'
+import { newProviderRoute, portalProvidersRoute, providerRoutes } from '../features/providers/routes'
+import { portalRepositoriesRoute, repositoriesRoute } from '../features/repositories/routes'
 import { backupStorageRoute, serviceRoutes } from '../features/services/routes'
 import { stackRoutes } from '../features/stacks/routes'
 import { statusRoute } from '../features/status/routes'
@@ -62,11 +63,13 @@ export const routeTree = rootRoute.addChildren([
     administrationRoute,
     ...administrationRoutes,
     portalAuditRoute,
-    approvalsRoute,
+    portalProvidersRoute,
+    portalRepositoriesRoute,
     statusRoute,
     portalSignInRoute,
     orgRoute.addChildren([
       ...homeRoutes,
+      ...projectRoutes,
       ...serviceRoutes,
       ...stackRoutes,
       newProviderRoute,
@@ -75,7 +78,7 @@ export const routeTree = rootRoute.addChildren([
       ...operationRoutes,
       ...clusterRoutes,
       ...activityRoutes,
-      alertsRoute,
+      ...inboxRoutes,
       ...catalogRoutes,
       ...packageRoutes,
       ...installRoutes,

@@ -55,14 +55,16 @@ test('the navigation links to every section and marks the current one', async ()
   ).toEqual([
     'Anywhere',
     'Home',
+    'Projects',
     'Services',
     'Catalogue',
     'Clusters',
+    'Inbox',
     'Backups',
-    'Alerts',
     'Activity',
     'Usage',
     'Settings',
+    'Docs',
   ])
   await waitFor(() =>
     expect(within(main).getByRole('link', { name: 'Catalogue' })).toHaveAttribute('aria-current', 'page'),
@@ -88,8 +90,10 @@ test('an administrator switches to a provider and to the administration, each wi
       .map((link) => link.textContent)
       .join(' ')
   }
-  expect(await placesOf('Acme')).toBe('Overview Packages Installs Rollouts Support Usage Settings')
-  expect(await placesOf('Administration')).toBe('Status People Organizations Approvals Sign-in Mail Audit trail')
+  expect(await placesOf('Acme')).toBe('Overview Packages Installs Rollouts Support Usage Settings Docs')
+  expect(await placesOf('Administration')).toBe(
+    'Overview People Organizations Providers Repositories Sign-in and mail Audit trail Docs',
+  )
 })
 
 test('the account keeps the organization that was open before it', async () => {

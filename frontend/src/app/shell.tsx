@@ -1,11 +1,13 @@
 /** The app shell: sidebar on desktop, bottom bar on mobile, and the top bar. */
-import { Outlet, useParams } from '@tanstack/react-router'
+
+import { Outlet, useLocation, useParams } from '@tanstack/react-router'
 import { lazy, type ReactElement, Suspense, useEffect, useState } from 'react'
 import { ConnectionLost } from '../components/connection-lost'
 import { Crumbs } from '../components/crumbs'
 import { Icon } from '../components/icon'
 import { useFillTimeZone } from '../lib/account'
 import { useFollowOrganization } from '../lib/follow-organization'
+import { useLimit, worksWithLimit } from '../lib/limit'
 import { rememberOrg, useMe, useOrg } from '../lib/session'
 import { BottomBar } from './bottom-bar'
 import { useFocusInView } from './focus-in-view'
@@ -17,12 +19,15 @@ import { useContexts } from './use-contexts'
 
 const CommandPalette = lazy(() => import('./command-palette'))
 const RequirementPage = lazy(() => import('../features/auth/requirement-page'))
+const LimitedPage = lazy(() => import('./limited-page'))
 const KeyList = lazy(() => import('./key-list'))
 
 export function Shell(): ReactElement {
   const org = useOrg()
   const needs = useMe().organizations.find(({ slug }) => slug === org)?.needs
   const isOrgPage = useParams({ strict: false, select: (params) => 'org' in params })
+  const limit = useLimit()
+  const isClosed = useLocation({ select: ({ pathname }) => !worksWithLimit(pathname) })
   const inOrganization = useContexts().current?.kind === 'Organization' && !needs
   const [open, setOpen] = useState<'palette' | 'keys' | null>(null)
   const line = useFollowOrganization(needs ? '' : org)
@@ -57,6 +62,10 @@ export function Shell(): ReactElement {
           {needs && isOrgPage ? (
             <Suspense>
               <RequirementPage org={org} needs={needs} />
+            </Suspense>
+          ) : limit && isClosed ? (
+            <Suspense>
+              <LimitedPage org={org} limit={limit} />
             </Suspense>
           ) : (
             <Outlet />

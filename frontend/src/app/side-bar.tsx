@@ -1,15 +1,18 @@
-/** The side bar: the context switcher, the places of the current context, Help and the user's menu. */
+/** The side bar: the context switcher, the places of the current context, Docs and the user's menu. */
+
 import { useQuery } from '@tanstack/react-query'
 import { Link } from '@tanstack/react-router'
-import type { ReactElement, ReactNode } from 'react'
+import { Fragment, type ReactElement, type ReactNode } from 'react'
 import { Icon, Logo } from '../components/icon'
 import { Menu } from '../components/menu'
 import { overviewQuery } from '../features/home/api/overview'
 import { count } from '../lib/format'
+import { useLimit } from '../lib/limit'
 import { useMe, useOrg, useRole } from '../lib/session'
 import { PlaceLink } from './place-link'
+import { SideProjects } from './side-projects'
 import { useContexts } from './use-contexts'
-import { helpPages, useSwitcherItems, useUserItems } from './use-menus'
+import { useSwitcherItems, useUserItems } from './use-menus'
 
 function Avatar({ name }: { name: string }): ReactElement {
   const initials = name
@@ -36,14 +39,17 @@ function Count({ n, hot, title }: { n: number; hot?: boolean; title?: string }):
 
 /** The counts beside an organization's places, by label. */
 function useCounts(org: string): Record<string, ReactNode> {
-  const { data } = useQuery({ ...overviewQuery(org), enabled: org !== '' })
+  const limit = useLimit()
+  const { data } = useQuery({ ...overviewQuery(org), enabled: org !== '' && !limit })
   if (!data) return {}
   const attention = data.needs_attention.length
   const { critical, warning } = data.open_alerts ?? { critical: 0, warning: 0 }
+  const waiting = data.waiting?.length ?? 0
+  const inbox = `${critical} critical, ${warning} warning, ${waiting} waiting for a decision`
   return {
     Home: <Count n={attention} hot title={`${attention} need attention`} />,
     Services: <Count n={Object.values(data.counts).reduce((sum, n) => sum + n, 0)} />,
-    Alerts: <Count n={critical + warning} hot={critical > 0} title={`${critical} critical, ${warning} warning`} />,
+    Inbox: <Count n={critical + warning + waiting} hot={critical > 0} title={inbox} />,
   }
 }
 
@@ -72,22 +78,24 @@ export function SideBar({ onKeys }: { onKeys: () => void }): ReactElement {
         </button>
       </Menu>
       {current?.places.map((place) => (
-        <PlaceLink key={place.label} place={place}>
-          {counts[place.label]}
-        </PlaceLink>
+        <Fragment key={place.label}>
+          <PlaceLink place={place}>{counts[place.label]}</PlaceLink>
+          {place.label === 'Projects' && <SideProjects />}
+        </Fragment>
       ))}
       <div className="foot">
         {current?.foot.map((place) => (
           <PlaceLink key={place.label} place={place} />
         ))}
-        <Menu label="Help" items={[{ label: 'Keyboard shortcuts', icon: 'terminal', onSelect: onKeys }, ...helpPages]}>
-          <button type="button" className="nav" title="Help">
-            <Icon name="help" />
-            <span className="lbl">Help</span>
-          </button>
-        </Menu>
+        <a className="nav" title="Docs" href="/docs/" target="_blank" rel="noopener">
+          <Icon name="help" />
+          <span className="lbl">Docs</span>
+        </a>
       </div>
-      <Menu label="You" items={useUserItems()}>
+      <Menu
+        label="You"
+        items={[{ label: 'Keyboard shortcuts', icon: 'terminal', onSelect: onKeys }, ...useUserItems()]}
+      >
         <button type="button" className="me">
           <Avatar name={me.name || me.email} />
           <span className="vh">You:</span>{' '}

@@ -3,7 +3,7 @@ import { useQuery } from '@tanstack/react-query'
 import { useLocation, useParams } from '@tanstack/react-router'
 import { providersQuery } from '../lib/providers'
 import { useMe, useOrg } from '../lib/session'
-import { administrationContext, type Context, organizationContext, providerContext } from './places'
+import { administrationContext, type Context, limitedContext, organizationContext, providerContext } from './places'
 
 /** `current` is undefined for a user who is in no organization. */
 export function useContexts(): { all: Context[]; current: Context | undefined } {
@@ -13,7 +13,9 @@ export function useContexts(): { all: Context[]; current: Context | undefined } 
   const isAdministration = useLocation({ select: ({ pathname }) => pathname.startsWith('/admin') })
   const providers = useQuery(providersQuery).data ?? []
   const all = [
-    ...me.organizations.map(({ slug, name }) => organizationContext(slug, name)),
+    ...me.organizations.map(({ slug, name, limit }) =>
+      limit ? limitedContext(slug, name, limit) : organizationContext(slug, name),
+    ),
     ...providers.map(({ slug, name }) => providerContext(slug, name)),
     ...(me.is_staff ? [administrationContext] : []),
   ]

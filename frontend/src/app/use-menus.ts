@@ -1,4 +1,4 @@
-/** The items of the shell's menus: the context switcher, Help and the user's own. */
+/** The items of the shell's menus: the context switcher and the user's own. */
 import { useQuery, useQueryClient } from '@tanstack/react-query'
 import { useNavigate } from '@tanstack/react-router'
 import type { MenuItem } from '../components/menu'
@@ -49,12 +49,6 @@ export function useSwitcherItems(): MenuItem[] {
     ...ofKind('Portal'),
   ]
 }
-
-export const helpPages: MenuItem[] = [
-  { label: 'Command line', icon: 'external', href: '/docs/command-line' },
-  { label: 'Error codes', icon: 'external', href: '/docs/errors' },
-  { label: 'API description', icon: 'external', href: '/api/v1/openapi.json' },
-]
 
 export function useUserItems(): MenuItem[] {
   const navigate = useNavigate()

@@ -1,16 +1,16 @@
-/** Package badges: curated, verified publisher, signed, deprecated. */
+/** Package badges: curated, verified provider, signed, deprecated. */
 import type { ReactElement } from 'react'
 import type { PackageCard } from '../api/types'
 
 export const badges: Record<PackageCard['badges'][number], { label: string; variant: string; title: string }> = {
   curated: { label: 'Curated', variant: 'brand', title: 'It comes with this portal, which tests it.' },
   verified: {
-    label: 'Verified publisher',
+    label: 'Verified provider',
     variant: '',
-    title: 'A portal administrator has verified the publisher.',
+    title: 'A portal administrator has verified the provider.',
   },
   signed: { label: 'Signed', variant: '', title: 'Its newest version was verified with its repository’s key.' },
-  deprecated: { label: 'Deprecated', variant: 'warn', title: 'Its publisher advises against new installs.' },
+  deprecated: { label: 'Deprecated', variant: 'warn', title: 'Its provider advises against new installs.' },
 }
 
 export function Badges({ of }: { of: readonly PackageCard['badges'][number][] }): ReactElement | null {

@@ -1,5 +1,5 @@
 /** The page header, the document title, and focus on `h1` after navigation. */
-import { type ReactElement, type ReactNode, useEffect, useRef } from 'react'
+import { type ReactElement, type ReactNode, type RefObject, useEffect, useRef } from 'react'
 import { type Crumb, useShowCrumbs } from './crumbs'
 
 /** Sets "<title> · Anywhere". */
@@ -71,19 +71,8 @@ export function PageHead({
   )
 }
 
-/**
- * Tabs are links, so the active one is in the URL. Pass router Links with `activeProps={{ 'aria-current': 'page' }}`.
- */
-export function Tabs({
-  label,
-  wrap,
-  children,
-}: {
-  label: string
-  /** On a narrow screen the tabs wrap instead of scrolling, so that all are in view. */
-  wrap?: boolean
-  children: ReactNode
-}): ReactElement {
+/** The ref of a row of links that scrolls sideways. */
+export function useCurrentInView(): RefObject<HTMLElement | null> {
   const bar = useRef<HTMLElement>(null)
   const centred = useRef('')
   // Centres the active tab when it or its place changes, and otherwise leaves the scrolling to the user.
@@ -94,8 +83,15 @@ export function Tabs({
     centred.current = place
     bar.current.scrollLeft = active.offsetLeft - (bar.current.clientWidth - active.offsetWidth) / 2
   })
+  return bar
+}
+
+/**
+ * Tabs are links, so the active one is in the URL. Pass router Links with `activeProps={{ 'aria-current': 'page' }}`.
+ */
+export function Tabs({ label, children }: { label: string; children: ReactNode }): ReactElement {
   return (
-    <nav ref={bar} className={wrap ? 'tabs wrap' : 'tabs'} aria-label={label}>
+    <nav ref={useCurrentInView()} className="tabs" aria-label={label}>
       {children}
     </nav>
   )

@@ -1,7 +1,9 @@
 /** The heading of Services and its views: all, by kind of package, stacks, and what uninstalled services left. */
+
 import { useQuery } from '@tanstack/react-query'
 import { Link } from '@tanstack/react-router'
 import type { ReactElement, ReactNode } from 'react'
+import { useLimit } from '../lib/limit'
 import { referenceOf } from '../lib/packages'
 import type { ServiceFilters } from '../lib/service-filters'
 import { totalsQuery } from '../lib/services'
@@ -29,6 +31,7 @@ export function ServiceViews({
   lead: string
   acts?: ReactNode
 }): ReactElement {
+  const limit = useLimit()
   const packages = useQuery(totalsQuery(org)).data?.packages ?? []
   const jobs = packages
     .filter((each) => each.is_job)
@@ -54,7 +57,7 @@ export function ServiceViews({
   return (
     <>
       <PageHead title="Services" tab={tab} lead={lead} acts={acts} />
-      <Tabs label="Services" wrap>
+      <Tabs label="Services">
         {list('All', {})}
         {Object.entries(kinds)
           .filter(([, categories]) => packages.some(({ category, is_job }) => !is_job && categories.includes(category)))
@@ -64,9 +67,11 @@ export function ServiceViews({
           Stacks
         </Link>
         {list('Recently deleted', { state: 'uninstalled' })}
-        <Link to="/o/$org/volumes" params={{ org }}>
-          Kept volumes
-        </Link>
+        {!limit && (
+          <Link to="/o/$org/volumes" params={{ org }}>
+            Kept volumes
+          </Link>
+        )}
       </Tabs>
     </>
   )

@@ -1,6 +1,7 @@
 /** The layout of settings: a list of sections, each with its own URL, and the open section. */
-import { Link, type LinkProps } from '@tanstack/react-router'
+import { Link, type LinkProps, useLocation } from '@tanstack/react-router'
 import type { ReactElement, ReactNode } from 'react'
+import { useCurrentInView } from './page'
 import './settings-layout.css'
 
 export interface SettingsSection {
@@ -18,9 +19,10 @@ export function SettingsLayout({
   sections: SettingsSection[]
   children: ReactNode
 }): ReactElement {
+  useLocation() // renders again when another section opens
   return (
     <div className="settings">
-      <nav aria-label={label}>
+      <nav ref={useCurrentInView()} aria-label={label}>
         {sections.map((section) => (
           <Link
             key={section.label}

@@ -97,3 +97,12 @@ test('a known fault has advice, an unknown one has none', () => {
   expect(faultSentence('cluster')).toBe(faultTexts.cluster)
   expect(faultSentence('nobody')).toBe('')
 })
+
+test.each([
+  ['Install PostgreSQL 18.6', 'Installing db'],
+  ['Restore a backup of orders', 'Restoring db'],
+  ['Create a standby of orders', 'Creating the standby db'],
+])('an install with the summary "%s" is titled "%s"', (summary, title) => {
+  const subject = { type: 'service', id: 's1', name: 'db' }
+  expect(operationTitle({ kind: 'install', state: 'running', summary, subject })).toBe(title)
+})

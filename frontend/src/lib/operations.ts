@@ -1,7 +1,7 @@
 /** Operation labels, by kind and state. */
 
 import type { Operation, OperationState, Step } from '../api/types'
-import { faultTexts, operationVerbs, sharedTexts, type Verb } from './texts'
+import { faultTexts, installVerbs, operationVerbs, sharedTexts, type Verb } from './texts'
 
 /** The fields that an operation's label is built from. */
 export type NamedOperation = Pick<Operation, 'kind'> & Partial<Pick<Operation, 'summary'>>
@@ -29,8 +29,12 @@ function procedure(title: string): Verb {
   return { doing: `Running ${named} of`, done: `has run ${named}`, undone: `did not finish ${named}`, noun: title }
 }
 
-function verbOf(operation: NamedOperation): Verb {
-  return operation.kind === 'procedure' && operation.summary ? procedure(operation.summary) : verb(operation.kind)
+function verbOf({ kind, summary }: NamedOperation): Verb {
+  if (kind === 'procedure' && summary) return procedure(summary)
+  const purpose = Object.entries(installVerbs).find(
+    ([start]) => kind.startsWith('install') && summary?.startsWith(start),
+  )
+  return purpose?.[1] ?? verb(kind)
 }
 
 /**
@@ -113,5 +117,5 @@ export function faultSentence(whose: string): string {
 
 /** Whether a failure that is attributed to the package is one of the program in its containers. */
 export function isProgramFault({ whose, code }: { whose: string; code: string }): boolean {
-  return whose === 'package' && /^(container\.|job\.|run\.|settle\.|helm\.hook_failed|workload\.deadline)/.test(code)
+  return whose === 'package' && /^(container\.|job\.|run\.|pod\.|settle\.|helm\.hook_failed|workload\.)/.test(code)
 }

@@ -43,6 +43,17 @@ export interface Verb {
   noun: string
 }
 
+/** Labels for the installs that have another purpose, by how their summary begins. */
+export const installVerbs: Record<string, Verb> = {
+  Restore: { doing: 'Restoring', done: 'is restored', undone: 'was not restored', noun: 'Restore' },
+  'Create a standby': {
+    doing: 'Creating the standby',
+    done: 'is a standby',
+    undone: 'is no standby yet',
+    noun: 'Create a standby',
+  },
+}
+
 /** Labels for each operation kind, while running and afterwards. */
 export const operationVerbs = {
   install: { doing: 'Installing', done: 'is installed', undone: 'was not installed', noun: 'Install' },
@@ -82,7 +93,12 @@ export const operationVerbs = {
     undone: 'still has its import',
     noun: 'Cancel the import',
   },
-  promote_standby: { doing: 'Promoting', done: 'is promoted', undone: 'was not promoted', noun: 'Promotion' },
+  promote_standby: {
+    doing: 'Taking over with',
+    done: 'has taken over',
+    undone: 'has not taken over',
+    noun: 'Takeover',
+  },
   freeze_model: {
     doing: 'Copying a version for',
     done: 'has a copy of the version',
@@ -100,6 +116,11 @@ export const operationVerbs = {
   end_share: { doing: 'Ending the share', done: 'is no longer shared', undone: 'is still shared', noun: 'End share' },
   reopen_source: { doing: 'Reopening', done: 'admits clients again', undone: 'was not reopened', noun: 'Reopening' },
   apply_set: { doing: 'Applying', done: 'is applied', undone: 'was not applied in full', noun: 'Apply' },
+  copy_environment: { doing: 'Copying to', done: 'is ready', undone: 'was not copied in full', noun: 'Copy' },
+  deploy_environment: { doing: 'Deploying to', done: 'is deployed', undone: 'was not deployed', noun: 'Deploy' },
+  furnish_sample: { doing: 'Furnishing', done: 'is ready', undone: 'is not complete', noun: 'Furnish' },
+  remove_sample: { doing: 'Removing', done: 'is removed', undone: 'was not removed', noun: 'Remove' },
+  remove_environment: { doing: 'Removing', done: 'is removed', undone: 'was not removed', noun: 'Remove' },
   change_stack: { doing: 'Changing', done: 'is changed', undone: 'was not changed', noun: 'Change' },
   move: { doing: 'Moving', done: 'has moved', undone: 'did not finish its move', noun: 'Move' },
   change_copies: { doing: 'Changing', done: 'is changed', undone: 'was not changed everywhere', noun: 'Staged change' },
@@ -116,7 +137,12 @@ export const operationVerbs = {
   back_up: { doing: 'Backing up', done: 'is backed up', undone: 'was not backed up', noun: 'Back up' },
   set_backup_storage: { doing: 'Trying', done: 'is the backup storage', undone: 'was not set', noun: 'Set storage' },
   recover_backups: { doing: 'Recovering', done: 'is recovered', undone: 'was not recovered', noun: 'Recover backups' },
-  drill: { doing: 'Verifying', done: 'has passed its drill', undone: 'was not verified', noun: 'Drill' },
+  drill: {
+    doing: 'Running a drill of',
+    done: 'has passed its drill',
+    undone: 'has not passed its drill',
+    noun: 'Drill',
+  },
   delete_scratch: { doing: 'Deleting', done: 'is deleted', undone: 'was not deleted', noun: 'Delete scratch service' },
   start_run: { doing: 'Starting a run of', done: 'has started a run', undone: 'started no run', noun: 'Run' },
   stop_run: { doing: 'Stopping a run of', done: 'has stopped a run', undone: 'was not stopped', noun: 'Stop' },

@@ -54,8 +54,14 @@ const always = [
     HttpResponse.json({ has_password: true, factors: [], recovery_codes_left: 0, providers: [] }),
   ),
   http.get('*/api/v1/providers/', () => HttpResponse.json(page([]))),
+  http.get('*/api/v1/organizations/:org/projects/', () => HttpResponse.json(page([]))),
   http.get('*/api/v1/providers/:provider/installs/', () => HttpResponse.json(page([]))),
   http.get('*/api/v1/providers/:provider/adoption/', () => HttpResponse.json(page([]))),
+  http.get('*/api/v1/providers/:provider/trends/', () =>
+    HttpResponse.json({ weeks: [], open_support_requests: 0, unanswered_support_requests: 0 }),
+  ),
+  http.get('*/api/v1/status/trends/', () => HttpResponse.json({ days: [], health: {} })),
+  http.get('*/api/v1/catalog/requests/', () => HttpResponse.json(page([]))),
   http.get('*/api/v1/services/:id/support/', () => HttpResponse.json(page([]))),
   http.get('*/api/v1/providers/:provider/packages/:name/prices/', () => HttpResponse.json(page([]))),
   http.get('*/api/v1/providers/:provider/jobs/', () => HttpResponse.json(page([]))),
@@ -93,6 +99,7 @@ const always = [
     HttpResponse.json({ clusters: [], packages: [], namespaces: [], labels: [] }),
   ),
   http.get('*/api/v1/organizations/tern/services/summaries/', () => HttpResponse.json(page([]))),
+  http.get('*/api/v1/organizations/tern/projects/suggestions/', () => HttpResponse.json({ results: [] })),
   http.get('*/api/v1/organizations/tern/repositories/', () => HttpResponse.json(page([]))),
   http.get('*/api/v1/organizations/tern/build-settings/', () => HttpResponse.json({ registry: '', services: [] })),
   http.get('*/api/v1/organizations/tern/members/', () => HttpResponse.json(page([]))),
@@ -113,7 +120,9 @@ const always = [
   http.get('*/api/v1/services/:id/metrics/', () =>
     HttpResponse.json(problem('cluster.unreachable', 'The cluster cannot be reached', ''), { status: 502 }),
   ),
-  http.get('*/api/v1/organizations/tern/attention/', () => HttpResponse.json({ results: [], has_dismissed: false })),
+  http.get('*/api/v1/organizations/tern/attention/', () =>
+    HttpResponse.json({ results: [], has_dismissed: false, first_steps: { has_cluster: false } }),
+  ),
   http.get('*/api/v1/organizations/tern/overview/', () =>
     HttpResponse.json({
       needs_attention: [],

@@ -66,7 +66,12 @@ APPS = [  # ours: the routes, tasks and operations of each are found from this l
     "services.exposure",
     "services.support",
     "services.timeline",
+    "services.trends",
     "services.verification",
+    "services.projects",
+    "services.environments",
+    "services.previews",
+    "services.samples",
 ]
 INSTALLED_APPS = [
     "django.contrib.auth",
@@ -211,6 +216,7 @@ SPECTACULAR_SETTINGS = {
         "NoticeStateEnum": "anywhere.alerts.models.NoticeState",
         "OperationStateEnum": "anywhere.operations.models.State",
         "PackageKindEnum": "catalog.models.PackageKind",
+        "PreviewStateEnum": "services.previews.selectors.STATES",
         "RepositoryKindEnum": "catalog.models.RepositoryKind",
         "RepositoryStateEnum": "catalog.api.repository_serializers.STATES",
         "RunStateEnum": "services.runs.rules.STATES",

@@ -1,4 +1,4 @@
-"""URL routes: each app's API under /api/v1/, the health checks, and the browser app everywhere else."""
+"""URL routes: each app's API under /api/v1/, the health checks, the manual, and the browser app everywhere else."""
 
 from __future__ import annotations
 
@@ -8,6 +8,7 @@ from anywhere.clusters.api import join_script
 from anywhere.lib.api import description
 from anywhere.web import health, portal
 from anywhere.web.apps import api_modules
+from anywhere.web.manual import views as docs
 from anywhere.web.status import scraping
 from anywhere.web.status.api import StatusView
 
@@ -19,7 +20,9 @@ urlpatterns += [path("healthz", health.healthz), path("readyz", health.readyz)]
 urlpatterns.append(path("api/v1/status/", StatusView.as_view()))
 urlpatterns.append(path("metrics", scraping.metrics))
 urlpatterns += [path("join/", join_script.step), path("join/<str:code>", join_script.script)]
-urlpatterns += [path("docs/errors", portal.errors), path("docs/command-line", portal.command_line)]
+urlpatterns += [path("docs/errors", docs.errors), path("docs/command-line", docs.command_line)]
+urlpatterns += [path("docs/api", docs.api), path("docs/api/<slug:tag>", docs.api)]
+urlpatterns.append(re_path(r"^docs(?:/(?P<name>.*))?$", docs.manual))
 urlpatterns += [route for routes in ROUTES for route in getattr(routes, "root_urlpatterns", ())]
 urlpatterns.append(re_path(r"^(?!api/|assets/).*$", portal.index))
 

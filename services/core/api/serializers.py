@@ -918,6 +918,7 @@ class AttentionOut(Out):
     cluster = AttentionSubjectOut(required=False)
     operation = AttentionOperationOut(required=False)
     affected = AttentionSubjectOut(many=True, required=False, help_text="Unhealthy services that depend on it.")
+    environment = serializers.CharField(required=False, help_text="That of its service, as PROJECT/ENVIRONMENT.")
     key = serializers.CharField(required=False, help_text="Only an item that can be dismissed has one.")
 
 
@@ -927,6 +928,7 @@ class OverviewOut(Out):
     needs_attention = AttentionOut(many=True)
     counts = HealthCountsOut()
     open_alerts = OpenAlertsOut()
+    waiting = AttentionOut(many=True, required=False, help_text="The approvals and sign-offs that wait for a person.")
     recent = OperationOut(many=True)
 
 

@@ -32,6 +32,15 @@ SORTS = {
     "package": ("package__title", "name", "id"),
 }
 MAX_WORDS = 8
+OFFERS = {  # what a service can do, mostly by what its package declares
+    "users": Q(version__definition__has_key="users"),
+    "standby": Q(version__definition__has_key="standby"),
+    "domain": Q(version__definition__has_key="domain") | Q(package__latest__definition__has_key="domain"),
+    "variables": Q(version__definition__has_key="build", version__values__has_keys=["env", "secrets"]),
+    "models": Q(version__definition__has_key="promotion"),
+    "runs": Q(version__definition__has_key="runs"),
+    "backups": Q(version__definition__has_key="backups") | Q(objects_seen__claims__0__isnull=False),
+}
 
 
 def order(sort: str) -> tuple[str, ...]:
@@ -48,8 +57,8 @@ def services(organization: Organization, **filters: Sequence[str]) -> QuerySet[S
     """Return an organization's services that match every filter; the values of one filter are alternatives.
 
     Filters: cluster (name or id), package, category, verdict, namespace, stack (name or id), state, label (name=value,
-    or a name alone), and q, whose words are each looked for in the names of service, package, cluster, stack and
-    namespace.
+    or a name alone), offers, and q, whose words are each looked for in the names of service, package, cluster, stack
+    and namespace.
     """
     rows = Service.objects.filter(organization=organization).exclude(state=ServiceState.SCRATCH)
     states = filters.get("state") or [ServiceState.PRESENT]
@@ -66,6 +75,8 @@ def services(organization: Organization, **filters: Sequence[str]) -> QuerySet[S
     for name, values in labels.wanted(filters.get("label") or ()).items():
         known = [Q(labels__has_key=name) if value is None else Q(labels__contains={name: value}) for value in values]
         rows = rows.filter(reduce(or_, known))
+    if given := filters.get("offers"):
+        rows = rows.filter(reduce(or_, (OFFERS[name] for name in given)))
     for word in " ".join(filters.get("q") or ()).split()[:MAX_WORDS]:
         rows = rows.filter(
             Q(name__icontains=word)

@@ -108,7 +108,7 @@ def _admit(service: Service) -> ModelVersion | None:
     """Return the newest approved version as the candidate. Thresholds and live version may have changed since."""
     for version in service.model_versions.filter(stage=ModelStage.WAITING).order_by("-created_at"):
         if version.model != selectors.settings_of(service)["model"]:
-            move(version, ModelStage.SUPERSEDED, "The gate now follows another model.")
+            move(version, ModelStage.SUPERSEDED, "The go-live rules now follow another model.")
         elif selectors.approvals_missing(version):
             continue
         elif failed := check_thresholds(version):

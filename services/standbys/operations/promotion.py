@@ -40,7 +40,7 @@ STEPS = (
     ("catch-up", "Let the standby catch up"),
     ("fence", "Stop writes on the source"),
     ("verify", "Verify that the standby has the last commit"),
-    ("promote", "Promote the standby"),
+    ("promote", "Let the standby take over"),
     ("suspend", "Wait for the source to stop"),
     probe_step.STEP,
 )
@@ -236,7 +236,7 @@ def _request_change(run: Run) -> Operation:
     service, parent = standby.service, run.operation
     changes = _set_following(service, follows=False, source=standby.source)
     return start_operation(
-        service, parent.requested_by, "change", "Promote", {"parent_probes": True}, parent=parent, changes=changes
+        service, parent.requested_by, "change", "Take over", {"parent_probes": True}, parent=parent, changes=changes
     )
 
 

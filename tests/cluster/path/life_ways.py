@@ -10,7 +10,7 @@ import yaml
 from playwright.sync_api import Page, expect
 
 from tests.cluster.path.chaos import Api
-from tests.support.browser import open_tab
+from tests.support.browser import open_advanced, open_tab
 from tests.support.command_line import CommandLine
 from tests.support.wording import area_text, operation_title
 
@@ -32,6 +32,7 @@ class Browser:
         if plan:
             page.get_by_role("radio", name=re.compile(f"^{plan.capitalize()}")).check()
         if values:
+            open_advanced(page)
             self._type(values)
         page.get_by_role("radio", name=re.compile("^real")).check(timeout=MINUTE)
         expect(page.get_by_text(area_text("install", "installTexts.nameAvailable"), exact=True)).to_be_visible(
@@ -55,14 +56,14 @@ class Browser:
         return {"username": shown.get("user", ""), **shown}
 
     def change(self, values: Values) -> None:
-        open_tab(self.page, "Settings", "Configuration")
+        open_tab(self.page, "Settings", "Advanced")
         self.page.get_by_role("link", name="Change", exact=True).click()
         self._type(values)
         self.page.get_by_role("button", name="Review changes").click()
         self._apply("Apply changes", "change")
 
     def scale(self, servers: int) -> None:
-        open_tab(self.page, "Settings", "Plan and storage")
+        open_tab(self.page, "Settings", "Size and scaling")
         self.page.get_by_role("button", name=re.compile(" more$")).click()  # to the next number that the package allows
         self.page.get_by_role("button", name=f"Scale to {servers}").click()
         self._apply(f"Scale to {servers}", "scale")

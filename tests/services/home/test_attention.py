@@ -140,6 +140,7 @@ def test_approvals_and_failing_backups_are_listed_while_they_last(shop: Shop) ->
     )  # fmt: skip
     assert [one["kind"] for one in shop.items()] == ["approval", "backups_failing"]
     assert shop.items()[0]["action"]["href"] == HeldRequest.objects.get().page
+    assert shop.client.get("/api/v1/organizations/shop/overview/").json()["waiting"] == shop.items()[:1]
     HeldRequest.objects.update(expires_at=now)
     Alert.objects.update(is_failing=False)
     assert shop.items() == []

@@ -1,48 +1,57 @@
 /** Commands available on every page: navigation, actions and theme. */
 import type { ColorScheme } from '../../components/color-scheme'
+import type { MenuItem } from '../../components/menu'
 import { accountSections, type Context, type Place, settingsSections } from '../places'
 import type { Command } from './command'
 
 const commandsFor = (places: Place[], hint: string, scope = hint): Command[] =>
   places.map(({ label, icon, names, link }) => ({ id: `${scope}/${label}`, label, hint, icon, names, link }))
 
-/** `mayChange` is false for viewers, who get no actions. */
-function organizationCommands(org: string, mayChange: boolean): { actions: Command[]; pages: Command[] } {
+/** What people type for the entries of New; the first is the command's label. */
+const newNames: Record<string, string[]> = {
+  'From the catalogue': ['Install a service', 'install', 'new service'],
+  'From git': ['Deploy from git', 'deploy', 'new app', 'github', 'gitlab'],
+  'From an image': ['Deploy an image', 'docker', 'container'],
+  'An existing database': ['Import an existing database', 'migrate'],
+  'From a backup': ['Restore from a backup', 'restore', 'recover'],
+  'From a Helm release': ['Adopt a Helm release'],
+  Project: ['Create a project', 'new project'],
+  Cluster: ['Connect a cluster', 'connect', 'register a cluster', 'new cluster', 'practice cluster'],
+}
+
+const newCommands = (items: MenuItem[]): Command[] =>
+  items
+    .filter(({ disabled }) => !disabled)
+    .map(({ label: entry, icon = 'plus', link }) => {
+      const [label = `Add a ${entry.toLowerCase()}`, ...names] = newNames[entry] ?? []
+      return { id: `New/${entry}`, label, hint: 'New', icon, names, link }
+    })
+
+const docs = (label: string, path: string, names: string[]): Command => ({
+  id: path,
+  label,
+  hint: 'Docs',
+  icon: 'help',
+  names,
+  run: () => void window.open(path, '_blank', 'noopener'),
+})
+
+function organizationPages(org: string): Command[] {
   const params = { org }
-  const actions: Place[] = [
-    {
-      label: 'Install a service',
-      icon: 'plus',
-      link: { to: '/o/$org/catalogue', params },
-      names: ['install', 'new service'],
-    },
-    {
-      label: 'Connect a cluster',
-      icon: 'cluster',
-      link: { to: '/o/$org/clusters/new', params },
-      names: ['connect', 'register a cluster', 'new cluster'],
-    },
-    { label: 'Import an existing database', icon: 'down-load', link: { to: '/o/$org/import', params } },
-    { label: 'Adopt a Helm release', icon: 'down-load', link: { to: '/o/$org/adopt', params } },
-  ]
   const pages: Place[] = [
     { label: 'Stacks', icon: 'services', link: { to: '/o/$org/stacks', params } },
     { label: 'Kept volumes', icon: 'trash', link: { to: '/o/$org/volumes', params } },
     { label: 'Operations', icon: 'terminal', link: { to: '/o/$org/activity/operations', params } },
   ]
-  return {
-    actions: mayChange ? commandsFor(actions, 'New') : [],
-    pages: [...commandsFor(pages, 'Go to'), ...commandsFor(settingsSections(org), 'Settings')],
-  }
+  return [...commandsFor(pages, 'Go to'), ...commandsFor(settingsSections(org), 'Settings')]
 }
 
 export function generalCommands(
   org: string,
-  mayChange: boolean,
+  newItems: MenuItem[],
   { all, current }: { all: Context[]; current: Context | undefined },
   { scheme, choose }: Pick<ColorScheme, 'scheme' | 'choose'>,
 ): Command[] {
-  const { actions, pages } = org ? organizationCommands(org, mayChange) : { actions: [], pages: [] }
   const others = all.filter(({ id }) => id !== current?.id)
   const organizations: Place = {
     label: 'Organizations',
@@ -59,13 +68,16 @@ export function generalCommands(
     run: () => choose(name),
   })
   return [
-    ...actions,
+    ...(org ? newCommands(newItems) : []),
     ...(current ? commandsFor([...current.places, ...current.foot], 'Go to') : []),
-    ...pages,
+    ...(org ? organizationPages(org) : []),
     ...commandsFor([...accountSections, organizations], 'Account'),
     ...others.flatMap(({ id, kind, name, places, foot }) =>
       kind === 'Organization' && id !== `o/${org}` ? [] : commandsFor([...places, ...foot], name, id),
     ),
+    docs('Manual', '/docs/', ['docs', 'documentation', 'help']),
+    docs('API reference', '/docs/api', ['rest', 'openapi']),
+    docs('Command line', '/docs/command-line', ['cli']),
     ...(scheme === 'dark'
       ? [themeCommand('Light theme', 'light', ['light mode']), themeCommand('Dark theme', 'dark', ['dark mode'])]
       : [themeCommand('Dark theme', 'dark', ['dark mode']), themeCommand('Light theme', 'light', ['light mode'])]),

@@ -5,25 +5,16 @@ import { useQuery } from '@tanstack/react-query'
 import { api } from '../../api/client'
 import { membersQuery } from '../../lib/members'
 import { useMayChange, useRole } from '../../lib/session'
+import { useClusterActions, useServiceActions } from './action-results'
 import { type Command, matchRank } from './command'
-import { serviceCommands } from './service-commands'
-
-/** "install kafka", "scale orders": the name is sent to the server, and the verb selects the action. */
-const verb = new RegExp(
-  '^(install|connect(?: to)?|open|events of|values of|history of|change|upgrade|scale|roll ?back|retry|restart|' +
-    'export|uninstall|delete|remove)\\s+',
-  'i',
-)
-
-/** The query without its leading verb, and whether that verb is a service action. */
-export function parseQuery(text: string): { name: string; acts: boolean } {
-  const found = verb.exec(text.trim())
-  return { name: text.trim().replace(verb, ''), acts: found !== null && !/^(install|open)/i.test(found[0]) }
-}
+import { serviceActions } from './service-actions'
+import { actionCommands } from './service-commands'
 
 /** Commands for resources whose name contains the query; empty below two characters. */
 export function useSearchResults(org: string, text: string): Command[] {
-  const [{ name: q, acts }] = useDebouncedValue(parseQuery(text), 150)
+  const [typed] = useDebouncedValue(text.trim(), 150)
+  const q = typed.replace(/^(install|open)\s+/i, '')
+  const actions = [...useServiceActions(org, typed), ...useClusterActions(org, typed)]
   const role = useRole()
   const mayChange = useMayChange()
   const enabled = q.length > 1 && org !== ''
@@ -52,21 +43,19 @@ export function useSearchResults(org: string, text: string): Command[] {
   const people = useQuery({ ...membersQuery(org), enabled, staleTime: 60_000 })
   if (!enabled) return []
   return [
-    ...(services.data?.results ?? []).flatMap((each): Command[] => {
-      const can = serviceCommands(org, each, role)
-      return [
-        {
-          id: each.id,
-          label: each.name,
-          hint: `${each.package.title} on ${each.cluster.name}`,
-          icon: 'services',
-          link: { to: '/o/$org/services/$id', params: { org, id: each.id } },
-        },
-        ...(acts
-          ? can.filter((command) => matchRank(command, text) !== null)
-          : can.filter((command) => command.id === `${each.id}-connect`)),
-      ]
-    }),
+    ...(services.data?.results ?? []).flatMap((each): Command[] => [
+      {
+        id: each.id,
+        label: each.name,
+        hint: `${each.package.title} on ${each.cluster.name}`,
+        icon: 'services',
+        link: { to: '/o/$org/services/$id', params: { org, id: each.id } },
+      },
+      ...serviceActions
+        .filter(({ page }) => page === '/connect')
+        .flatMap((action) => actionCommands(org, each, role, action)),
+    ]),
+    ...actions,
     ...(stacks.data?.results ?? []).map(
       (each): Command => ({
         id: each.id,

@@ -1,4 +1,4 @@
-/** /o/<org>/activity with its views of operations and approvals, and /admin/audit. */
+/** /o/<org>/activity with its view of operations, and /admin/audit. */
 import { createRoute, lazyRouteComponent } from '@tanstack/react-router'
 import { appRoute, orgRoute } from '../../lib/parent-routes'
 import { readActivityFilters } from './rules/filters'
@@ -30,14 +30,4 @@ const operationsRoute = createRoute({
   component: lazyRouteComponent(() => import('./operations-page'), 'OperationsPage'),
 })
 
-const heldRequestsRoute = createRoute({
-  getParentRoute: () => orgRoute,
-  path: '/activity/approvals',
-  validateSearch: (search: Record<string, unknown>): { request?: string; all?: true } => ({
-    request: word(search.request),
-    all: search.all ? true : undefined,
-  }),
-  component: lazyRouteComponent(() => import('./held-requests-page'), 'HeldRequestsPage'),
-})
-
-export const activityRoutes = [activityRoute, operationsRoute, heldRequestsRoute] as const
+export const activityRoutes = [activityRoute, operationsRoute] as const

@@ -5,7 +5,7 @@ import { api } from '../../api/client'
 import { Button } from '../../components/button'
 import { Field } from '../../components/field'
 import { FormProblem, fieldErrors } from '../../components/form-problem'
-import { PageHead } from '../../components/page'
+import { SignInAndMailHead } from '../../components/sign-in-and-mail-head'
 import { QueryView } from '../../components/states'
 import { useMe } from '../../lib/session'
 import { MailServerCard } from './components/mail-server-card'
@@ -49,7 +49,7 @@ export function MailPage(): ReactElement {
   const query = useQuery({ queryKey: ['admin', 'mail'], queryFn: ({ signal }) => api.get('/admin/mail/', { signal }) })
   return (
     <>
-      <PageHead title="Mail" lead="The portal mails invitations, password resets and alerts." />
+      <SignInAndMailHead lead="The portal mails invitations, password resets and alerts." />
       <QueryView query={query} what="the mail server">
         {(mail) => (
           <>

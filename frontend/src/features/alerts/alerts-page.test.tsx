@@ -75,7 +75,7 @@ function portal(open: Alert[], resolved: Alert[] = [], channels: unknown[] = [ch
 
 test('open alerts show cause, fix, service and notices, worst first; resolved ones come last', async () => {
   portal([away, failed], [over])
-  renderAt('/o/tern/alerts')
+  renderAt('/o/tern/inbox')
   const critical = await screen.findByRole('region', { name: 'Critical' })
   expect(critical).toHaveTextContent('Its pod crashes again and again.Raise the memory limit.')
   expect(within(critical).getByRole('link', { name: 'cache' })).toHaveAttribute('href', '/o/tern/services/s1')
@@ -95,7 +95,7 @@ test('open alerts show cause, fix, service and notices, worst first; resolved on
 test('the alert of a package rule leads to the metrics of that time', async () => {
   const metrics = { from: '2026-11-21T13:18:00Z', to: '2026-11-21T14:18:00Z' }
   portal([{ ...failed, source: 'package', metrics }])
-  renderAt('/o/tern/alerts')
+  renderAt('/o/tern/inbox')
   const link = await screen.findByRole('link', { name: 'Metrics at that time' })
   const address = new URL((link as HTMLAnchorElement).href)
   expect(address.pathname).toBe('/o/tern/services/s1/metrics')
@@ -105,7 +105,7 @@ test('the alert of a package rule leads to the metrics of that time', async () =
 
 test('an alert of an Alertmanager says so, and leads to its rule', async () => {
   portal([{ ...failed, source: 'alertmanager', service: null, cluster: null, link: 'http://prometheus:9090/graph' }])
-  renderAt('/o/tern/alerts')
+  renderAt('/o/tern/inbox')
   expect(await screen.findByText((text) => text.includes(alertTexts.fromAlertmanager))).toBeInTheDocument()
   expect(screen.getByRole('link', { name: 'Open its rule' })).toHaveAttribute('href', 'http://prometheus:9090/graph')
 })
@@ -113,7 +113,7 @@ test('an alert of an Alertmanager says so, and leads to its rule', async () => {
 test('an alert can be acknowledged and unacknowledged', async () => {
   portal([failed])
   const calls = answer('post', 'alerts/a1/acknowledge/', failed)
-  const { user } = renderAt('/o/tern/alerts')
+  const { user } = renderAt('/o/tern/inbox')
   const acknowledge = await screen.findByRole('button', { name: 'Acknowledge cache has failed' })
   portal([{ ...failed, acknowledged_at: '2026-11-21T14:05:00Z', acknowledged_by: 'mira@tern.example' }])
   await user.click(acknowledge)
@@ -126,7 +126,7 @@ test('a mute targets the service of the alert, otherwise its cluster, and can be
   portal([failed, away])
   const made = answer('post', 'organizations/tern/mutes/', { id: 'm1', until: '2026-11-21T22:00:00Z' }, 201)
   const ended = answer('delete', 'mutes/m1/', null, 204)
-  const { user } = renderAt('/o/tern/alerts')
+  const { user } = renderAt('/o/tern/inbox')
   const before = Date.now()
   await user.click(await screen.findByRole('button', { name: 'Mute cache' }))
   await user.click(await screen.findByRole('menuitem', { name: 'For 8 hours' }))
@@ -149,7 +149,7 @@ test('a mute targets the service of the alert, otherwise its cluster, and can be
 
 test('the filters are kept in the URL and sent to the API', async () => {
   const calls = portal([failed])
-  const { user, search } = renderAt('/o/tern/alerts?service=s1')
+  const { user, search } = renderAt('/o/tern/inbox?service=s1')
   await user.click(await screen.findByRole('button', { name: 'Severity' }))
   await user.click(await screen.findByRole('menuitemcheckbox', { name: 'Critical' }))
   await waitFor(() => expect(search()).toEqual({ severity: 'critical', service: 's1' }))
@@ -160,7 +160,7 @@ test('the filters are kept in the URL and sent to the API', async () => {
 
 test('without alerts the page shows the channels, or offers to add one', async () => {
   portal([], [], [])
-  const { user, unmount, path } = renderAt('/o/tern/alerts')
+  const { user, unmount, path } = renderAt('/o/tern/inbox')
   expect(await screen.findByText(sharedTexts.allRunning)).toBeInTheDocument()
   answer('get', 'organizations/tern/channel-kinds/', [{ kind: 'webhook', available: true, reason: '' }])
   await user.click(await screen.findByRole('link', { name: 'Add a channel' }))
@@ -168,7 +168,7 @@ test('without alerts the page shows the channels, or offers to add one', async (
   expect(path()).toBe('/o/tern/settings/channels')
   unmount()
   portal([], [], [channel])
-  renderAt('/o/tern/alerts')
+  renderAt('/o/tern/inbox')
   expect(await screen.findByText(alertTexts.sentTo(['On call']))).toBeInTheDocument()
 })
 
@@ -176,7 +176,7 @@ test('a viewer sees alerts and cannot act on them', async () => {
   portal([failed])
   const viewer = { slug: 'tern', name: 'Tern Logistics', role: 'viewer' }
   answer('get', 'auth/session/', { ...session, user: { ...session.user, organizations: [viewer] } })
-  renderAt('/o/tern/alerts')
+  renderAt('/o/tern/inbox')
   expect(await screen.findByText('cache has failed')).toBeInTheDocument()
   expect(screen.getByText(alertTexts.whoMayAct)).toBeInTheDocument()
   expect(screen.queryByRole('button', { name: /Acknowledge|Mute/ })).not.toBeInTheDocument()
@@ -185,7 +185,34 @@ test('a viewer sees alerts and cannot act on them', async () => {
 test('a refusal is shown instead of the list', async () => {
   portal([])
   answer('get', 'organizations/tern/alerts/', problem('portal.busy', 'The portal is busy', 'Try again.'), 400)
-  renderAt('/o/tern/alerts')
+  renderAt('/o/tern/inbox')
   expect(await screen.findByText('The portal is busy')).toBeInTheDocument()
   expect(screen.queryByText(sharedTexts.allRunning)).not.toBeInTheDocument()
+})
+
+test('approvals and sign-offs are listed with the alerts, and one badge counts them all', async () => {
+  const item = (title: string, href: string) => ({
+    kind: 'approval',
+    title,
+    detail: '',
+    since: null,
+    action: { label: 'Review', href },
+  })
+  answer('get', 'organizations/tern/overview/', {
+    needs_attention: [],
+    recent: [],
+    counts: {},
+    open_alerts: { critical: 1, warning: 2 },
+    waiting: [
+      item('Install db waits for approval', '/o/tern/inbox/approvals?request=r1'),
+      item('Version 4 of prices waits for sign-off', '/o/tern/services/s1/versions'),
+    ],
+  })
+  renderAt('/o/tern/alerts')
+  const links = await screen.findAllByRole('link', { name: /^Review/ })
+  expect(links.map((link) => link.getAttribute('href'))).toEqual([
+    '/o/tern/inbox/approvals?request=r1',
+    '/o/tern/services/s1/versions',
+  ])
+  expect(screen.getByRole('navigation', { name: 'Main' })).toHaveTextContent('Inbox5')
 })

@@ -1,4 +1,4 @@
-/** Alerts: open ones first, by severity; then muted, then resolved. */
+/** The Inbox: what waits for a decision; open alerts by severity; then muted, then resolved. */
 import '../../styles/ops.css'
 import './alerts.css'
 import { useInfiniteQuery, useQuery } from '@tanstack/react-query'
@@ -6,7 +6,6 @@ import { useNavigate, useParams, useSearch } from '@tanstack/react-router'
 import type { ReactElement } from 'react'
 import type { Alert } from '../../api/types'
 import { Button, ButtonLink } from '../../components/button'
-import { PageHead } from '../../components/page'
 import { ProblemPanel } from '../../components/problem-panel'
 import { Empty, Loading, SkeletonCard } from '../../components/states'
 import { alertsQuery, mutesQuery } from '../../lib/alerts'
@@ -14,13 +13,19 @@ import { useLastError } from '../../lib/last-error'
 import { totalsQuery } from '../../lib/services'
 import { useMayOperate, useRole } from '../../lib/session'
 import { sharedTexts } from '../../lib/texts'
+import { overviewQuery } from '../home'
 import { channelsQuery } from './api/channels'
 import { AlertFiltersRow } from './components/alert-filters'
+import { InboxHead } from './components/inbox-head'
 import { MutesCard } from './components/mutes-card'
 import { OpenAlerts } from './components/open-alerts'
 import { ResolvedAlerts } from './components/resolved-alerts'
+import { WaitingCard } from './components/waiting-card'
 import { type AlertFilters, alertQueryOf } from './rules/filters'
 import { alertTexts } from './rules/texts'
+
+/** The alerts that only announce what the card of decisions lists. */
+const decisions = ['approval.waiting', 'model.waiting']
 
 /** The channels that currently get messages; `names` is null for users who may not see channels. */
 function useWorkingChannels(org: string): { names: string[] | null; isLoading: boolean } {
@@ -65,8 +70,8 @@ function NoAlerts({ org, channels }: { org: string; channels: string[] | null })
 }
 
 export function AlertsPage(): ReactElement {
-  const { org } = useParams({ from: '/app/o/$org/alerts' })
-  const filters = useSearch({ from: '/app/o/$org/alerts' })
+  const { org } = useParams({ from: '/app/o/$org/inbox' })
+  const filters = useSearch({ from: '/app/o/$org/inbox' })
   const navigate = useNavigate()
   const mayAct = useMayOperate()
   const { names: channels, isLoading } = useWorkingChannels(org)
@@ -79,16 +84,20 @@ export function AlertsPage(): ReactElement {
   const error = open.data ? (resolved.data ? null : resolvedError) : openError
   const retry = () => void Promise.all([open.refetch(), resolved.refetch()])
   const rowsOf = (query: typeof open): Alert[] => query.data?.pages.flatMap((page) => page.results) ?? []
-  const openAlerts = rowsOf(open)
-  const past = rowsOf(resolved)
+  const overview = useQuery(overviewQuery(org))
+  const waiting = overview.data?.waiting ?? []
   const filtered = Object.values(filters).some(Boolean)
+  const hasCard = !filtered && overview.data !== undefined
+  const openAlerts = rowsOf(open).filter(({ code }) => !(hasCard && decisions.includes(code)))
+  const past = rowsOf(resolved)
   // Wait for all queries before rendering, to avoid layout shift.
-  const ready = open.data !== undefined && resolved.data !== undefined && !isLoading && !mutes.isLoading
+  const ready =
+    open.data !== undefined && resolved.data !== undefined && !isLoading && !mutes.isLoading && !overview.isLoading
   const names = new Map([
     ...clusters.map(({ id, name }) => [id, name] as const),
     ...[...openAlerts, ...past].flatMap(({ service }) => (service ? [[service.id, service.name] as const] : [])),
   ])
-  const go = (search: AlertFilters) => void navigate({ to: '/o/$org/alerts', params: { org }, search, replace: true })
+  const go = (search: AlertFilters) => void navigate({ to: '/o/$org/inbox', params: { org }, search, replace: true })
   const more = (query: typeof open, label: string) =>
     query.hasNextPage && (
       <Button busy={query.isFetchingNextPage} onClick={() => void query.fetchNextPage()}>
@@ -97,15 +106,8 @@ export function AlertsPage(): ReactElement {
     )
   return (
     <>
-      <PageHead
-        title="Alerts"
-        lead="Open and resolved alerts."
-        acts={
-          <ButtonLink to="/o/$org/settings/channels" params={{ org }}>
-            Notification channels
-          </ButtonLink>
-        }
-      />
+      <InboxHead org={org} />
+      {ready && !filtered && <WaitingCard items={waiting} />}
       {(filtered || openAlerts.length + past.length > 0) && (
         <AlertFiltersRow filters={filters} clusters={clusters} nameOf={(id) => names.get(id)} go={go} />
       )}

@@ -1,14 +1,26 @@
-/** /o/<org>/alerts and /o/<org>/settings/channels. */
+/** /o/<org>/inbox with its approvals, and /o/<org>/settings/channels. */
 import { createRoute, lazyRouteComponent } from '@tanstack/react-router'
 import { orgRoute, settingsRoute } from '../../lib/parent-routes'
 import { readAlertFilters } from './rules/filters'
 
-export const alertsRoute = createRoute({
+const alertsRoute = createRoute({
   getParentRoute: () => orgRoute,
-  path: '/alerts',
+  path: '/inbox',
   validateSearch: readAlertFilters,
   component: lazyRouteComponent(() => import('./alerts-page'), 'AlertsPage'),
 })
+
+const heldRequestsRoute = createRoute({
+  getParentRoute: () => orgRoute,
+  path: '/inbox/approvals',
+  validateSearch: ({ request, all }: Record<string, unknown>): { request?: string; all?: true } => ({
+    request: typeof request === 'string' && request !== '' ? request : undefined,
+    all: all ? true : undefined,
+  }),
+  component: lazyRouteComponent(() => import('./held-requests-page'), 'HeldRequestsPage'),
+})
+
+export const inboxRoutes = [alertsRoute, heldRequestsRoute] as const
 
 export const channelsRoute = createRoute({
   getParentRoute: () => settingsRoute,

@@ -1,7 +1,7 @@
 /** Settings → Authentication and Administration → Sign-in. */
 import { useQuery } from '@tanstack/react-query'
 import type { ReactElement } from 'react'
-import { PageHead } from '../../components/page'
+import { SignInAndMailHead } from '../../components/sign-in-and-mail-head'
 import { Empty, QueryView } from '../../components/states'
 import { useOrg, useRole } from '../../lib/session'
 import { settingsQuery } from './api/settings'
@@ -36,7 +36,7 @@ export function AuthenticationPage(): ReactElement {
 export function PortalSignInPage(): ReactElement {
   return (
     <>
-      <PageHead title="Sign-in" lead="How people sign in to this portal." />
+      <SignInAndMailHead lead="How people sign in to this portal." />
       <Cards org="" />
     </>
   )

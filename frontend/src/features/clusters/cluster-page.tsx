@@ -7,6 +7,7 @@ import type { Cluster } from '../../api/types'
 import { ButtonLink } from '../../components/button'
 import { Icon, VerdictIcon } from '../../components/icon'
 import { PageHead, Tabs } from '../../components/page'
+import { PracticeTag } from '../../components/practice-tag'
 import { QueryView, SkeletonCard } from '../../components/states'
 import { TextWithTimes, useNow } from '../../components/time'
 import { Verdict } from '../../components/verdict'
@@ -42,12 +43,7 @@ function Head({ cluster, org }: { cluster: Cluster; org: string }): ReactElement
       <p>
         <Verdict verdict={state.verdict}>{state.word}</Verdict>{' '}
         <span className="dim">{[state.since, factsLine(cluster)].filter(Boolean).join(' · ')}</span>
-        {cluster.is_practice && (
-          <>
-            {' '}
-            <span className="tag">practice</span>
-          </>
-        )}
+        <PracticeTag cluster={cluster} />
       </p>
     </PageHead>
   )
@@ -176,7 +172,7 @@ function ClusterTabs({ cluster, org }: { cluster: Cluster; org: string }): React
     ['Settings', '/o/$org/clusters/$id/settings', true],
   ] as const
   return (
-    <Tabs label="Cluster" wrap>
+    <Tabs label="Cluster">
       {tabs
         .filter(([, , applies]) => applies)
         .map(([label, to]) => (

@@ -7,6 +7,7 @@ import type { Cluster } from '../../api/types'
 import { ButtonLink } from '../../components/button'
 import { Icon, VerdictIcon } from '../../components/icon'
 import { PageHead } from '../../components/page'
+import { PracticeTag } from '../../components/practice-tag'
 import { Empty, QueryView, SkeletonCard } from '../../components/states'
 import { Moment, TextWithTimes, useNow } from '../../components/time'
 import { Verdict } from '../../components/verdict'
@@ -65,12 +66,7 @@ function Row({ cluster, org }: { cluster: Cluster; org: string }): ReactElement 
             <Link to="/o/$org/clusters/$id" params={{ org, id: cluster.id }}>
               {cluster.name}
             </Link>
-            {cluster.is_practice && (
-              <>
-                {' '}
-                <span className="tag">practice</span>
-              </>
-            )}
+            <PracticeTag cluster={cluster} />
             <small>{factsLine(cluster)}</small>
           </span>
         </div>

@@ -1,4 +1,4 @@
-/** The Overview tab of a cluster: capacity, capabilities and connection. */
+/** The Overview tab of a cluster: the health of its services, capacity, capabilities and connection. */
 import { Link } from '@tanstack/react-router'
 import type { ReactElement } from 'react'
 import type { Cluster } from '../../api/types'
@@ -14,6 +14,7 @@ import { useMayChange, useSession } from '../../lib/session'
 import { useRefreshCluster } from './api/refresh-cluster'
 import { CapacityCard } from './components/capacity-card'
 import { PracticeCard } from './components/practice-card'
+import { ServicesCard } from './components/services-card'
 import { VerifiedPackages } from './components/verification'
 import { capabilities } from './rules/capabilities'
 import { credentialLine, isJustConnected } from './rules/reachability'
@@ -74,6 +75,7 @@ export function OverviewPage(): ReactElement {
       {offersMonitoring && <MonitoringOffer cluster={cluster.id} org={org} />}
       <div className="split">
         <div className="stack" style={{ '--gap': 'var(--aw-5)' }}>
+          <ServicesCard cluster={cluster} org={org} />
           {cluster.is_guest ? <QuotaLeft org={org} cluster={cluster.id} /> : <CapacityCard cluster={cluster} />}
           {cluster.is_practice && features.practice && <PracticeCard cluster={cluster.id} />}
         </div>

@@ -69,12 +69,19 @@ function Cancel({ operation }: { operation: Operation }): ReactElement | null {
   )
 }
 
+/** The page of an environment, whose name as a subject is PROJECT/ENVIRONMENT. */
+function environmentPage(org: string, name: string) {
+  const [project = '', environment = ''] = name.split('/')
+  return { to: '/o/$org/projects/$project/$environment', params: { org, project, environment } } as const
+}
+
 /** The link to the operation's subject. */
 function SubjectLink({ operation, org }: { operation: Operation; org: string }): ReactElement | null {
   const { type, id, name } = operation.subject
   if (type === 'none') return null
   if (id === null || type === 'set' || type === 'storage' || (type === 'cluster' && operation.kind === 'remove'))
     return <>{name}</>
+  if (type === 'environment') return <Link {...environmentPage(org, name)}>{name}</Link>
   if (type === 'stack')
     return (
       <Link to="/o/$org/stacks/$id" params={{ org, id }}>
@@ -172,10 +179,32 @@ function Done({ operation, org }: { operation: Operation; org: string }): ReactE
         Open the stack
       </ButtonLink>
     )
+  if (type === 'environment')
+    return operation.kind === 'remove_environment' ? (
+      <ButtonLink to="/o/$org/projects" params={{ org }}>
+        All projects
+      </ButtonLink>
+    ) : (
+      <ButtonLink variant="main" {...environmentPage(org, operation.subject.name)}>
+        Open the environment
+      </ButtonLink>
+    )
+  if (type === 'sample') {
+    const project = (operation.result as { project?: string } | null)?.project
+    return project ? (
+      <ButtonLink variant="main" to="/o/$org/projects/$project" params={{ org, project }}>
+        Open the project
+      </ButtonLink>
+    ) : (
+      <ButtonLink to="/o/$org" params={{ org }}>
+        Home
+      </ButtonLink>
+    )
+  }
   if (type === 'runs') return <ToRuns service={id} org={org} />
   if (type === 'copies')
     return (
-      <ButtonLink variant="main" to="/o/$org/services/$id/settings" params={{ org, id }}>
+      <ButtonLink variant="main" to="/o/$org/services/$id/settings/availability" params={{ org, id }}>
         Open the copies
       </ButtonLink>
     )

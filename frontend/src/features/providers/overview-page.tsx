@@ -1,24 +1,27 @@
-/** For providers: unfinished rollouts, then each package's failed operations, health and installs by version. */
+/** For providers: what needs them, trends, unfinished rollouts, then each package's failures and health by version. */
 import '../../styles/ops.css'
 import { useQuery } from '@tanstack/react-query'
 import { Link, useParams } from '@tanstack/react-router'
 import type { ReactElement } from 'react'
 import type { Adoption, ProviderPackage } from '../../api/types'
 import { ButtonLink } from '../../components/button'
+import { HealthTally } from '../../components/health-tally'
 import { VerdictIcon } from '../../components/icon'
 import { PageHead } from '../../components/page'
 import { ProblemPanel } from '../../components/problem-panel'
 import { Empty, QueryView, SkeletonCard } from '../../components/states'
 import { TimeAgo } from '../../components/time'
-import { Verdict, verdictLabels } from '../../components/verdict'
 import { count } from '../../lib/format'
 import { providerPackagesQuery, providersQuery } from '../../lib/providers'
-import { adoptionQuery } from './api/provider-packages'
+import { adoptionQuery, trendsQuery } from './api/provider-packages'
 import { rolloutsQuery } from './api/rollouts'
+import { NeedsCard } from './components/needs-card'
 import { PackageTile } from './components/package-tile'
+import { Trends } from './components/provider-trends'
 import { RolloutCard } from './components/rollout-card'
 import { VersionWeeks } from './components/version-weeks'
 import { adoptionText, healthCounts, healthyShare, versionBars } from './rules/adoption'
+import { needsOf } from './rules/needs'
 import { providerTexts } from './rules/texts'
 
 function Versions({ entry }: { entry: ProviderPackage }): ReactElement {
@@ -34,7 +37,9 @@ function Versions({ entry }: { entry: ProviderPackage }): ReactElement {
         >
           <i style={{ '--p': `${bar.percent}%` }} />
         </span>,
-        <span key={`${bar.version}-c`}>{bar.installs}</span>,
+        <span key={`${bar.version}-c`}>
+          {bar.healthy} of {bar.installs} healthy
+        </span>,
       ])}
     </div>
   )
@@ -110,16 +115,10 @@ function PackageSection({
               <span className="dim">healthy, {share.text}</span>
             </div>
           )}
-          <div className="tally small">
-            {healthCounts(entry).map(({ verdict, count: n }) => (
-              <Verdict key={verdict} verdict={verdict}>
-                {n} {verdictLabels[verdict].toLowerCase()}
-              </Verdict>
-            ))}
-          </div>
+          <HealthTally counts={healthCounts(entry)} />
           {entry.versions.length > 0 && (
             <>
-              <h3>Installs by version</h3>
+              <h3>Installs and health by version</h3>
               {adoption && adoption.installs > 0 && <p className="small dim">{adoptionText(adoption)}</p>}
               <Versions entry={entry} />
               {adoption && <VersionWeeks adoption={adoption} versions={entry.versions.map((each) => each.version)} />}
@@ -139,18 +138,26 @@ export function OverviewPage(): ReactElement {
   const query = useQuery(providerPackagesQuery(provider))
   const adoption = useQuery(adoptionQuery(provider))
   const rollouts = useQuery(rolloutsQuery(provider))
+  const trends = useQuery(trendsQuery(provider))
+  const failed = [adoption, trends, rollouts].find(({ error }) => error)
   const unfinished = rollouts.data?.filter(({ state }) => state === 'running' || state === 'paused')
   return (
     <>
       <PageHead title="Overview" lead="How your packages are doing where they are installed." />
       <QueryView query={query} what="the packages" skeleton={<SkeletonCard lines={5} />}>
         {(list) =>
-          // Rollouts come first, so the packages wait for them, to avoid layout shift.
-          rollouts.isPending || adoption.isPending ? (
+          // The packages come last, so they wait for the rest, to avoid layout shift.
+          rollouts.isPending || adoption.isPending || trends.isPending ? (
             <SkeletonCard lines={5} />
           ) : (
             <>
-              {rollouts.error && <ProblemPanel problem={rollouts.error} onRetry={() => void rollouts.refetch()} />}
+              {failed && <ProblemPanel problem={failed.error} onRetry={() => void failed.refetch()} />}
+              {list.length > 0 && trends.data && adoption.data && (
+                <>
+                  <NeedsCard provider={provider} needs={needsOf(list, trends.data.unanswered_support_requests)} />
+                  <Trends provider={provider} adoption={adoption.data} trends={trends.data} />
+                </>
+              )}
               {unfinished?.map((rollout) => (
                 <RolloutCard key={rollout.id} rollout={rollout} provider={provider} />
               ))}

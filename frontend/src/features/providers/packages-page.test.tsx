@@ -85,8 +85,8 @@ test('an administrator of the portal approves a package', async () => {
   )
   answer('get', 'catalog/publishers/', listOf([]))
   const calls = answer('post', 'providers/team/packages/kafka/approve/', { listing: 'public' })
-  const { user } = renderAt('/admin/approvals')
-  const button = await screen.findByRole('button', { name: 'Approve Kafka' })
+  const { user } = renderAt('/admin/providers')
+  const button = await screen.findByRole('button', { name: 'List Kafka' })
   expect(screen.getByRole('link', { name: 'Kafka' })).toHaveAttribute(
     'href',
     expect.stringMatching(/\/o\/tern\/catalogue\/team(%2F|\/)kafka/),
@@ -104,7 +104,7 @@ test('an administrator of the portal verifies a publisher', async () => {
   answer('get', 'catalog/requests/', listOf([]))
   answer('get', 'catalog/publishers/', listOf([team]))
   const calls = answer('post', 'providers/team/verification/', { ...team, verified: true })
-  const { user } = renderAt('/admin/approvals')
+  const { user } = renderAt('/admin/providers')
   const button = await screen.findByRole('button', { name: 'Verify: Team' })
   expect(await violations()).toEqual([])
   answer('get', 'catalog/publishers/', listOf([{ ...team, verified: true }]))

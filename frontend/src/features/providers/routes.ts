@@ -1,4 +1,4 @@
-/** The pages of a provider below /p/<provider>, /o/<org>/publish, and /admin/approvals for portal administrators. */
+/** The pages of a provider below /p/<provider>, /o/<org>/publish, and /admin/providers for portal administrators. */
 import { createRoute, lazyRouteComponent } from '@tanstack/react-router'
 import { appRoute, orgRoute, providerRoute } from '../../lib/parent-routes'
 
@@ -46,10 +46,10 @@ export const correctRoute = createRoute({
   component: lazyRouteComponent(() => import('./correct-page'), 'CorrectPage'),
 })
 
-export const approvalsRoute = createRoute({
+export const portalProvidersRoute = createRoute({
   getParentRoute: () => appRoute,
-  path: '/admin/approvals',
-  component: lazyRouteComponent(() => import('./approvals-page'), 'ApprovalsPage'),
+  path: '/admin/providers',
+  component: lazyRouteComponent(() => import('./administration-page'), 'PortalProvidersPage'),
 })
 
 export const newProviderRoute = createRoute({

@@ -1,6 +1,12 @@
-/** /o/<org>/settings/repositories: the sources of third-party packages. */
+/** /o/<org>/settings/repositories and /admin/repositories: the sources of third-party packages. */
 import { createRoute, lazyRouteComponent } from '@tanstack/react-router'
-import { settingsRoute } from '../../lib/parent-routes'
+import { appRoute, settingsRoute } from '../../lib/parent-routes'
+
+export const portalRepositoriesRoute = createRoute({
+  getParentRoute: () => appRoute,
+  path: '/admin/repositories',
+  component: lazyRouteComponent(() => import('./portal-page'), 'PortalRepositoriesPage'),
+})
 
 export const repositoriesRoute = createRoute({
   getParentRoute: () => settingsRoute,

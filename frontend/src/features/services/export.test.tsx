@@ -22,7 +22,7 @@ beforeEach(() => answerService())
 
 test('the settings open the file, the commands, and what is left out', async () => {
   const asked = answer('get', 'services/s1/export/', made)
-  const { user } = renderAt('/o/tern/services/s1/settings')
+  const { user } = renderAt('/o/tern/services/s1/settings/configuration')
   await user.click(await screen.findByRole('button', { name: 'Export' }))
   const shown = within(await dialog())
   expect(await shown.findByText('replicas: 3')).toBeInTheDocument()

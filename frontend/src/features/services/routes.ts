@@ -157,8 +157,12 @@ export const serviceRoutes = [
         lazyRouteComponent(() => import('./settings/configuration-page'), 'ConfigurationPage'),
       ),
       section(
-        '/automation',
-        lazyRouteComponent(() => import('./automation/automation-page'), 'AutomationPage'),
+        '/availability',
+        lazyRouteComponent(() => import('./settings/availability-page'), 'AvailabilityPage'),
+      ),
+      section(
+        '/updates',
+        lazyRouteComponent(() => import('./settings/updates-page'), 'UpdatesPage'),
       ),
       section(
         '/networking',

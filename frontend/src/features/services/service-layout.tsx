@@ -10,6 +10,7 @@ import { ButtonLink } from '../../components/button'
 import { ManagedTag } from '../../components/managed-by'
 import { MuteDialog } from '../../components/mute-dialog'
 import { PageHead, Tabs } from '../../components/page'
+import { PracticeTag } from '../../components/practice-tag'
 import { QueryView, SkeletonCard } from '../../components/states'
 import { Tile } from '../../components/tile'
 import { useNow } from '../../components/time'
@@ -19,6 +20,8 @@ import { absenceText } from '../../lib/services'
 import { useMayChange, useMayOperate } from '../../lib/session'
 import { packageVersionText, softwareName } from '../../lib/software'
 import { serviceQuery } from '../../lib/subjects'
+import { EnvironmentOfService } from '../projects'
+import { copiesQuery } from './api/copies'
 import { connectionQuery } from './api/get-connection'
 import { proceduresQuery } from './api/procedures'
 import { protectionQuery } from './api/protection'
@@ -98,6 +101,21 @@ function Health({ service }: { service: Service }): ReactElement {
   )
 }
 
+/** Says that the service is one of several copies. Its own key keeps it from being read again after each change. */
+function CopyRole({ service, org }: { service: Service; org: string }): ReactElement | null {
+  const { data } = useQuery({ ...copiesQuery(service.id), queryKey: ['copy-role', service.id] })
+  if (!data || data.results.length < 2) return null
+  return (
+    <>
+      {' '}
+      ·{' '}
+      <Link to="/o/$org/services/$id/settings/availability" params={{ org, id: service.id }}>
+        one of {data.results.length} copies
+      </Link>
+    </>
+  )
+}
+
 function Head({ service, org, canConnect }: { service: Service; org: string; canConnect: boolean }): ReactElement {
   return (
     <PageHead
@@ -114,22 +132,19 @@ function Head({ service, org, canConnect }: { service: Service; org: string; can
           <Link to="/o/$org/clusters/$id" params={{ org, id: service.cluster.id }}>
             {service.cluster.name}
           </Link>
-          {service.cluster.is_practice && (
-            <>
-              {' '}
-              <span className="tag">practice</span>
-            </>
-          )}{' '}
-          · {sizeSummary(service)} · <small>{packageVersionText(service.version)}</small>
+          <PracticeTag cluster={service.cluster} /> · {sizeSummary(service)} ·{' '}
+          <small>{packageVersionText(service.version)}</small>
           {service.is_standby && (
             <>
               {' '}
               ·{' '}
-              <Link to="/o/$org/services/$id/backups" params={{ org, id: service.id }}>
+              <Link to="/o/$org/services/$id/settings/availability" params={{ org, id: service.id }}>
                 read-only standby
               </Link>
             </>
           )}
+          <EnvironmentOfService service={service} org={org} />
+          <CopyRole service={service} org={org} />
           {service.stack && (
             <>
               {' '}

@@ -377,7 +377,7 @@ describe('pod roles, resource requests and procedures of the package', () => {
     await user.click(
       within(screen.getByRole('navigation', { name: 'Service' })).getByRole('link', { name: 'Settings' }),
     )
-    await user.click(await screen.findByRole('link', { name: 'Plan and storage' }))
+    await user.click(await screen.findByRole('link', { name: 'Size and scaling' }))
     expect(await screen.findByRole('region', { name: 'Plan' })).toHaveTextContent(
       serviceTexts.requests(['3 × 1 CPU', '3 × 20 GiB disk']),
     )
@@ -445,11 +445,21 @@ describe('pod roles, resource requests and procedures of the package', () => {
 test.each([
   [
     { health: { ...service.health, verdict: 'healthy' as const } },
-    ['Restart', 'Suspend', 'Scale', 'Probe', 'Run chart tests', 'Mute alerts'],
+    ['Restart', 'Suspend', 'Scale', 'Move to another cluster', 'Probe', 'Run chart tests', 'Mute alerts'],
   ],
   [
     { desired: { ...service.desired, generation: 2 } },
-    ['Retry', 'Restart', 'Suspend', 'Scale', 'Roll back', 'Probe', 'Run chart tests', 'Mute alerts'],
+    [
+      'Retry',
+      'Restart',
+      'Suspend',
+      'Scale',
+      'Move to another cluster',
+      'Roll back',
+      'Probe',
+      'Run chart tests',
+      'Mute alerts',
+    ],
   ],
 ])('Retry and Roll back are offered only when they apply', async (over, offered) => {
   given(over)

@@ -11,6 +11,7 @@ const dialogs = [
   'suspend',
   'resume',
   'move',
+  'standby',
   'mute',
   'label',
   'export',

@@ -8,6 +8,7 @@ import { Button, ButtonLink } from '../../components/button'
 import { Icon } from '../../components/icon'
 import { ManagedNote, ManagedTag } from '../../components/managed-by'
 import { PageHead } from '../../components/page'
+import { PracticeTag } from '../../components/practice-tag'
 import { RestoreButton } from '../../components/restore-button'
 import { QueryView, SkeletonCard } from '../../components/states'
 import { Tile } from '../../components/tile'
@@ -76,10 +77,8 @@ function Facts({ stack }: { stack: Stack }): ReactElement {
         </p>
       </div>
       <div>
-        <h2>In progress</h2>
-        <p className="big">
-          {isActive(stack.operation) && stack.operation ? progressSentence(stack.operation) : 'Nothing'}
-        </p>
+        <h2>{isActive(stack.operation) ? 'In progress' : 'Last operation'}</h2>
+        <p className="big">{stack.operation ? progressSentence(stack.operation) : 'None'}</p>
       </div>
       <div className={`seen v-${view.verdict}`}>
         <h2>Current state</h2>
@@ -206,13 +205,8 @@ function Ready({ stack, org }: { stack: Stack; org: string }): ReactElement {
             <Link to="/o/$org/clusters/$id" params={{ org, id: stack.cluster.id }}>
               {stack.cluster.name}
             </Link>
-            {stack.cluster.is_practice && (
-              <>
-                {' '}
-                <span className="tag">practice</span>
-              </>
-            )}{' '}
-            · namespace <code>{stack.namespace}</code> · installed <Moment at={stack.created_at} />
+            <PracticeTag cluster={stack.cluster} /> · namespace <code>{stack.namespace}</code> · installed{' '}
+            <Moment at={stack.created_at} />
             {stack.created_by ? ` by ${stack.created_by}` : ''}
             <ManagedTag by={stack.managed_by} />
           </>

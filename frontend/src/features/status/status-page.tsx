@@ -1,8 +1,9 @@
-/** For portal administrators: the portal's own health, and what to do about problems. */
+/** For portal administrators: what needs them, the portal over time, and the state of its parts. */
 
 import { useQuery } from '@tanstack/react-query'
 import type { ReactElement, ReactNode } from 'react'
 import type { PortalStatus } from '../../api/types'
+import { ButtonLink } from '../../components/button'
 import { VerdictIcon } from '../../components/icon'
 import { Meter } from '../../components/meter'
 import { PageHead } from '../../components/page'
@@ -11,7 +12,9 @@ import { Since, TextWithTimes, TimeAgo } from '../../components/time'
 import { Verdict } from '../../components/verdict'
 import { bytes, count } from '../../lib/format'
 import { useLastError } from '../../lib/last-error'
+import { listingRequestsQuery } from '../providers'
 import { statusQuery } from './api/status'
+import { PortalTrends } from './components/portal-trends'
 import { statusTexts } from './rules/texts'
 
 function Card({ id, title, children }: { id: string; title: string; children: ReactNode }): ReactElement {
@@ -51,6 +54,21 @@ function Findings({ findings }: Pick<PortalStatus, 'findings'>): ReactElement {
         )
       })}
     </>
+  )
+}
+
+function ListingRequests(): ReactElement | null {
+  const waiting = useQuery(listingRequestsQuery).data?.length
+  if (!waiting) return null
+  return (
+    <section className="note" role="status">
+      <p className="grow">
+        <b>{statusTexts.listingRequests(waiting)}</b>
+      </p>
+      <ButtonLink small to="/admin/providers">
+        Review
+      </ButtonLink>
+    </section>
   )
 }
 
@@ -274,6 +292,8 @@ export function StatusPage(): ReactElement {
             ) : (
               <Findings findings={data.findings} />
             )}
+            <ListingRequests />
+            <PortalTrends />
             <Processes processes={data.processes} />
             <Operations queue={data.queue} />
             <PeriodicWork periodic={data.periodic} />

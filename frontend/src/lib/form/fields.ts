@@ -53,7 +53,7 @@ export interface FormField {
   secret: boolean
 }
 
-const groupOrder = ['Basics', 'Promotion', 'Size', 'Storage', 'Security', 'Network', 'Monitoring', 'Advanced']
+const groupOrder = ['Basics', 'Go-live rules', 'Size', 'Storage', 'Security', 'Network', 'Monitoring', 'Advanced']
 const isSchema = (value: unknown): value is Schema =>
   typeof value === 'object' && value !== null && !Array.isArray(value)
 
@@ -167,7 +167,7 @@ function holds({ path, equals, not, above }: Condition, values: Values): boolean
   return [equals ?? true].flat().some((each) => sameJson(each, actual))
 }
 
-/** True when the field is shown with these values; a field whose condition is hidden is hidden too. */
+/** True when the field is shown with these values; a field under a hidden one is hidden too, unless that is retired. */
 export function isShown(field: FormField, values: Values, fields: FormField[] = [], isInstalled = false): boolean {
   const { showIf = [], installOnly, keepIfSet } = field.form
   if (keepIfSet && !sameJson(getPath(values, field.path), field.schema.default as Json | undefined)) return true
@@ -175,9 +175,19 @@ export function isShown(field: FormField, values: Values, fields: FormField[] = 
   const others = fields.filter((each) => each !== field)
   return showIf.every((condition) => {
     const parent = others.find((each) => each.path === condition.path)
-    return holds(condition, values) && (!parent || isShown(parent, values, others, isInstalled))
+    return (
+      holds(condition, values) && (!parent || isRetiredSwitch(parent) || isShown(parent, values, others, isInstalled))
+    )
   })
 }
+
+/** True for a password that the user is asked for, since nothing generates it. */
+export const isAskedPassword = ({ form }: FormField): boolean =>
+  form.widget === 'password' && form.group === 'Basics' && !form.generate
+
+/** True for a switch that is shown only while it is on, because another control has replaced it. */
+export const isRetiredSwitch = (field: FormField): boolean =>
+  field.form.showIf?.some((condition) => condition.path === field.path) ?? false
 
 export interface FormGroup {
   name: string

@@ -281,7 +281,7 @@ def repeat_open_alerts(channel: Channel, now: datetime | None = None) -> None:
     if not last:
         return
     organization, at = channel.organization, format_time(now, numeric_offset=True)
-    message = Message(organization.name, _address(organization, "alerts"), tuple(last.values()), at)
+    message = Message(organization.name, _address(organization, "inbox"), tuple(last.values()), at)
     try:
         _send(channel, str(uuid4()), message)
     except NotDelivered as error:
@@ -294,7 +294,7 @@ def send_test(channel: Channel) -> None:
     A successful test marks the channel as recovered, so its waiting notices are sent.
     """
     now = format_time(timezone.now(), numeric_offset=True)
-    url = _address(channel.organization, "alerts")
+    url = _address(channel.organization, "inbox")
     entry = MessageEntry(
         str(uuid4()), messages.TEST, Severity.INFO, "portal", "test", f"Test of the channel {channel.name}",
         "Messages about alerts will arrive here.", "", url, "", "", "", (), 0, now,
@@ -327,7 +327,7 @@ def _message(notice: Notice, now: datetime) -> Message:
     incidents = _incidents(notice.channel, entries)
     return Message(
         organization.name,
-        _address(organization, "alerts"),
+        _address(organization, "inbox"),
         tuple(_entry(organization, one, str(incidents[one.alert_id, one.occurrence])) for one in shown),
         format_time(now, numeric_offset=True),
         _ended({incidents[one.alert_id, one.occurrence] for one in entries if one.event == Event.RESOLVED}),
@@ -360,7 +360,7 @@ def _ended(incidents: Collection[UUID]) -> tuple[str, ...]:
 def _entry(organization: Organization, row: NoticeEntry, incident: str) -> MessageEntry:
     alert, event = row.alert, row.event
     moment = format_time(alert.started_at, "seconds")
-    page = f"services/{alert.service_id}/activity?at={moment}" if alert.service_id else "alerts"
+    page = f"services/{alert.service_id}/activity?at={moment}" if alert.service_id else "inbox"
     if alert.cluster_id and not alert.service_id:
         page = f"clusters/{alert.cluster_id}"
     resolved_at = (

@@ -14,13 +14,14 @@ HEADERS = {"Cache-Control": "public, max-age=300", "Access-Control-Allow-Origin"
 
 
 @lru_cache(maxsize=1)
-def _document() -> Any:
+def document() -> Any:
+    """Return the description."""
     make: Any = SchemaGenerator
     return make().get_schema(request=None, public=True)
 
 
 def _answer(renderer: Any, content_type: str) -> HttpResponse:
-    return HttpResponse(renderer().render(_document()), content_type=content_type, headers=HEADERS)
+    return HttpResponse(renderer().render(document()), content_type=content_type, headers=HEADERS)
 
 
 @require_safe

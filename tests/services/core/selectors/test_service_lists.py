@@ -49,6 +49,15 @@ def names(answer):
     return [row["name"] for row in answer.json()["results"]]
 
 
+def test_services_are_filtered_by_what_they_can_have(client, acme):
+    version = Service.objects.get(name="s9").version
+    type(version).objects.filter(pk=version.pk).update(definition={"standby": {"enabled": "standby.enabled"}})
+    Service.objects.filter(name="s8").update(objects_seen={"claims": [{"name": "data"}]})
+    assert names(client.get(f"{SHORT}?offers=standby&sort=name")) == ["s3", "s6", "s9"]
+    assert names(client.get(f"{SHORT}?offers=backups&offers=users")) == ["s8"]
+    assert client.get(f"{SHORT}?offers=wings").status_code == 400
+
+
 def walk(client, address, query, link):
     """Return the names on every page, following the links."""
     found, answer = [], client.get(address, query)

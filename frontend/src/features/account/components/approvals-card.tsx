@@ -15,7 +15,7 @@ export function ApprovalsCard({ organization }: { organization: Organization }):
   return (
     <section className="card" aria-labelledby="approvals">
       <header>
-        <h2 id="approvals">Approvals</h2>
+        <h2 id="approvals">Sign-offs</h2>
       </header>
       <div className="pad">
         <label className="row">
@@ -28,7 +28,7 @@ export function ApprovalsCard({ organization }: { organization: Organization }):
           <span className="grow">Require a second person</span>
         </label>
         <p className="dim small">
-          Two members must approve each version at a model’s gate, even where its sign-off is turned off.
+          Two members must sign off each version of a model, even where its go-live rules ask for none.
         </p>
         {change.error ? <ProblemPanel problem={change.error} alert /> : null}
       </div>

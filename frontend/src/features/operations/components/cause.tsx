@@ -103,13 +103,13 @@ function NextStep({
     }
     if (operation.subject.type === 'copies')
       return (
-        <ButtonLink variant={variant} to="/o/$org/services/$id/settings" params={{ org, id }}>
+        <ButtonLink variant={variant} to="/o/$org/services/$id/settings/availability" params={{ org, id }}>
           Open the copies
         </ButtonLink>
       )
     if (operation.subject.type === 'standby')
       return (
-        <ButtonLink variant={variant} to="/o/$org/services/$id/backups" params={{ org, id }}>
+        <ButtonLink variant={variant} to="/o/$org/services/$id/settings/availability" params={{ org, id }}>
           Open the standby
         </ButtonLink>
       )

@@ -108,8 +108,8 @@ export function OperationFacts({ operation }: { operation: Operation }): ReactEl
         </p>
       </div>
       <div>
-        <h2>In progress</h2>
-        <p className="big">{over ? 'Nothing' : progressSentence(operation)}</p>
+        <h2>{over ? 'Outcome' : 'In progress'}</h2>
+        <p className="big">{progressSentence(operation)}</p>
         <p className="small dim num">{timeSentence(operation, now)}</p>
       </div>
       {isService ? (
@@ -135,7 +135,7 @@ export function OperationFacts({ operation }: { operation: Operation }): ReactEl
             .
           </p>
         </div>
-      ) : subject.type === 'set' ? (
+      ) : subject.type === 'set' || subject.type === 'environment' ? (
         <div className="seen">
           <h2>Current state</h2>
           <p className="small">Each step links to the operation of its service.</p>

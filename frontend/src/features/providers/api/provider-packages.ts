@@ -10,3 +10,10 @@ export const adoptionQuery = (provider: string) =>
       (await api.get('/providers/{slug}/adoption/', { path: { slug: provider }, signal })).results,
     staleTime: 300_000,
   })
+
+/** Usage and support requests, week by week. */
+export const trendsQuery = (provider: string) =>
+  queryOptions({
+    queryKey: ['provider', provider, 'trends'],
+    queryFn: ({ signal }) => api.get('/providers/{slug}/trends/', { path: { slug: provider }, signal }),
+  })

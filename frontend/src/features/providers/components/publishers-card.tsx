@@ -1,4 +1,4 @@
-/** For portal administrators: which providers are verified publishers. */
+/** For portal administrators: which providers are verified. */
 import { useQuery } from '@tanstack/react-query'
 import { type ReactElement, useState } from 'react'
 import { Badges } from '../../../components/badges'
@@ -15,16 +15,16 @@ export function PublishersCard(): ReactElement {
   return (
     <section className="card" aria-labelledby="publishers">
       <header>
-        <h2 id="publishers">Publishers</h2>
-        <SearchField label="Find a publisher" placeholder="Name" value={text} onChange={setText} />
+        <h2 id="publishers">All providers</h2>
+        <SearchField label="Find a provider" placeholder="Name" value={text} onChange={setText} />
       </header>
       {verify.error ? <ProblemPanel problem={verify.error} alert /> : null}
       <QueryView
         query={publishers}
-        what="the publishers"
+        what="the providers"
         skeleton={<SkeletonCard lines={3} />}
         isEmpty={(page) => page.results.length === 0}
-        empty={<Empty title="No publisher has this name">Try a shorter part of it.</Empty>}
+        empty={<Empty title="No provider has this name">Try a shorter part of it.</Empty>}
       >
         {(page) => (
           <table className="flat">

@@ -1,5 +1,6 @@
 import type { ProviderPackage } from '../../../api/types'
-import { adoptionText, healthCounts, healthyShare, versionBars, weekColumns } from './adoption'
+import { adoptionText, healthCounts, healthyShare, installsByWeek, versionBars, weekColumns } from './adoption'
+import { needsOf } from './needs'
 import { providerTexts } from './texts'
 
 const none = { healthy: 0, progressing: 0, degraded: 0, failed: 0, suspended: 0, unknown: 0 }
@@ -20,11 +21,8 @@ test('bars are relative to the most used version', () => {
     { version: '2.4.0', installs: 1, percent: 50, healthy: 1 },
   ])
 })
-test('health is counted over all versions, worst first', () => {
-  expect(healthCounts(entry)).toEqual([
-    { verdict: 'failed', count: 1 },
-    { verdict: 'healthy', count: 2 },
-  ])
+test('health is counted over all versions', () => {
+  expect(healthCounts(entry)).toEqual({ failed: 1, healthy: 2 })
 })
 test('the share is whole only when all are healthy', () => {
   expect(healthyShare(entry)).toEqual({ percent: 66, text: '2 of 3' })
@@ -59,4 +57,21 @@ test('weeks start at the first install, newest version first, with old versions 
     .at(-1)
     ?.parts.map((part) => part.shade)
   expect(new Set(shades).size).toBe(shades?.length)
+})
+test('the installs of a week are those of all packages and versions', () => {
+  const of = (...weeks: Record<string, number>[]) => ({
+    package: '',
+    newest: '',
+    on_newest: 0,
+    installs: 0,
+    weeks: weeks.map((versions) => ({ at: '', versions })),
+  })
+  expect(installsByWeek([of({}, { a: 1, b: 2 }), of({ a: 4 }, { a: 5 })]).map(({ value }) => value)).toEqual([4, 8])
+})
+test('unanswered requests and unhealthy versions need the provider', () => {
+  expect(needsOf([entry], 2).map(({ page, verdict }) => [page, verdict])).toEqual([
+    ['support', 'degraded'],
+    ['installs', 'failed'],
+  ])
+  expect(needsOf([{ ...entry, versions: [] }], 0)).toEqual([])
 })

@@ -21,16 +21,20 @@ export function versionBars(entry: Pick<ProviderPackage, 'versions'>): VersionBa
   }))
 }
 
-const worst: VerdictName[] = ['failed', 'degraded', 'unknown', 'progressing', 'suspended', 'healthy']
+/** The installs of all versions by verdict. */
+export function healthCounts(entry: Pick<ProviderPackage, 'versions'>): Partial<Record<VerdictName, number>> {
+  const counts: Partial<Record<VerdictName, number>> = {}
+  for (const [verdict, number] of entry.versions.flatMap(({ health }) => Object.entries(health)))
+    if (number) counts[verdict as VerdictName] = (counts[verdict as VerdictName] ?? 0) + number
+  return counts
+}
 
-/** Counts over all versions, worst first, omitting zeros. */
-export function healthCounts(entry: Pick<ProviderPackage, 'versions'>): { verdict: VerdictName; count: number }[] {
-  return worst
-    .map((verdict) => ({
-      verdict,
-      count: entry.versions.reduce((sum, version) => sum + (version.health[verdict] ?? 0), 0),
-    }))
-    .filter((item) => item.count > 0)
+/** The installs of all packages, week by week. */
+export function installsByWeek(packages: Adoption[]): { at: string; value: number }[] {
+  return (packages[0]?.weeks ?? []).map(({ at }, place) => ({
+    at,
+    value: packages.flatMap(({ weeks }) => Object.values(weeks[place]?.versions ?? {})).reduce((a, b) => a + b, 0),
+  }))
 }
 
 /** "93 %, 198 of 212"; null without installs. Never 100 % unless all installs are healthy. */

@@ -21,6 +21,8 @@ export interface PolicyForm {
   /** Every service has exactly one. */
   isPermanent?: boolean
   initial: (service: Service, options: Values) => Values
+  /** A name and a sentence for a spec, in place of the API's summary. */
+  describe?: (spec: Values, options: Values) => { title: string; text: string } | undefined
   Fields: (props: FieldsProps) => ReactElement
 }
 

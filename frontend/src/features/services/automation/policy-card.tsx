@@ -17,11 +17,13 @@ function Row({
   policy,
   isPaused,
   isPermanent,
+  described,
   onChange,
 }: {
   policy: Policy
   isPaused: boolean
   isPermanent?: boolean
+  described?: { title: string; text: string }
   onChange?: () => void
 }): ReactElement {
   const { service } = useService()
@@ -32,7 +34,8 @@ function Row({
   const { last_action: last, summary } = policy
   return (
     <div className="stack" role="group" aria-label={summary} style={{ '--gap': 'var(--aw-1)' }}>
-      <b className="break">{summary}</b>
+      <b className="break">{described?.title ?? summary}</b>
+      {described && <p className="dim">{described.text}</p>}
       {policy.stopped_at && <Verdict verdict="failed">{automationTexts.stopped}</Verdict>}
       {policy.is_leaving && <p>{automationTexts.leaving}</p>}
       {policy.note && <p className="break">{policy.note}</p>}
@@ -107,6 +110,7 @@ export function PolicyCard({ form, automation }: { form: PolicyForm; automation:
               policy={policy}
               isPaused={automation.pause !== null}
               isPermanent={form.isPermanent}
+              described={options && form.describe?.(policy.spec, options)}
               onChange={options && (() => setEditing({ policy }))}
             />
           </div>

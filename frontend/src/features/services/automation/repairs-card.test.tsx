@@ -16,7 +16,7 @@ test('a difference is kept, and a pod is replaced only once its node is named', 
   answer('get', 'services/s1/healing/', found)
   const kept = answer('post', 'services/s1/healing/accept/', { ...found, differences: [{ ...changed, state: 'kept' }] })
   const repairs = answer('post', 'services/s1/healing/repair/', problem('x', 'It is gone', ''), 409)
-  renderAt('/o/tern/services/s1/settings/automation')
+  renderAt('/o/tern/services/s1/settings/availability')
   const row = within(await screen.findByRole('group', { name: 'Deployment web: spec.replicas changed' }))
   await userEvent.click(row.getByRole('button', { name: 'Keep' }))
   await row.findByRole('button', { name: 'Report again' })
@@ -36,7 +36,7 @@ test('only the member whose name is typed is rebuilt', async () => {
   const lost = { playbook: 'lost_member', text: 'Its volume is gone.', repair: 'Rebuild', node: '', pod: 'db-2' }
   answer('get', 'services/s1/healing/', { differences: [], signs: [lost], unchecked: [] })
   const repairs = answer('post', 'services/s1/healing/repair/', problem('x', 'It is back', ''), 409)
-  renderAt('/o/tern/services/s1/settings/automation')
+  renderAt('/o/tern/services/s1/settings/availability')
   await userEvent.click(await screen.findByRole('button', { name: 'Rebuild' }))
   const dialog = within(await screen.findByRole('dialog'))
   expect(dialog.getByRole('button', { name: 'Rebuild' })).toBeDisabled()

@@ -110,7 +110,7 @@ export function RepairsCard(): ReactElement {
   return (
     <section className="card" aria-labelledby="repairs">
       <header>
-        <h2 id="repairs">Drift and repairs</h2>
+        <h2 id="repairs">Differences and repairs</h2>
         <Button small className="end" busy={query.isFetching} onClick={() => void query.refetch()}>
           Check again
         </Button>

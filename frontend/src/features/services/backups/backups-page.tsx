@@ -13,7 +13,6 @@ import { proceduresQuery } from '../api/procedures'
 import { backupsQuery, protectionQuery } from '../api/protection'
 import { offersVolumeBackups } from '../rules/protection'
 import { protectionTexts, serviceTexts } from '../rules/texts'
-import { StandbysCard } from '../standbys/standbys-card'
 import { useDialog } from '../use-dialog'
 import { useService } from '../use-service'
 import { BackupSettingsDialog } from './backup-settings-dialog'
@@ -220,7 +219,6 @@ export function BackupsPage(): ReactElement {
                 </Empty>
               </section>
             )}
-            <StandbysCard />
           </>
         )
       }}

@@ -1,4 +1,4 @@
-/** "Verified 3 days ago: 510 000 rows", or that the drill has only read the backup, has failed or has not run. */
+/** "Passed 3 days ago: 510 000 rows", or that the drill has only read the backup, has failed or has not run. */
 import type { ReactElement } from 'react'
 import { TimeAgo } from '../../../components/time'
 import { Verdict } from '../../../components/verdict'
@@ -14,14 +14,14 @@ export function DrillResult({
   problem?: string
   is_verified?: boolean
 }): ReactElement {
-  if (!at) return <span className="dim">Not verified</span>
+  if (!at) return <span className="dim">No drill yet</span>
   const isOnlyRead = !problem && !is_verified
   return (
     <span>
       {isOnlyRead ? (
         'Read'
       ) : (
-        <Verdict verdict={problem ? 'failed' : 'healthy'}>{problem ? 'Failed' : 'Verified'}</Verdict>
+        <Verdict verdict={problem ? 'failed' : 'healthy'}>{problem ? 'Failed' : 'Passed'}</Verdict>
       )}{' '}
       <TimeAgo at={at} />
       {!problem && counted && `: ${counted.replace(/(\d) (?=\d)/g, '$1\u00a0')}`}

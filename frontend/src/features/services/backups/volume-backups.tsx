@@ -107,7 +107,15 @@ function Windows({
   )
 }
 
-function Cards({ status, results, operation, takes_hooks, windows = [], can_download }: VolumeBackups): ReactElement {
+function Cards({
+  status,
+  results,
+  operation,
+  takes_hooks,
+  windows = [],
+  can_download,
+  is_simulated,
+}: VolumeBackups): ReactElement {
   const { service, org } = useService()
   const storage = useQuery(backupStorageQuery(org)).data
   const isOwner = useRole() === 'owner'
@@ -140,7 +148,7 @@ function Cards({ status, results, operation, takes_hooks, windows = [], can_down
         <header>
           <h2 id="volume-backups">{isContinuous ? 'Continuous backups' : 'Backups of its volumes'}</h2>
           <span className="end row">
-            {results.length > 0 && (status.state === 'on' || !isContinuous) && button('drill', 'Verify now')}
+            {results.length > 0 && (status.state === 'on' || !isContinuous) && button('drill', 'Run a drill')}
             {status.state === 'on' && button('back-up', 'Back up now', 'main')}
             {status.state === 'off' && button('turn-on', 'Turn on backups', 'main')}
           </span>
@@ -168,7 +176,7 @@ function Cards({ status, results, operation, takes_hooks, windows = [], can_down
           </Empty>
         )}
       </section>
-      {storage?.bucket && service.state === 'present' && (
+      {(is_simulated || storage?.bucket) && service.state === 'present' && (
         <section className="card" aria-labelledby="backup-storage">
           <header>
             <h2 id="backup-storage">Schedule and storage</h2>
@@ -193,9 +201,13 @@ function Cards({ status, results, operation, takes_hooks, windows = [], can_down
             <dd>{isContinuous ? backupTexts.continuousRetention : backupTexts.retention}</dd>
             <dt>Storage</dt>
             <dd className="break">
-              <Link to="/o/$org/settings/backup-storage" params={{ org }}>
-                {`${storage.endpoint}/${storage.bucket}`}
-              </Link>
+              {is_simulated ? (
+                'Simulated, like the rest of the sample'
+              ) : (
+                <Link to="/o/$org/settings/backup-storage" params={{ org }}>
+                  {`${storage?.endpoint}/${storage?.bucket}`}
+                </Link>
+              )}
             </dd>
           </dl>
         </section>

@@ -23,7 +23,7 @@ export function AlertLine({ service, org }: { service: Service; org: string }): 
     <>
       {alerts.map((alert) => (
         <p className="small break" key={alert.id}>
-          <Link to="/o/$org/alerts" params={{ org }} search={{ service: service.id }}>
+          <Link to="/o/$org/inbox" params={{ org }} search={{ service: service.id }}>
             {alertText(alert)}
           </Link>
         </p>

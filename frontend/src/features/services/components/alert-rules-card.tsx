@@ -69,7 +69,7 @@ export function AlertRulesCard({ service, org }: { service: Service; org: string
     <section className="card" aria-labelledby="alert-rules">
       <header>
         <h2 id="alert-rules">Alert rules</h2>
-        <Link className="end small" to="/o/$org/alerts" params={{ org }} search={{ service: service.id }}>
+        <Link className="end small" to="/o/$org/inbox" params={{ org }} search={{ service: service.id }}>
           Alerts
         </Link>
       </header>

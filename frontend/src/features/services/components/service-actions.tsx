@@ -1,4 +1,5 @@
 /** The buttons in a service's header: Open or Connect, Console, and the menu of actions. */
+
 import { useQuery } from '@tanstack/react-query'
 import { useLocation, useNavigate } from '@tanstack/react-router'
 import type { ReactElement } from 'react'
@@ -8,6 +9,7 @@ import { Icon } from '../../../components/icon'
 import { Menu, type MenuItem } from '../../../components/menu'
 import { OpenButton } from '../../../components/open-button'
 import { RestoreButton } from '../../../components/restore-button'
+import { useLimit } from '../../../lib/limit'
 import { isActive } from '../../../lib/operations'
 import { referenceOf } from '../../../lib/packages'
 import { pagesQuery } from '../../../lib/service-pages'
@@ -25,6 +27,7 @@ function ActionsMenu({ service, org }: { service: Service; org: string }): React
   const { data: revisions } = useQuery({ ...historyQuery(service.id), enabled: service.desired.generation > 1 })
   const navigate = useNavigate()
   const { open } = useDialog()
+  const limit = useLimit()
   const params = { org, id: service.id }
   const refused = useMayOperate() ? undefined : 'Owners, members and operators can do this'
   const forMembers = useMayChange() ? undefined : 'Owners and members can do this'
@@ -72,6 +75,13 @@ function ActionsMenu({ service, org }: { service: Service; org: string }): React
           }
         : isInstalled && { label: title, icon: 'play', disabled: busy, onSelect: () => open({ run: name }) },
     ),
+    isInstalled &&
+      !limit && {
+        label: 'Move to another cluster',
+        icon: 'cluster',
+        disabled: forMembers,
+        onSelect: () => open({ do: 'move' }),
+      },
     service.update !== null && {
       label: `Upgrade to ${service.update.version}`,
       disabled: forMembers,

@@ -4,6 +4,7 @@ import { Link } from '@tanstack/react-router'
 import type { ReactElement } from 'react'
 import type { ServiceSummary, VerdictName } from '../../../api/types'
 import { Icon } from '../../../components/icon'
+import { PracticeTag } from '../../../components/practice-tag'
 import { RestoreButton } from '../../../components/restore-button'
 import { Tile } from '../../../components/tile'
 import { Since, TextWithTimes } from '../../../components/time'
@@ -165,12 +166,7 @@ export function ServiceTable({ org, services, sort, onSort, selection }: Service
             </td>
             <td className="place-cell">
               {service.cluster.name}
-              {service.cluster.is_practice && (
-                <>
-                  {' '}
-                  <span className="tag">practice</span>
-                </>
-              )}
+              <PracticeTag cluster={service.cluster} />
             </td>
             <td className="num wide-only">
               <small className="dim">{service.version}</small>

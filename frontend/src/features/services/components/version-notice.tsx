@@ -1,10 +1,10 @@
-/** The publisher's notice when a service's version should no longer be used. */
+/** The provider's notice when a service's version should no longer be used. */
 import type { ReactElement } from 'react'
 import type { Service } from '../../../api/types'
 import { ButtonLink } from '../../../components/button'
 
 const texts = {
-  withdrawn: 'was withdrawn by its publisher',
+  withdrawn: 'was withdrawn by its provider',
   deprecated: 'is deprecated',
 }
 

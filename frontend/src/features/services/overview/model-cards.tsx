@@ -22,7 +22,7 @@ export function SignOffNotes({ service, org }: Props): ReactElement {
         <section key={id} className="note v-suspended" role="status">
           <p className="grow">
             <b>Version {number} is waiting for sign-off.</b> It needs{' '}
-            {count(missing, approvals.length > 0 ? 'more approval' : 'approval')}.
+            {count(missing, approvals.length > 0 ? 'more sign-off' : 'sign-off')}.
           </p>
           <ButtonLink small to="/o/$org/services/$id/versions" params={{ org, id: service.id }}>
             Review it

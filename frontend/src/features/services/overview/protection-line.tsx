@@ -34,9 +34,9 @@ function fixes(org: string, id: string): Record<Fix, [label: string, link: LinkP
     scale: ['Add replicas', { to: '/o/$org/services/$id/settings/plan', params }],
     'test-failover': ['Test failover', { to: '/o/$org/services/$id', params, search: { run: 'test-failover' } }],
     'add-channel': ['Add a channel', { to: '/o/$org/settings/channels', params: { org }, search: { add: true } }],
-    unmute: ['Show mutes', { to: '/o/$org/alerts', params: { org } }],
+    unmute: ['Show mutes', { to: '/o/$org/inbox', params: { org } }],
     monitoring: ['Set up monitoring', { to: '/o/$org/services/$id/metrics', params }],
-    updates: ['Set up updates', { to: '/o/$org/services/$id/settings/automation', params }],
+    updates: ['Set up updates', { to: '/o/$org/services/$id/settings/updates', params }],
   }
 }
 

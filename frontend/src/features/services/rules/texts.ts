@@ -56,7 +56,7 @@ export const serviceTexts = {
   updateLevels: {
     patch: 'Patch versions',
     minor: 'Minor and patch versions',
-    rollouts: 'Versions that the publisher rolls out',
+    rollouts: 'Versions that the provider rolls out',
   },
   noBackupBeforeUpdates: 'No backup is taken before an update: its backups are off.',
   dataKept: (cluster: string, namespace: string) => `Its data is kept in ${cluster}, namespace ${namespace}.`,

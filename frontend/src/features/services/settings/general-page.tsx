@@ -1,18 +1,15 @@
-/** General settings of a service: what and where it is, its labels, the import and the export. */
+/** General settings of a service: what and where it is, its labels and the import. */
 import { useQuery } from '@tanstack/react-query'
 import type { ReactElement } from 'react'
 import type { Service } from '../../../api/types'
 import { Button } from '../../../components/button'
 import { Moment } from '../../../components/time'
-import { isNotInstalled } from '../../../lib/services'
 import { useMayChange } from '../../../lib/session'
 import { importQuery } from '../api/imports'
 import { LabelTags } from '../components/label-tags'
-import { CopiesCard } from '../copies/copies-card'
 import { serviceTexts } from '../rules/texts'
 import { useDialog } from '../use-dialog'
 import { useService } from '../use-service'
-import { MajorUpgradeCard } from './major-upgrade-card'
 
 /** "Installed", or "Requested" while its install has not succeeded. */
 function since(service: Service): string {
@@ -23,19 +20,13 @@ function since(service: Service): string {
 export function GeneralPage(): ReactElement {
   const { service, org } = useService()
   const { open } = useDialog()
-  const isPresent = service.state === 'present'
-  const mayChange = useMayChange() && isPresent
+  const mayChange = useMayChange() && service.state === 'present'
   const mayImport = useQuery(importQuery(service.id)).data?.refusal === '' && mayChange
   return (
     <>
       <section className="card" aria-labelledby="general">
         <header>
           <h2 id="general">General</h2>
-          {mayChange && !isNotInstalled(service) && (
-            <Button small className="end" onClick={() => open({ do: 'move' })}>
-              Move to another cluster
-            </Button>
-          )}
         </header>
         <dl className="pad kv">
           <dt>Package</dt>
@@ -56,8 +47,6 @@ export function GeneralPage(): ReactElement {
           </dd>
         </dl>
       </section>
-      {isPresent && !isNotInstalled(service) && <MajorUpgradeCard />}
-      {isPresent && <CopiesCard />}
       <section className="card" aria-labelledby="labels">
         <header>
           <h2 id="labels">Labels</h2>
@@ -83,19 +72,6 @@ export function GeneralPage(): ReactElement {
             </Button>
           </header>
           <p className="pad dim">While it is empty, this service can get the data of a database that runs elsewhere.</p>
-        </section>
-      )}
-      {isPresent && !isNotInstalled(service) && (
-        <section className="card" aria-labelledby="export">
-          <header>
-            <h2 id="export">Export</h2>
-            <Button small className="end" onClick={() => open({ do: 'export' })}>
-              Export
-            </Button>
-          </header>
-          <p className="pad dim">
-            The running release as a file for Helm, Argo CD, Flux or Terraform, without secrets.
-          </p>
         </section>
       )}
     </>

@@ -1,4 +1,4 @@
-/** The plan, the number of replicas and the size of the volumes; each change shows its plan first. */
+/** The number of replicas, the plan, the size of the volumes, and the policies that change them. */
 import { useQuery } from '@tanstack/react-query'
 import { type FormEvent, type ReactElement, useState } from 'react'
 import type { Plan, ServiceValues } from '../../../api/types'
@@ -10,6 +10,10 @@ import { setPath } from '../../../lib/form/values'
 import { packageQuery, referenceOf } from '../../../lib/packages'
 import { serviceValuesQuery } from '../../../lib/service-values'
 import { useMayChange } from '../../../lib/session'
+import { diskForm } from '../automation/disk-form'
+import { loadForm } from '../automation/load-form'
+import { Policies } from '../automation/policies'
+import { scheduleForm } from '../automation/schedule-form'
 import { ChangeDialog } from '../components/change-dialog'
 import { ScaleCard } from '../components/scale-card'
 import { SizeChoice } from '../components/size-choice'
@@ -147,7 +151,11 @@ export function PlanPage(): ReactElement {
           </div>
         </section>
       )}
-      {service.state === 'present' && !values.isPending && !offered.isPending && <RightSizingCard />}
+      {!values.isPending && !offered.isPending && (
+        <Policies forms={[loadForm, scheduleForm, diskForm]}>
+          <RightSizingCard />
+        </Policies>
+      )}
     </>
   )
 }

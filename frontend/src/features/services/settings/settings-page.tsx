@@ -13,10 +13,11 @@ import { useService } from '../use-service'
 
 const sections = [
   { label: 'General', to: '/o/$org/services/$id/settings', outlasts: true },
-  { label: 'Plan and storage', to: '/o/$org/services/$id/settings/plan', outlasts: false },
-  { label: 'Configuration', to: '/o/$org/services/$id/settings/configuration', outlasts: true },
-  { label: 'Automation', to: '/o/$org/services/$id/settings/automation', outlasts: false },
+  { label: 'Size and scaling', to: '/o/$org/services/$id/settings/plan', outlasts: false },
+  { label: 'Availability', to: '/o/$org/services/$id/settings/availability', outlasts: false },
+  { label: 'Updates', to: '/o/$org/services/$id/settings/updates', outlasts: false },
   { label: 'Networking', to: '/o/$org/services/$id/settings/networking', outlasts: false },
+  { label: 'Advanced', to: '/o/$org/services/$id/settings/configuration', outlasts: true },
   { label: 'Support', to: '/o/$org/services/$id/settings/support', outlasts: false },
   { label: 'Danger zone', to: '/o/$org/services/$id/settings/danger-zone', outlasts: false },
 ] as const

@@ -12,6 +12,7 @@ import { duration } from '../../../lib/format'
 import { isActive } from '../../../lib/operations'
 import { useMayChange } from '../../../lib/session'
 import { standbysQuery } from '../api/standbys'
+import { useDialog } from '../use-dialog'
 import { useService } from '../use-service'
 import { CreateStandbyDialog } from './create-standby-dialog'
 import { named, standbyStates, standbyTexts } from './rules/texts'
@@ -21,7 +22,7 @@ function Side({ side }: { side: Standby['primary'] }): ReactElement {
   const { service, org } = useService()
   if (side.id === service.id) return <span>This service</span>
   return (
-    <Link className="break" to="/o/$org/services/$id/backups" params={{ org, id: side.id }}>
+    <Link className="break" to="/o/$org/services/$id/settings/availability" params={{ org, id: side.id }}>
       {named(side)}
     </Link>
   )
@@ -68,7 +69,7 @@ function Row({ pair }: { pair: Standby }): ReactElement {
       <td className="right">
         {mayAct && state !== 'promoted' && (
           <Button small onClick={() => setDialog('promote')}>
-            Promote<span className="vh"> {named(pair.standby)}</span>
+            Take over<span className="vh"> with {named(pair.standby)}</span>
           </Button>
         )}{' '}
         {mayAct && isFormerPrimary && (
@@ -87,14 +88,15 @@ export function StandbysCard(): ReactElement | null {
   const { service } = useService()
   const query = useQuery(standbysQuery(service.id))
   const mayChange = useMayChange()
-  const [isCreating, setCreating] = useState(false)
+  const { opened, open, close } = useDialog()
+  const mayCreate = mayChange && query.data?.refusal === ''
   if (query.isPending || query.data?.is_offered === false) return null
   return (
     <section className="card" aria-labelledby="standbys">
       <header>
         <h2 id="standbys">Standby</h2>
-        {mayChange && query.data?.refusal === '' && (
-          <Button small className="end" onClick={() => setCreating(true)}>
+        {mayCreate && (
+          <Button small className="end" onClick={() => open({ do: 'standby' })}>
             Create a standby
           </Button>
         )}
@@ -118,7 +120,7 @@ export function StandbysCard(): ReactElement | null {
           )
         }
       </QueryView>
-      {isCreating && <CreateStandbyDialog onClose={() => setCreating(false)} />}
+      {opened.do === 'standby' && mayCreate && <CreateStandbyDialog onClose={close} />}
     </section>
   )
 }

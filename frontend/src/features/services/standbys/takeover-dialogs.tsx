@@ -1,4 +1,4 @@
-/** The confirmations for promoting a standby and for releasing its former primary. */
+/** The confirmations for the takeover by a standby and for releasing its former primary. */
 import { type ReactElement, useState } from 'react'
 import type { Standby } from '../../../api/types'
 import { ConfirmDialog } from '../../../components/dialog'
@@ -22,10 +22,10 @@ export function PromoteDialog({ pair, onClose }: Props): ReactElement {
   const isInDoubt = isForced || pair.problem !== '' || pair.operation?.state === 'failed'
   return (
     <ConfirmDialog
-      title={`Promote ${named(pair.standby)}?`}
+      title={`Let ${named(pair.standby)} take over?`}
       opened
       onClose={onClose}
-      verb="Promote"
+      verb="Take over"
       danger={isForced}
       disabled={isForced && !isOff}
       busy={promote.isPending}
@@ -46,7 +46,7 @@ export function PromoteDialog({ pair, onClose }: Props): ReactElement {
         {isInDoubt && (
           <label className="row">
             <input type="checkbox" checked={isOff} onChange={({ target }) => setOff(target.checked)} />
-            <span className="grow">Promote without the source: I have made sure that it is off</span>
+            <span className="grow">Take over without the source: I have made sure that it is off</span>
           </label>
         )}
       </div>

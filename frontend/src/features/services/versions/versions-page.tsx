@@ -38,13 +38,13 @@ function GateCard({ gate: { model, problem, results, approvals_needed } }: { gat
   return (
     <section className="card" aria-labelledby="gate">
       <header>
-        <h2 id="gate">Promotion</h2>
+        <h2 id="gate">Go-live rules</h2>
         {model && (
           <span className="faint small break">
             of {model}, with {signOffs[approvals_needed]}
           </span>
         )}
-        <Configure>{model ? 'Change the gate' : 'Set up a gate'}</Configure>
+        <Configure>{model ? 'Change the rules' : 'Set up rules'}</Configure>
       </header>
       {problem && (
         <p className="pad break" role="status">
@@ -53,7 +53,7 @@ function GateCard({ gate: { model, problem, results, approvals_needed } }: { gat
       )}
       {results.length > 0 ? (
         <table className="flat">
-          <TableHead columns={['Version', 'Stage', 'Metrics', 'Approved by']} />
+          <TableHead columns={['Version', 'Stage', 'Metrics', 'Signed off by']} />
           <tbody>
             {results.map((version) => (
               <VersionRow key={version.id} version={version} />
@@ -64,7 +64,7 @@ function GateCard({ gate: { model, problem, results, approvals_needed } }: { gat
         <p className="pad dim break">
           {model
             ? `No version yet. Add one to the model ${model} in MLflow: it appears here soon after its run ends.`
-            : 'Versions are set by hand. A gate takes them from MLflow through thresholds, sign-off and a canary.'}
+            : 'Versions are set by hand. Go-live rules take them from MLflow via thresholds, sign-off and a canary.'}
         </p>
       )}
     </section>

@@ -8,3 +8,9 @@ export const statusQuery = queryOptions({
   refetchInterval: 15_000,
   refetchIntervalInBackground: false,
 })
+
+export const trendsQuery = queryOptions({
+  queryKey: ['status', 'trends'],
+  queryFn: ({ signal }) => api.get('/status/trends/', { signal }),
+  refetchInterval: 60_000,
+})

@@ -1,7 +1,9 @@
 /** UI strings for the status page. */
+import { count } from '../../../lib/format'
 
 export const statusTexts = {
   fine: 'The portal is healthy.',
   noClusters: 'No cluster is connected.',
-  title: 'Portal status',
+  listingRequests: (requests: number) => `${count(requests, 'package')} to review for listing`,
+  title: 'Overview',
 }

@@ -6,7 +6,7 @@ export const backupTexts = {
   offer: 'Backups are taken each night, encrypted, and drilled weekly. No pod restarts.',
   retention: 'All of two days, then 7 daily, 4 weekly and 6 monthly',
   continuousOffer:
-    'With backups, all writes are archived and encrypted, so any moment can be restored. They are verified weekly.',
+    'With backups, all writes are archived and encrypted, so any moment can be restored. A weekly drill tests them.',
   continuous: 'Later writes are archived too. The end moves with each check of the archive, every ten minutes.',
   download: 'Its present data, in the format that the tools of its engine read anywhere. The audit trail records it.',
   continuousRetention: 'The backups of the last days, with all writes since',

@@ -37,7 +37,7 @@ export function EntryTitle({ entry, org }: { entry: TimelineEntry; org: string }
   }
   if (entry.alert) {
     return (
-      <Link to="/o/$org/alerts" params={{ org }}>
+      <Link to="/o/$org/inbox" params={{ org }}>
         {entry.title}
       </Link>
     )

@@ -1,16 +1,16 @@
-/** Activity → Approvals: the requests that need a second person, or the one that a link names. */
+/** Inbox → Approvals: the requests that need a second person, or the one that a link names. */
 import { useInfiniteQuery } from '@tanstack/react-query'
 import { useNavigate, useSearch } from '@tanstack/react-router'
 import type { ReactElement } from 'react'
 import { api, nextCursor } from '../../api/client'
 import { Empty, QueryView, ShowMore } from '../../components/states'
 import { useOrg } from '../../lib/session'
-import { ActivityHead } from './components/activity-head'
 import { HeldRequestCard } from './components/held-request-card'
+import { InboxHead } from './components/inbox-head'
 
 export function HeldRequestsPage(): ReactElement {
   const org = useOrg()
-  const { request, all } = useSearch({ from: '/app/o/$org/activity/approvals' })
+  const { request, all } = useSearch({ from: '/app/o/$org/inbox/approvals' })
   const navigate = useNavigate()
   const query = useInfiniteQuery({
     queryKey: ['org', org, 'approvals', { request, all }],
@@ -35,7 +35,7 @@ export function HeldRequestsPage(): ReactElement {
   })
   return (
     <>
-      <ActivityHead org={org} />
+      <InboxHead org={org} />
       <div className="chips line" role="group" aria-label="State">
         {([undefined, true] as const).map((choice) => (
           <button

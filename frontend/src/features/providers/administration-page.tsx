@@ -1,4 +1,4 @@
-/** For portal administrators: packages awaiting approval for public listing, and verified publishers. */
+/** For portal administrators: requests to list a package for everybody, and verified providers. */
 
 import { useQuery } from '@tanstack/react-query'
 import { Link } from '@tanstack/react-router'
@@ -17,7 +17,7 @@ import { requestsQuery, useListing } from './api/listing'
 import { PublishersCard } from './components/publishers-card'
 import { providerTexts } from './rules/texts'
 
-export function ApprovalsPage(): ReactElement {
+export function PortalProvidersPage(): ReactElement {
   const org = useOrg()
   const requests = useQuery(requestsQuery)
   const decide = useListing()
@@ -41,8 +41,8 @@ export function ApprovalsPage(): ReactElement {
   return (
     <>
       <PageHead
-        title="Approvals"
-        lead="Packages whose providers want them listed for everybody. An approval also applies to later versions."
+        title="Providers"
+        lead="Review the packages that providers want listed for everybody. A listing also covers later versions."
       />
       {decide.error && !declined ? <ProblemPanel problem={decide.error} alert /> : null}
       <QueryView
@@ -59,7 +59,7 @@ export function ApprovalsPage(): ReactElement {
         }
       >
         {(list) => (
-          <section className="card" aria-label="Packages to approve">
+          <section className="card" aria-label="Listing requests">
             <table className="flat">
               <thead>
                 <tr>
@@ -94,10 +94,10 @@ export function ApprovalsPage(): ReactElement {
                         <Button
                           small
                           disabled={decide.isPending}
-                          aria-label={`Approve ${entry.title}`}
+                          aria-label={`List ${entry.title}`}
                           onClick={() => approve(entry)}
                         >
-                          Approve
+                          List
                         </Button>
                         <Button
                           small
@@ -131,7 +131,7 @@ export function ApprovalsPage(): ReactElement {
           onConfirm={() => decline(declined)}
         >
           <Field
-            label="Message to the publisher"
+            label="Message to the provider"
             value={message}
             maxLength={500}
             help="What to change before the next request."

@@ -42,7 +42,7 @@ export function HeldRequestCard({ org, held }: { org: string; held: HeldRequest 
     mutationFn: (verb: 'approve' | 'reject') =>
       api.post(`/organizations/{org}/approvals/{id}/${verb}/`, { path: { org, id: held.id }, body: { comment } }),
     onSuccess: async () => {
-      await navigate({ to: '/o/$org/activity/approvals', params: { org }, search: { request: held.id } })
+      await navigate({ to: '/o/$org/inbox/approvals', params: { org }, search: { request: held.id } })
       await queryClient.invalidateQueries()
     },
   })

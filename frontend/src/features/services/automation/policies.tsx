@@ -1,24 +1,17 @@
-/** What the portal does for a service by itself, and what it has done. */
+/** The policies of some kinds, in the section of the settings that they belong to. */
 import { useQuery } from '@tanstack/react-query'
-import type { ReactElement } from 'react'
+import type { ReactElement, ReactNode } from 'react'
 import { PauseText } from '../../../components/automation-switch'
 import { QueryView } from '../../../components/states'
 import { automationQuery } from '../api/policies'
-import { UpdatesCard } from '../components/updates-card'
 import { useService } from '../use-service'
 import { ActionsCard } from './actions-card'
-import { diskForm } from './disk-form'
-import { healingForm } from './healing-form'
-import { loadForm } from './load-form'
+import type { PolicyForm } from './form-parts'
 import { PolicyCard } from './policy-card'
-import { RepairsCard } from './repairs-card'
-import { scheduleForm } from './schedule-form'
 
-const forms = [loadForm, scheduleForm, diskForm, healingForm]
-
-export function AutomationPage(): ReactElement {
-  const { service, org } = useService()
-  const query = useQuery(automationQuery(service.id))
+/** `children` come between the policies and what all of the service's policies have done. */
+export function Policies({ forms, children }: { forms: PolicyForm[]; children?: ReactNode }): ReactElement {
+  const query = useQuery(automationQuery(useService().service.id))
   return (
     <>
       <QueryView query={query} what="the policies">
@@ -37,8 +30,7 @@ export function AutomationPage(): ReactElement {
           </>
         )}
       </QueryView>
-      <RepairsCard />
-      <UpdatesCard service={service} org={org} />
+      {children}
       {query.data && <ActionsCard automation={query.data} />}
     </>
   )

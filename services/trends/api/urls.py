@@ -1,0 +1,10 @@
+"""URL routes of the trends."""
+
+from django.urls import path
+
+from services.trends.api import views
+
+urlpatterns = [
+    path("status/trends/", views.PortalTrends.as_view()),
+    path("providers/<slug:slug>/trends/", views.ProviderTrends.as_view()),
+]
