@@ -70,6 +70,7 @@ class PackageCardOut(Out):
     badges = serializers.SerializerMethodField()
     successor = serializers.SerializerMethodField()
     publishers = serializers.SerializerMethodField()
+    binding_type = serializers.SerializerMethodField()
 
     @extend_schema_field(serializers.ListField(child=serializers.ChoiceField(choices=[*facets.BADGES])))
     def get_badges(self, package: Package) -> list[str]:
@@ -90,6 +91,10 @@ class PackageCardOut(Out):
         latest = package.latest
         digest = (latest.definition.get("icon_mark") or latest.digest[:8]) if latest else ""
         return f"{icon_url(package.provider.slug, package.name)}?v={digest}"
+
+    def get_binding_type(self, package: Package) -> str:
+        """Return the type of the binding that its services publish, or "" if they publish none."""
+        return str((self.version_of(package).definition.get("binding") or {}).get("type", ""))
 
     def get_license(self, package: Package) -> str:
         """Return the licence of the server."""

@@ -59,7 +59,7 @@ class Packages(ApiView):
         """Return a page of packages that match the search words and filters.
 
         Grouped results are ordered by relevance unless `sort` is given. Without search words, your organizations'
-        packages and curated ones come first, then the rest by number of installs, and deprecated ones last.
+        packages and curated ones come first, by their `rank`; then the rest by installs, and deprecated ones last.
         """
         parameters = request.query_params
         category, badges = parameters.get("category", ""), [badge for badge in parameters.getlist("badge") if badge]

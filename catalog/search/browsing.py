@@ -5,12 +5,14 @@ from __future__ import annotations
 from collections.abc import Sequence
 from typing import Any, Protocol
 
-from django.db.models import Exists, Max, OuterRef, Q, QuerySet
+from django.db.models import Case, Exists, JSONField, Max, OuterRef, Q, QuerySet, When
 
 from catalog import installs, selectors
 from catalog.models import Package
 from catalog.search.package_query import SCORED, Card, PackageQuery, Precedence
 from catalog.visibility import Visibility
+
+UNRANKED = 1001  # after every `rank` that a package can declare
 
 
 class Sliceable(Protocol):
@@ -53,15 +55,20 @@ def grouped(rows: QuerySet[Package], sort: str, visibility: Visibility) -> Slice
 class _Names:
     """Package names: those from the nearest providers or with installs, then the rest by name, deprecated ones last.
 
+    The nearest providers order their packages by `rank`. That of others is ignored, or everybody would claim the top.
     Only the first group is sorted in memory; the database index orders the rest.
     """
 
     def __init__(self, rows: QuerySet[Package], precedence: Precedence, *, nearest_first: bool) -> None:
         first = rows.filter(deprecated=False)
         first = first.filter(Q(provider__in=precedence.nearest) | Q(pk__in=list(precedence.installs)))
-        places: dict[str, tuple[bool, int]] = {}
-        for name, provider, pk in first.order_by().values_list("name", "provider", "pk"):
-            place = (not (nearest_first and provider in precedence.nearest), -precedence.installs.get(pk, 0))
+        declared = Case(
+            When(provider__in=precedence.nearest, then="latest__definition__rank"), output_field=JSONField()
+        )
+        places: dict[str, tuple[bool, int, int]] = {}
+        for name, provider, pk, rank in first.order_by().values_list("name", "provider", "pk", declared):
+            is_near = nearest_first and provider in precedence.nearest
+            place = (not is_near, rank if is_near and rank else UNRANKED, -precedence.installs.get(pk, 0))
             places[name] = min(place, places.get(name, place))
         self.first = sorted(places, key=lambda name: (places[name], name))
         in_use = rows.filter(name=OuterRef("name"), deprecated=False).order_by()

@@ -73,6 +73,17 @@ def test_after_ones_own_and_curated_packages_come_those_installed_most(client, m
     assert popular[0] == ("second/kafka", 1)
 
 
+def test_near_packages_come_in_the_order_of_their_rank_and_that_of_others_is_ignored(client, many):
+    for name, owner, rank in (("web", "portal", 2), ("cache", "portal", 30), ("pushy", "first", 1)):
+        version = (package := factories.package(name, many[owner])).latest
+        version.definition = {"rank": rank, "binding": {"type": name}}
+        version.save(update_fields=["definition"])
+    factories.service(factories.organization(), package=package)
+    cards = client.get(PACKAGES, {"grouped": "true"}).json()["results"]
+    assert [card["name"] for card in cards][:5] == ["web", "cache", "postgresql", "zeta", "pushy"]
+    assert [card["binding_type"] for card in cards][:3] == ["web", "cache", ""]
+
+
 def test_cards_are_paginated_forward_and_back(client, many):
     whole = rows(client.get(PACKAGES, {"grouped": "true"}))
     page = client.get(PACKAGES, {"grouped": "true", "limit": 2})

@@ -64,6 +64,24 @@ def encoded(text: str) -> str:
     return b64encode(text.encode()).decode()
 
 
+def test_a_service_waits_for_the_install_of_one_that_it_is_bound_to(world):
+    world.cell.render = render
+    _, store = world.install("files", values={"auth": {"password": "first"}})
+    _, app = world.install("db", values=bound())
+    work(app)
+    app.refresh_from_db()
+    assert (app.finished_at, app.steps[0]["state"], world.cell.requests) == (None, "running", [])
+    assert [finish(one).state for one in (store, app)] == ["succeeded", "succeeded"]
+    assert (app.steps[0]["state"], password(world, "db")) == ("done", encoded("first"))
+
+
+def test_new_services_that_are_bound_to_each_other_do_not_wait_forever(world):
+    world.cell.render = render
+    _, first = world.install("files", values=bound("db-binding.db"))
+    _, second = world.install("db", values=bound())
+    assert [finish(one).state for one in (first, second)] == ["failed", "failed"]
+
+
 def test_a_service_is_bound_to_one_of_another_namespace_with_a_copy_of_its_secret(world, files):
     db = world.installed("db", values=bound())
     found = copy_in(world, "db")
