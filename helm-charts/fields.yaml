@@ -266,13 +266,13 @@ metrics:
 
 autoscaling:
   type: object
-  title: Autoscaling
+  title: Scaling by load
   properties:
     enabled:
       type: boolean
-      title: Autoscaling
-      description: Adds replicas when CPU utilization is high and removes them when it is low. Requires a metrics server in the cluster.
-      form: {group: Size}
+      title: Scaling by load
+      description: The plan or the values scale it by CPU. Turn this off to scale it by hand or by a policy. It needs a metrics server in the cluster.
+      form: {group: Size, showIf: {path: autoscaling.enabled, equals: true}}
     minimum:
       type: integer
       title: Minimum replicas

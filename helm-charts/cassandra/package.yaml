@@ -1,7 +1,8 @@
 apiVersion: anywhere/v1
 title: Apache Cassandra
-summary: The wide column store for write-heavy workloads, as one server or a ring with three replicas of every row.
+summary: The wide column store for heavy writes.
 category: databases
+rank: 110
 keywords: [cassandra, cql, nosql, wide column, database, db, ring, high availability]
 license: Apache-2.0
 links:

@@ -1,7 +1,8 @@
 apiVersion: anywhere/v1
 title: Job
-summary: Your program from an image or a git repository, run once or on a schedule, on one worker or several.
+summary: Your program, run once or on a schedule.
 category: compute
+rank: 60
 keywords: [job, cron, batch, schedule, script, training, pytorch, tensorflow, gpu]
 license: Apache-2.0
 links:

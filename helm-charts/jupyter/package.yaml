@@ -1,7 +1,8 @@
 apiVersion: anywhere/v1
 title: JupyterLab
-summary: Single-user notebooks in the browser, with persistent files, optionally from a git repository or an archive.
+summary: Notebooks in the browser that keep their files.
 category: compute
+rank: 70
 keywords: [jupyter, notebook, binder, python, pyspark, lab, data science, machine learning, ml, ai]
 license: BSD-3-Clause
 links:

@@ -1,7 +1,8 @@
 apiVersion: anywhere/v1
 title: Apache Kafka
-summary: The event log that many applications write to and read from, with one broker or many that replicate each other.
+summary: The event log that connects applications.
 category: streaming
+rank: 40
 keywords: [kafka, events, streaming, messages, message queue, message broker, pubsub, log]
 license: Apache-2.0
 links:

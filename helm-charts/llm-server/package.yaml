@@ -1,7 +1,8 @@
 apiVersion: anywhere/v1
 title: LLM server
-summary: A language model behind an OpenAI-compatible endpoint, on CPUs or GPUs.
+summary: A language model behind the OpenAI API.
 category: machine-learning
+rank: 90
 keywords: [llm, language model, openai, chat, llama.cpp, vllm, gguf, inference, ai]
 license: MIT
 links:

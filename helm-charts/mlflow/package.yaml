@@ -1,7 +1,8 @@
 apiVersion: anywhere/v1
 title: MLflow
-summary: Tracks training runs and keeps the versions of models, behind a login.
+summary: Tracks training runs and versions of models.
 category: machine-learning
+rank: 100
 keywords: [mlflow, experiments, tracking, model registry, machine learning, ml, ai, mlops]
 license: Apache-2.0
 links:

@@ -1,7 +1,8 @@
 apiVersion: anywhere/v1
 title: Model server
-summary: Serves versions of a machine-learning model side by side, with a share of the requests for each.
+summary: Serves versions of a model side by side.
 category: machine-learning
+rank: 80
 keywords: [model, inference, machine learning, ml, ai, kserve, mlserver, mlflow, onnx, tensorflow, drift, scikit-learn, xgboost, lightgbm, canary, serving]
 license: Apache-2.0
 links:

@@ -1,7 +1,8 @@
 apiVersion: anywhere/v1
 title: Monitoring
-summary: Prometheus for one cluster. It keeps the history that the Metrics tab of every service shows.
+summary: Prometheus, for the history of all metrics.
 category: observability
+rank: 130
 keywords: [prometheus, monitoring, metrics, observability, graphs, history]
 license: Apache-2.0
 links:

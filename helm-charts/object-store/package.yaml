@@ -1,7 +1,8 @@
 apiVersion: anywhere/v1
 title: Object store
-summary: An S3-compatible object store with users and buckets, as one server or replicated across several.
+summary: S3-compatible buckets for files and backups.
 category: storage
+rank: 50
 keywords: [s3, object storage, bucket, blob, seaweedfs, minio, files, backup, data lake]
 license: Apache-2.0
 links:

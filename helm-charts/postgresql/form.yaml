@@ -270,14 +270,14 @@ properties:
         description: WAL is kept back to the oldest backup. Any point in time since then can be restored.
         minimum: 1
         maximum: 365
-        form: {group: Storage, level: advanced}
+        form: {group: Storage, level: advanced, showIf: {path: backup.enabled, equals: true}, keepIfSet: true}
       archiveTimeout:
         type: integer
         title: WAL archive timeout
         description: If all servers are lost at once, at most this much time of writes is lost.
         minimum: 10
         maximum: 3600
-        form: {group: Storage, level: advanced, unit: seconds}
+        form: {group: Storage, level: advanced, unit: seconds, showIf: {path: backup.enabled, equals: true}, keepIfSet: true}
       prefix:
         type: string
         title: Folder in the bucket

@@ -1,7 +1,8 @@
 apiVersion: anywhere/v1
 title: PostgreSQL
-summary: The general-purpose relational database, as one server or as a primary with replicas and automatic failover.
+summary: The general-purpose relational database.
 category: databases
+rank: 10
 keywords: [sql, postgres, pg, psql, relational, database, db, replication, high availability]
 license: PostgreSQL
 links:

@@ -1,6 +1,6 @@
 apiVersion: anywhere/v1
 title: Image registry
-summary: Keeps the container images that are built on a cluster, where the cluster can pull them.
+summary: Keeps the container images that are built.
 category: developer-tools
 keywords: [registry, docker, oci, container, images, distribution, builds]
 license: Apache-2.0

@@ -1,6 +1,6 @@
 apiVersion: anywhere/v1
 title: Spark job
-summary: A Spark program, run once or on a schedule, with executors that exist only for each run.
+summary: A Spark program, run once or on a schedule.
 category: compute
 keywords: [spark, job, batch, etl, python, pyspark, analytics, big data]
 license: Apache-2.0

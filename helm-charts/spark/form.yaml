@@ -37,11 +37,10 @@ properties:
         form: {group: Basics, showIf: {path: workers.autoscaling.enabled, equals: false}}
       autoscaling:
         use: autoscaling
-        title: Autoscaling
         properties:
           minimum: {title: Minimum workers, description: The number of workers kept when idle., form: {showIf: {path: workers.autoscaling.enabled, equals: true}}}
           maximum: {title: Maximum workers, description: "The upper limit of workers under any load.", form: {showIf: {path: workers.autoscaling.enabled, equals: true}}}
-          enabled: {title: Autoscaling, description: "Adds workers when their CPU utilization is high and removes them when it is low."}
+          enabled: {description: The plan or the values scale the workers by CPU. Turn this off to scale them by hand or by a policy., form: {showIf: {path: workers.autoscaling.enabled, equals: true}}}
           cpuPercent: {form: {showIf: {path: workers.autoscaling.enabled, equals: true}}}
       cores:
         type: integer

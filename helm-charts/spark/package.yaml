@@ -1,7 +1,8 @@
 apiVersion: anywhere/v1
 title: Apache Spark
-summary: Processes large data sets on as many workers as needed, accessed through Spark Connect.
+summary: Processes large data sets on many workers.
 category: compute
+rank: 120
 keywords: [spark, sql, analytics, etl, dataframes, streaming, python, pyspark, big data, batch, data lake]
 license: Apache-2.0
 links:

@@ -1,9 +1,9 @@
 apiVersion: anywhere/v1
 kind: Stack
 name: data-stack
-version: 1.0.2
+version: 1.0.3
 title: Data stack
-summary: Kafka, Cassandra, an object store and Spark, with Spark bound to the other three.
+summary: Spark with Kafka, Cassandra and S3 buckets.
 category: compute
 keywords: [kafka, cassandra, spark, s3, etl, analytics, streams, big data, pipeline, data lake]
 license: Apache-2.0

@@ -1,9 +1,9 @@
 apiVersion: anywhere/v1
 kind: Stack
 name: notebook-stack
-version: 1.1.0
+version: 1.1.1
 title: Notebook stack
-summary: Notebooks with Spark behind them and an object store for the data.
+summary: Notebooks with Spark and an object store.
 category: machine-learning
 keywords: [jupyter, spark, s3, notebook, python, pyspark, analytics, data science, big data, ml, ai]
 license: Apache-2.0

@@ -1,9 +1,9 @@
 apiVersion: anywhere/v1
 kind: Stack
 name: recommender-stack
-version: 1.0.0
+version: 1.0.1
 title: Recommender stack
-summary: A worked example from ratings to a web page, with nightly training, a model registry, sign-off and drift alerts.
+summary: A worked example, from ratings to a web page.
 category: machine-learning
 keywords: [recommender, example, mlops, training, movielens]
 license: Apache-2.0

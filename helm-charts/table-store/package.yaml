@@ -1,6 +1,6 @@
 apiVersion: anywhere/v1
 title: Table store
-summary: Tables with the DynamoDB API for any AWS SDK, stored in your PostgreSQL.
+summary: Tables with the DynamoDB API, in PostgreSQL.
 category: databases
 keywords: [dynamodb, extenddb, nosql, tables, boto3]
 license: Apache-2.0

@@ -1,7 +1,8 @@
 apiVersion: anywhere/v1
 title: Valkey
-summary: A fast, Redis-compatible in-memory key-value store, as one server, with replicas, or as a cluster.
+summary: A Redis-compatible cache and key-value store.
 category: caches
+rank: 30
 keywords: [cache, redis, key-value, key value, kv, nosql, queue, message broker, pubsub, session, sentinel, high availability, cluster, sharding]
 license: BSD-3-Clause
 links:

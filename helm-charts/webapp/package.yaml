@@ -1,7 +1,8 @@
 apiVersion: anywhere/v1
 title: Web app
-summary: Your own application from a git repository or an image, with a URL, bindings, workers and scaling to zero.
+summary: Your own app, from git or an image to a URL.
 category: web
+rank: 20
 keywords: [app, paas, deploy, git, heroku, serverless, django, node, dockerfile, website, api]
 license: Apache-2.0
 links:
