@@ -8,7 +8,7 @@ from typing import Any
 from playwright.sync_api import expect
 
 from tests.catalog.archives import CHART, chart
-from tests.support.browser import Seat
+from tests.support.browser import Seat, open_advanced
 from tests.support.wording import area_text
 
 ACCESS = """\
@@ -58,6 +58,7 @@ def test_a_publishers_corrections_apply_when_others_install_and_connect(api: Any
     api.call("POST", "catalog/packages/window/organizations/", {"organization": buyer})
 
     page = seat.open(f"/o/{buyer}/catalogue/window-maker%2Fwindow/install?cluster={cluster}")
+    open_advanced(page)
     page.get_by_label("Password of the shop", exact=True).fill("a-secret-of-mine")
     page.locator("summary", has_text="Size").click()
     expect(page.get_by_label("Replicas", exact=True)).to_have_value("1")

@@ -10,7 +10,7 @@ import pytest
 import yaml
 from playwright.sync_api import Page, expect
 
-from tests.support.browser import Seat, open_tab
+from tests.support.browser import Seat, open_advanced, open_tab
 from tests.support.build_sources import serving_sources
 
 SECRET = "canary-of-the-form"
@@ -117,7 +117,7 @@ def test_an_app_from_an_image_is_installed_with_its_secrets(sit: Callable[..., S
     page.get_by_label("Repository URL").fill("https://git.test/acme/other.git")
     new(page, "From an image")
     page.get_by_label("Image reference").press_sequentially("images.test/acme/mail:1.4")
-    page.get_by_text("Advanced settings").click()
+    open_advanced(page)
     add("Variables", "DEBUG=no")
     add("Variables", f"SMTP_PASSWORD={SECRET}")
     for name in ("KEPT", "REMOVED"):

@@ -15,7 +15,7 @@ from anywhere.kubernetes.health import images
 from anywhere.launcher.paths import ROOT
 from services.core.errors import service_name_taken
 from services.core.operations.failures import revision_applied
-from tests.support.browser import Seat
+from tests.support.browser import Seat, open_advanced
 from tests.support.waiting import wait_for
 from tests.support.wording import ANY, area_text, exported, like, operation_title, shared
 
@@ -84,6 +84,7 @@ def test_a_wrong_value_is_shown_at_its_field(sit: Callable[..., Seat], org: str,
     seat = sit()
     page = seat.open(f"/o/{org}/catalogue/postgresql/install")
     page.get_by_role("radio", name=re.compile("^rehearsal")).wait_for()
+    open_advanced(page)
     field = page.get_by_label("Database", exact=True)
     field.fill("Not A Name")
     expect(field).to_have_attribute("aria-invalid", "true", timeout=PATIENT)

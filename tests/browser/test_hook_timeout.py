@@ -7,7 +7,7 @@ from typing import Any
 
 from playwright.sync_api import Locator, Page, expect
 
-from tests.support.browser import Seat
+from tests.support.browser import Seat, open_advanced
 
 PATIENT = 60_000
 FIELD = "Hook timeout in seconds"
@@ -30,6 +30,7 @@ def test_the_hook_timeout_can_be_set_for_an_install_and_for_a_retry(sit: Callabl
     api.practice(org, "rehearsal")
     seat = sit()
     page = seat.open(f"/o/{org}/catalogue/valkey/install")
+    open_advanced(page)
     page.locator("summary", has_text="Hooks").click(timeout=PATIENT)
     installed = api.finished(send(page, page.get_by_role("button", name="Install", exact=True), "/services/", 3600))
     page = seat.open(f"/o/{org}/services/{installed['subject']['id']}?do=retry")

@@ -131,6 +131,13 @@ def sign_in(page: Page) -> None:
     page.get_by_role("heading", name="Sign in").wait_for(state="detached")
 
 
+def open_advanced(page: Page) -> None:
+    """Open the Advanced settings of the install form, unless they have opened by themselves."""
+    fold = page.locator("details.advanced")
+    if fold.get_attribute("open") is None:
+        fold.locator("> summary").click()
+
+
 def open_tab(page: Page, tab: str, section: str = "") -> None:
     """Open a tab of the service whose page is shown, and a section of its Settings."""
     page.get_by_role("navigation", name="Service", exact=True).get_by_role("link", name=tab, exact=True).click()

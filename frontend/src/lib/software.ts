@@ -4,5 +4,9 @@
 export const softwareName = (title: string, softwareVersion: string | undefined): string =>
   softwareVersion ? `${title} ${softwareVersion}` : title
 
+/** "version 18.6, package 1.2.6". */
+export const versionsText = (softwareVersion: string | undefined, version: string): string =>
+  `${softwareVersion ? `version ${softwareVersion}, ` : ''}${packageVersionText(version)}`
+
 /** "package 1.2.6". */
 export const packageVersionText = (version: string): string => `package ${version}`

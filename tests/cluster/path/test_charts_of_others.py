@@ -17,7 +17,7 @@ import pytest
 from playwright.sync_api import Page, expect
 
 from tests.cluster.path.others import CASES, TEXT, Chart, Client, Login, charts_in, missing_in
-from tests.support.browser import Seat, chromium, open_tab, seat, sign_in
+from tests.support.browser import Seat, chromium, open_advanced, open_tab, seat, sign_in
 from tests.support.chart_repository import HttpRepository, served
 from tests.support.command_line import CommandLine
 from tests.support.portal import Portal
@@ -91,6 +91,7 @@ def install(page: Page, chart: Chart, name: str, grant: Callable[[str], None]) -
     package.first.click()
     page.get_by_role("link", name=re.compile("^Install")).first.click(timeout=2 * MINUTE)
     page.get_by_label("Service name").fill(name)
+    open_advanced(page)
     page.get_by_role("button", name="Edit", exact=True).click()
     page.get_by_label("Values as YAML").fill(CASES[chart.reference].values)
     page.get_by_role("radio", name=re.compile("^real")).check(timeout=MINUTE)

@@ -3,7 +3,7 @@
 import type { FieldProps } from '@rjsf/utils'
 import type { ReactElement } from 'react'
 import type { Json } from '../../api/types'
-import { type FormField, isWide, typeOf, valueText } from '../../lib/form/fields'
+import { type FormField, isAskedPassword, isWide, typeOf, valueText } from '../../lib/form/fields'
 import { pathOf } from '../../lib/form/flat'
 import { formTexts } from '../../lib/form/texts'
 import { errorsAt } from '../../lib/form/validate'
@@ -20,7 +20,7 @@ function before(value: Json | undefined, field: FormField): string {
 
 /** Many charts render without a password and only their containers fail to start, which no check detects. */
 function lacksPassword(field: FormField, form: SchemaFormState): boolean {
-  const isAsked = field.form.widget === 'password' && field.form.group === 'Basics' && !field.form.generate
+  const isAsked = isAskedPassword(field)
   return form.mode === 'install' && form.isDerived && isAsked && !form.secrets[field.path] && !form.baseOf(field.path)
 }
 

@@ -7,7 +7,16 @@ import type { FieldProps, ObjectFieldTemplateProps, RJSFSchema, UiSchema } from 
 import { type ReactElement, useMemo, useState } from 'react'
 import type { Bindable, ClusterOptions, Json, Values } from '../../api/types'
 import { allValues, filterFields, otherValues } from '../../lib/form/all-values'
-import { type FormGroup, fieldsOf, groupSummary, groupsOf, isShown, type Schema } from '../../lib/form/fields'
+import {
+  type FormField,
+  type FormGroup,
+  fieldsOf,
+  groupSummary,
+  groupsOf,
+  isRetiredSwitch,
+  isShown,
+  type Schema,
+} from '../../lib/form/fields'
 import { flatData, flatSchema, keyOf, pathOf } from '../../lib/form/flat'
 import { noEvalValidator } from '../../lib/form/no-eval'
 import type { ReportParseError } from '../../lib/form/parse-errors'
@@ -208,8 +217,10 @@ export function SchemaForm(props: SchemaFormProps): ReactElement {
     return [...visibleFields, ...others.filter((field) => paths.has(field.path))]
   }, [schema, secretPaths, hiddenPaths, others, foundPaths])
   const merged = useMemo(() => mergeValues(base, values), [base, values])
+  // A retired switch that was just turned off stays, so that it keeps the focus and can be turned on again.
+  const wasOn = (field: FormField) => isRetiredSwitch(field) && isShown(field, mergeValues(base, props.stored ?? {}))
   const shownPaths = JSON.stringify(
-    all.flatMap((field) => (isShown(field, merged, all, isInstalled) ? [field.path] : [])),
+    all.flatMap((field) => (isShown(field, merged, all, isInstalled) || wasOn(field) ? [field.path] : [])),
   )
   const shown = useMemo(() => {
     const paths = new Set<string>(JSON.parse(shownPaths))

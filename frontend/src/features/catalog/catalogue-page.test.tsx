@@ -130,11 +130,11 @@ test('packages of one name are one card, which leads to their publishers', async
   })
   const { user, search } = renderAt('/o/tern/catalogue')
   const link = await screen.findByRole('link', { name: /PostgreSQL/ })
-  expect(link).toHaveTextContent('2 publishers')
+  expect(link).toHaveTextContent('2 providers')
   expect(calls.at(-1)?.url.searchParams.get('grouped')).toBe('true')
   expect(calls.at(-1)?.url.searchParams.has('sort')).toBe(false)
   await user.click(link)
-  expect(await screen.findByRole('heading', { name: 'Publishers of postgresql' })).toBeInTheDocument()
+  expect(await screen.findByRole('heading', { name: 'Providers of postgresql' })).toBeInTheDocument()
   expect(search()).toEqual({ name: 'postgresql' })
   const other = await screen.findByRole('link', { name: /Acme/ })
   expect(other).toHaveAttribute('href', '/o/tern/catalogue/acme%2Fpostgresql')
@@ -157,9 +157,20 @@ test('badges filter the list, and more is loaded on demand', async () => {
   await waitFor(() => expect(calls.at(-1)?.url.searchParams.getAll('badge')).toEqual(['signed']))
 })
 
-test('a card names the version of the software, and that of the package in small print', async () => {
-  answer('get', 'catalog/packages/', { ...listOf([{ ...cards[0], app_version: '18.6' }]), facets, did_you_mean: null })
+test('cards are grouped by purpose in the order of the portal, with only their name and summary', async () => {
+  const more = [card('odd', 'Odd', 'other'), ...[...cards].reverse(), card('valkey', 'Valkey', 'caches')]
+  answer('get', 'catalog/packages/', { ...listOf(more.map((one) => ({ ...one, app_version: '18.6' }))), facets })
   renderAt('/o/tern/catalogue')
-  const heading = await screen.findByRole('heading', { name: 'PostgreSQL 18.6' })
-  expect(heading.nextElementSibling).toHaveTextContent('Anywhere · package 1.0.0')
+  expect(await screen.findByRole('link', { name: /PostgreSQL/ })).toHaveTextContent(
+    /^PoPostgreSQLPostgreSQL in a sentence.$/,
+  )
+  expect([...document.querySelectorAll('section :is(h2, h3)')].map((one) => one.textContent)).toEqual([
+    'Streaming and storage',
+    'Kafka',
+    'Databases and caches',
+    'PostgreSQL',
+    'Valkey',
+    'More packages',
+    'Odd',
+  ])
 })

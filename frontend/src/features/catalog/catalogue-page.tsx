@@ -1,4 +1,4 @@
-/** The catalogue: search as you type, categories, sorting; one grid of cards. */
+/** The catalogue: search as you type, categories, sorting; the most wanted packages first. */
 import { useDebouncedValue } from '@mantine/hooks'
 import { useInfiniteQuery } from '@tanstack/react-query'
 import { Link, useNavigate, useRouter, useSearch } from '@tanstack/react-router'
@@ -7,12 +7,13 @@ import { Button, ButtonLink } from '../../components/button'
 import { Icon } from '../../components/icon'
 import { PageHead } from '../../components/page'
 import { Empty, QueryView, Skeleton } from '../../components/states'
+import { destinationOf } from '../../lib/destination'
 import { count } from '../../lib/format'
-import { referenceOf } from '../../lib/packages'
 import { useOrg } from '../../lib/session'
 import { packagesQuery } from './api/packages'
-import { Card } from './components/card'
+import { DestinationNote } from './components/destination-note'
 import { FilterChips, Filters } from './components/filters'
+import { Shelves } from './components/shelves'
 import type { CatalogueSearch } from './rules/search'
 
 const from = '/app/o/$org/catalogue'
@@ -41,12 +42,12 @@ function Nothing({ org, search, meant }: { org: string; search: CatalogueSearch;
                 className="btn"
                 to="/o/$org/catalogue"
                 params={{ org }}
-                search={{ q: meant, cluster: search.cluster }}
+                search={{ q: meant, ...destinationOf(search) }}
               >
                 Search for {meant}
               </Link>
             )}
-            <Link className="btn" to="/o/$org/catalogue" params={{ org }} search={{ cluster: search.cluster }}>
+            <Link className="btn" to="/o/$org/catalogue" params={{ org }} search={destinationOf(search)}>
               Clear filters
             </Link>
           </>
@@ -66,11 +67,10 @@ function CatalogueSkeleton(): ReactElement {
           <Skeleton key={n} />
         ))}
       </div>
-      <div className="shelf">
+      <div className="offers">
         {[1, 2, 3, 4, 5, 6].map((n) => (
-          <div key={n} className="card pkg">
+          <div key={n} className="card pad">
             <Skeleton height="2.25rem" />
-            <Skeleton height="3rem" />
           </div>
         ))}
       </div>
@@ -106,7 +106,7 @@ export function CataloguePage(): ReactElement {
   return (
     <>
       <PageHead
-        title={search.name ? `Publishers of ${search.name}` : 'Catalogue'}
+        title={search.name ? `Providers of ${search.name}` : 'Catalogue'}
         lead={
           search.name
             ? 'Packages with the same name. Your organizations’ and curated packages come first.'
@@ -117,7 +117,7 @@ export function CataloguePage(): ReactElement {
             ? [
                 {
                   label: 'Catalogue',
-                  link: { to: '/o/$org/catalogue', params: { org }, search: { cluster: search.cluster } },
+                  link: { to: '/o/$org/catalogue', params: { org }, search: destinationOf(search) },
                 },
               ]
             : undefined
@@ -128,16 +128,7 @@ export function CataloguePage(): ReactElement {
           </ButtonLink>
         }
       />
-      {search.cluster && (
-        <p className="note">
-          <span className="grow">
-            The package will be installed on <b>{search.cluster}</b>.
-          </span>{' '}
-          <Link className="small" to="/o/$org/catalogue" params={{ org }} search={{ ...search, cluster: undefined }}>
-            Any cluster
-          </Link>
-        </p>
-      )}
+      <DestinationNote org={org} search={search} />
       <label className="search">
         <Icon name="search" />
         <span className="vh">Search the catalogue</span>
@@ -159,14 +150,14 @@ export function CataloguePage(): ReactElement {
               <nav className="chips line" aria-label="Sort and filter">
                 {orders.map(({ sort, label }) => (
                   <Link
-                    key={label}
+                    key={sort || search.q ? label : 'Most wanted'}
                     className="chip"
                     to="/o/$org/catalogue"
                     params={{ org }}
                     search={{ ...search, sort }}
                     aria-current={search.sort === sort ? 'true' : undefined}
                   >
-                    {label}
+                    {sort || search.q ? label : 'Most wanted'}
                   </Link>
                 ))}
                 <FilterChips org={org} search={search} list={list} />
@@ -180,11 +171,7 @@ export function CataloguePage(): ReactElement {
                   Shown for <em>{list.did_you_mean}</em>, the closest match to <em>{search.q}</em>.
                 </p>
               )}
-              <div className="shelf">
-                {list.results.map((item) => (
-                  <Card key={referenceOf(item)} org={org} item={item} cluster={search.cluster} />
-                ))}
-              </div>
+              <Shelves org={org} search={search} cards={list.results} />
               {packages.hasNextPage && (
                 <div>
                   <Button busy={packages.isFetchingNextPage} onClick={() => void packages.fetchNextPage()}>

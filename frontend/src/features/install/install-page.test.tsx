@@ -172,6 +172,11 @@ function portal() {
   return { names, preflights, installs }
 }
 const address = '/o/tern/catalogue/postgresql/install'
+async function editValues(user: ReturnType<typeof renderAt>['user']) {
+  const fold = await screen.findByText('Advanced settings')
+  if (!fold.closest('details')?.open) await user.click(fold)
+  await user.click(await screen.findByRole('button', { name: 'Edit' }))
+}
 const installButton = () => screen.findByRole('button', { name: 'Install' })
 
 test('name, plan and cluster are chosen for the user, and one click installs', async () => {
@@ -424,7 +429,7 @@ test("an error inside a list is shown at its field, without the previous value's
 test('a section expanded by an invalid value stays open after the fix', async () => {
   portal()
   const { user } = renderAt(address)
-  await user.click(await screen.findByRole('button', { name: 'Edit' }))
+  await editValues(user)
   const text = await screen.findByLabelText('Values as YAML')
   await user.type(text, 'service:{enter}  type: Odd')
   const fold = screen.getByText('Network').closest('details')
@@ -597,6 +602,7 @@ test('a list of objects that no schema describes is edited as YAML', async () =>
   })
   const { user } = renderAt(address)
   await user.type(await screen.findByLabelText('Variables'), 'other: 1')
+  await user.click(screen.getByText('Advanced settings'))
   expect(await screen.findByText('Line 1: Write a list below "env:".')).toBeVisible()
   await user.clear(screen.getByLabelText('Variables'))
   await user.paste('env: [{name: A, value: one}, {name: B}]')
@@ -636,7 +642,7 @@ test('only changed values are sent; the secret is included, but not in preflight
 test('form and YAML are one state: text changes the form, and an error blocks the button and says why', async () => {
   portal()
   const { user } = renderAt(address)
-  await user.click(await screen.findByRole('button', { name: 'Edit' }))
+  await editValues(user)
   const text = await screen.findByLabelText('Values as YAML')
   await user.type(text, 'auth:{enter}  database: shop{enter}wrong: 1')
   expect(screen.getByLabelText(/Database/)).toHaveValue('shop')
@@ -686,7 +692,7 @@ test('a list of objects has a row of fields per entry, and rows can be added and
   await user.type(entry.getByLabelText('Labels'), 'tier: 0400')
   expect(sessionStorage.getItem('anywhere.install.tern:postgresql')).toMatch(/logs/)
   expect(sessionStorage.getItem('anywhere.install.tern:postgresql')).not.toMatch(/geheim/)
-  await user.click(screen.getByRole('button', { name: 'Edit' }))
+  await editValues(user)
   const text = screen.getByLabelText<HTMLTextAreaElement>('Values as YAML')
   expect(text.value).toContain('key: •••••• 1')
   await user.type(text, 'auth: {{ database: shop }')
@@ -744,13 +750,13 @@ test('invalid YAML blocks the install and shows the line of the error', async ()
   expect(screen.getByText(`Settings, line 2: ${formTexts.twice('work')}`)).toBeInTheDocument()
   await user.clear(field)
   await waitFor(async () => expect(await installButton()).toBeEnabled())
-  await user.click(screen.getByRole('button', { name: 'Edit' }))
+  await editValues(user)
   await user.click(screen.getByLabelText('Values as YAML'))
   await user.paste('replicas: 1\nauth: [')
   expect(await installButton()).toBeDisabled()
   await user.click(screen.getByRole('button', { name: 'Difference' }))
   expect(await installButton()).toBeDisabled()
-  await user.click(screen.getByRole('button', { name: 'Edit' }))
+  await editValues(user)
   expect(screen.getByLabelText('Values as YAML')).toHaveValue('replicas: 1\nauth: [')
 })
 
@@ -909,7 +915,7 @@ test('a stack is installed by its name, a plan and a cluster; a member may be le
 test('values of a stack are set per member, and its secrets stay out of the YAML', async () => {
   const { stacks } = stackPortal()
   const { user } = renderAt('/o/tern/catalogue/data-stack/install')
-  await user.click(await screen.findByRole('button', { name: 'Edit' }))
+  await editValues(user)
   await user.type(
     await screen.findByLabelText('Values as YAML'),
     'kafka:{enter}  auth: {{ password: geheim }{enter}  replicas: 3',
@@ -983,6 +989,7 @@ test('the binding picker lists the services of the cluster that provide the requ
     ).toEqual(['None', 'files', 'orders-store, in shop-files', 'archive']),
   )
   await user.selectOptions(picker, 'orders-store, in shop-files')
+  await user.click(screen.getByText('Advanced settings'))
   expect(await screen.findByText(formTexts.credentialsCopied('orders-store', 'shop-files'))).toBeVisible()
   await waitFor(async () => expect(await installButton()).toBeEnabled())
   await user.click(await installButton())
@@ -1000,8 +1007,8 @@ test('the page names the version of the software that the values choose', async 
     version_paths: ['serverVersion'],
   })
   const { user } = renderAt('/o/tern/catalogue/postgresql/install')
-  expect((await screen.findByText('PostgreSQL 18.6')).parentElement).toHaveTextContent('package 1.0.0')
+  expect(await screen.findByText('version 18.6, package 1.0.0')).toBeInTheDocument()
   await user.tripleClick(await screen.findByLabelText('Server version'))
   await user.paste('17.12')
-  expect(await screen.findByText('PostgreSQL 17.12')).toBeInTheDocument()
+  expect(await screen.findByText('version 17.12, package 1.0.0')).toBeInTheDocument()
 })

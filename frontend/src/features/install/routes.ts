@@ -1,13 +1,13 @@
 /** /o/<org>/catalogue/<package>/install: the install form. */
 import { createRoute, defaultStringifySearch, lazyRouteComponent, redirect } from '@tanstack/react-router'
+import { type Destination, destinationKeys } from '../../lib/destination'
 import { orgRoute, rootRoute } from '../../lib/parent-routes'
 import { defaultOrg, sessionQuery } from '../../lib/session'
 import { type Launch, launchKeys, readLaunch } from './rules/launch'
 
-export interface InstallSearch extends Launch {
+export interface InstallSearch extends Launch, Destination {
   plan?: string
   version?: string
-  cluster?: string
   name?: string
   namespace?: string
   /** The uninstalled service or stack to reinstall; its values are reused. */
@@ -16,7 +16,7 @@ export interface InstallSearch extends Launch {
   source?: string
 }
 
-const keys = ['plan', 'version', 'cluster', 'name', 'namespace', 'from', 'source', ...launchKeys] as const
+const keys = ['plan', 'version', ...destinationKeys, 'name', 'namespace', 'from', 'source', ...launchKeys] as const
 
 export const installRoute = createRoute({
   getParentRoute: () => orgRoute,

@@ -26,10 +26,11 @@ import { hookTimeoutBody, hookTimeoutError } from '../../lib/hook-timeout'
 import { referenceOf } from '../../lib/packages'
 import { preflightQuery, valuesRefusal } from '../../lib/preflight'
 import { clusterQuery } from '../../lib/subjects'
-import { useInstall } from './api/install'
+import { type Extras, useInstall } from './api/install'
 import { nameCheckQuery } from './api/name-check'
 import { canInstallOn, chooseCluster, choosePlan, clusterRefusal, pickedCluster } from './rules/choice'
 import { type InstallDraft, serverErrors } from './rules/draft'
+import type { Place } from './rules/place'
 import { withPlaceholders } from './rules/placeholders'
 import { refusalAtField } from './rules/refusal'
 import { hasSource, nameOfSource, needsSource, withPlaceholderImage } from './rules/source'
@@ -41,6 +42,8 @@ type Checked = PreflightResult['clusters'][number]
 export interface InstallFormState {
   name: string
   namespace: string
+  /** Null while the cluster and the namespace are chosen separately. */
+  place: Place | null
   plan: Plan | null
   base: Values
   values: Values
@@ -63,6 +66,7 @@ export interface InstallFormState {
   hasNameCheckFailed: boolean
   options: ClusterOptions | null
   bindable: Bindable[] | null
+  isListingBindable: boolean
   fieldErrors: FieldErrors
   /** `fieldErrors` without the chart's error, whose message already contains the value's path. */
   pathErrors: FieldErrors
@@ -78,13 +82,14 @@ export interface InstallFormState {
   setVersion: (version: string) => void
   setPlan: (plan: string) => void
   setCluster: (cluster: string) => void
+  setEnvironment: (id: string | null) => void
   setValues: (values: Values, secrets: SecretValues) => void
   setWithout: (members: string[]) => void
   setHookTimeout: (text: string) => void
   /** Null unless the app can get a URL below its cluster's domain. */
   appDomain: { domain: string; isUsed: boolean; setUsed: (isUsed: boolean) => void } | null
   checkAgain: () => void
-  submit: () => void
+  submit: (extras: Extras) => void
 }
 
 export function useInstallForm({
@@ -93,8 +98,9 @@ export function useInstallForm({
   form,
   version,
   draftId,
-  draft,
+  draft: typedDraft,
   setDraft,
+  place,
 }: {
   org: string
   item: Package
@@ -104,7 +110,9 @@ export function useInstallForm({
   draftId: string
   draft: InstallDraft
   setDraft: (change: Partial<InstallDraft>, secretPaths: string[]) => void
+  place: Place | null
 }): InstallFormState {
+  const draft = place ? { ...typedDraft, cluster: place.cluster.id, namespace: place.namespace } : typedDraft
   const navigate = useNavigate()
   const queryClient = useQueryClient()
   const install = useInstall(org)
@@ -161,6 +169,7 @@ export function useInstallForm({
     name,
     namespace: draft.namespace || (isKeptElsewhere ? namespace : undefined),
     ...(without.length ? { without } : {}),
+    ...(place && { clusters: [place.cluster.id] }),
   }
   const [debounced] = useDebouncedValue(question, 400)
   const errors = useMemo(
@@ -183,7 +192,7 @@ export function useInstallForm({
   const meant = taken ?? (picked === null ? (before ?? (clusters?.length === 1 ? (clusters[0] ?? null) : null)) : null)
   if (meant && meant.cluster.id !== chosen) setChosen(meant.cluster.id)
   const options = useQuery(clusterOptionsQuery(meant?.cluster.id ?? null)).data ?? null
-  const bindable = useQuery(bindableQuery(org, binds ? (meant?.cluster.id ?? null) : null, namespace)).data ?? null
+  const bindable = useQuery(bindableQuery(org, binds ? (meant?.cluster.id ?? null) : null, namespace))
   const [isUsed, setUsed] = useState(true)
   const canHaveUrl = meant !== null && needsSource(base) && !getPath(values, 'ingress.host')
   const domain = useQuery({ ...clusterQuery(meant?.cluster.id ?? ''), enabled: canHaveUrl }).data?.app_domain
@@ -212,10 +221,12 @@ export function useInstallForm({
     if (check.error && !clusters) return 'Your clusters could not be checked.'
     if (!clusters) return 'Your clusters are being checked…'
     if (refusal) return checking ? 'Your values are being checked…' : installTexts.valueRefused(refusal)
+    if (place && !fitting)
+      return checking ? 'Your clusters are being checked…' : installTexts.doesNotFitThere(place.label)
     return clusterRefusal(picked, clusters)
   })()
 
-  const submit = () => {
+  const submit = (extras: Extras) => {
     if (blocked !== null || !fitting || !plan) {
       document.querySelector<HTMLElement>('#install [aria-invalid="true"]')?.focus()
       return
@@ -223,6 +234,7 @@ export function useInstallForm({
     install.mutate(
       {
         key: key.current,
+        extras,
         request: {
           ...(isStack
             ? { stack: referenceOf(item), without }
@@ -250,6 +262,7 @@ export function useInstallForm({
   return {
     name,
     namespace,
+    place,
     plan,
     base,
     values,
@@ -267,7 +280,8 @@ export function useInstallForm({
     hasNameCheckFailed: names.isError,
     nameChecking: names.isFetching || wanted !== typed,
     options,
-    bindable,
+    bindable: bindable.data ?? null,
+    isListingBindable: bindable.isLoading,
     appDomain,
     fieldErrors: { ...fromChart, ...pathErrors },
     pathErrors,
@@ -290,6 +304,7 @@ export function useInstallForm({
     setVersion: (next) => changed({ version: next }),
     setPlan: (next) => changed({ plan: next }),
     setCluster: (next) => changed({ cluster: next }),
+    setEnvironment: (next) => changed({ environment: next }),
     setValues: (next, nextSecrets) => {
       setSecrets(nextSecrets)
       changed({ values: next })

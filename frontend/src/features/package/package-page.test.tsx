@@ -79,8 +79,8 @@ test('it says what it is, its plans, what it creates and needs, and where it fit
     202,
   )
   renderAt('/o/tern/catalogue/kafka')
-  expect(await screen.findByRole('heading', { level: 1, name: 'Kafka 4.3.1' })).toBeInTheDocument()
-  expect(screen.getByText('package 1.0.0')).toBeInTheDocument()
+  expect(await screen.findByRole('heading', { level: 1, name: 'Kafka' })).toBeInTheDocument()
+  expect(screen.getByText('version 4.3.1, package 1.0.0')).toBeInTheDocument()
   const managed = screen.getByRole('region', { name: managementTexts.title })
   expect(managed).toHaveTextContent(`Backups. ${managementTexts.backups.none}`)
   expect(managed).toHaveTextContent(`Failover. ${managementTexts.failover.automatic('Small')}`)

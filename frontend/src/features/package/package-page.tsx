@@ -12,11 +12,12 @@ import { PageHead } from '../../components/page'
 import { Skeleton, SkeletonCard } from '../../components/states'
 import { Tile } from '../../components/tile'
 import { Moment } from '../../components/time'
+import { type Destination, destinationOf } from '../../lib/destination'
 import { amounts } from '../../lib/format'
 import { useIsMaintainer } from '../../lib/is-maintainer'
 import { packageQuery, referenceOf } from '../../lib/packages'
 import { useMayChange, useOrg } from '../../lib/session'
-import { packageVersionText, softwareName } from '../../lib/software'
+import { versionsText } from '../../lib/software'
 import { FitCard } from './components/fit-card'
 import { ManagementCard } from './components/management-card'
 import { Members } from './components/members'
@@ -149,7 +150,7 @@ function Versions({ item }: { item: Package }): ReactElement {
 }
 
 /** Why the publisher deprecated the version, and its successor: another version or a package. */
-function Deprecated({ org, item, cluster }: { org: string; item: Package; cluster: string | undefined }): ReactElement {
+function Deprecated({ org, item, search }: { org: string; item: Package; search: Destination }): ReactElement {
   const isVersion = item.versions.some((each) => each.version === item.successor)
   return (
     <p className="note">
@@ -158,7 +159,7 @@ function Deprecated({ org, item, cluster }: { org: string; item: Package; cluste
         {item.successor && isVersion && ` Use ${item.successor}.`}
       </span>{' '}
       {item.successor && !isVersion && (
-        <Link to="/o/$org/catalogue/$package" params={{ org, package: item.successor }} search={{ cluster }}>
+        <Link to="/o/$org/catalogue/$package" params={{ org, package: item.successor }} search={search}>
           Use {item.successor}
         </Link>
       )}
@@ -169,14 +170,13 @@ function Deprecated({ org, item, cluster }: { org: string; item: Package; cluste
 function Ready({ org, item }: { org: string; item: Package }): ReactElement {
   const mayChange = useMayChange()
   const isMaintainer = useIsMaintainer(org, item.provider.slug)
-  // Pass the preselected cluster on to the install page.
-  const { cluster } = useSearch({ from: '/app/o/$org/catalogue/$package' })
+  const search = destinationOf(useSearch({ from: '/app/o/$org/catalogue/$package' }))
   return (
     <>
       <PageHead
-        title={item.kind === 'stack' ? item.title : softwareName(item.title, item.app_version)}
+        title={item.title}
         lead={item.summary}
-        crumbs={[{ label: 'Catalogue', link: { to: '/o/$org/catalogue', params: { org }, search: { cluster } } }]}
+        crumbs={[{ label: 'Catalogue', link: { to: '/o/$org/catalogue', params: { org }, search } }]}
         tile={<Tile name={item.name} title={item.title} iconUrl={item.icon_url} category={item.category} size="lg" />}
         acts={
           mayChange ? (
@@ -184,10 +184,10 @@ function Ready({ org, item }: { org: string; item: Package }): ReactElement {
               variant="main"
               to="/o/$org/catalogue/$package/install"
               params={{ org, package: referenceOf(item) }}
-              search={{ cluster }}
+              search={search}
             >
               Install {item.title}
-              {cluster && ` on ${cluster}`}
+              {search.cluster && ` on ${search.cluster}`}
             </ButtonLink>
           ) : (
             <span className="small dim">An owner or member of the organization can install it.</span>
@@ -198,7 +198,9 @@ function Ready({ org, item }: { org: string; item: Package }): ReactElement {
           <span>{item.provider.name}</span>
           <span>·</span>
           <span>
-            {item.kind === 'stack' ? packageTexts.stackOf(item.members.length) : packageVersionText(item.version)}
+            {item.kind === 'stack'
+              ? packageTexts.stackOf(item.members.length)
+              : versionsText(item.app_version, item.version)}
           </span>
           {item.license && (
             <>
@@ -220,7 +222,7 @@ function Ready({ org, item }: { org: string; item: Package }): ReactElement {
           <Badges of={item.badges} />
         </div>
       </PageHead>
-      {item.state === 'deprecated' && <Deprecated org={org} item={item} cluster={cluster} />}
+      {item.state === 'deprecated' && <Deprecated org={org} item={item} search={search} />}
       <div className="split">
         <div className="stack" style={{ '--gap': 'var(--aw-5)' }}>
           {item.kind === 'stack' && <Members org={org} item={item} />}

@@ -3,6 +3,7 @@ import { infiniteQueryOptions, keepPreviousData } from '@tanstack/react-query'
 import { api, fromPageUrl, nextCursor, type Query } from '../../../api/client'
 import type { PackageList } from '../../../api/types'
 import type { CatalogueSearch } from '../rules/search'
+import { pageSize } from '../rules/shelves'
 
 /** One card per name; when filtered by name, one card per package. */
 export const packagesQuery = ({ q, name, category, badge, sort }: CatalogueSearch) =>
@@ -17,7 +18,7 @@ export const packagesQuery = ({ q, name, category, badge, sort }: CatalogueSearc
           badge: fromPageUrl(badge ?? []),
           sort,
           grouped: name ? undefined : true,
-          limit: 60,
+          limit: pageSize,
           cursor,
         },
         signal,

@@ -1,82 +1,55 @@
-/** The card of a package, or of all packages with the same name. */
+/** The card of a package, or of all packages with the same name: its name, one line, and only what sets it apart. */
 import { Link } from '@tanstack/react-router'
 import type { ReactElement } from 'react'
 import type { PackageCard } from '../../../api/types'
 import { Badges } from '../../../components/badges'
 import { Tile } from '../../../components/tile'
 import { VerifiedOn } from '../../../components/verified-on'
-import { count } from '../../../lib/format'
+import type { Destination } from '../../../lib/destination'
 import { referenceOf } from '../../../lib/packages'
-import { packageVersionText, softwareName } from '../../../lib/software'
 import { catalogTexts } from '../rules/texts'
 
-export function Card({
-  org,
-  item,
-  cluster,
-}: {
+interface CardProps {
   org: string
   item: PackageCard
-  cluster: string | undefined
-}): ReactElement {
+  destination: Destination
+  heading: 'h2' | 'h3'
+}
+
+export function Card({ org, item, destination, heading: Heading }: CardProps): ReactElement {
   const publishers = item.publishers ?? 1
-  return publishers > 1 ? (
-    <Link className="card pkg" to="/o/$org/catalogue" params={{ org }} search={{ name: item.name, cluster }}>
-      <Facts item={item} from={`${publishers} publishers`} />
+  const isGroup = publishers > 1
+  // Among the publishers of one name, the curated package has to say whose it is too.
+  const isUsual = item.badges.includes('curated') && item.publishers !== null
+  const facts = (
+    <>
+      <Tile name={item.name} title={item.title} iconUrl={item.icon_url} category={item.category} />
+      <div>
+        <div className="offer-head">
+          <Heading>{item.title}</Heading>
+          {isGroup && <small>{publishers} providers</small>}
+          {!isGroup && !isUsual && <small>{item.provider.name}</small>}
+          {item.kind === 'stack' && <small>{catalogTexts.members(item.members.length)}</small>}
+          <Badges of={item.badges.filter((badge) => !isUsual || badge === 'deprecated')} />
+          {item.successor && <small>{catalogTexts.successor(item.successor)}</small>}
+          {!isGroup && <VerifiedOn org={org} item={item} cluster={destination.cluster} />}
+        </div>
+        <p title={item.summary}>{item.summary}</p>
+      </div>
+    </>
+  )
+  return isGroup ? (
+    <Link className="card offer" to="/o/$org/catalogue" params={{ org }} search={{ name: item.name, ...destination }}>
+      {facts}
     </Link>
   ) : (
     <Link
-      className="card pkg"
+      className="card offer"
       to="/o/$org/catalogue/$package"
       params={{ org, package: referenceOf(item) }}
-      search={{ cluster }}
+      search={destination}
     >
-      <Facts
-        item={item}
-        softwareVersion={item.kind === 'stack' ? '' : item.app_version}
-        from={`${item.provider.name} · ${item.kind === 'stack' ? 'stack' : packageVersionText(item.version)}`}
-        verified={<VerifiedOn org={org} item={item} cluster={cluster} />}
-      />
+      {facts}
     </Link>
-  )
-}
-
-function Facts({
-  item,
-  softwareVersion,
-  from,
-  verified,
-}: {
-  item: PackageCard
-  softwareVersion?: string
-  from: string
-  verified?: ReactElement
-}): ReactElement {
-  return (
-    <>
-      <div className="who">
-        <Tile name={item.name} title={item.title} iconUrl={item.icon_url} category={item.category} />
-        <span className="t">
-          <h2>{softwareName(item.title, softwareVersion)}</h2>
-          <small>{from}</small>
-        </span>
-      </div>
-      <p title={item.summary}>{item.summary}</p>
-      <footer>
-        <Badges of={item.badges} />
-        {verified}
-        {item.successor && <span>{catalogTexts.successor(item.successor)}</span>}
-        {item.kind === 'stack' && (
-          <span className="tiles">
-            <b>{catalogTexts.members(item.members.length)}</b>
-            {item.members.map((each) => (
-              <Tile key={each.name} name={each.package} title={each.title} iconUrl={each.icon_url} size="sm" />
-            ))}
-          </span>
-        )}
-        {item.kind === 'package' && item.license && <span>{item.license}</span>}
-        {item.installs > 0 && <span>{count(item.installs, 'install')}</span>}
-      </footer>
-    </>
   )
 }

@@ -1,21 +1,21 @@
 /** The search parameters in the catalogue's URL. */
-export interface CatalogueSearch {
+import { type Destination, destinationOf } from '../../../lib/destination'
+
+export interface CatalogueSearch extends Destination {
   q?: string
   /** Shows all publishers of the package with this name. */
   name?: string
   category?: string
   badge?: string[]
   sort?: 'name' | 'newest'
-  /** The cluster that a package is being chosen for. */
-  cluster?: string
 }
 
 const text = (value: unknown): string | undefined => (typeof value === 'string' && value ? value : undefined)
 
 /** Drops unknown parameters and the default order. */
 export function readCatalogueSearch(search: Record<string, unknown>): CatalogueSearch {
-  const result: CatalogueSearch = {}
-  for (const key of ['q', 'name', 'category', 'cluster'] as const) {
+  const result: CatalogueSearch = destinationOf(search)
+  for (const key of ['q', 'name', 'category'] as const) {
     const value = text(search[key])
     if (value) result[key] = value
   }

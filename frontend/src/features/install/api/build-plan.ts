@@ -1,12 +1,16 @@
-/** How a repository would be built and started. */
+/** How a repository would be built and started, with the URL that the plan is for. */
 import { keepPreviousData, queryOptions } from '@tanstack/react-query'
 import { api } from '../../../api/client'
 import type { Values } from '../../../api/types'
+import { getPath } from '../../../lib/form/values'
 
 export const buildPlanQuery = (org: string, body: { package: string; values: Values }) =>
   queryOptions({
     queryKey: ['org', org, 'build-plan', body],
-    queryFn: ({ signal }) => api.post('/organizations/{org}/build-plan/', { path: { org }, body, signal }),
+    queryFn: async ({ signal }) => ({
+      ...(await api.post('/organizations/{org}/build-plan/', { path: { org }, body, signal })),
+      url: getPath(body.values, 'source.git.url'),
+    }),
     placeholderData: keepPreviousData,
     staleTime: 60_000,
     gcTime: 0,

@@ -5,15 +5,19 @@ import { type ReactNode, useState } from 'react'
 import { StorageDialog } from '../../../components/backup-storage-dialog'
 import { Button } from '../../../components/button'
 import { VerdictIcon } from '../../../components/icon'
+import { ProblemPanel } from '../../../components/problem-panel'
 import { backupStorageQuery, storageTexts } from '../../../lib/backup-storage'
 import { useRole } from '../../../lib/session'
+import { usePracticeStorage } from '../api/practice-storage'
 import { installTexts } from '../rules/texts'
 
-export function BackupsBlock({ org }: { org: string }): ReactNode {
+/** `practice` is the chosen cluster, if the organization has only practice clusters. */
+export function BackupsBlock({ org, practice }: { org: string; practice: string | undefined }): ReactNode {
   const storage = useQuery(backupStorageQuery(org)).data
   const isOwner = useRole() === 'owner'
   const [dialog, setDialog] = useState<'unused' | 'open' | 'closed'>('unused')
-  if (!storage || (storage.bucket && dialog === 'unused')) return null
+  const simulate = usePracticeStorage(org)
+  if (!storage || (storage.bucket && dialog === 'unused' && simulate.isIdle)) return null
   return (
     <div className="block">
       <h2 className="block-head">Backups</h2>
@@ -21,26 +25,42 @@ export function BackupsBlock({ org }: { org: string }): ReactNode {
         <div className="note v-healthy" role="status">
           <VerdictIcon verdict="healthy" />
           <p className="grow break">
-            Backups go to the bucket {storage.bucket}. Keep{' '}
-            <Link to="/o/$org/settings/backup-storage" params={{ org }}>
-              the recovery key
-            </Link>{' '}
-            outside the portal.
+            {simulate.isSuccess ? (
+              installTexts.simulatedStorage
+            ) : (
+              <>
+                Backups go to the bucket {storage.bucket}. Keep{' '}
+                <Link to="/o/$org/settings/backup-storage" params={{ org }}>
+                  the recovery key
+                </Link>{' '}
+                outside the portal.
+              </>
+            )}
           </p>
         </div>
       ) : (
         <div className="note v-degraded">
           <VerdictIcon verdict="degraded" />
-          <p className="grow">
-            {installTexts.noBackupStorage} {!isOwner && storageTexts.ownerSets}
-          </p>
-          {isOwner && (
-            <Button small onClick={() => setDialog('open')}>
-              Set backup storage
-            </Button>
-          )}
+          <div className="grow stack" style={{ '--gap': 'var(--aw-2)' }}>
+            <p>
+              {installTexts.noBackupStorage} {!isOwner && storageTexts.ownerSets}
+            </p>
+            {isOwner && (
+              <div className="row">
+                {practice && (
+                  <Button small busy={simulate.isPending} onClick={() => simulate.mutate(practice)}>
+                    Use a simulated store
+                  </Button>
+                )}
+                <Button small onClick={() => setDialog('open')}>
+                  Set backup storage
+                </Button>
+              </div>
+            )}
+          </div>
         </div>
       )}
+      {simulate.error && <ProblemPanel problem={simulate.error} alert />}
       {dialog === 'open' && <StorageDialog org={org} onClose={() => setDialog('closed')} />}
     </div>
   )

@@ -1,14 +1,11 @@
 /** What the portal has read in the repository, before anything is built. */
-import { useDebouncedValue } from '@mantine/hooks'
-import { useQuery } from '@tanstack/react-query'
-import { useParams } from '@tanstack/react-router'
-import { Fragment, type ReactElement, useMemo } from 'react'
+import { Fragment, type ReactElement } from 'react'
 import type { BuildPlan as Plan } from '../../../api/types'
 import { Button } from '../../../components/button'
+import { Icon } from '../../../components/icon'
 import { QueryView, Skeleton } from '../../../components/states'
-import { withSecrets } from '../../../lib/form/secrets'
 import { setPath } from '../../../lib/form/values'
-import { buildPlanQuery } from '../api/build-plan'
+import type { BuildPlanState } from '../use-build-plan'
 import type { InstallFormState } from '../use-install-form'
 
 const randomSecret = () =>
@@ -36,36 +33,46 @@ function WantedVariables({ plan, state }: { plan: Plan; state: InstallFormState 
   )
 }
 
-/** It is read only while the repository is not being typed, so that a token goes to no half-written address. */
-export function BuildPlan(props: { org: string; state: InstallFormState; isTyping: boolean }): ReactElement {
-  const { org, state, isTyping } = props
-  const { package: name } = useParams({ from: '/app/o/$org/catalogue/$package/install' })
-  const typed = useMemo(() => withSecrets(state.values, state.secrets), [state.values, state.secrets])
-  const [values] = useDebouncedValue(typed, 400)
-  const enabled = !isTyping && state.valid && values === typed
-  const query = useQuery({ ...buildPlanQuery(org, { package: name, values }), enabled })
-  if (!enabled && !query.data) return <p className="small dim">The build plan appears when you leave these fields.</p>
+/** The language and the start command in one line, which opens to all choices. */
+function Choices({ rows }: { rows: Plan['rows'] }): ReactElement {
+  const [language, ...others] = rows
+  const start = others.find(({ setting }) => setting === 'command')
+  return (
+    <details className="more">
+      <summary>
+        <Icon name="right" className="chev" />
+        <span className="break">
+          Build plan: {language?.value} {start && <code className="small dim">{start.value}</code>}
+        </span>
+      </summary>
+      <div className="stack">
+        <dl className="kv">
+          {rows.map(({ title, value, file }) => (
+            <Fragment key={title + value}>
+              <dt>{title}</dt>
+              <dd className="break">
+                <code>{value}</code> {file && <span className="small dim block-line">from {file}</span>}
+              </dd>
+            </Fragment>
+          ))}
+        </dl>
+        <p className="small dim">Change any of these under Advanced settings.</p>
+      </div>
+    </details>
+  )
+}
+
+export function BuildPlan(props: { state: InstallFormState; plan: BuildPlanState }): ReactElement {
+  const { state } = props
+  const { query, isAsked } = props.plan
+  if (!isAsked && !query.data)
+    return <p className="small dim">The build plan appears when these fields are complete.</p>
   return (
     <section className="stack" aria-label="Build plan" aria-busy={query.isFetching}>
-      <b>Build plan</b>
-      <QueryView query={query} what="the build plan" skeleton={<Skeleton height="6rem" />}>
+      <QueryView query={query} what="the build plan" skeleton={<Skeleton height="2.8rem" />}>
         {(plan) => (
           <>
-            {plan.rows.length > 0 && (
-              <>
-                <dl className="kv">
-                  {plan.rows.map(({ title, value, file }) => (
-                    <Fragment key={title + value}>
-                      <dt>{title}</dt>
-                      <dd className="break">
-                        <code>{value}</code> {file && <span className="small dim block-line">from {file}</span>}
-                      </dd>
-                    </Fragment>
-                  ))}
-                </dl>
-                <p className="small dim">Change any of these in the settings below.</p>
-              </>
-            )}
+            {plan.rows.length > 0 && <Choices rows={plan.rows} />}
             {plan.problem && (
               <p className="note v-failed break" role="alert">
                 {plan.problem}

@@ -13,17 +13,20 @@ export function PlanBlock({
   plans,
   chosen,
   prices,
+  isSize,
   onPlan,
 }: {
   plans: Plan[]
   prices: Price[]
+  /** For an app, whose plans are only sizes and need no table. */
+  isSize: boolean
   chosen: string
   onPlan: (name: string) => void
 }): ReactElement {
   return (
     <fieldset className="block">
-      <legend>Plan</legend>
-      {plans.length > 1 && <p className="lead">You can move to a bigger plan later.</p>}
+      <legend>{isSize ? 'Size' : 'Plan'}</legend>
+      {plans.length > 1 && !isSize && <p className="lead">You can move to a bigger plan later.</p>}
       <div className="plans">
         {plans.map((plan) => (
           <label key={plan.name} className="opt">
@@ -36,14 +39,16 @@ export function PlanBlock({
             />
             <b>{plan.title}</b>
             <p>{plan.summary}</p>
-            <dl className="kv two">
-              <dt>CPU</dt>
-              <dd className="num">{amounts(plan.requests).cpu}</dd>
-              <dt>Memory</dt>
-              <dd className="num">{amounts(plan.requests).memory}</dd>
-              <dt>Disk</dt>
-              <dd className="num">{amounts(plan.requests).disk}</dd>
-            </dl>
+            {!isSize && (
+              <dl className="kv two">
+                <dt>CPU</dt>
+                <dd className="num">{amounts(plan.requests).cpu}</dd>
+                <dt>Memory</dt>
+                <dd className="num">{amounts(plan.requests).memory}</dd>
+                <dt>Disk</dt>
+                <dd className="num">{amounts(plan.requests).disk}</dd>
+              </dl>
+            )}
             <Cost price={priceOf(prices, plan.name, Date.now())} plan={plan} />
           </label>
         ))}

@@ -3,17 +3,21 @@ import { useQuery } from '@tanstack/react-query'
 import { type ReactElement, useState } from 'react'
 import { ButtonLink } from '../../../components/button'
 import { Field } from '../../../components/field'
+import { Icon } from '../../../components/icon'
 import { buildSettingsQuery } from '../../../lib/build-settings'
 import { getPath, isTree, setPath } from '../../../lib/form/values'
-import { imagePaths, imageText, parseImage, type SourceKind } from '../rules/source'
+import { gitPaths, imagePaths, imageText, parseImage, type SourceKind } from '../rules/source'
+import type { BuildPlanState } from '../use-build-plan'
 import type { InstallFormState } from '../use-install-form'
+import { useFold } from './advanced-block'
 import { BuildPlan } from './build-plan'
 
-function GitFields({ org, state }: { org: string; state: InstallFormState }): ReactElement {
+function GitFields({ org, state, plan }: { org: string; state: InstallFormState; plan: BuildPlanState }): ReactElement {
   const { values, secrets, fieldErrors, setValues } = state
   const settings = useQuery(buildSettingsQuery(org)).data
-  const [isTyping, setTyping] = useState(false)
-  const typing = { onFocus: () => setTyping(true), onBlur: () => setTyping(false) }
+  const wanted = gitPaths.some((path) => path !== 'source.git.url' && (fieldErrors[path] || getPath(values, path)))
+  const [isOpen, setOpen] = useFold(wanted || (plan.isAsked && !plan.isReading && plan.query.data?.rows.length === 0))
+  const typing = { onFocus: () => plan.setTyping(true), onBlur: () => plan.setTyping(false) }
   const cluster = state.checked?.cluster
   const lacksRegistry = settings?.registry === '' && !settings.services.some((one) => one.cluster === cluster?.name)
   const login = /^(ssh:|[^/]*@)/.test(String(getPath(values, 'source.git.url') ?? ''))
@@ -34,20 +38,26 @@ function GitFields({ org, state }: { org: string; state: InstallFormState }): Re
   return (
     <>
       {field('source.git.url', 'Repository URL', 'Python, Node.js, Go, Java, Ruby, a static site or a Dockerfile.')}
-      <div className="fields">
-        {field('source.git.ref', 'Branch', 'Empty: the default branch.')}
-        <Field
-          label={login.label}
-          help={login.help}
-          type="password"
-          autoComplete="new-password"
-          {...typing}
-          errors={fieldErrors[login.path]}
-          value={secrets[login.path] ?? ''}
-          onChange={(event) => setValues(values, { ...secrets, [login.path]: event.target.value.trim() })}
-        />
-      </div>
-      {Boolean(getPath(values, 'source.git.url')) && <BuildPlan org={org} state={state} isTyping={isTyping} />}
+      <details className="more" open={isOpen} onToggle={(event) => setOpen(event.currentTarget.open)}>
+        <summary>
+          <Icon name="right" className="chev" />
+          Another branch, or a private repository
+        </summary>
+        <div className="fields">
+          {field('source.git.ref', 'Branch', 'Empty: the default branch.')}
+          <Field
+            label={login.label}
+            help={login.help}
+            type="password"
+            autoComplete="new-password"
+            {...typing}
+            errors={fieldErrors[login.path]}
+            value={secrets[login.path] ?? ''}
+            onChange={(event) => setValues(values, { ...secrets, [login.path]: event.target.value.trim() })}
+          />
+        </div>
+      </details>
+      {Boolean(getPath(values, 'source.git.url')) && <BuildPlan state={state} plan={plan} />}
       {lacksRegistry && cluster && !cluster.is_practice && (
         <div className="note v-degraded" role="status">
           <p className="grow">{cluster.name} has no registry for the built image.</p>
@@ -92,14 +102,15 @@ export function SourceBlock({
   org,
   kind,
   state,
+  plan,
   onKind,
 }: {
   org: string
   kind: SourceKind
   state: InstallFormState
+  plan: BuildPlanState
   onKind: (kind: SourceKind) => void
 }): ReactElement {
-  const { appDomain } = state
   const choice = (next: SourceKind, label: string) => (
     <button type="button" className="chip" aria-pressed={kind === next} onClick={() => onKind(next)}>
       {label}
@@ -113,17 +124,7 @@ export function SourceBlock({
           {choice('git', 'Git repository')}
           {choice('image', 'Image')}
         </div>
-        {kind === 'git' ? <GitFields org={org} state={state} /> : <ImageField state={state} />}
-        {appDomain && (
-          <label className="row nowrap-row">
-            <input
-              type="checkbox"
-              checked={appDomain.isUsed}
-              onChange={(event) => appDomain.setUsed(event.target.checked)}
-            />
-            <span className="break">Give it a URL below {appDomain.domain}</span>
-          </label>
-        )}
+        {kind === 'git' ? <GitFields org={org} state={state} plan={plan} /> : <ImageField state={state} />}
       </div>
     </fieldset>
   )

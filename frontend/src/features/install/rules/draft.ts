@@ -9,6 +9,8 @@ export interface InstallDraft {
   version: string | null
   plan: string | null
   cluster: string | null
+  /** The ID of the chosen environment, which then decides cluster and namespace. */
+  environment: string | null
   values: Values
   /** The excluded members of a stack. */
   without: string[]
@@ -22,6 +24,7 @@ export const emptyDraft: InstallDraft = {
   version: null,
   plan: null,
   cluster: null,
+  environment: null,
   values: {},
   without: [],
   hookTimeout: '',
@@ -40,6 +43,7 @@ export function readDraft(text: string | null): InstallDraft {
       version: word('version'),
       plan: word('plan'),
       cluster: word('cluster'),
+      environment: word('environment'),
       values: isTree(stored.values) ? stored.values : {},
       without: Array.isArray(stored.without)
         ? stored.without.filter((each): each is string => typeof each === 'string')

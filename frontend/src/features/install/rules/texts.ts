@@ -2,6 +2,9 @@
 
 export const installTexts = {
   noBackupStorage: 'It will have no backups, since there is no backup storage.',
+  simulatedStorage:
+    'Backups go to an object store on this practice cluster. Change that before you connect a real cluster.',
+  settingStorage: 'The backup storage is being set…',
   noCluster: 'Connect a cluster first.',
   fitsNowhere: 'None of your clusters can run it. See the reason under each cluster.',
   clusterGone: 'The cluster you chose is no longer connected. Choose another.',
@@ -15,7 +18,13 @@ export const installTexts = {
     'An earlier service of this name left its data. This install uses that data and its passwords, ' +
     'so choose the plan it had. To start empty, choose another name.',
   title: (title: string) => `Install ${title}`,
-  appTitle: 'Deploy an app',
+  appTitle: { git: 'Deploy from git', image: 'Deploy from an image' },
+  readingSource: 'The repository is being read…',
+  doesNotFitThere: (place: string) => `It does not fit in ${place}. See the reason under Checks.`,
+  alreadyBound: (app: string, title: string) =>
+    `${app} has a binding of ${title} already, and keeps it. You can switch it in the settings of ${app}.`,
+  notBound: (app: string, why: string) => `${app} was not bound: ${why}. Bind it in its settings.`,
+  noProject: (why: string) => `The project was not created: ${why}. Create it under Projects.`,
   nameAvailable: 'Available.',
   nameNotChecked: 'The name could not be checked for availability or kept data. Reload the page to retry.',
   notChecked: 'Not checked yet',

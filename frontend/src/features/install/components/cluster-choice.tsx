@@ -6,6 +6,7 @@ import type { ReactElement } from 'react'
 import type { Finding, PreflightResult } from '../../../api/types'
 import { CopyButton } from '../../../components/copy-button'
 import { Icon } from '../../../components/icon'
+import { PracticeTag } from '../../../components/practice-tag'
 import { QuotaLeft } from '../../../components/quota-left'
 import { Skeleton } from '../../../components/states'
 import { Fit, Verdict } from '../../../components/verdict'
@@ -17,12 +18,14 @@ import { installTexts } from '../rules/texts'
 
 type Checked = PreflightResult['clusters'][number]
 
-export interface ClusterBlockProps {
+export interface ClusterChoiceProps {
   org: string
   clusters: Checked[] | undefined
   chosen: string | null
   /** The cluster that has kept data for this name. */
   kept: string | null
+  /** An environment has decided the cluster, which is then the only one listed. */
+  isFixed: boolean
   checking: boolean
   error: string | null
   onCluster: (id: string) => void
@@ -66,8 +69,8 @@ function Option({
   const fits = canInstallOn(checked)
   const summary = (
     <span>
-      <b>{cluster.name}</b> {cluster.is_practice && <span className="tag">practice</span>}{' '}
-      {hasData && <span className="tag">has the kept data</span>}
+      <b>{cluster.name}</b>
+      <PracticeTag cluster={cluster} /> {hasData && <span className="tag">has the kept data</span>}
       <FindingsSummary findings={findings} />
     </span>
   )
@@ -111,21 +114,21 @@ function Option({
   )
 }
 
-export function ClusterBlock({
+export function ClusterChoice({
   org,
   clusters,
   chosen,
   kept,
+  isFixed,
   checking,
   error,
   onCluster,
   onCheck,
-}: ClusterBlockProps): ReactElement {
+}: ClusterChoiceProps): ReactElement {
   const picked = useQuery(clustersQuery(org)).data?.results.find(({ id }) => id === chosen)
   const slow = useIsSlow(checking && !error)
   return (
-    <fieldset className="block">
-      <legend>Cluster</legend>
+    <>
       <p className="lead" role="status">
         {error ??
           (checking
@@ -159,13 +162,15 @@ export function ClusterBlock({
         {clusters?.length === 0 && (
           <p className="dim">You have no cluster yet. Connect one, and your choices here are kept.</p>
         )}
-        <Link className="btn quiet pick-more" to="/o/$org/clusters/new" params={{ org }}>
-          <Icon name="plus" />
-          Connect {clusters?.length ? 'another' : 'a'} cluster
-        </Link>
+        {!isFixed && (
+          <Link className="btn quiet pick-more" to="/o/$org/clusters/new" params={{ org }}>
+            <Icon name="plus" />
+            Connect {clusters?.length ? 'another' : 'a'} cluster
+          </Link>
+        )}
       </div>
       {picked?.is_guest && <QuotaLeft org={org} cluster={picked.id} />}
       {picked?.needs_approval && <p className="small dim">A second person must approve an install on {picked.name}.</p>}
-    </fieldset>
+    </>
   )
 }
