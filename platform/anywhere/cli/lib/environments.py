@@ -18,7 +18,7 @@ ProjectOrLinked = Annotated[str, typer.Argument(help="The project; by default th
 
 
 @dataclass(frozen=True)
-class Choice:
+class ChosenEnvironment:
     """A project, and one of its environments or "" for the main one. `origin` is "" if options have named them."""
 
     project: str
@@ -38,19 +38,19 @@ def _read(project: str, environment: str) -> tuple[str, str]:
     return owner or first, name or second
 
 
-def _linked(client: Client, *, is_optional: bool) -> Choice | None:
+def _linked(client: Client, *, is_optional: bool) -> ChosenEnvironment | None:
     """Return the folder's link. One of another organization is refused, unless the command says where it acts."""
     link = folder_links.nearest()
     if link is None:
         return None
     if (link.server, f"organizations/{link.organization}/") == (client.config.server.rstrip("/"), client.org):
-        return Choice(link.project, link.environment, f"linked to {link.folder}")
+        return ChosenEnvironment(link.project, link.environment, f"linked to {link.folder}")
     if is_optional or output.options.org or output.options.server:
         return None
     raise errors.linked_elsewhere(link.folder, link.project, link.organization, link.server)
 
 
-def choice(client: Client, *, has_place: bool = False) -> Choice | None:
+def choice(client: Client, *, has_place: bool = False) -> ChosenEnvironment | None:
     """Return what is named or linked; None for nothing. A weaker source completes a stronger one of its project."""
     project, environment = _read(output.options.project, output.options.environment)
     is_named = bool(project or environment)
@@ -63,7 +63,7 @@ def choice(client: Client, *, has_place: bool = False) -> Choice | None:
         project, environment, origin = link.project, environment or link.environment, origin or link.origin
     if environment and not project:
         raise errors.project_needed(environment)
-    return Choice(project, environment, "" if is_named else origin) if project else None
+    return ChosenEnvironment(project, environment, "" if is_named else origin) if project else None
 
 
 def project(client: Client, name: str = "") -> Any:
@@ -76,7 +76,7 @@ def project(client: Client, name: str = "") -> Any:
     return found[0] if found else client.named("project", f"{client.org}projects/", name)
 
 
-def resolve(client: Client, chosen: Choice) -> Any:
+def resolve(client: Client, chosen: ChosenEnvironment) -> Any:
     """Return the environment of a choice."""
     try:
         known = project(client, chosen.project)["environments"]
@@ -94,7 +94,7 @@ def resolve(client: Client, chosen: Choice) -> Any:
 def named(client: Client, text: str) -> Any:
     """Return the environment that an argument names; without one, the chosen environment."""
     if "/" in text:
-        return resolve(client, Choice(*_read(text, "")))
+        return resolve(client, ChosenEnvironment(*_read(text, "")))
     chosen = choice(client, has_place=bool(text))
     if not text:
         if not chosen:
@@ -102,7 +102,7 @@ def named(client: Client, text: str) -> Any:
         return resolve(client, chosen)
     owners = client.get(f"{client.org}projects/", name=chosen.project)["results"] if chosen else []
     siblings = (one for owner in owners for one in owner["environments"] if one["name"] == text)
-    return next(siblings, None) or resolve(client, Choice(text, ""))
+    return next(siblings, None) or resolve(client, ChosenEnvironment(text, ""))
 
 
 def announce(environment: dict[str, Any], origin: str = "") -> None:
