@@ -1469,7 +1469,7 @@ paths:
         Return a page of packages that match the search words and filters.
 
         Grouped results are ordered by relevance unless `sort` is given. Without search words, your organizations'
-        packages and curated ones come first, then the rest by number of installs, and deprecated ones last.
+        packages and curated ones come first, by their `rank`; then the rest by installs, and deprecated ones last.
       parameters:
       - in: query
         name: badge
@@ -3240,6 +3240,421 @@ paths:
           application/json:
             schema:
               $ref: '#/components/schemas/VerifyClusterRequest'
+      security:
+      - token: []
+      - cookieAuth: []
+      responses:
+        '202':
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/Operation'
+          description: ''
+        default:
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+          description: A refusal, with a stable code.
+  /api/v1/environments/{id}/:
+    get:
+      operationId: environments_get
+      description: Return the environment with its services and their bindings.
+      parameters:
+      - in: path
+        name: id
+        schema:
+          type: string
+          format: uuid
+        required: true
+      tags:
+      - projects
+      security:
+      - token: []
+      - cookieAuth: []
+      responses:
+        '200':
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/EnvironmentDetail'
+          description: ''
+        default:
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+          description: A refusal, with a stable code.
+    put:
+      operationId: environments_set_cluster
+      description: Let the environment name another cluster, after its services have
+        moved there. This moves none.
+      parameters:
+      - in: header
+        name: If-Match
+        schema:
+          type: string
+        description: The ETag of this resource or, for an action, of its parent resource.
+          If the ETag has changed, the response is 412.
+      - in: path
+        name: id
+        schema:
+          type: string
+          format: uuid
+        required: true
+      tags:
+      - projects
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: '#/components/schemas/EnvironmentClusterRequest'
+        required: true
+      security:
+      - token: []
+      - cookieAuth: []
+      responses:
+        '200':
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/EnvironmentDetail'
+          description: ''
+        default:
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+          description: A refusal, with a stable code.
+    delete:
+      operationId: environments_forget
+      description: Delete the environment. Its services keep running.
+      parameters:
+      - in: header
+        name: If-Match
+        schema:
+          type: string
+        description: The ETag of this resource or, for an action, of its parent resource.
+          If the ETag has changed, the response is 412.
+      - in: path
+        name: id
+        schema:
+          type: string
+          format: uuid
+        required: true
+      tags:
+      - projects
+      security:
+      - token: []
+      - cookieAuth: []
+      responses:
+        '204':
+          description: No response body
+        default:
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+          description: A refusal, with a stable code.
+  /api/v1/environments/{id}/copy/:
+    post:
+      operationId: environments_copy
+      description: Copy the environment with smaller plans, new passwords and its
+        own URLs, and return the plan.
+      parameters:
+      - in: header
+        name: Idempotency-Key
+        schema:
+          type: string
+          minLength: 1
+          maxLength: 200
+          pattern: ^[ -~]+$
+        description: The same key with the same body replays the first response, for
+          24 hours.
+      - in: header
+        name: If-Match
+        schema:
+          type: string
+        description: The ETag of this resource or, for an action, of its parent resource.
+          If the ETag has changed, the response is 412.
+      - in: path
+        name: id
+        schema:
+          type: string
+          format: uuid
+        required: true
+      tags:
+      - environments
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: '#/components/schemas/CopyEnvironmentRequest'
+        required: true
+      security:
+      - token: []
+      - cookieAuth: []
+      responses:
+        '200':
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/EnvironmentCopy'
+          description: ''
+        '202':
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/EnvironmentCopy'
+          description: ''
+        default:
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+          description: A refusal, with a stable code.
+  /api/v1/environments/{id}/previews/:
+    get:
+      operationId: previews_get
+      description: Return the settings and the pull requests.
+      parameters:
+      - in: path
+        name: id
+        schema:
+          type: string
+          format: uuid
+        required: true
+      tags:
+      - previews
+      security:
+      - token: []
+      - cookieAuth: []
+      responses:
+        '200':
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/Previews'
+          description: ''
+        default:
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+          description: A refusal, with a stable code.
+    put:
+      operationId: previews_set
+      description: Turn previews on or off. They are then made in the caller's name.
+      parameters:
+      - in: header
+        name: If-Match
+        schema:
+          type: string
+        description: The ETag of this resource or, for an action, of its parent resource.
+          If the ETag has changed, the response is 412.
+      - in: path
+        name: id
+        schema:
+          type: string
+          format: uuid
+        required: true
+      tags:
+      - previews
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: '#/components/schemas/PreviewSettingsRequest'
+        required: true
+      security:
+      - token: []
+      - cookieAuth: []
+      responses:
+        '200':
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/Previews'
+          description: ''
+        default:
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+          description: A refusal, with a stable code.
+  /api/v1/environments/{id}/previews/secret/:
+    post:
+      operationId: previews_webhook_secret
+      description: Return the secret, and write an audit entry.
+      parameters:
+      - in: header
+        name: Idempotency-Key
+        schema:
+          type: string
+          minLength: 1
+          maxLength: 200
+          pattern: ^[ -~]+$
+        description: The same key with the same body replays the first response, for
+          24 hours.
+      - in: header
+        name: If-Match
+        schema:
+          type: string
+        description: The ETag of this resource or, for an action, of its parent resource.
+          If the ETag has changed, the response is 412.
+      - in: path
+        name: id
+        schema:
+          type: string
+          format: uuid
+        required: true
+      tags:
+      - previews
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: '#/components/schemas/PushSecretRequest'
+      security:
+      - token: []
+      - cookieAuth: []
+      responses:
+        '200':
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/PushSecret'
+          description: ''
+        default:
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+          description: A refusal, with a stable code.
+  /api/v1/environments/{id}/previews/webhook/:
+    post:
+      operationId: previews_webhook
+      description: Record a pull request of GitHub, GitLab or Gitea, with the header
+        X-Hub-Signature-256 or X-Gitlab-Token.
+      parameters:
+      - in: path
+        name: id
+        schema:
+          type: string
+          format: uuid
+        required: true
+      tags:
+      - previews
+      requestBody:
+        content:
+          application/json:
+            schema:
+              type: object
+              additionalProperties: {}
+      responses:
+        '200':
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/PreviewReceipt'
+          description: ''
+        default:
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+          description: A refusal, with a stable code.
+  /api/v1/environments/{id}/promote/:
+    post:
+      operationId: environments_promote
+      description: Deploy the very images that run here to the apps of the same names
+        in another environment.
+      parameters:
+      - in: header
+        name: Idempotency-Key
+        schema:
+          type: string
+          minLength: 1
+          maxLength: 200
+          pattern: ^[ -~]+$
+        description: The same key with the same body replays the first response, for
+          24 hours.
+      - in: header
+        name: If-Match
+        schema:
+          type: string
+        description: The ETag of this resource or, for an action, of its parent resource.
+          If the ETag has changed, the response is 412.
+      - in: path
+        name: id
+        schema:
+          type: string
+          format: uuid
+        required: true
+      tags:
+      - environments
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: '#/components/schemas/PromoteEnvironmentRequest'
+      security:
+      - token: []
+      - cookieAuth: []
+      responses:
+        '200':
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/EnvironmentPromotion'
+          description: ''
+        '202':
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/EnvironmentPromotion'
+          description: ''
+        default:
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+          description: A refusal, with a stable code.
+  /api/v1/environments/{id}/remove/:
+    post:
+      operationId: environments_remove
+      description: Return the operation that uninstalls the services in its namespace,
+        and deletes their data and itself.
+      parameters:
+      - in: header
+        name: Idempotency-Key
+        schema:
+          type: string
+          minLength: 1
+          maxLength: 200
+          pattern: ^[ -~]+$
+        description: The same key with the same body replays the first response, for
+          24 hours.
+      - in: header
+        name: If-Match
+        schema:
+          type: string
+        description: The ETag of this resource or, for an action, of its parent resource.
+          If the ETag has changed, the response is 412.
+      - in: path
+        name: id
+        schema:
+          type: string
+          format: uuid
+        required: true
+      tags:
+      - environments
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: '#/components/schemas/RemoveEnvironmentRequest'
+        required: true
       security:
       - token: []
       - cookieAuth: []
@@ -5574,8 +5989,8 @@ paths:
           description: A refusal, with a stable code.
     patch:
       operationId: members_change_role
-      description: Change the person's direct role; a team or a sign-on provider may
-        still give a higher one.
+      description: Change the person's direct role or their limit; a team or a sign-on
+        provider may still give a higher role.
       parameters:
       - in: header
         name: If-Match
@@ -5601,7 +6016,6 @@ paths:
           application/json:
             schema:
               $ref: '#/components/schemas/RoleRequest'
-        required: true
       security:
       - token: []
       - cookieAuth: []
@@ -5828,14 +6242,17 @@ paths:
           - change_copies
           - change_stack
           - check_import
+          - copy_environment
           - delete_database
           - delete_scratch
           - delete_volume
+          - deploy_environment
           - drill
           - end_share
           - finish
           - finish_import
           - freeze_model
+          - furnish_sample
           - heal
           - import
           - install
@@ -5852,6 +6269,8 @@ paths:
           - refresh_repository
           - register
           - remove
+          - remove_environment
+          - remove_sample
           - reopen_source
           - replace_credential
           - restart
@@ -5956,14 +6375,17 @@ paths:
           - change_copies
           - change_stack
           - check_import
+          - copy_environment
           - delete_database
           - delete_scratch
           - delete_volume
+          - deploy_environment
           - drill
           - end_share
           - finish
           - finish_import
           - freeze_model
+          - furnish_sample
           - heal
           - import
           - install
@@ -5980,6 +6402,8 @@ paths:
           - refresh_repository
           - register
           - remove
+          - remove_environment
+          - remove_sample
           - reopen_source
           - replace_credential
           - restart
@@ -6125,6 +6549,128 @@ paths:
               schema:
                 $ref: '#/components/schemas/Problem'
           description: A refusal, with a stable code.
+  /api/v1/organizations/{org}/projects/:
+    get:
+      operationId: projects_list
+      description: Return a page of projects by name, with their environments.
+      parameters:
+      - in: query
+        name: cursor
+        schema:
+          type: string
+        description: '`next` or `previous` of a page, or the cursor in it.'
+      - in: query
+        name: limit
+        schema:
+          type: integer
+          minimum: 1
+        description: Rows per page, 50 by default. More than 200 means 200; `limit`
+          of the page is the value used.
+      - in: query
+        name: name
+        schema:
+          type: string
+        description: Only the project of this name.
+      - in: path
+        name: org
+        schema:
+          type: string
+        required: true
+      tags:
+      - projects
+      security:
+      - token: []
+      - cookieAuth: []
+      responses:
+        '200':
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/ProjectPage'
+          description: ''
+        default:
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+          description: A refusal, with a stable code.
+    post:
+      operationId: projects_create
+      description: Create a project with its first environment.
+      parameters:
+      - in: header
+        name: Idempotency-Key
+        schema:
+          type: string
+          minLength: 1
+          maxLength: 200
+          pattern: ^[ -~]+$
+        description: The same key with the same body replays the first response, for
+          24 hours.
+      - in: header
+        name: If-Match
+        schema:
+          type: string
+        description: The ETag of this resource or, for an action, of its parent resource.
+          If the ETag has changed, the response is 412.
+      - in: path
+        name: org
+        schema:
+          type: string
+        required: true
+      tags:
+      - projects
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: '#/components/schemas/ProjectRequest'
+        required: true
+      security:
+      - token: []
+      - cookieAuth: []
+      responses:
+        '201':
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/Project'
+          description: ''
+        default:
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+          description: A refusal, with a stable code.
+  /api/v1/organizations/{org}/projects/suggestions/:
+    get:
+      operationId: projects_suggestions
+      description: Return up to 20 groups of services that are bound to each other
+        and are in no environment.
+      parameters:
+      - in: path
+        name: org
+        schema:
+          type: string
+        required: true
+      tags:
+      - projects
+      security:
+      - token: []
+      - cookieAuth: []
+      responses:
+        '200':
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/SuggestedProjects'
+          description: ''
+        default:
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+          description: A refusal, with a stable code.
   /api/v1/organizations/{org}/repositories/:
     get:
       operationId: repositories_list
@@ -6199,6 +6745,116 @@ paths:
             schema:
               $ref: '#/components/schemas/RepositoryRequest'
         required: true
+      security:
+      - token: []
+      - cookieAuth: []
+      responses:
+        '202':
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/Operation'
+          description: ''
+        default:
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+          description: A refusal, with a stable code.
+  /api/v1/organizations/{org}/sample/:
+    get:
+      operationId: sample_get
+      description: Return what exists of the sample.
+      parameters:
+      - in: path
+        name: org
+        schema:
+          type: string
+        required: true
+      tags:
+      - projects
+      security:
+      - token: []
+      - cookieAuth: []
+      responses:
+        '200':
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/Sample'
+          description: ''
+        default:
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+          description: A refusal, with a stable code.
+    post:
+      operationId: sample_furnish
+      description: Return the operation that makes the sample, or what is missing
+        of it. There is never a second one.
+      parameters:
+      - in: header
+        name: Idempotency-Key
+        schema:
+          type: string
+          minLength: 1
+          maxLength: 200
+          pattern: ^[ -~]+$
+        description: The same key with the same body replays the first response, for
+          24 hours.
+      - in: header
+        name: If-Match
+        schema:
+          type: string
+        description: The ETag of this resource or, for an action, of its parent resource.
+          If the ETag has changed, the response is 412.
+      - in: path
+        name: org
+        schema:
+          type: string
+        required: true
+      tags:
+      - projects
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: '#/components/schemas/EmptyRequest'
+      security:
+      - token: []
+      - cookieAuth: []
+      responses:
+        '202':
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/Operation'
+          description: ''
+        default:
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+          description: A refusal, with a stable code.
+    delete:
+      operationId: sample_remove
+      description: Return the operation that removes the project and its practice
+        cluster, with all that runs there.
+      parameters:
+      - in: header
+        name: If-Match
+        schema:
+          type: string
+        description: The ETag of this resource or, for an action, of its parent resource.
+          If the ETag has changed, the response is 412.
+      - in: path
+        name: org
+        schema:
+          type: string
+        required: true
+      tags:
+      - projects
       security:
       - token: []
       - cookieAuth: []
@@ -6349,6 +7005,21 @@ paths:
           items:
             type: string
         description: Name. May be repeated.
+      - in: query
+        name: offers
+        schema:
+          type: array
+          items:
+            type: string
+            enum:
+            - backups
+            - domain
+            - models
+            - runs
+            - standby
+            - users
+            - variables
+        description: What the service can have. May be repeated.
       - in: path
         name: org
         schema:
@@ -6616,6 +7287,21 @@ paths:
           items:
             type: string
         description: Name. May be repeated.
+      - in: query
+        name: offers
+        schema:
+          type: array
+          items:
+            type: string
+            enum:
+            - backups
+            - domain
+            - models
+            - runs
+            - standby
+            - users
+            - variables
+        description: What the service can have. May be repeated.
       - in: path
         name: org
         schema:
@@ -7675,6 +8361,160 @@ paths:
             application/json:
               schema:
                 $ref: '#/components/schemas/Policy'
+          description: ''
+        default:
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+          description: A refusal, with a stable code.
+  /api/v1/previews/{id}/allow/:
+    post:
+      operationId: previews_allow
+      description: Let the request's newest commit run. Each further commit needs
+        a permission of its own.
+      parameters:
+      - in: header
+        name: Idempotency-Key
+        schema:
+          type: string
+          minLength: 1
+          maxLength: 200
+          pattern: ^[ -~]+$
+        description: The same key with the same body replays the first response, for
+          24 hours.
+      - in: path
+        name: id
+        schema:
+          type: string
+          format: uuid
+        required: true
+      tags:
+      - previews
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: '#/components/schemas/AllowPreviewRequest'
+        required: true
+      security:
+      - token: []
+      - cookieAuth: []
+      responses:
+        '200':
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/Preview'
+          description: ''
+        default:
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+          description: A refusal, with a stable code.
+  /api/v1/projects/{id}/:
+    get:
+      operationId: projects_get
+      description: Return the project with its environments.
+      parameters:
+      - in: path
+        name: id
+        schema:
+          type: string
+          format: uuid
+        required: true
+      tags:
+      - projects
+      security:
+      - token: []
+      - cookieAuth: []
+      responses:
+        '200':
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/Project'
+          description: ''
+        default:
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+          description: A refusal, with a stable code.
+    delete:
+      operationId: projects_delete
+      description: Delete the project and its environments. Their services keep running.
+      parameters:
+      - in: header
+        name: If-Match
+        schema:
+          type: string
+        description: The ETag of this resource or, for an action, of its parent resource.
+          If the ETag has changed, the response is 412.
+      - in: path
+        name: id
+        schema:
+          type: string
+          format: uuid
+        required: true
+      tags:
+      - projects
+      security:
+      - token: []
+      - cookieAuth: []
+      responses:
+        '204':
+          description: No response body
+        default:
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+          description: A refusal, with a stable code.
+  /api/v1/projects/{id}/environments/:
+    post:
+      operationId: environments_create
+      description: Add an environment.
+      parameters:
+      - in: header
+        name: Idempotency-Key
+        schema:
+          type: string
+          minLength: 1
+          maxLength: 200
+          pattern: ^[ -~]+$
+        description: The same key with the same body replays the first response, for
+          24 hours.
+      - in: header
+        name: If-Match
+        schema:
+          type: string
+        description: The ETag of this resource or, for an action, of its parent resource.
+          If the ETag has changed, the response is 412.
+      - in: path
+        name: id
+        schema:
+          type: string
+          format: uuid
+        required: true
+      tags:
+      - projects
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: '#/components/schemas/EnvironmentRequest'
+        required: true
+      security:
+      - token: []
+      - cookieAuth: []
+      responses:
+        '201':
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/EnvironmentDetail'
           description: ''
         default:
           content:
@@ -9549,6 +10389,35 @@ paths:
             application/json:
               schema:
                 $ref: '#/components/schemas/PublishToken'
+          description: ''
+        default:
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+          description: A refusal, with a stable code.
+  /api/v1/providers/{slug}/trends/:
+    get:
+      operationId: providers_trends
+      description: Return the usage and the number of support requests in each of
+        the last 12 weeks.
+      parameters:
+      - in: path
+        name: slug
+        schema:
+          type: string
+        required: true
+      tags:
+      - catalog
+      security:
+      - token: []
+      - cookieAuth: []
+      responses:
+        '200':
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/ProviderTrends'
           description: ''
         default:
           content:
@@ -15923,6 +16792,29 @@ paths:
               schema:
                 $ref: '#/components/schemas/Problem'
           description: A refusal, with a stable code.
+  /api/v1/status/trends/:
+    get:
+      operationId: status_trends
+      description: Return the numbers of organizations, clusters, services and failures
+        of 30 days; administrators only.
+      tags:
+      - status
+      security:
+      - token: []
+      - cookieAuth: []
+      responses:
+        '200':
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/PortalTrends'
+          description: ''
+        default:
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+          description: A refusal, with a stable code.
   /api/v1/support/{id}/:
     get:
       operationId: support_show
@@ -16719,6 +17611,22 @@ components:
       required:
       - id
       - name
+    AllowPreviewRequest:
+      type: object
+      description: The permission for one commit of a fork.
+      properties:
+        commit:
+          type: string
+          minLength: 1
+          description: The commit that you have read, or its beginning.
+          pattern: ^[0-9a-f]{7,64}$
+        trusted:
+          type: boolean
+          default: false
+          description: Give it the secrets and the data of other previews.
+      required:
+      - commit
+      additionalProperties: false
     Amounts:
       type: object
       description: The total usage, requests and limits of the service's pods; null
@@ -16740,6 +17648,26 @@ components:
       - limit
       - requested
       - used
+    AppPromotion:
+      type: object
+      description: The image of one app, before and after.
+      properties:
+        name:
+          type: string
+        before:
+          type: string
+        after:
+          type: string
+        commit:
+          type: string
+          default: ''
+        message:
+          type: string
+          default: ''
+      required:
+      - after
+      - before
+      - name
     ApplySetRequest:
       type: object
       description: The files of a set, as docs/reference/set-files.md describes them.
@@ -16881,6 +17809,9 @@ components:
           items:
             $ref: '#/components/schemas/AttentionSubject'
           description: Unhealthy services that depend on it.
+        environment:
+          type: string
+          description: That of its service, as PROJECT/ENVIRONMENT.
         key:
           type: string
           description: Only an item that can be dismissed has one.
@@ -16911,6 +17842,11 @@ components:
             $ref: '#/components/schemas/Attention'
         has_dismissed:
           type: boolean
+        first_steps:
+          allOf:
+          - $ref: '#/components/schemas/FirstSteps'
+          nullable: true
+          description: Null once all are done, or after 30 days.
       required:
       - has_dismissed
       - results
@@ -17489,11 +18425,17 @@ components:
           type: array
           items:
             $ref: '#/components/schemas/BuildPlanVariable'
+        needs:
+          type: array
+          items:
+            type: string
+          description: The paths of the bindings that the source needs, bound or not.
         problem:
           type: string
           description: Why the build would fail, and what to change.
       required:
       - commit
+      - needs
       - notes
       - problem
       - rows
@@ -17513,7 +18455,16 @@ components:
             additionalProperties: {}
           - type: string
             description: The text of a values file.
-          description: As for an install, with `source`.
+          description: As for an install, with `source`; with `service`, a merge patch
+            of its values.
+        name:
+          type: string
+          minLength: 1
+          description: Of the new service. It is refused as by an install.
+        service:
+          type: string
+          format: uuid
+          description: An existing service, in place of `package`.
       required:
       - values
       additionalProperties: false
@@ -19030,6 +19981,58 @@ components:
       - version
       - version_reason
       - version_state
+    CopyEnvironmentRequest:
+      type: object
+      description: A new environment of the same project, with a copy of each service.
+      properties:
+        cluster:
+          type: string
+          default: ''
+          description: Its id or name; by default the source's.
+          maxLength: 63
+        data:
+          type: boolean
+          default: false
+          description: Each service that has backups starts from the latest.
+        scrub:
+          type: object
+          additionalProperties:
+            type: string
+            minLength: 1
+            maxLength: 10000
+          description: By service, a shell command that runs in its pod before others
+            start. If it fails, the data goes.
+        share:
+          type: array
+          items:
+            type: string
+            minLength: 1
+            maxLength: 63
+          description: Services that are not copied. The copies use their originals.
+          maxItems: 100
+        secrets:
+          type: boolean
+          default: true
+          description: Copy the secrets that people gave, such as API keys.
+        keep_plans:
+          type: boolean
+          default: false
+          description: Otherwise services get their smallest plan.
+        name:
+          type: string
+          minLength: 1
+          maxLength: 63
+        namespace:
+          type: string
+          default: ''
+          description: By default PROJECT-NAME.
+          maxLength: 63
+        dry_run:
+          type: boolean
+          default: false
+      required:
+      - name
+      additionalProperties: false
     Corrections:
       type: object
       description: A version as people see it, with its corrections.
@@ -19527,6 +20530,7 @@ components:
       - manual
       - webhook
       - poll
+      - promotion
       type: string
     DescribeVersionRequest:
       type: object
@@ -19921,6 +20925,227 @@ components:
       - protocol
       - scope
       - url
+    Environment:
+      type: object
+      description: A named place of a project, with the worst health of the services
+        in it.
+      properties:
+        id:
+          type: string
+          format: uuid
+        name:
+          type: string
+        project:
+          $ref: '#/components/schemas/ProjectRef'
+        cluster:
+          $ref: '#/components/schemas/ClusterName'
+        namespace:
+          type: string
+        is_copy:
+          type: boolean
+        expires_at:
+          type: string
+          format: date-time
+          nullable: true
+          description: Set for a preview.
+        operation:
+          allOf:
+          - $ref: '#/components/schemas/OperationLine'
+          nullable: true
+          description: The last one on all its services.
+        verdict:
+          $ref: '#/components/schemas/VerdictEnum'
+        service_count:
+          type: integer
+      required:
+      - cluster
+      - expires_at
+      - id
+      - is_copy
+      - name
+      - namespace
+      - operation
+      - project
+      - service_count
+      - verdict
+    EnvironmentClusterRequest:
+      type: object
+      description: The cluster of an environment.
+      properties:
+        cluster:
+          type: string
+          minLength: 1
+          description: Its id or name.
+          maxLength: 63
+      required:
+      - cluster
+      additionalProperties: false
+    EnvironmentCopy:
+      type: object
+      description: The plan of a copy. The subject of its operation is the new environment;
+        a dry run has none.
+      properties:
+        namespace:
+          type: string
+        services:
+          type: array
+          items:
+            $ref: '#/components/schemas/ServiceCopy'
+        operation:
+          allOf:
+          - $ref: '#/components/schemas/Operation'
+          nullable: true
+      required:
+      - namespace
+      - operation
+      - services
+    EnvironmentDetail:
+      type: object
+      description: An environment with its services.
+      properties:
+        id:
+          type: string
+          format: uuid
+        name:
+          type: string
+        project:
+          $ref: '#/components/schemas/ProjectRef'
+        cluster:
+          $ref: '#/components/schemas/ClusterName'
+        namespace:
+          type: string
+        is_copy:
+          type: boolean
+        expires_at:
+          type: string
+          format: date-time
+          nullable: true
+          description: Set for a preview.
+        operation:
+          allOf:
+          - $ref: '#/components/schemas/OperationLine'
+          nullable: true
+          description: The last one on all its services.
+        verdict:
+          $ref: '#/components/schemas/VerdictEnum'
+        service_count:
+          type: integer
+        services:
+          type: array
+          items:
+            $ref: '#/components/schemas/EnvironmentService'
+      required:
+      - cluster
+      - expires_at
+      - id
+      - is_copy
+      - name
+      - namespace
+      - operation
+      - project
+      - service_count
+      - services
+      - verdict
+    EnvironmentPromotion:
+      type: object
+      description: The plan of a promotion. It has no operation in a dry run, or if
+        the target runs these images.
+      properties:
+        to:
+          type: string
+        apps:
+          type: array
+          items:
+            $ref: '#/components/schemas/AppPromotion'
+        operation:
+          allOf:
+          - $ref: '#/components/schemas/Operation'
+          nullable: true
+      required:
+      - apps
+      - operation
+      - to
+    EnvironmentRequest:
+      type: object
+      description: A new environment. The services that its place has already belong
+        to it.
+      properties:
+        cluster:
+          type: string
+          minLength: 1
+          description: Its id or name.
+          maxLength: 63
+        name:
+          type: string
+          minLength: 1
+          maxLength: 63
+        namespace:
+          type: string
+          default: ''
+          description: By default PROJECT-NAME; for production, PROJECT.
+          maxLength: 63
+      required:
+      - cluster
+      - name
+      additionalProperties: false
+    EnvironmentService:
+      type: object
+      description: A service in the graph of an environment.
+      properties:
+        id:
+          type: string
+          format: uuid
+        name:
+          type: string
+        namespace:
+          type: string
+        package:
+          allOf:
+          - $ref: '#/components/schemas/PackageRef'
+          readOnly: true
+        stack:
+          allOf:
+          - $ref: '#/components/schemas/StackRef'
+          nullable: true
+        verdict:
+          $ref: '#/components/schemas/VerdictEnum'
+        reason:
+          type: string
+        operation:
+          allOf:
+          - $ref: '#/components/schemas/OperationSummary'
+          nullable: true
+        bound_to:
+          type: array
+          items:
+            type: string
+            format: uuid
+        url:
+          type: string
+          description: Empty without a domain.
+        commit:
+          type: string
+        is_app:
+          type: boolean
+          description: It runs your own code, so it can be promoted.
+        is_outside:
+          type: boolean
+          description: It is in another namespace, and one of the others is bound
+            to it.
+      required:
+      - bound_to
+      - commit
+      - id
+      - is_app
+      - is_outside
+      - name
+      - namespace
+      - operation
+      - package
+      - reason
+      - stack
+      - url
+      - verdict
     EventEnum:
       enum:
       - opened
@@ -20232,6 +21457,27 @@ components:
       - warning
       - note
       type: string
+    FirstSteps:
+      type: object
+      description: What a new organization has set up. Previews and the sample project
+        do not count.
+      properties:
+        has_cluster:
+          type: boolean
+        has_database:
+          type: boolean
+        has_backups:
+          type: boolean
+        has_app:
+          type: boolean
+        has_channel:
+          type: boolean
+      required:
+      - has_app
+      - has_backups
+      - has_channel
+      - has_cluster
+      - has_database
     FollowChannelRequest:
       type: object
       description: The channel to follow; empty for none.
@@ -21024,6 +22270,12 @@ components:
           format: email
         role:
           $ref: '#/components/schemas/RoleEnum'
+        limit:
+          allOf:
+          - $ref: '#/components/schemas/MemberLimit'
+          nullable: true
+          readOnly: true
+          description: Null for the whole organization.
         invited_by:
           type: string
           format: email
@@ -21051,6 +22303,7 @@ components:
       - id
       - invited_at
       - invited_by
+      - limit
       - link
       - link_expires_at
       - mail_error
@@ -22140,6 +23393,12 @@ components:
           readOnly: true
         role:
           $ref: '#/components/schemas/RoleEnum'
+        limit:
+          allOf:
+          - $ref: '#/components/schemas/MemberLimit'
+          nullable: true
+          readOnly: true
+          description: Null for the whole organization.
         state:
           allOf:
           - $ref: '#/components/schemas/MemberStateEnum'
@@ -22177,11 +23436,31 @@ components:
       - id
       - is_disabled
       - joined_at
+      - limit
       - link
       - name
       - role
       - sources
       - state
+    MemberLimit:
+      type: object
+      description: The place to which a person is limited.
+      properties:
+        environment:
+          type: string
+          nullable: true
+          description: Return `project/environment`; null if no environment has this
+            place any more. The limit still holds.
+          readOnly: true
+        cluster_id:
+          type: string
+          format: uuid
+        namespace:
+          type: string
+      required:
+      - cluster_id
+      - environment
+      - namespace
     MemberPage:
       type: object
       description: A page of MemberOut.
@@ -22233,6 +23512,13 @@ components:
           maxLength: 254
         role:
           $ref: '#/components/schemas/RoleEnum'
+        environment:
+          type: string
+          nullable: true
+          minLength: 1
+          description: Limit the person to this environment, as `project/environment`;
+            null for the whole organization.
+          maxLength: 61
         name:
           type: string
           maxLength: 120
@@ -23870,6 +25156,11 @@ components:
           $ref: '#/components/schemas/HealthCounts'
         open_alerts:
           $ref: '#/components/schemas/OpenAlerts'
+        waiting:
+          type: array
+          items:
+            $ref: '#/components/schemas/Attention'
+          description: The approvals and sign-offs that wait for a person.
         recent:
           type: array
           items:
@@ -23889,6 +25180,12 @@ components:
           type: string
         role:
           $ref: '#/components/schemas/RoleEnum'
+        limit:
+          allOf:
+          - $ref: '#/components/schemas/MemberLimit'
+          nullable: true
+          readOnly: true
+          description: Null for the whole organization.
         needs:
           type: array
           items:
@@ -23896,6 +25193,7 @@ components:
           description: 'What the organization requires and this session or token lacks,
             if anything: second_factor, sso.'
       required:
+      - limit
       - name
       - role
       - slug
@@ -23974,6 +25272,11 @@ components:
           type: integer
           nullable: true
           readOnly: true
+        binding_type:
+          type: string
+          description: Return the type of the binding that its services publish, or
+            "" if they publish none.
+          readOnly: true
         state:
           allOf:
           - $ref: '#/components/schemas/VersionStateEnum'
@@ -24034,6 +25337,7 @@ components:
       required:
       - app_version
       - badges
+      - binding_type
       - category
       - creates
       - endpoints
@@ -24119,9 +25423,15 @@ components:
           type: integer
           nullable: true
           readOnly: true
+        binding_type:
+          type: string
+          description: Return the type of the binding that its services publish, or
+            "" if they publish none.
+          readOnly: true
       required:
       - app_version
       - badges
+      - binding_type
       - category
       - icon_url
       - installs
@@ -24931,6 +26241,28 @@ components:
       - max_connections
       - size
       - tables
+    PortalDay:
+      type: object
+      description: The size of the portal at one moment.
+      properties:
+        at:
+          type: string
+          format: date-time
+        organizations:
+          type: integer
+        clusters:
+          type: integer
+        services:
+          type: integer
+        failed_operations:
+          type: integer
+          description: In the 24 hours before.
+      required:
+      - at
+      - clusters
+      - failed_operations
+      - organizations
+      - services
     PortalFinding:
       type: object
       description: Something that needs an administrator.
@@ -25173,6 +26505,20 @@ components:
       - processes
       - queue
       - version
+    PortalTrends:
+      type: object
+      description: All organizations together.
+      properties:
+        days:
+          type: array
+          items:
+            $ref: '#/components/schemas/PortalDay'
+          description: Oldest first; the last one is now.
+        health:
+          $ref: '#/components/schemas/VerdictCounts'
+      required:
+      - days
+      - health
     PracticeRequest:
       type: object
       description: A practice cluster to create.
@@ -25255,6 +26601,209 @@ components:
       required:
       - package
       additionalProperties: false
+    Preview:
+      type: object
+      description: An open pull request, or a closed one whose preview is being removed.
+      properties:
+        id:
+          type: string
+          format: uuid
+        repository:
+          type: string
+        number:
+          type: integer
+        title:
+          type: string
+        request_url:
+          type: string
+        commit:
+          type: string
+        is_fork:
+          type: boolean
+        has_secrets:
+          type: boolean
+        state:
+          allOf:
+          - $ref: '#/components/schemas/PreviewStateEnum'
+          readOnly: true
+        problem:
+          type: string
+          description: Why it waits.
+        report_problem:
+          type: string
+          description: Why the commit does not show its state.
+        environment:
+          type: string
+          default: ''
+        app_url:
+          type: string
+          description: Return the URL of its app; empty without a domain.
+          readOnly: true
+        expires_at:
+          type: string
+          format: date-time
+      required:
+      - app_url
+      - commit
+      - expires_at
+      - has_secrets
+      - id
+      - is_fork
+      - number
+      - problem
+      - report_problem
+      - repository
+      - request_url
+      - state
+      - title
+    PreviewOptions:
+      type: object
+      description: What each preview gets, as in a copy.
+      properties:
+        cluster:
+          type: string
+          description: Its id; empty for the source's.
+        data:
+          type: boolean
+        scrub:
+          type: object
+          additionalProperties:
+            type: string
+        share:
+          type: array
+          items:
+            type: string
+        secrets:
+          type: boolean
+        keep_plans:
+          type: boolean
+      required:
+      - cluster
+      - data
+      - keep_plans
+      - scrub
+      - secrets
+      - share
+    PreviewReceipt:
+      type: object
+      description: The preview that an event concerns; null for another event or repository.
+      properties:
+        preview:
+          type: string
+          format: uuid
+          nullable: true
+      required:
+      - preview
+    PreviewSettingsRequest:
+      type: object
+      description: All settings of an environment's previews. What is left out gets
+        its default, except the token.
+      properties:
+        cluster:
+          type: string
+          default: ''
+          description: Its id or name; by default the source's.
+          maxLength: 63
+        data:
+          type: boolean
+          default: false
+          description: Each service that has backups starts from the latest.
+        scrub:
+          type: object
+          additionalProperties:
+            type: string
+            minLength: 1
+            maxLength: 10000
+          description: By service, a shell command that runs in its pod before others
+            start. If it fails, the data goes.
+        share:
+          type: array
+          items:
+            type: string
+            minLength: 1
+            maxLength: 63
+          description: Services that are not copied. The copies use their originals.
+          maxItems: 100
+        secrets:
+          type: boolean
+          default: true
+          description: Copy the secrets that people gave, such as API keys.
+        keep_plans:
+          type: boolean
+          default: false
+          description: Otherwise services get their smallest plan.
+        enabled:
+          type: boolean
+          description: Turning previews off removes those that exist.
+        limit:
+          type: integer
+          maximum: 50
+          minimum: 1
+          default: 5
+          description: Further pull requests wait.
+        hours:
+          type: integer
+          maximum: 2160
+          minimum: 1
+          default: 72
+          description: A preview is removed so long after its last commit.
+        token:
+          description: May set commit statuses on the git host. Without one, the app's
+            access token is tried.
+          oneOf:
+          - type: string
+            maxLength: 500
+            pattern: ^[!-~]*$
+          - type: string
+            maxLength: 0
+      required:
+      - enabled
+      additionalProperties: false
+    PreviewStateEnum:
+      enum:
+      - needs_permission
+      - waiting
+      - deploying
+      - ready
+      - failed
+      - removing
+      - removed
+      type: string
+    Previews:
+      type: object
+      description: The settings of an environment's previews, and its pull requests.
+      properties:
+        enabled:
+          type: boolean
+        limit:
+          type: integer
+        hours:
+          type: integer
+        options:
+          allOf:
+          - $ref: '#/components/schemas/PreviewOptions'
+          readOnly: true
+        has_token:
+          type: boolean
+          description: Return whether a token for commit statuses is stored.
+          readOnly: true
+        webhook_url:
+          type: string
+          description: Return where the git host sends the events of pull requests.
+          readOnly: true
+        results:
+          type: array
+          items:
+            $ref: '#/components/schemas/Preview'
+          readOnly: true
+      required:
+      - enabled
+      - has_token
+      - hours
+      - limit
+      - options
+      - results
+      - webhook_url
     Price:
       type: object
       description: The price of a plan from a given time on.
@@ -25387,6 +26936,116 @@ components:
       required:
       - results
       - switched_off
+    Project:
+      type: object
+      description: A project. The first of its environments is the main one.
+      properties:
+        id:
+          type: string
+          format: uuid
+        name:
+          type: string
+        is_sample:
+          type: boolean
+        environments:
+          type: array
+          items:
+            $ref: '#/components/schemas/Environment'
+        app:
+          allOf:
+          - $ref: '#/components/schemas/ProjectApp'
+          nullable: true
+      required:
+      - app
+      - environments
+      - id
+      - is_sample
+      - name
+    ProjectApp:
+      type: object
+      description: The first app of a project's main environment.
+      properties:
+        id:
+          type: string
+          format: uuid
+        name:
+          type: string
+        url:
+          type: string
+          description: Empty without a domain.
+        commit:
+          type: string
+        deployed_at:
+          type: string
+          format: date-time
+          nullable: true
+      required:
+      - commit
+      - deployed_at
+      - id
+      - name
+      - url
+    ProjectPage:
+      type: object
+      description: A page of ProjectOut.
+      properties:
+        results:
+          type: array
+          items:
+            $ref: '#/components/schemas/Project'
+        next:
+          type: string
+          nullable: true
+        previous:
+          type: string
+          nullable: true
+        limit:
+          type: integer
+          description: The maximum number of rows per page.
+      required:
+      - limit
+      - next
+      - previous
+      - results
+    ProjectRef:
+      type: object
+      description: The project of an environment.
+      properties:
+        id:
+          type: string
+          format: uuid
+        name:
+          type: string
+      required:
+      - id
+      - name
+    ProjectRequest:
+      type: object
+      description: A new project, with the name and the place of its first environment.
+      properties:
+        cluster:
+          type: string
+          minLength: 1
+          description: Its id or name.
+          maxLength: 63
+        name:
+          type: string
+          minLength: 1
+          maxLength: 63
+        namespace:
+          type: string
+          default: ''
+          description: By default PROJECT-NAME; for production, PROJECT.
+          maxLength: 63
+        environment:
+          type: string
+          minLength: 1
+          default: production
+          maxLength: 63
+      required:
+      - cluster
+      - name
+      additionalProperties: false
     Prometheus:
       type: object
       description: A Prometheus, identified by its Service in the cluster.
@@ -25421,6 +27080,19 @@ components:
       - namespace
       - port
       - service
+      additionalProperties: false
+    PromoteEnvironmentRequest:
+      type: object
+      description: The environment that gets the images.
+      properties:
+        to:
+          type: string
+          default: ''
+          description: Its name; by default the project's main environment.
+          maxLength: 63
+        dry_run:
+          type: boolean
+          default: false
       additionalProperties: false
     PromoteModelRequest:
       type: object
@@ -25730,6 +27402,42 @@ components:
       - organization
       - slug
       additionalProperties: false
+    ProviderTrends:
+      type: object
+      description: All packages of a provider together.
+      properties:
+        weeks:
+          type: array
+          items:
+            $ref: '#/components/schemas/ProviderWeek'
+          description: Oldest first; the last one ends now.
+        open_support_requests:
+          type: integer
+        unanswered_support_requests:
+          type: integer
+          description: Open ones in which the customer wrote last.
+      required:
+      - open_support_requests
+      - unanswered_support_requests
+      - weeks
+    ProviderWeek:
+      type: object
+      description: The seven days before a moment.
+      properties:
+        at:
+          type: string
+          format: date-time
+        hours:
+          type: number
+          format: double
+          description: How long its packages were installed, without practice clusters.
+        support_requests:
+          type: integer
+          description: New ones.
+      required:
+      - at
+      - hours
+      - support_requests
     PublicAccess:
       type: object
       description: Whether and how a service is reached from outside its cluster.
@@ -26439,6 +28147,18 @@ components:
       - name
       - note
       - size
+    RemoveEnvironmentRequest:
+      type: object
+      description: The confirmation that the data of all services is deleted.
+      properties:
+        confirm:
+          type: string
+          minLength: 1
+          description: The name of the environment.
+          maxLength: 63
+      required:
+      - confirm
+      additionalProperties: false
     RenameRequest:
       type: object
       description: A cluster's new name, the URL template of its log store, or the
@@ -27313,12 +29033,18 @@ components:
       type: string
     RoleRequest:
       type: object
-      description: A new role.
+      description: A new role, a new limit, or both.
       properties:
         role:
           $ref: '#/components/schemas/RoleEnum'
-      required:
-      - role
+        environment:
+          type: string
+          nullable: true
+          minLength: 1
+          description: Limit the person to this environment, as `project/environment`;
+            null for the whole organization.
+          maxLength: 61
+      minProperties: 1
       additionalProperties: false
     RoleSource:
       type: object
@@ -27629,6 +29355,34 @@ components:
       - schedule
       - request
       type: string
+    Sample:
+      type: object
+      description: What exists of an organization's sample. Without one, all fields
+        are null.
+      properties:
+        project:
+          type: string
+          nullable: true
+          description: The name of its project.
+        cluster_id:
+          type: string
+          format: uuid
+          nullable: true
+        operation:
+          allOf:
+          - $ref: '#/components/schemas/Operation'
+          nullable: true
+          description: The one that is under way, or the last if it did not succeed.
+        waiting_model_id:
+          type: string
+          format: uuid
+          nullable: true
+          description: The service whose model waits for sign-off.
+      required:
+      - cluster_id
+      - operation
+      - project
+      - waiting_model_id
     ScaleRequest:
       type: object
       description: The component to scale and its number of replicas.
@@ -28212,6 +29966,34 @@ components:
       required:
       - name
       additionalProperties: false
+    ServiceCopy:
+      type: object
+      description: What the copy of one service gets.
+      properties:
+        name:
+          type: string
+        package:
+          type: string
+        source_plan:
+          type: string
+        plan:
+          type: string
+        has_data:
+          type: boolean
+        url:
+          type: string
+        notes:
+          type: array
+          items:
+            type: string
+      required:
+      - has_data
+      - name
+      - notes
+      - package
+      - plan
+      - source_plan
+      - url
     ServiceEvent:
       type: object
       description: An event of a service.
@@ -29856,6 +31638,7 @@ components:
       - service
       - cluster
       - stack
+      - environment
       - volume
       - repository
       - backups
@@ -29872,6 +31655,36 @@ components:
       - storage
       - none
       type: string
+    SuggestedProject:
+      type: object
+      description: Services without a project that their bindings join. Create it
+        with this name, cluster and namespace.
+      properties:
+        name:
+          type: string
+        cluster:
+          $ref: '#/components/schemas/ClusterName'
+        namespace:
+          type: string
+        services:
+          type: array
+          items:
+            type: string
+      required:
+      - cluster
+      - name
+      - namespace
+      - services
+    SuggestedProjects:
+      type: object
+      description: The projects that an organization could have.
+      properties:
+        results:
+          type: array
+          items:
+            $ref: '#/components/schemas/SuggestedProject'
+      required:
+      - results
     Suggestion:
       type: object
       description: A well-known repository.
@@ -31050,6 +32863,9 @@ components:
         is_recorded:
           type: boolean
           description: Another portal can recover its backups.
+        is_simulated:
+          type: boolean
+          description: They go to the sample's simulated storage.
         can_download:
           type: boolean
           description: Its data has a portable format.

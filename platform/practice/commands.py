@@ -8,7 +8,7 @@ from typing import Any
 
 from aiohttp import web
 
-from practice import consoles, simulated
+from practice import consoles, model_registry, simulated
 from practice.cluster import SimulatedCluster
 
 PROTOCOLS = ("v5.channel.k8s.io", "v4.channel.k8s.io")
@@ -23,6 +23,8 @@ async def serve(raw: web.Request, cluster: SimulatedCluster, command: tuple[str,
         cluster.connections.add(raw.transport)
     try:
         done = simulated.simulate(command)
+        if printed := model_registry.answer(command):
+            done = simulated.SimulatedResult(output=[(simulated.STDOUT, printed)])
         if cluster.settings.fail == "command":
             done = simulated.SimulatedResult(
                 1, 0, [(simulated.STDERR, "The practice cluster is set to fail commands.\n")]

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import re
 import time
-from collections.abc import Iterator, Mapping
+from collections.abc import Mapping
 from dataclasses import dataclass
 from typing import Any
 
@@ -21,7 +21,10 @@ NAMESPACE, SERVICE = "monitoring", "http:prometheus:9090"
 MOST_POINTS = 11_000  # as Prometheus
 _PATH = re.compile(r"api/v1/namespaces/([^/]+)/services/([^/]+)/proxy/(.*)")
 _MATCHER = re.compile(r'\b(namespace|pod|container|persistentvolumeclaim)\s*(=~?)\s*"([^"]*)"')
-_AGGREGATED = re.compile(r"^\s*(100 \* )?(sum|max|min|avg|count|histogram_quantile)\b")
+_AGGREGATED = re.compile(r"^\s*(100 \* |topk\(\d+, )?(sum|max|min|avg|count|histogram_quantile)\b")
+_SUMMED = re.compile(r"^\s*(topk\(\d+, )?sum\b")
+_VERSION = re.compile(r"-version-(.+)-[a-z0-9]+-[a-z0-9]+$")
+_LABELS = {"code": "2xx", "status": "200", "status_code": "500", "datname": "app", "request": "Produce"}
 _BY = re.compile(r"\bby\s*\(([^)]*)\)")
 
 
@@ -34,6 +37,8 @@ class _Subject:
     since: float
     amounts: Mapping[str, Any]
     namespace: str
+    restarts: int = 0
+    restarted: float = 0  # when the last one was
 
 
 def answer(cluster: SimulatedCluster, path: str, query: Mapping[str, str]) -> ApiAnswer | None:
@@ -72,47 +77,62 @@ def _bad_data(message: str) -> ApiAnswer:
 
 
 def _matrix(cluster: SimulatedCluster, expression: str, start: float, end: float, step: float) -> list[Obj]:
+    """Return a series for each group of subjects: the sum of their values, or else the highest."""
+    grid = [start + number * step for number in range(int((min(end, time.time()) - start) // step) + 1)]
+    combine = sum if _SUMMED.match(expression) and "histogram_quantile" not in expression else max
     result = []
-    for labels, since, shape in _results(expression, _subjects(cluster, expression)):
-        first = start + max(0, -(-(since - start) // step)) * step
-        seed = f"{cluster.id} {sorted(labels.items())} {expression[:200]}"
-        points = [[at, f"{value:.6g}"] for at, value in series.values(shape, seed, first, min(end, time.time()), step)]
+    for labels, group in _groups(expression, _subjects(cluster, expression)).items():
+        shapes, points = [(one, _shape(cluster, expression, one)) for one in group], []
+        for at in grid:
+            values = [
+                shape.at(series.load(cluster.id, one.namespace, one.name, at))
+                + (one.restarts if "container_start_time" in expression and at - step < one.restarted <= at else 0)
+                for one, shape in shapes
+                if one.since <= at
+            ]
+            if values:
+                points.append([at, f"{combine(values):.6g}"])
         if points:
-            result.append({"metric": labels, "values": points})
+            result.append({"metric": dict(labels), "values": points})
     return result
 
 
-def _results(expression: str, subjects: list[_Subject]) -> Iterator[tuple[dict[str, str], float, Shape]]:
-    """Yield (labels, start, shape) of each series: one per subject, or a single one when they are aggregated."""
-    if not subjects:
-        return
+def _groups(expression: str, subjects: list[_Subject]) -> dict[tuple[tuple[str, str], ...], list[_Subject]]:
+    """Return the subjects of each series, by its labels."""
     found = _BY.search(expression)
-    by = [name.strip() for name in found[1].split(",")] if found else []
-    if _AGGREGATED.match(expression) and subjects[0].label not in by:
-        labels = {name: f"{name}-1" for name in by if name}
-        yield labels, min(one.since for one in subjects), _shape(expression, subjects[0])
-        return
+    by = [name for name in map(str.strip, found[1].split(",")) if name not in ("", "le")] if found else []
+    groups: dict[tuple[tuple[str, str], ...], list[_Subject]] = {}
     for one in subjects:
-        yield (
-            {one.label: one.name} | ({"namespace": one.namespace} if "namespace" in by else {}),
-            one.since,
-            _shape(expression, one),
-        )
+        version = _VERSION.search(one.name)
+        known = _LABELS | {one.label: one.name, "namespace": one.namespace, "version": version[1] if version else "1"}
+        names = by if _AGGREGATED.match(expression) else dict.fromkeys([one.label, *by])
+        groups.setdefault(tuple((name, known.get(name, "sample")) for name in names), []).append(one)
+    return groups
 
 
-def _shape(expression: str, subject: _Subject) -> Shape:
-    """Return the shape of a series, bounded by the subject's resource requests."""
+def _shape(cluster: SimulatedCluster, expression: str, subject: _Subject) -> Shape:
+    """Return the shape of a series. What the cluster knows, such as requests and the number of pods, bounds it."""
     requested = {name: float(value) for name, value in subject.amounts.items()}
-    if "cpu_usage_seconds" in expression:
-        cores = requested.get("cpu") or 0.05
-        return Shape(cores * 0.05, cores * 0.6)
-    if "memory_working_set" in expression:
-        size = requested.get("memory") or 64 * 1024.0 * 1024
-        return Shape(size * 0.45, size * 0.7)
-    if "kubelet_volume_stats" in expression:
-        size = requested.get("storage") or 1024.0**3
-        return Shape(size * 0.2, size * 0.24) if re.search("available|used", expression) else Shape(size, size)
-    return series.shape_of(expression)
+    cores, memory = requested.get("cpu") or 0.05, requested.get("memory") or 64 * 1024.0 * 1024
+    size = requested.get("storage") or 1024.0**3
+    shapes = {
+        "cpu_usage_seconds|process_cpu_seconds": series.CPU.times(cores),
+        "memory_working_set|resident_memory": series.MEMORY.times(memory),
+        "(heap|memory)_used": series.MEMORY.times(0.6 * memory),
+        "_max_bytes": series.ONE.times(0.75 * memory),
+        "kubelet_volume_stats_(available|used)": series.DISK.times(size),
+        "kubelet_volume_stats": series.ONE.times(size),
+        'is_replica|role="master"': series.ONE if subject.name.endswith("-0") else series.NONE,
+    }
+    if "active_servers" in expression:  # those behind a router
+        served = _pods(cluster, subject.namespace, subject.name.rpartition("-router-")[0] + "-[a-z0-9]+-[a-z0-9]+")
+        return series.ONE.times(served)
+    known = next((shape for pattern, shape in shapes.items() if re.search(pattern, expression)), None)
+    return known or series.shape_of(expression)
+
+
+def _pods(cluster: SimulatedCluster, namespace: str, pattern: str) -> int:
+    return len(_subjects(cluster, f'namespace="{namespace}", pod=~"{pattern}"'))
 
 
 def _subjects(cluster: SimulatedCluster, expression: str) -> list[_Subject]:
@@ -138,7 +158,10 @@ def _pod(pod: Obj, container: str) -> _Subject:
     containers = pod["spec"]["containers"] + pod["spec"].get("initContainers", [])
     named = [one for one in containers if one["name"] == container]
     amounts = pod_resources.requests({"containers": named} if named else pod["spec"])
-    return _Subject("pod", pod["metadata"]["name"], since, amounts, pod["metadata"]["namespace"])
+    rows = [row for row in (pod.get("status") or {}).get("containerStatuses") or [] if row.get("restartCount")]
+    ends = [(row.get("lastState") or {}).get("terminated", {}).get("finishedAt") for row in rows]
+    restarts = sum(row["restartCount"] for row in rows), max(map(seconds, filter(None, ends)), default=0)
+    return _Subject("pod", pod["metadata"]["name"], since, amounts, pod["metadata"]["namespace"], *restarts)
 
 
 def _claim(claim: Obj) -> _Subject:

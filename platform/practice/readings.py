@@ -2,17 +2,17 @@
 
 from __future__ import annotations
 
+import time
 from collections.abc import Mapping
 from decimal import Decimal
 
 from anywhere.lib import pod_resources
+from practice import series
 from practice.clock import quantity, stamp
 from practice.cluster import SimulatedCluster
 from practice.kinds import Obj
 from practice.selectors import label_test
 from practice.status import ApiError, bad_request
-
-_SHARE = Decimal("0.35")
 
 
 def command_of(pod: Obj, query: Mapping[str, str], headers: Mapping[str, str]) -> tuple[str, ...]:
@@ -33,10 +33,11 @@ def command_of(pod: Obj, query: Mapping[str, str], headers: Mapping[str, str]) -
     return words
 
 
-def _usage(requests: Mapping[str, Decimal]) -> dict[str, str]:
-    cpu = requests.get("cpu", Decimal("0.01")) * _SHARE * 1000
-    memory = requests.get("memory", quantity("32Mi")) * _SHARE / 1024
-    return {"cpu": f"{max(int(cpu), 1)}m", "memory": f"{int(memory)}Ki"}
+def _usage(requests: Mapping[str, Decimal], load: float = 0.5) -> dict[str, str]:
+    """Return the use under a load, as the simulated Prometheus has it."""
+    cpu = float(requests.get("cpu", Decimal("0.01"))) * series.CPU.at(load) * 1000
+    memory = float(requests.get("memory", quantity("32Mi"))) * series.MEMORY.at(load) / 1024
+    return {"cpu": f"{max(round(cpu), 1)}m", "memory": f"{int(memory)}Ki"}
 
 
 def metrics(cluster: SimulatedCluster, plural: str, namespace: str | None, name: str, labels: str) -> Obj | None:
@@ -55,10 +56,11 @@ def metrics(cluster: SimulatedCluster, plural: str, namespace: str | None, name:
             if (pod.get("status") or {}).get("phase") != "Running":
                 continue
             meta["namespace"] = entry.namespace
+            load = series.load(cluster.id, entry.namespace, entry.name, time.time())
             row |= {
                 "kind": "PodMetrics",
                 "containers": [
-                    {"name": c["name"], "usage": _usage(pod_resources.requests({"containers": [c]}))}
+                    {"name": c["name"], "usage": _usage(pod_resources.requests({"containers": [c]}), load)}
                     for c in pod["spec"]["containers"]
                 ],
             }

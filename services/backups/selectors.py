@@ -9,8 +9,9 @@ from datetime import datetime, timedelta
 from typing import Any
 from uuid import UUID
 
-from django.db.models import Max, QuerySet
+from django.db.models import Max, Q, QuerySet
 
+from anywhere.clusters.models import Cluster
 from anywhere.kubernetes.objects import text_at
 from anywhere.operations.models import Operation, State
 from catalog.models import Version
@@ -72,11 +73,21 @@ class VolumeBackups:
     windows: list[RestoreWindow]
     is_recorded: bool
     can_download: bool
+    is_simulated: bool
+
+
+def find_storage(service: Service) -> Storage | None:
+    """Return the storage of the service's organization. The sample's cluster has a simulated, unsaved one."""
+    if not service.cluster.is_sample:
+        return Storage.objects.filter(organization=service.organization_id).first()
+    storage = Storage(endpoint="https://simulated.invalid", bucket="simulated", created_at=service.cluster.created_at)
+    storage.keys = dict.fromkeys((*logins.KEYS, "recovery_key"), service.cluster_id.hex)
+    return storage
 
 
 def storage_of(service: Service) -> Storage:
-    """Return the storage of the service's organization; raise NoStorage."""
-    storage = Storage.objects.filter(organization=service.organization_id).first()
+    """Return the storage of the service's backups; raise NoStorage."""
+    storage = find_storage(service)
     if storage is None:
         raise errors.no_storage()
     return storage
@@ -268,8 +279,9 @@ def statuses(services: Sequence[Service], now: datetime) -> dict[UUID, BackupSta
     last = dict(backups.values_list("repository__service").annotate(Max("taken_at")))
     enabled = BackupSchedule.objects.filter(service__in=services, enabled=True, service__state=ServiceState.PRESENT)
     scheduled = {schedule.service_id: (schedule, mounted) for schedule, mounted in with_repositories(enabled)}
-    storages = Storage.objects.filter(organization__in={service.organization_id for service in services})
-    with_storage = set(storages.values_list("organization", flat=True))
+    has_storage = Q(is_sample=True) | Q(organization__in=Storage.objects.values("organization"))
+    clusters = Cluster.objects.filter(has_storage, pk__in={service.cluster_id for service in services})
+    with_storage = set(clusters.values_list("pk", flat=True))
 
     def status_of(service: Service) -> BackupStatus:
         entry, last_at = declared(service), last.get(service.pk)
@@ -279,7 +291,7 @@ def statuses(services: Sequence[Service], now: datetime) -> dict[UUID, BackupSta
             return BackupStatus("on", problem(schedule, repositories, now), schedule.cron, last_at, note, is_continuous)
         if reason := why_unsupported(service):
             return BackupStatus("unsupported", reason, "", last_at, "", is_continuous)
-        state = "off" if service.organization_id in with_storage else "no_storage"
+        state = "off" if service.cluster_id in with_storage else "no_storage"
         return BackupStatus(state, "", "", last_at, note, is_continuous)
 
     return {service.pk: status_of(service) for service in services}
@@ -313,4 +325,5 @@ def volume_backups(service: Service, now: datetime) -> VolumeBackups:
         service.state == ServiceState.PRESENT
         and not service.cluster.is_practice
         and declared_download(service) is not None,
+        service.cluster.is_sample,
     )

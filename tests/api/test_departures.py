@@ -219,6 +219,7 @@ COLUMNS: dict[str, Any] = {
     "services.PortForward.user": forwarded_port,
     "services.Service.requested_by": RECORD,
     "services.Stack.requested_by": RECORD,
+    "previews.PreviewSettings.requested_by": "previews stop unless the person may still change every environment",
     "services.Revision.requested_by": RECORD,
     "signon.IdentityProvider.break_glass": "the last such administrator cannot be disabled",
     "signon.LinkedIdentity.user": OWN,

@@ -6,6 +6,7 @@ import time
 from pathlib import Path
 from urllib.parse import urlencode
 
+import pytest
 import yaml
 
 from tests.support.waiting import PATIENCE, wait_for
@@ -51,6 +52,28 @@ def test_every_panel_of_the_bundled_packages_returns_data(practice: Session) -> 
                 expression = query["expression"].replace("$namespace", "default").replace("$release", "web")
                 answered += bool(ask(practice, expression, start=end - 5, end=end, step=1))
     assert answered > 30
+
+
+def test_the_panels_agree_with_each_other_and_with_the_cluster(practice: Session) -> None:
+    started(practice)
+
+    def now(chart: str, title: str, query: int = 0) -> float:
+        panels = yaml.safe_load((ROOT / f"helm-charts/{chart}/monitoring/dashboard.yaml").read_text())["panels"]
+        expression = next(one for one in panels if one["title"] == title)["queries"][query]["expression"]
+        expression = expression.replace("$namespace", "default").replace("$release-version", "$release")
+        found = ask(practice, expression.replace("$release", "web"), start=moment, end=moment, step=1)
+        return sum(float(one["values"][0][1]) for one in found)
+
+    moment = int(time.time()) + 1
+    wait_for(lambda: time.time() > moment)
+    assert (now("postgresql", "Primaries"), now("valkey", "Primary")) == (1, 1)
+    assert (now("model-server", "Available replicas"), now("model-server", "Failures per replica")) == (2, 0)
+    assert now("postgresql", "Rollbacks") < now("postgresql", "Commits") / 100
+    assert now("model-server", "Request latency") < now("model-server", "Request latency", 1)
+    assert now("valkey", "Data memory") / 2 < now("valkey", "Data memory", 1)
+    assert now("model-server", "CPU per replica") == pytest.approx(
+        sum(float(one["values"][0][1]) for one in ask(practice, CPU % "web-.*", start=moment, end=moment, step=1))
+    )
 
 
 def test_a_slow_regex_does_not_block_the_cluster(practice: Session) -> None:

@@ -621,7 +621,7 @@ export interface paths {
          * @description Return a page of packages that match the search words and filters.
          *
          *     Grouped results are ordered by relevance unless `sort` is given. Without search words, your organizations'
-         *     packages and curated ones come first, then the rest by number of installs, and deprecated ones last.
+         *     packages and curated ones come first, by their `rank`; then the rest by installs, and deprecated ones last.
          */
         get: operations["packages_list"];
         put?: never;
@@ -1121,6 +1121,128 @@ export interface paths {
          *     Its result has the `report`, also when it has failed.
          */
         post: operations["clusters_verify"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/environments/{id}/": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** @description Return the environment with its services and their bindings. */
+        get: operations["environments_get"];
+        /** @description Let the environment name another cluster, after its services have moved there. This moves none. */
+        put: operations["environments_set_cluster"];
+        post?: never;
+        /** @description Delete the environment. Its services keep running. */
+        delete: operations["environments_forget"];
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/environments/{id}/copy/": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** @description Copy the environment with smaller plans, new passwords and its own URLs, and return the plan. */
+        post: operations["environments_copy"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/environments/{id}/previews/": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** @description Return the settings and the pull requests. */
+        get: operations["previews_get"];
+        /** @description Turn previews on or off. They are then made in the caller's name. */
+        put: operations["previews_set"];
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/environments/{id}/previews/secret/": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** @description Return the secret, and write an audit entry. */
+        post: operations["previews_webhook_secret"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/environments/{id}/previews/webhook/": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** @description Record a pull request of GitHub, GitLab or Gitea, with the header X-Hub-Signature-256 or X-Gitlab-Token. */
+        post: operations["previews_webhook"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/environments/{id}/promote/": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** @description Deploy the very images that run here to the apps of the same names in another environment. */
+        post: operations["environments_promote"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/environments/{id}/remove/": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** @description Return the operation that uninstalls the services in its namespace, and deletes their data and itself. */
+        post: operations["environments_remove"];
         delete?: never;
         options?: never;
         head?: never;
@@ -1888,7 +2010,7 @@ export interface paths {
         delete: operations["members_remove"];
         options?: never;
         head?: never;
-        /** @description Change the person's direct role; a team or a sign-on provider may still give a higher one. */
+        /** @description Change the person's direct role or their limit; a team or a sign-on provider may still give a higher role. */
         patch: operations["members_change_role"];
         trace?: never;
     };
@@ -1995,6 +2117,41 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/organizations/{org}/projects/": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** @description Return a page of projects by name, with their environments. */
+        get: operations["projects_list"];
+        put?: never;
+        /** @description Create a project with its first environment. */
+        post: operations["projects_create"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/organizations/{org}/projects/suggestions/": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** @description Return up to 20 groups of services that are bound to each other and are in no environment. */
+        get: operations["projects_suggestions"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/organizations/{org}/repositories/": {
         parameters: {
             query?: never;
@@ -2008,6 +2165,25 @@ export interface paths {
         /** @description Add a repository and return its first refresh operation, whose result reports what was added or refused. */
         post: operations["repositories_add"];
         delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/organizations/{org}/sample/": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** @description Return what exists of the sample. */
+        get: operations["sample_get"];
+        put?: never;
+        /** @description Return the operation that makes the sample, or what is missing of it. There is never a second one. */
+        post: operations["sample_furnish"];
+        /** @description Return the operation that removes the project and its practice cluster, with all that runs there. */
+        delete: operations["sample_remove"];
         options?: never;
         head?: never;
         patch?: never;
@@ -2357,6 +2533,58 @@ export interface paths {
         put?: never;
         /** @description Let it act again: after three failures, or while it leaves a person's choice alone. */
         post: operations["policies_continue"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/previews/{id}/allow/": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** @description Let the request's newest commit run. Each further commit needs a permission of its own. */
+        post: operations["previews_allow"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/projects/{id}/": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** @description Return the project with its environments. */
+        get: operations["projects_get"];
+        put?: never;
+        post?: never;
+        /** @description Delete the project and its environments. Their services keep running. */
+        delete: operations["projects_delete"];
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/projects/{id}/environments/": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** @description Add an environment. */
+        post: operations["environments_create"];
         delete?: never;
         options?: never;
         head?: never;
@@ -2885,6 +3113,23 @@ export interface paths {
         put?: never;
         /** @description Exchange a trusted CI job's OIDC token for a token that can publish for this provider for 15 minutes. */
         post: operations["providers_run_token"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/providers/{slug}/trends/": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** @description Return the usage and the number of support requests in each of the last 12 weeks. */
+        get: operations["providers_trends"];
+        put?: never;
+        post?: never;
         delete?: never;
         options?: never;
         head?: never;
@@ -4991,6 +5236,23 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/status/trends/": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** @description Return the numbers of organizations, clusters, services and failures of 30 days; administrators only. */
+        get: operations["status_trends"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/support/{id}/": {
         parameters: {
             query?: never;
@@ -5296,6 +5558,16 @@ export interface components {
             id: string;
             name: string;
         };
+        /** @description The permission for one commit of a fork. */
+        AllowPreviewRequest: {
+            /** @description The commit that you have read, or its beginning. */
+            commit: string;
+            /**
+             * @description Give it the secrets and the data of other previews.
+             * @default false
+             */
+            trusted?: boolean;
+        };
         /** @description The total usage, requests and limits of the service's pods; null where unknown. */
         Amounts: {
             /** Format: double */
@@ -5304,6 +5576,16 @@ export interface components {
             requested: number | null;
             /** Format: double */
             limit: number | null;
+        };
+        /** @description The image of one app, before and after. */
+        AppPromotion: {
+            name: string;
+            before: string;
+            after: string;
+            /** @default  */
+            commit?: string;
+            /** @default  */
+            message?: string;
         };
         /** @description The files of a set, as docs/reference/set-files.md describes them. */
         ApplySetRequest: {
@@ -5367,6 +5649,8 @@ export interface components {
             operation?: components["schemas"]["AttentionOperation"];
             /** @description Unhealthy services that depend on it. */
             affected?: components["schemas"]["AttentionSubject"][];
+            /** @description That of its service, as PROJECT/ENVIRONMENT. */
+            environment?: string;
             /** @description Only an item that can be dismissed has one. */
             key?: string;
         };
@@ -5379,6 +5663,8 @@ export interface components {
         AttentionList: {
             results: components["schemas"]["Attention"][];
             has_dismissed: boolean;
+            /** @description Null once all are done, or after 30 days. */
+            first_steps?: components["schemas"]["FirstSteps"] | null;
         };
         /** @description The operation that failed. */
         AttentionOperation: {
@@ -5626,6 +5912,8 @@ export interface components {
             rows: components["schemas"]["BuildPlanRow"][];
             notes: string[];
             variables: components["schemas"]["BuildPlanVariable"][];
+            /** @description The paths of the bindings that the source needs, bound or not. */
+            needs: string[];
             /** @description Why the build would fail, and what to change. */
             problem: string;
         };
@@ -5633,10 +5921,17 @@ export interface components {
         BuildPlanRequest: {
             /** @default webapp */
             package?: string;
-            /** @description As for an install, with `source`. */
+            /** @description As for an install, with `source`; with `service`, a merge patch of its values. */
             values: {
                 [key: string]: unknown;
             } | string;
+            /** @description Of the new service. It is refused as by an install. */
+            name?: string;
+            /**
+             * Format: uuid
+             * @description An existing service, in place of `package`.
+             */
+            service?: string;
         };
         /** @description One choice of a build plan. */
         BuildPlanRow: {
@@ -6191,6 +6486,43 @@ export interface components {
             readonly created_by: string | null;
             readonly differences: components["schemas"]["FieldChange"][];
         };
+        /** @description A new environment of the same project, with a copy of each service. */
+        CopyEnvironmentRequest: {
+            /**
+             * @description Its id or name; by default the source's.
+             * @default
+             */
+            cluster?: string;
+            /**
+             * @description Each service that has backups starts from the latest.
+             * @default false
+             */
+            data?: boolean;
+            /** @description By service, a shell command that runs in its pod before others start. If it fails, the data goes. */
+            scrub?: {
+                [key: string]: string;
+            };
+            /** @description Services that are not copied. The copies use their originals. */
+            share?: string[];
+            /**
+             * @description Copy the secrets that people gave, such as API keys.
+             * @default true
+             */
+            secrets?: boolean;
+            /**
+             * @description Otherwise services get their smallest plan.
+             * @default false
+             */
+            keep_plans?: boolean;
+            name: string;
+            /**
+             * @description By default PROJECT-NAME.
+             * @default
+             */
+            namespace?: string;
+            /** @default false */
+            dry_run?: boolean;
+        };
         /** @description A version as people see it, with its corrections. */
         Corrections: {
             version: string;
@@ -6397,7 +6729,7 @@ export interface components {
         /** @enum {string} */
         DeploymentStateEnum: "queued" | "building" | "deploying" | "live" | "superseded" | "failed" | "cancelled";
         /** @enum {string} */
-        DeploymentTriggerEnum: "install" | "change" | "manual" | "webhook" | "poll";
+        DeploymentTriggerEnum: "install" | "change" | "manual" | "webhook" | "poll" | "promotion";
         /** @description Changes to a version's state or release notes. Omitted fields are unchanged. */
         DescribeVersionRequest: {
             state?: components["schemas"]["VersionStateEnum"];
@@ -6560,6 +6892,93 @@ export interface components {
             /** @description External URL for a browser; empty if there is no web page. */
             url: string;
         };
+        /** @description A named place of a project, with the worst health of the services in it. */
+        Environment: {
+            /** Format: uuid */
+            id: string;
+            name: string;
+            project: components["schemas"]["ProjectRef"];
+            cluster: components["schemas"]["ClusterName"];
+            namespace: string;
+            is_copy: boolean;
+            /**
+             * Format: date-time
+             * @description Set for a preview.
+             */
+            expires_at: string | null;
+            /** @description The last one on all its services. */
+            operation: components["schemas"]["OperationLine"] | null;
+            verdict: components["schemas"]["VerdictEnum"];
+            service_count: number;
+        };
+        /** @description The cluster of an environment. */
+        EnvironmentClusterRequest: {
+            /** @description Its id or name. */
+            cluster: string;
+        };
+        /** @description The plan of a copy. The subject of its operation is the new environment; a dry run has none. */
+        EnvironmentCopy: {
+            namespace: string;
+            services: components["schemas"]["ServiceCopy"][];
+            operation: components["schemas"]["Operation"] | null;
+        };
+        /** @description An environment with its services. */
+        EnvironmentDetail: {
+            /** Format: uuid */
+            id: string;
+            name: string;
+            project: components["schemas"]["ProjectRef"];
+            cluster: components["schemas"]["ClusterName"];
+            namespace: string;
+            is_copy: boolean;
+            /**
+             * Format: date-time
+             * @description Set for a preview.
+             */
+            expires_at: string | null;
+            /** @description The last one on all its services. */
+            operation: components["schemas"]["OperationLine"] | null;
+            verdict: components["schemas"]["VerdictEnum"];
+            service_count: number;
+            services: components["schemas"]["EnvironmentService"][];
+        };
+        /** @description The plan of a promotion. It has no operation in a dry run, or if the target runs these images. */
+        EnvironmentPromotion: {
+            to: string;
+            apps: components["schemas"]["AppPromotion"][];
+            operation: components["schemas"]["Operation"] | null;
+        };
+        /** @description A new environment. The services that its place has already belong to it. */
+        EnvironmentRequest: {
+            /** @description Its id or name. */
+            cluster: string;
+            name: string;
+            /**
+             * @description By default PROJECT-NAME; for production, PROJECT.
+             * @default
+             */
+            namespace?: string;
+        };
+        /** @description A service in the graph of an environment. */
+        EnvironmentService: {
+            /** Format: uuid */
+            id: string;
+            name: string;
+            namespace: string;
+            readonly package: components["schemas"]["PackageRef"];
+            stack: components["schemas"]["StackRef"] | null;
+            verdict: components["schemas"]["VerdictEnum"];
+            reason: string;
+            operation: components["schemas"]["OperationSummary"] | null;
+            bound_to: string[];
+            /** @description Empty without a domain. */
+            url: string;
+            commit: string;
+            /** @description It runs your own code, so it can be promoted. */
+            is_app: boolean;
+            /** @description It is in another namespace, and one of the others is bound to it. */
+            is_outside: boolean;
+        };
         /** @enum {string} */
         EventEnum: "opened" | "worse" | "reminder" | "unsteady" | "resolved";
         /** @description A file for a tool, without any secret. */
@@ -6688,6 +7107,14 @@ export interface components {
         };
         /** @enum {string} */
         FindingLevelEnum: "error" | "warning" | "note";
+        /** @description What a new organization has set up. Previews and the sample project do not count. */
+        FirstSteps: {
+            has_cluster: boolean;
+            has_database: boolean;
+            has_backups: boolean;
+            has_app: boolean;
+            has_channel: boolean;
+        };
         /** @description The channel to follow; empty for none. */
         FollowChannelRequest: {
             channel: string;
@@ -6993,6 +7420,8 @@ export interface components {
             /** Format: email */
             email: string;
             role: components["schemas"]["RoleEnum"];
+            /** @description Null for the whole organization. */
+            readonly limit: components["schemas"]["MemberLimit"] | null;
             /** Format: email */
             readonly invited_by: string | null;
             /** Format: date-time */
@@ -7434,6 +7863,8 @@ export interface components {
             /** @description Return the member's name; empty until an invited person accepts. */
             readonly name: string;
             role: components["schemas"]["RoleEnum"];
+            /** @description Null for the whole organization. */
+            readonly limit: components["schemas"]["MemberLimit"] | null;
             readonly state: components["schemas"]["MemberStateEnum"];
             /** Format: date-time */
             readonly joined_at: string | null;
@@ -7449,6 +7880,14 @@ export interface components {
              */
             is_suspended?: boolean;
             readonly sources: components["schemas"]["RoleSource"][];
+        };
+        /** @description The place to which a person is limited. */
+        MemberLimit: {
+            /** @description Return `project/environment`; null if no environment has this place any more. The limit still holds. */
+            readonly environment: string | null;
+            /** Format: uuid */
+            cluster_id: string;
+            namespace: string;
         };
         /** @description A page of MemberOut. */
         MemberPage: {
@@ -7469,6 +7908,8 @@ export interface components {
             /** Format: email */
             email: string;
             role: components["schemas"]["RoleEnum"];
+            /** @description Limit the person to this environment, as `project/environment`; null for the whole organization. */
+            environment?: string | null;
             name?: string;
             password?: string;
         };
@@ -8105,6 +8546,8 @@ export interface components {
             needs_attention: components["schemas"]["Attention"][];
             counts: components["schemas"]["HealthCounts"];
             open_alerts: components["schemas"]["OpenAlerts"];
+            /** @description The approvals and sign-offs that wait for a person. */
+            waiting?: components["schemas"]["Attention"][];
             recent: components["schemas"]["Operation"][];
         };
         /** @description An organization of the person, with their role. */
@@ -8112,6 +8555,8 @@ export interface components {
             slug: string;
             name: string;
             role: components["schemas"]["RoleEnum"];
+            /** @description Null for the whole organization. */
+            readonly limit: components["schemas"]["MemberLimit"] | null;
             /** @description What the organization requires and this session or token lacks, if anything: second_factor, sso. */
             needs?: string[];
         };
@@ -8145,6 +8590,8 @@ export interface components {
             /** @description Return the version or package to use in its place. */
             readonly successor: string;
             readonly publishers: number | null;
+            /** @description Return the type of the binding that its services publish, or "" if they publish none. */
+            readonly binding_type: string;
             readonly state: components["schemas"]["VersionStateEnum"];
             /** @description Return why the version was deprecated or withdrawn. */
             readonly reason: string;
@@ -8187,6 +8634,8 @@ export interface components {
             /** @description Return the version or package to use in place of a deprecated one. */
             readonly successor: string;
             readonly publishers: number | null;
+            /** @description Return the type of the binding that its services publish, or "" if they publish none. */
+            readonly binding_type: string;
         };
         /** @description A page of PackageCardOut. */
         PackageCardPage: {
@@ -8513,6 +8962,16 @@ export interface components {
             /** @description The largest ones. */
             tables: components["schemas"]["Table"][];
         };
+        /** @description The size of the portal at one moment. */
+        PortalDay: {
+            /** Format: date-time */
+            at: string;
+            organizations: number;
+            clusters: number;
+            services: number;
+            /** @description In the 24 hours before. */
+            failed_operations: number;
+        };
         /** @description Something that needs an administrator. */
         PortalFinding: {
             about: components["schemas"]["AboutEnum"];
@@ -8610,6 +9069,12 @@ export interface components {
             notices: components["schemas"]["Notices"];
             disk: components["schemas"]["Disk"];
         };
+        /** @description All organizations together. */
+        PortalTrends: {
+            /** @description Oldest first; the last one is now. */
+            days: components["schemas"]["PortalDay"][];
+            health: components["schemas"]["VerdictCounts"];
+        };
         /** @description A practice cluster to create. */
         PracticeRequest: {
             name?: string;
@@ -8639,6 +9104,103 @@ export interface components {
             } | string;
             without?: string[];
             clusters?: string[];
+        };
+        /** @description An open pull request, or a closed one whose preview is being removed. */
+        Preview: {
+            /** Format: uuid */
+            id: string;
+            repository: string;
+            number: number;
+            title: string;
+            request_url: string;
+            commit: string;
+            is_fork: boolean;
+            has_secrets: boolean;
+            readonly state: components["schemas"]["PreviewStateEnum"];
+            /** @description Why it waits. */
+            problem: string;
+            /** @description Why the commit does not show its state. */
+            report_problem: string;
+            /** @default  */
+            environment?: string;
+            /** @description Return the URL of its app; empty without a domain. */
+            readonly app_url: string;
+            /** Format: date-time */
+            expires_at: string;
+        };
+        /** @description What each preview gets, as in a copy. */
+        PreviewOptions: {
+            /** @description Its id; empty for the source's. */
+            cluster: string;
+            data: boolean;
+            scrub: {
+                [key: string]: string;
+            };
+            share: string[];
+            secrets: boolean;
+            keep_plans: boolean;
+        };
+        /** @description The preview that an event concerns; null for another event or repository. */
+        PreviewReceipt: {
+            /** Format: uuid */
+            preview: string | null;
+        };
+        /** @description All settings of an environment's previews. What is left out gets its default, except the token. */
+        PreviewSettingsRequest: {
+            /**
+             * @description Its id or name; by default the source's.
+             * @default
+             */
+            cluster?: string;
+            /**
+             * @description Each service that has backups starts from the latest.
+             * @default false
+             */
+            data?: boolean;
+            /** @description By service, a shell command that runs in its pod before others start. If it fails, the data goes. */
+            scrub?: {
+                [key: string]: string;
+            };
+            /** @description Services that are not copied. The copies use their originals. */
+            share?: string[];
+            /**
+             * @description Copy the secrets that people gave, such as API keys.
+             * @default true
+             */
+            secrets?: boolean;
+            /**
+             * @description Otherwise services get their smallest plan.
+             * @default false
+             */
+            keep_plans?: boolean;
+            /** @description Turning previews off removes those that exist. */
+            enabled: boolean;
+            /**
+             * @description Further pull requests wait.
+             * @default 5
+             */
+            limit?: number;
+            /**
+             * @description A preview is removed so long after its last commit.
+             * @default 72
+             */
+            hours?: number;
+            /** @description May set commit statuses on the git host. Without one, the app's access token is tried. */
+            token?: string;
+        };
+        /** @enum {string} */
+        PreviewStateEnum: "needs_permission" | "waiting" | "deploying" | "ready" | "failed" | "removing" | "removed";
+        /** @description The settings of an environment's previews, and its pull requests. */
+        Previews: {
+            enabled: boolean;
+            limit: number;
+            hours: number;
+            readonly options: components["schemas"]["PreviewOptions"];
+            /** @description Return whether a token for commit statuses is stored. */
+            readonly has_token: boolean;
+            /** @description Return where the git host sends the events of pull requests. */
+            readonly webhook_url: string;
+            readonly results: components["schemas"]["Preview"][];
         };
         /** @description The price of a plan from a given time on. */
         Price: {
@@ -8703,6 +9265,53 @@ export interface components {
             results: components["schemas"]["Procedure"][];
             switched_off: components["schemas"]["SwitchedOff"][];
         };
+        /** @description A project. The first of its environments is the main one. */
+        Project: {
+            /** Format: uuid */
+            id: string;
+            name: string;
+            is_sample: boolean;
+            environments: components["schemas"]["Environment"][];
+            app: components["schemas"]["ProjectApp"] | null;
+        };
+        /** @description The first app of a project's main environment. */
+        ProjectApp: {
+            /** Format: uuid */
+            id: string;
+            name: string;
+            /** @description Empty without a domain. */
+            url: string;
+            commit: string;
+            /** Format: date-time */
+            deployed_at: string | null;
+        };
+        /** @description A page of ProjectOut. */
+        ProjectPage: {
+            results: components["schemas"]["Project"][];
+            next: string | null;
+            previous: string | null;
+            /** @description The maximum number of rows per page. */
+            limit: number;
+        };
+        /** @description The project of an environment. */
+        ProjectRef: {
+            /** Format: uuid */
+            id: string;
+            name: string;
+        };
+        /** @description A new project, with the name and the place of its first environment. */
+        ProjectRequest: {
+            /** @description Its id or name. */
+            cluster: string;
+            name: string;
+            /**
+             * @description By default PROJECT-NAME; for production, PROJECT.
+             * @default
+             */
+            namespace?: string;
+            /** @default production */
+            environment?: string;
+        };
         /** @description A Prometheus, identified by its Service in the cluster. */
         Prometheus: {
             namespace: string;
@@ -8714,6 +9323,16 @@ export interface components {
             namespace: string;
             service: string;
             port: number;
+        };
+        /** @description The environment that gets the images. */
+        PromoteEnvironmentRequest: {
+            /**
+             * @description Its name; by default the project's main environment.
+             * @default
+             */
+            to?: string;
+            /** @default false */
+            dry_run?: boolean;
         };
         /** @description A version. */
         PromoteModelRequest: {
@@ -8829,6 +9448,26 @@ export interface components {
             organization: string;
             slug: string;
             name: string;
+        };
+        /** @description All packages of a provider together. */
+        ProviderTrends: {
+            /** @description Oldest first; the last one ends now. */
+            weeks: components["schemas"]["ProviderWeek"][];
+            open_support_requests: number;
+            /** @description Open ones in which the customer wrote last. */
+            unanswered_support_requests: number;
+        };
+        /** @description The seven days before a moment. */
+        ProviderWeek: {
+            /** Format: date-time */
+            at: string;
+            /**
+             * Format: double
+             * @description How long its packages were installed, without practice clusters.
+             */
+            hours: number;
+            /** @description New ones. */
+            support_requests: number;
         };
         /** @description Whether and how a service is reached from outside its cluster. */
         PublicAccess: {
@@ -9143,6 +9782,11 @@ export interface components {
             /** Format: date-time */
             made_at: string | null;
             note: string;
+        };
+        /** @description The confirmation that the data of all services is deleted. */
+        RemoveEnvironmentRequest: {
+            /** @description The name of the environment. */
+            confirm: string;
         };
         /** @description A cluster's new name, the URL template of its log store, or the domain of its apps; an empty text removes one. */
         RenameRequest: {
@@ -9515,9 +10159,11 @@ export interface components {
         RightSizingStateEnum: "ready" | "simulated" | "too_little_history" | "not_installed" | "unreachable" | "not_available";
         /** @enum {string} */
         RoleEnum: "viewer" | "operator" | "member" | "owner";
-        /** @description A new role. */
+        /** @description A new role, a new limit, or both. */
         RoleRequest: {
-            role: components["schemas"]["RoleEnum"];
+            role?: components["schemas"]["RoleEnum"];
+            /** @description Limit the person to this environment, as `project/environment`; null for the whole organization. */
+            environment?: string | null;
         };
         /** @description A reason for a role. */
         RoleSource: {
@@ -9645,6 +10291,20 @@ export interface components {
         };
         /** @enum {string} */
         RunTriggerEnum: "change" | "schedule" | "request";
+        /** @description What exists of an organization's sample. Without one, all fields are null. */
+        Sample: {
+            /** @description The name of its project. */
+            project: string | null;
+            /** Format: uuid */
+            cluster_id: string | null;
+            /** @description The one that is under way, or the last if it did not succeed. */
+            operation: components["schemas"]["Operation"] | null;
+            /**
+             * Format: uuid
+             * @description The service whose model waits for sign-off.
+             */
+            waiting_model_id: string | null;
+        };
         /** @description The component to scale and its number of replicas. */
         ScaleRequest: {
             component?: string;
@@ -9866,6 +10526,16 @@ export interface components {
         /** @description A new service account. */
         ServiceAccountRequest: {
             name: string;
+        };
+        /** @description What the copy of one service gets. */
+        ServiceCopy: {
+            name: string;
+            package: string;
+            source_plan: string;
+            plan: string;
+            has_data: boolean;
+            url: string;
+            notes: string[];
         };
         /** @description An event of a service. */
         ServiceEvent: {
@@ -10520,7 +11190,18 @@ export interface components {
             name: string;
         };
         /** @enum {string} */
-        SubjectTypeEnum: "service" | "cluster" | "stack" | "volume" | "repository" | "backups" | "copies" | "standby" | "import" | "access" | "share" | "move" | "runs" | "model" | "set" | "verify" | "storage" | "none";
+        SubjectTypeEnum: "service" | "cluster" | "stack" | "environment" | "volume" | "repository" | "backups" | "copies" | "standby" | "import" | "access" | "share" | "move" | "runs" | "model" | "set" | "verify" | "storage" | "none";
+        /** @description Services without a project that their bindings join. Create it with this name, cluster and namespace. */
+        SuggestedProject: {
+            name: string;
+            cluster: components["schemas"]["ClusterName"];
+            namespace: string;
+            services: string[];
+        };
+        /** @description The projects that an organization could have. */
+        SuggestedProjects: {
+            results: components["schemas"]["SuggestedProject"][];
+        };
         /** @description A well-known repository. */
         Suggestion: {
             name: string;
@@ -11011,6 +11692,8 @@ export interface components {
             windows?: components["schemas"]["RestoreWindow"][];
             /** @description Another portal can recover its backups. */
             is_recorded?: boolean;
+            /** @description They go to the sample's simulated storage. */
+            is_simulated?: boolean;
             /** @description Its data has a portable format. */
             can_download?: boolean;
         };
@@ -14156,6 +14839,380 @@ export interface operations {
             };
         };
     };
+    environments_get: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["EnvironmentDetail"];
+                };
+            };
+            /** @description A refusal, with a stable code. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    environments_set_cluster: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description The ETag of this resource or, for an action, of its parent resource. If the ETag has changed, the response is 412. */
+                "If-Match"?: string;
+            };
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["EnvironmentClusterRequest"];
+            };
+        };
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["EnvironmentDetail"];
+                };
+            };
+            /** @description A refusal, with a stable code. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    environments_forget: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description The ETag of this resource or, for an action, of its parent resource. If the ETag has changed, the response is 412. */
+                "If-Match"?: string;
+            };
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description No response body */
+            204: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+            /** @description A refusal, with a stable code. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    environments_copy: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description The same key with the same body replays the first response, for 24 hours. */
+                "Idempotency-Key"?: string;
+                /** @description The ETag of this resource or, for an action, of its parent resource. If the ETag has changed, the response is 412. */
+                "If-Match"?: string;
+            };
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["CopyEnvironmentRequest"];
+            };
+        };
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["EnvironmentCopy"];
+                };
+            };
+            202: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["EnvironmentCopy"];
+                };
+            };
+            /** @description A refusal, with a stable code. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    previews_get: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Previews"];
+                };
+            };
+            /** @description A refusal, with a stable code. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    previews_set: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description The ETag of this resource or, for an action, of its parent resource. If the ETag has changed, the response is 412. */
+                "If-Match"?: string;
+            };
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["PreviewSettingsRequest"];
+            };
+        };
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Previews"];
+                };
+            };
+            /** @description A refusal, with a stable code. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    previews_webhook_secret: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description The same key with the same body replays the first response, for 24 hours. */
+                "Idempotency-Key"?: string;
+                /** @description The ETag of this resource or, for an action, of its parent resource. If the ETag has changed, the response is 412. */
+                "If-Match"?: string;
+            };
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: {
+            content: {
+                "application/json": components["schemas"]["PushSecretRequest"];
+            };
+        };
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["PushSecret"];
+                };
+            };
+            /** @description A refusal, with a stable code. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    previews_webhook: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: {
+            content: {
+                "application/json": {
+                    [key: string]: unknown;
+                };
+            };
+        };
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["PreviewReceipt"];
+                };
+            };
+            /** @description A refusal, with a stable code. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    environments_promote: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description The same key with the same body replays the first response, for 24 hours. */
+                "Idempotency-Key"?: string;
+                /** @description The ETag of this resource or, for an action, of its parent resource. If the ETag has changed, the response is 412. */
+                "If-Match"?: string;
+            };
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: {
+            content: {
+                "application/json": components["schemas"]["PromoteEnvironmentRequest"];
+            };
+        };
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["EnvironmentPromotion"];
+                };
+            };
+            202: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["EnvironmentPromotion"];
+                };
+            };
+            /** @description A refusal, with a stable code. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    environments_remove: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description The same key with the same body replays the first response, for 24 hours. */
+                "Idempotency-Key"?: string;
+                /** @description The ETag of this resource or, for an action, of its parent resource. If the ETag has changed, the response is 412. */
+                "If-Match"?: string;
+            };
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["RemoveEnvironmentRequest"];
+            };
+        };
+        responses: {
+            202: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Operation"];
+                };
+            };
+            /** @description A refusal, with a stable code. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
     invitations_list: {
         parameters: {
             query?: {
@@ -16188,7 +17245,7 @@ export interface operations {
             };
             cookie?: never;
         };
-        requestBody: {
+        requestBody?: {
             content: {
                 "application/json": components["schemas"]["RoleRequest"];
             };
@@ -16334,7 +17391,7 @@ export interface operations {
                 cluster?: string;
                 /** @description `next` or `previous` of a page, or the cursor in it. */
                 cursor?: string;
-                kind?: "accept_share" | "adopt" | "apply_set" | "autoscale" | "back_up" | "build_model" | "cancel_import" | "change" | "change_copies" | "change_stack" | "check_import" | "delete_database" | "delete_scratch" | "delete_volume" | "drill" | "end_share" | "finish" | "finish_import" | "freeze_model" | "heal" | "import" | "install" | "install_stack" | "make_public" | "move" | "prepare_share" | "probe" | "procedure" | "promote_standby" | "publish" | "recover_backups" | "refresh" | "refresh_repository" | "register" | "remove" | "reopen_source" | "replace_credential" | "restart" | "resume" | "retry" | "rollback" | "rotate" | "scale" | "set_backup_storage" | "start_run" | "stop_run" | "suspend" | "test" | "undo_copies" | "uninstall" | "uninstall_stack" | "verify_cluster";
+                kind?: "accept_share" | "adopt" | "apply_set" | "autoscale" | "back_up" | "build_model" | "cancel_import" | "change" | "change_copies" | "change_stack" | "check_import" | "copy_environment" | "delete_database" | "delete_scratch" | "delete_volume" | "deploy_environment" | "drill" | "end_share" | "finish" | "finish_import" | "freeze_model" | "furnish_sample" | "heal" | "import" | "install" | "install_stack" | "make_public" | "move" | "prepare_share" | "probe" | "procedure" | "promote_standby" | "publish" | "recover_backups" | "refresh" | "refresh_repository" | "register" | "remove" | "remove_environment" | "remove_sample" | "reopen_source" | "replace_credential" | "restart" | "resume" | "retry" | "rollback" | "rotate" | "scale" | "set_backup_storage" | "start_run" | "stop_run" | "suspend" | "test" | "undo_copies" | "uninstall" | "uninstall_stack" | "verify_cluster";
                 /** @description Rows per page, 50 by default. More than 200 means 200; `limit` of the page is the value used. */
                 limit?: number;
                 /** @description An id or a name. */
@@ -16378,7 +17435,7 @@ export interface operations {
                 cluster?: string;
                 /** @description `next` or `previous` of a page, or the cursor in it. */
                 cursor?: string;
-                kind?: "accept_share" | "adopt" | "apply_set" | "autoscale" | "back_up" | "build_model" | "cancel_import" | "change" | "change_copies" | "change_stack" | "check_import" | "delete_database" | "delete_scratch" | "delete_volume" | "drill" | "end_share" | "finish" | "finish_import" | "freeze_model" | "heal" | "import" | "install" | "install_stack" | "make_public" | "move" | "prepare_share" | "probe" | "procedure" | "promote_standby" | "publish" | "recover_backups" | "refresh" | "refresh_repository" | "register" | "remove" | "reopen_source" | "replace_credential" | "restart" | "resume" | "retry" | "rollback" | "rotate" | "scale" | "set_backup_storage" | "start_run" | "stop_run" | "suspend" | "test" | "undo_copies" | "uninstall" | "uninstall_stack" | "verify_cluster";
+                kind?: "accept_share" | "adopt" | "apply_set" | "autoscale" | "back_up" | "build_model" | "cancel_import" | "change" | "change_copies" | "change_stack" | "check_import" | "copy_environment" | "delete_database" | "delete_scratch" | "delete_volume" | "deploy_environment" | "drill" | "end_share" | "finish" | "finish_import" | "freeze_model" | "furnish_sample" | "heal" | "import" | "install" | "install_stack" | "make_public" | "move" | "prepare_share" | "probe" | "procedure" | "promote_standby" | "publish" | "recover_backups" | "refresh" | "refresh_repository" | "register" | "remove" | "remove_environment" | "remove_sample" | "reopen_source" | "replace_credential" | "restart" | "resume" | "retry" | "rollback" | "rotate" | "scale" | "set_backup_storage" | "start_run" | "stop_run" | "suspend" | "test" | "undo_copies" | "uninstall" | "uninstall_stack" | "verify_cluster";
                 /** @description Rows per page, 50 by default. More than 200 means 200; `limit` of the page is the value used. */
                 limit?: number;
                 /** @description An id or a name. */
@@ -16482,6 +17539,112 @@ export interface operations {
             };
         };
     };
+    projects_list: {
+        parameters: {
+            query?: {
+                /** @description `next` or `previous` of a page, or the cursor in it. */
+                cursor?: string;
+                /** @description Rows per page, 50 by default. More than 200 means 200; `limit` of the page is the value used. */
+                limit?: number;
+                /** @description Only the project of this name. */
+                name?: string;
+            };
+            header?: never;
+            path: {
+                org: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["ProjectPage"];
+                };
+            };
+            /** @description A refusal, with a stable code. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    projects_create: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description The same key with the same body replays the first response, for 24 hours. */
+                "Idempotency-Key"?: string;
+                /** @description The ETag of this resource or, for an action, of its parent resource. If the ETag has changed, the response is 412. */
+                "If-Match"?: string;
+            };
+            path: {
+                org: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["ProjectRequest"];
+            };
+        };
+        responses: {
+            201: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Project"];
+                };
+            };
+            /** @description A refusal, with a stable code. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    projects_suggestions: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                org: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["SuggestedProjects"];
+                };
+            };
+            /** @description A refusal, with a stable code. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
     repositories_list: {
         parameters: {
             query?: {
@@ -16536,6 +17699,108 @@ export interface operations {
                 "application/json": components["schemas"]["RepositoryRequest"];
             };
         };
+        responses: {
+            202: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Operation"];
+                };
+            };
+            /** @description A refusal, with a stable code. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    sample_get: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                org: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Sample"];
+                };
+            };
+            /** @description A refusal, with a stable code. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    sample_furnish: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description The same key with the same body replays the first response, for 24 hours. */
+                "Idempotency-Key"?: string;
+                /** @description The ETag of this resource or, for an action, of its parent resource. If the ETag has changed, the response is 412. */
+                "If-Match"?: string;
+            };
+            path: {
+                org: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: {
+            content: {
+                "application/json": components["schemas"]["EmptyRequest"];
+            };
+        };
+        responses: {
+            202: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Operation"];
+                };
+            };
+            /** @description A refusal, with a stable code. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    sample_remove: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description The ETag of this resource or, for an action, of its parent resource. If the ETag has changed, the response is 412. */
+                "If-Match"?: string;
+            };
+            path: {
+                org: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
         responses: {
             202: {
                 headers: {
@@ -16645,6 +17910,8 @@ export interface operations {
                 limit?: number;
                 /** @description Name. May be repeated. */
                 namespace?: string[];
+                /** @description What the service can have. May be repeated. */
+                offers?: ("backups" | "domain" | "models" | "runs" | "standby" | "users" | "variables")[];
                 /** @description Name. May be repeated. */
                 package?: string[];
                 /** @description Words that must all be found in the names of service, package, cluster, stack or namespace. May be repeated. */
@@ -16808,6 +18075,8 @@ export interface operations {
                 limit?: number;
                 /** @description Name. May be repeated. */
                 namespace?: string[];
+                /** @description What the service can have. May be repeated. */
+                offers?: ("backups" | "domain" | "models" | "runs" | "standby" | "users" | "variables")[];
                 /** @description Name. May be repeated. */
                 package?: string[];
                 /** @description Words that must all be found in the names of service, package, cluster, stack or namespace. May be repeated. */
@@ -17663,6 +18932,144 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["Policy"];
+                };
+            };
+            /** @description A refusal, with a stable code. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    previews_allow: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description The same key with the same body replays the first response, for 24 hours. */
+                "Idempotency-Key"?: string;
+            };
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["AllowPreviewRequest"];
+            };
+        };
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Preview"];
+                };
+            };
+            /** @description A refusal, with a stable code. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    projects_get: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Project"];
+                };
+            };
+            /** @description A refusal, with a stable code. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    projects_delete: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description The ETag of this resource or, for an action, of its parent resource. If the ETag has changed, the response is 412. */
+                "If-Match"?: string;
+            };
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description No response body */
+            204: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+            /** @description A refusal, with a stable code. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    environments_create: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description The same key with the same body replays the first response, for 24 hours. */
+                "Idempotency-Key"?: string;
+                /** @description The ETag of this resource or, for an action, of its parent resource. If the ETag has changed, the response is 412. */
+                "If-Match"?: string;
+            };
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["EnvironmentRequest"];
+            };
+        };
+        responses: {
+            201: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["EnvironmentDetail"];
                 };
             };
             /** @description A refusal, with a stable code. */
@@ -19215,6 +20622,36 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["PublishToken"];
+                };
+            };
+            /** @description A refusal, with a stable code. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    providers_trends: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                slug: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["ProviderTrends"];
                 };
             };
             /** @description A refusal, with a stable code. */
@@ -24644,6 +26081,34 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["PortalStatus"];
+                };
+            };
+            /** @description A refusal, with a stable code. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    status_trends: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["PortalTrends"];
                 };
             };
             /** @description A refusal, with a stable code. */

@@ -32,6 +32,7 @@ class Cluster(Row):
     name = models.CharField(max_length=63)
     state = models.CharField(max_length=12, choices=ClusterState.choices, default=ClusterState.REGISTERING)
     is_practice = models.BooleanField(default=False)
+    is_sample = models.BooleanField(default=False, db_default=False)  # the practice cluster of the sample project
     server = models.URLField(max_length=500)
     ca_data = models.BinaryField(null=True, blank=True)
     tls_server_name = models.CharField(max_length=253, blank=True)

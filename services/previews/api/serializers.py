@@ -9,6 +9,9 @@ from django.conf import settings
 from drf_spectacular.utils import extend_schema_field
 from rest_framework import serializers
 
+from anywhere.clusters.models import Cluster
+from anywhere.clusters.rules import admission
+from anywhere.clusters.selectors import portal_account
 from anywhere.lib.api.serializers import In, Out
 from services.environments.api.serializers import CopyOptionsIn
 from services.previews import actions, selectors
@@ -85,6 +88,7 @@ class PreviewsOut(Out):
     options = serializers.SerializerMethodField()
     has_token = serializers.SerializerMethodField()
     webhook_url = serializers.SerializerMethodField()
+    namespace_manifest = serializers.SerializerMethodField()
     results = serializers.SerializerMethodField()
 
     @extend_schema_field(PreviewOptionsOut)
@@ -100,10 +104,15 @@ class PreviewsOut(Out):
         """Return where the git host sends the events of pull requests."""
         return f"{settings.PUBLIC_URL}/api/v1/environments/{row.source_id}/previews/webhook/"
 
+    def get_namespace_manifest(self, row: PreviewSettings) -> str:
+        """Return what the cluster's administrator applies, once, so that the portal may delete namespaces it made."""
+        cluster = Cluster.objects.defer("inventory").get(pk=row.options.get("cluster") or row.source.cluster_id)
+        return admission.for_deleting_namespaces(account) if (account := portal_account(cluster))[1] else ""
+
     @extend_schema_field(PreviewOut(many=True))
     def get_results(self, row: PreviewSettings) -> Any:
         """Return the pull requests, newest first."""
-        rows = selectors.previews().filter(settings__source=row.source_id)
+        rows = () if self.context.get("is_limited") else selectors.previews().filter(settings__source=row.source_id)
         return PreviewOut([one for one in rows if one.environment or selectors.is_wanted(one)], many=True).data
 
 

@@ -25,8 +25,10 @@ class Previews(ApiView):
 
     @extend_schema(operation_id="previews_get", responses=shapes.PreviewsOut)
     def get(self, request: ApiRequest, id: UUID) -> Response:
-        """Return the settings and the pull requests."""
-        return self.show(shapes.PreviewsOut, selectors.settings_of(get_environment(request.user, id)))
+        """Return the settings and the pull requests. Who is limited to one place gets no pull requests."""
+        source = get_environment(request.user, id)
+        limit = access.limit_of(request.user, source.project.organization_id)
+        return self.show(shapes.PreviewsOut, selectors.settings_of(source), is_limited=bool(limit))
 
     @extend_schema(operation_id="previews_set", request=shapes.PreviewSettingsIn, responses=shapes.PreviewsOut)
     def put(self, request: ApiRequest, id: UUID) -> Response:

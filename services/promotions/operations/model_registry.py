@@ -35,8 +35,6 @@ def ask(gateways: Gateways, service: Service, verb: str, *arguments: str | int) 
     registry = selectors.registry_of(service)
     if registry is None:
         raise errors.ModelRegistryFailed(errors.NO_REGISTRY)
-    if service.cluster.is_practice:
-        raise errors.ModelRegistryFailed("A practice cluster runs no real registry, so no version arrives.")
     output = _run(gateways, registry, [verb, *map(str, arguments)], FREEZE_SECONDS if verb == "freeze" else 30)
     try:
         answer = json.loads(output.rpartition("\n")[2], parse_constant=str)

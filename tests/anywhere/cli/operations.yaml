@@ -215,7 +215,6 @@ commands:
   environments show: [environments_get]
   previews allow: [previews_allow]
   previews list: [previews_get]
-  previews manifest: [previews_get]
   previews on: [previews_set, previews_webhook_secret]
   projects sample: [sample_furnish, sample_get, sample_remove]
   projects create: [projects_create]

@@ -43,6 +43,12 @@ def test_roles_are_changed_and_the_audit_trail_says_so(aw: CommandLine):
     assert added["role"] == "member"
     assert aw.json("organizations", "role", BOB["email"], "viewer")["role"] == "viewer"
     assert [one["subject"]["name"] for one in aw.json("audit", "--action", "member.change_role")] == [BOB["email"]]
+    aw.run("projects", "create", "shop", "--cluster", "try")
+    aw.run("organizations", "limit", BOB["email"], "shop/production")
+    aw.run("organizations", "invite", "new@example.com", "--limit", "shop/production")
+    assert aw.run("organizations", "people").count("shop/production") == 2
+    assert aw.json("organizations", "limit", BOB["email"], "none")["limit"] is None
+    aw.run("projects", "sample", "--remove", code=3)
     aw.run("organizations", "remove", BOB["email"])
     assert BOB["email"] not in aw.run("organizations", "people")
     assert "member.change_role" in aw.run("audit")

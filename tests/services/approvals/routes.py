@@ -14,6 +14,7 @@ from anywhere.kubernetes.gateway import Ref
 from catalog.models import Provider
 from catalog.references import PORTAL
 from services.backups import actions as backups
+from services.builds.models import BuildSettings
 from services.copies.models import StagedChange
 from services.core.models import Service
 from services.imports.models import ServiceImport
@@ -24,6 +25,7 @@ from tests.support import factories, fakes
 
 ORG, SERVICE, CLUSTER = "organizations/<slug:org>/", "services/<uuid:service>/", "clusters/<uuid:cluster>/"
 STACK, POLICY, SHARE = "stacks/<uuid:stack>/", "policies/<uuid:policy>/", f"{ORG}shares/<uuid:share>/"
+ENVIRONMENT = "environments/<uuid:environment>/"
 Key = tuple[str, str]
 
 
@@ -191,6 +193,27 @@ def _support(company: Company) -> None:
     company.names["support"] = str(request.pk)
 
 
+def _environment(company: Company) -> None:
+    _built(company)
+    company.db.refresh_from_db()
+    company.names["environment"] = str(factories.environment(company.db).pk)
+
+
+def _staging(company: Company) -> None:
+    twin = company.on_staging("db")
+    _environment(company)
+    Service.objects.filter(pk=twin.pk).update(values=company.db.values)
+    built = {"id": "tested", "key": "k", "image": "registry.example/db@sha256:1"}
+    twin.revisions.update(values={"built": built})
+    twin.builds.create(number=1, built=built, key="k", registry="registry.example")
+    BuildSettings.objects.create(organization=company.organization, registry="registry.example")
+    company.names["environment"] = str(factories.environment(twin, "staging").pk)
+
+
+def _fork(company: Company) -> None:
+    company.names["preview"] = str(factories.preview(factories.environment(company.db)).pk)
+
+
 NOTE, CONFIRM, TO_STAGING = {"values": {"note": "new"}}, {"confirm": "db"}, {"cluster": "staging"}
 NIGHTLY = {"action": "scale", "cron": "0 3 * * *", "time_zone": "UTC", "component": "node", "replicas": 2}
 FILE = "apiVersion: anywhere/v1\nkind: Service\nname: new\npackage: store\ncluster: production\n"
@@ -261,6 +284,11 @@ HELD: dict[Key, Call] = {
     (f"{SERVICE}copies/undo/", "post"): Call({}, _stopped_change),
     (f"{SERVICE}move/", "post"): Call(TO_STAGING),
     (f"{SERVICE}support/", "post"): Call({"text": "It stopped."}),
+    (f"{ENVIRONMENT}copy/", "post"): Call({"name": "staging", **TO_STAGING}, _environment),
+    (f"{ENVIRONMENT}promote/", "post"): Call({}, _staging),
+    (f"{ENVIRONMENT}remove/", "post"): Call({"confirm": "production"}, _environment),
+    (f"{ENVIRONMENT}previews/", "put"): Call({"enabled": True, **TO_STAGING}, _environment),
+    ("previews/<uuid:preview>/allow/", "post"): Call({"commit": "a" * 7}, _fork),
 }
 
 # They lead to a secret, and need an hour of access to the service.
@@ -271,6 +299,7 @@ REVEALING: dict[Key, Call] = {
     (f"{SERVICE}volume-backups/download/", "get"): Call({}),
     (f"{SERVICE}volume-backups/hooks/", "get"): Call({}, _hooks),
     (f"{SERVICE}deploy-on-push/secret/", "post"): Call({"renew": True}),
+    (f"{ENVIRONMENT}previews/secret/", "post"): Call({"renew": True}, _environment),
 }
 
 # One person does these alone. They bring no code, reveal nothing, and leave versions and values as they are.
@@ -321,6 +350,12 @@ EXEMPT: dict[Key, str] = {
     (f"{ORG}approvals/<uuid:held>/reject/", "post"): "it ends a request",
     (f"{SERVICE}model-versions/approve/", "post"): "the gate counts two people",
     (f"{SERVICE}deploy-on-push/webhook/", "post"): "turning it on and reading its secret are held",
+    (f"{ENVIRONMENT}previews/webhook/", "post"): "turning previews on and reading their secret are held",
+    (f"{ORG}projects/", "post"): "it names a place, and changes no service",
+    ("projects/<uuid:project>/", "delete"): "its services keep running",
+    ("projects/<uuid:project>/environments/", "post"): "it names a place, and changes no service",
+    (ENVIRONMENT, "put"): "it names a place, and changes no service",
+    (ENVIRONMENT, "delete"): "its services keep running",
     (f"{CLUSTER}releases/", "get"): "it lists Helm releases without their values",
     (f"{SERVICE}reports/<slug:name>/cancel/", "post"): "it stops a statement, as a restart would",
     (f"{SERVICE}import/file/", "put"): "only an import that was approved waits for a file",
@@ -332,6 +367,8 @@ EXEMPT: dict[Key, str] = {
     (f"{ORG}clusters/join/", "post"): "only an owner gets a command for a cluster with the rule",
     (f"{ORG}clusters/join/<uuid:join>/", "get"): "it shows no code",
     (f"{ORG}clusters/join/<uuid:join>/", "delete"): "it ends a command",
+    (f"{ORG}sample/", "post"): "it acts only on a simulated cluster of its own, whose rule holds it",
+    (f"{ORG}sample/", "delete"): "it acts only on a simulated cluster of its own, whose rule holds it",
     (f"{ORG}clusters/practice/", "post"): "it creates a simulated cluster",
     ("clusters/<uuid:practice>/practice/", "patch"): "it configures a simulation",
     ("organizations/", "post"): "a new organization has no cluster",

@@ -38,6 +38,25 @@ def _print_offers(client: Client) -> None:
         output.out.print("  " + shlex.join(("anywhere", "projects", "create", one["name"], *place)), soft_wrap=True)
 
 
+@app.command("sample")
+def sample(
+    remove: Annotated[
+        bool, typer.Option("--remove", help="Remove it, with its cluster and all that is on it.")
+    ] = False,
+    wait: Annotated[bool, output.wait_option("Wait until it is done.")] = True,
+    timeout: Annotated[float, typer.Option(help="Seconds to wait at most.")] = 900,
+) -> int:
+    """Furnish a practice cluster with a simulated project: an app, its database, Kafka and a model."""
+    client = connected()
+    address = f"{client.org}sample/"
+    if remove:
+        return output.follow(client, client.call("DELETE", address), wait, timeout, "The sample project is removed.")
+    code = output.follow(client, client.post(address), wait, timeout, "The sample project is ready.")
+    if wait and not code and not output.options.json:
+        output.out.print(f"See it: anywhere status --project {client.get(address)['project']}")
+    return code
+
+
 @app.command("show")
 def show(name: ProjectOrLinked = "") -> None:
     """Show a project with its environments."""

@@ -23,7 +23,6 @@ from services.backups.models import (
     BackupSchedule,
     RepositoryMethod,
     ServiceArchive,
-    Storage,
     VolumeBackup,
     VolumeRepository,
 )
@@ -72,8 +71,8 @@ def _writes(service: Service, declared: archives.Declared, values: Mapping[str, 
         return False
     if schedule := BackupSchedule.objects.filter(service=service).first():
         return schedule.enabled
-    storage = Storage.objects.filter(organization=service.organization_id, created_at__lt=service.created_at)
-    return not service.is_installed and storage.exists()
+    storage = None if service.is_installed else selectors.find_storage(service)
+    return storage is not None and storage.created_at < service.created_at
 
 
 def added_values(service_id: str, version: Version, values: Mapping[str, Any]) -> dict[str, Any]:

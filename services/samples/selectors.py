@@ -1,0 +1,45 @@
+"""The parts of an organization's sample."""
+
+from __future__ import annotations
+
+from typing import Any
+
+from django.db.models import QuerySet
+
+from anywhere.accounts.models import Organization
+from anywhere.clusters.models import Cluster
+from anywhere.clusters.selectors import present
+from anywhere.operations.models import ACTIVE, Operation, State
+from services.projects.models import Project
+from services.promotions.models import ModelStage, ModelVersion
+
+SUBJECT, FURNISH, REMOVE = "sample", "furnish_sample", "remove_sample"
+
+
+def cluster_of(organization: Organization) -> Cluster | None:
+    """Return the sample's cluster, unless it was removed."""
+    return present().filter(organization=organization, is_sample=True).first()
+
+
+def project_of(organization: Organization) -> Project | None:
+    """Return the sample project."""
+    return organization.projects.filter(is_sample=True).first()
+
+
+def operations_of(organization: Organization) -> QuerySet[Operation]:
+    """Return the operations on the sample, newest first."""
+    rows = Operation.objects.filter(subject_type=SUBJECT, subject_id=organization.pk)
+    return rows.defer("input_blob").order_by("-created_at")
+
+
+def overview(organization: Organization) -> dict[str, Any]:
+    """Return what exists of the sample, the operation that is under way or has not succeeded, and what waits."""
+    cluster, project, last = cluster_of(organization), project_of(organization), operations_of(organization).first()
+    is_open = last and (last.state in ACTIVE or ((cluster or project) and last.state != State.SUCCEEDED))
+    waiting = ModelVersion.objects.filter(service__cluster=cluster, service__state="present", stage=ModelStage.WAITING)
+    return {
+        "project": project and project.name,
+        "cluster_id": cluster and cluster.pk,
+        "operation": last if is_open else None,
+        "waiting_model_id": cluster and waiting.values_list("service", flat=True).first(),
+    }

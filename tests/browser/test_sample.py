@@ -1,0 +1,117 @@
+"""The first ten minutes: the sample project, and a member who is limited to its environment."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Callable
+
+from playwright.sync_api import Page, expect
+
+from tests.browser.conftest import Api
+from tests.browser.test_people import FIRST, press
+from tests.support.browser import Seat, open_tab
+from tests.support.waiting import wait_for
+
+SERVICES = {"web", "orders", "events", "recommender", "mlflow", "experiments", "files"}
+LONG = 180_000
+LEO = "leo@sample.example"
+
+
+def assert_accessible(taken: Seat) -> None:
+    taken.settle()
+    assert [*taken.violations("light"), *taken.violations("dark"), *taken.faults()] == []
+
+
+def services(api: Api, org: str) -> dict[str, dict]:
+    return {one["name"]: one for one in api.call("GET", f"organizations/{org}/services/?state=present")["results"]}
+
+
+def test_one_click_furnishes_the_sample_and_one_removes_it(sit: Callable[..., Seat], api: Api) -> None:
+    taken, org = sit(), api.organization("sample")
+    page = taken.open(f"/o/{org}")
+    assert_accessible(taken)
+    press(page, "Try the sample project")
+    page.wait_for_url("**/operations/*")
+    assert api.call("POST", f"organizations/{org}/sample/", {})["id"] in page.url, "a second click joins the first"
+    assert_accessible(taken)
+    page.get_by_role("link", name="Open the project").click(timeout=LONG)
+    expect(page.get_by_text("This sample is simulated.")).to_be_visible()
+    for name in SERVICES:
+        expect(page.get_by_role("main").get_by_role("link", name=re.compile(f"^{name}")).first).to_be_visible()
+    assert_accessible(taken)
+    found = services(api, org)
+    assert api.call("GET", f"services/{found['orders']['id']}/volume-backups/")["results"]
+    assert api.call("GET", f"organizations/{org}/backup-storage/")["bucket"] == ""
+
+    page.get_by_role("link", name="Review the waiting model").click()
+    page.get_by_role("button", name=re.compile("^Sign off")).click()
+    page.get_by_role("dialog").get_by_role("button", name="Sign off", exact=True).click()
+    versions = f"services/{found['recommender']['id']}/model-versions/"
+    wait_for(lambda: api.call("GET", versions)["results"][0]["stage"] == "live", "the version is live", 90)
+    assert_accessible(taken)
+    taken.open(f"/o/{org}/services/{found['orders']['id']}/backups").get_by_text("Simulated, like").wait_for()
+    assert_accessible(taken)
+    taken.open(f"/o/{org}/services/{found['orders']['id']}/metrics")
+    assert_accessible(taken)
+    taken.open(f"/o/{org}")
+    assert_accessible(taken)
+
+    assert api.finished(api.call("POST", f"organizations/{org}/sample/", {}))["state"] == "succeeded"
+    assert {name: one["id"] for name, one in services(api, org).items()} == {k: v["id"] for k, v in found.items()}
+    press(taken.open(f"/o/{org}/projects/sample"), "Remove the sample")
+    page.get_by_role("main").get_by_role("link", name="Home").click()
+    expect(page.get_by_role("button", name="Try the sample project")).to_be_visible()
+    assert_accessible(taken)
+    for rows in ("clusters/", "projects/", "services/?state=present", "volumes/", "backups/"):
+        assert api.call("GET", f"organizations/{org}/{rows}")["results"] == [], rows
+
+
+def problems(taken: Seat, page: Page) -> list[str]:
+    taken.settle()
+    return page.locator("section.problem").or_(page.get_by_text("You are limited to")).all_inner_texts()
+
+
+def test_a_limited_member_works_in_their_environment(sit: Callable[..., Seat], api: Api) -> None:
+    owner, leo, org = sit(), sit(state=None), api.organization("limited")
+    cluster = api.practice(org, "try")
+    project = api.call("POST", f"organizations/{org}/projects/", {"name": "shop", "cluster": cluster})
+    api.call("POST", f"projects/{project['id']}/environments/", {"name": "staging", "cluster": cluster})
+    body = {"package": "valkey", "name": "secret", "cluster": cluster, "namespace": "shop"}
+    outside = api.call("POST", f"organizations/{org}/services/", body)["subject"]["id"]
+    api.call("POST", f"organizations/{org}/members/", {"email": LEO, "role": "member", "password": FIRST})
+    access = owner.open(f"/o/{org}/settings/members").get_by_label(f"Access of {LEO}")
+    access.select_option("shop/staging")
+    wait_for(lambda: api.call("GET", f"organizations/{org}/members/")["results"][-1]["limit"], "the limit")
+    assert_accessible(owner)
+
+    page = leo.open(f"/o/{org}")
+    press(page, "Sign in", Email=LEO, Password=FIRST)
+    page.wait_for_url("**/projects/shop/staging")
+    side = page.get_by_role("navigation", name="Main", exact=True)
+    expect(side.get_by_role("link", name=re.compile("Clusters|Inbox|Backups|Settings|Usage"))).to_have_count(0)
+    assert_accessible(leo)
+    leo.open(f"/o/{org}/catalogue/postgresql/install")
+    expect(page.get_by_role("main")).to_contain_text("shop / staging")
+    assert problems(leo, page) == []
+    assert_accessible(leo)
+    page.get_by_role("button", name=re.compile("^Install")).click()
+    page.get_by_role("main").get_by_role("link", name="Connect", exact=True).click()
+    page.wait_for_url("**/services/*/connect")
+    assert_accessible(leo)
+    for tab in page.get_by_role("navigation", name="Service", exact=True).get_by_role("link").all_inner_texts():
+        open_tab(page, tab)
+        assert problems(leo, page) == [], tab
+    for section in page.get_by_role("navigation", name="Service settings").get_by_role("link").all():
+        section.click()
+        assert problems(leo, page) == [], page.url
+    for path in ("services", "stacks", "catalogue", "import", "activity/operations", "inbox/approvals"):
+        assert problems(leo, leo.open(f"/o/{org}/{path}")) == [], path
+        expect(page.get_by_role("main").get_by_role("link", name="secret")).to_have_count(0)
+
+    page.keyboard.press("Control+k")
+    page.get_by_role("dialog").get_by_role("combobox").fill("s")
+    expect(page.get_by_role("option", name=re.compile("^Services"))).to_be_visible()
+    expect(page.get_by_role("option", name=re.compile("Settings|Service accounts"))).to_have_count(0)
+    leo.open(f"/o/{org}/clusters").get_by_role("heading", name="You are limited to shop/staging").wait_for()
+    assert_accessible(leo)
+    assert page.request.get(f"{leo.address}/api/v1/services/{outside}/").status == 404

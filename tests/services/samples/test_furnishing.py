@@ -1,0 +1,111 @@
+"""There is never a second sample, and its removal takes only what is its own. The browser's tests run a whole one."""
+
+from __future__ import annotations
+
+from typing import Any
+
+import pytest
+
+from anywhere.clusters.models import Cluster
+from anywhere.operations.models import Operation
+from anywhere.operations.run import Run
+from services.backups import selectors as backups
+from services.backups.errors import NoStorage
+from services.projects.models import Project
+from tests.services.core.operations.conftest import Killed, World, cell, due, render, work, world  # noqa: F401
+from tests.support import factories
+
+pytestmark = pytest.mark.django_db
+
+
+class Newcomer:
+    """The owner of an empty organization."""
+
+    def __init__(self) -> None:
+        self.user = factories.user()
+        self.organization = factories.organization(owner=self.user)
+        self.client, self.path = factories.client(self.user), f"/api/v1/organizations/{self.organization}/sample/"
+
+    def ask(self, method: str = "post") -> Operation:
+        return Operation.objects.get(pk=getattr(self.client, method)(self.path).json()["id"])
+
+    def furnished(self) -> tuple[Cluster, Project]:
+        cluster = factories.cluster(self.organization, is_practice=True, is_sample=True)
+        project = self.organization.projects.create(name="sample", is_sample=True)
+        project.environments.create(name="production", cluster=cluster, namespace="sample")
+        return cluster, project
+
+    def remove(self) -> None:
+        operation = self.ask("delete")
+        assert self.ask("delete") == operation
+        assert [work(Operation.objects.get(parent=operation)), work(operation)] == ["succeeded"] * 2
+
+
+@pytest.fixture
+def newcomer(settings: Any) -> Newcomer:
+    settings.PRACTICE_ENABLED = True
+    return Newcomer()
+
+
+def test_a_second_click_and_a_killed_worker_make_no_second_cluster_or_project(newcomer, monkeypatch):
+    def killed(*_):
+        raise Killed
+
+    def work_until_killed(method: str) -> None:
+        with monkeypatch.context() as patch, pytest.raises(Killed):
+            patch.setattr(Run, method, killed)
+            work(operation)
+        due(operation)
+
+    newcomer.organization.projects.create(name="sample")
+    operation = newcomer.ask()
+    work_until_killed("set_step_operation")
+    assert (newcomer.ask(), work(operation), Cluster.objects.get().is_sample) == (operation, "waiting", True)
+    Cluster.objects.update(state="registered")
+    Operation.objects.filter(parent=operation).update(state="succeeded")
+    due(operation)
+    assert work(operation) == "failed", "this catalogue lacks the packages"
+    assert newcomer.client.get(newcomer.path).json()["operation"]["id"] == str(operation.pk)
+    work(newcomer.ask())
+    assert Cluster.objects.count() == 1
+    assert dict(Project.objects.values_list("name", "is_sample")) == {"sample": False, "sample-2": True}
+
+
+def test_a_removal_before_anything_is_made_stops_the_furnishing(newcomer):
+    assert newcomer.client.delete(newcomer.path).status_code == 404
+    furnishing = newcomer.ask()
+    assert work(newcomer.ask("delete")) == "succeeded"
+    furnishing.refresh_from_db()
+    assert (furnishing.state, Cluster.objects.count()) == ("superseded", 0)
+
+
+def test_a_removal_leaves_nothing(newcomer):
+    cluster, _ = newcomer.furnished()
+    service = factories.service(newcomer.organization, cluster=cluster, namespace="sample")
+    service.backup_repositories.create(volume="data")
+    newcomer.remove()
+    assert set(newcomer.client.get(newcomer.path).json().values()) == {None}
+    assert not service.backup_repositories.exists()
+
+
+def test_a_copy_on_another_cluster_stays_as_an_ordinary_project(newcomer):
+    _, project = newcomer.furnished()
+    project.environments.create(name="staging", cluster=factories.cluster(newcomer.organization), namespace="staging")
+    newcomer.remove()
+    project.refresh_from_db()
+    assert (project.is_sample, [one.name for one in project.environments.all()]) == (False, ["staging"])
+
+
+def test_the_rule_of_its_cluster_holds_both_requests(newcomer):
+    newcomer.furnished()
+    Cluster.objects.update(needs_approval=True)
+    for send in (newcomer.client.post, newcomer.client.delete):
+        assert "approval" in send(newcomer.path).json()
+    assert not Operation.objects.exists()
+
+
+def test_only_its_cluster_has_the_simulated_storage(newcomer):
+    cluster, _ = newcomer.furnished()
+    assert backups.storage_of(factories.service(newcomer.organization, cluster=cluster)).bucket == "simulated"
+    with pytest.raises(NoStorage):
+        backups.storage_of(factories.service(newcomer.organization))
