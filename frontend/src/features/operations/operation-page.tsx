@@ -79,7 +79,7 @@ function environmentPage(org: string, name: string) {
 function SubjectLink({ operation, org }: { operation: Operation; org: string }): ReactElement | null {
   const { type, id, name } = operation.subject
   if (type === 'none') return null
-  if (id === null || type === 'set' || type === 'storage' || (type === 'cluster' && operation.kind === 'remove'))
+  if (id === null || ['set', 'storage', 'sample'].includes(type) || (type === 'cluster' && operation.kind === 'remove'))
     return <>{name}</>
   if (type === 'environment') return <Link {...environmentPage(org, name)}>{name}</Link>
   if (type === 'stack')

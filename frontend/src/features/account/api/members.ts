@@ -19,7 +19,7 @@ export function useMembers(org: string) {
   const done = { onSuccess: useRefreshPeople(org) }
   return {
     add: useMutation({
-      mutationFn: (member: { email: string; role: Role }) =>
+      mutationFn: (member: { email: string; role: Role; environment?: string }) =>
         api.post('/organizations/{org}/members/', { path: { org }, body: member }),
       ...done,
     }),
@@ -33,6 +33,16 @@ export function useMembers(org: string) {
           path: { org, id: opened.id },
           opened,
           body: { role },
+        }),
+      ...done,
+    }),
+    setLimit: useMutation({
+      mutationFn: ({ opened, environment }: { opened: Member; environment: string | null }) =>
+        saveForm('patch', '/organizations/{org}/members/{id}/', {
+          path: { org, id: opened.id },
+          opened: { environment: opened.limit?.environment },
+          fieldsOf: ({ limit }) => ({ environment: limit?.environment }),
+          body: { environment },
         }),
       ...done,
     }),

@@ -1,4 +1,5 @@
 /** Invites an address, and shows the invitation's one-time link. */
+
 import { useQuery } from '@tanstack/react-query'
 import { type FormEvent, type ReactElement, useState } from 'react'
 import type { Member, Role } from '../../../api/types'
@@ -8,6 +9,7 @@ import { FormProblem, fieldErrors } from '../../../components/form-problem'
 import { OneTimeLinkDialog } from '../../../components/one-time-link'
 import { invitedQuery } from '../api/invitations'
 import { useMembers } from '../api/members'
+import { LimitField } from './limit-field'
 import { RoleField } from './role-field'
 
 const mailSentences = {
@@ -47,7 +49,9 @@ export function InviteDialog({ org, onClose }: { org: string; onClose: () => voi
   if (add.data) return <InvitationLinkDialog org={org} invited={add.data} onClose={onClose} />
   const submit = (event: FormEvent<HTMLFormElement>) => {
     event.preventDefault()
-    add.mutate({ email: String(new FormData(event.currentTarget).get('email')), role })
+    const form = new FormData(event.currentTarget)
+    const environment = String(form.get('environment') ?? '')
+    add.mutate({ email: String(form.get('email')), role, ...(environment && { environment }) })
   }
   return (
     <Dialog title="Invite a person" opened onClose={onClose} size="32rem">
@@ -61,6 +65,7 @@ export function InviteDialog({ org, onClose }: { org: string; onClose: () => voi
           errors={fieldErrors(add.error).email}
         />
         <RoleField role={role} onChange={setRole} />
+        {role !== 'owner' && <LimitField org={org} />}
         <FormProblem error={add.error} fields={['email']} />
         <FormFooter busy={add.isPending} onCancel={onClose}>
           Invite

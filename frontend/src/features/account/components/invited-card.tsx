@@ -1,4 +1,5 @@
 /** The organization's pending invitations. */
+
 import { useQuery } from '@tanstack/react-query'
 import { type ReactElement, useState } from 'react'
 import type { Invitation } from '../../../api/types'
@@ -7,6 +8,7 @@ import { ConfirmDialog } from '../../../components/dialog'
 import { ProblemPanel } from '../../../components/problem-panel'
 import { TableHead } from '../../../components/table-head'
 import { TimeAgo } from '../../../components/time'
+import { limitLabel } from '../../../lib/limit'
 import { useRole } from '../../../lib/session'
 import { invitedQuery } from '../api/invitations'
 import { useMembers } from '../api/members'
@@ -41,7 +43,10 @@ export function InvitedCard({ org }: { org: string }): ReactElement | null {
                 <b className="break">{invitation.email}</b>
                 <div className="small dim break">{linkState(invitation)}</div>
               </td>
-              <td data-l="Role">{invitation.role}</td>
+              <td data-l="Role">
+                {invitation.role}
+                {invitation.limit && `, limited to ${limitLabel(invitation.limit)}`}
+              </td>
               <td data-l="Invited">
                 <span>
                   <TimeAgo at={invitation.invited_at} />

@@ -1,4 +1,5 @@
 /** The people of the organization: owners invite them and set their roles. */
+
 import { useQuery } from '@tanstack/react-query'
 import { type ReactElement, useState } from 'react'
 import type { Member, Role } from '../../../api/types'
@@ -8,17 +9,22 @@ import { ProblemPanel } from '../../../components/problem-panel'
 import { QueryView, Skeleton } from '../../../components/states'
 import { TableHead } from '../../../components/table-head'
 import { Moment } from '../../../components/time'
+import { limitLabel } from '../../../lib/limit'
 import { useMe, useRole } from '../../../lib/session'
 import { membersQuery, useMembers } from '../api/members'
 import { directRole, indirectRoles } from '../rules/role-sources'
 import { InviteDialog } from './invite-dialog'
+import { LimitOptions, limitValue, useEnvironmentNames } from './limit-field'
 import { roleOptions } from './role-field'
 
 export function PeopleCard({ org, onLeft }: { org: string; onLeft: () => void }): ReactElement {
   const me = useMe()
   const isOwner = useRole() === 'owner'
   const members = useQuery(membersQuery(org))
-  const { setRole, remove } = useMembers(org)
+  const { setRole, setLimit, remove } = useMembers(org)
+  const names = useEnvironmentNames(org)
+  const hasLimits = names.length > 0 || members.data?.some(({ limit }) => limit)
+  const problem = setRole.error ?? setLimit.error
   const [adding, setAdding] = useState(false)
   const [leaving, setLeaving] = useState<Member | null>(null)
   const isSelf = leaving?.email === me.email
@@ -36,9 +42,9 @@ export function PeopleCard({ org, onLeft }: { org: string; onLeft: () => void })
           <span className="faint small">owners invite people and set roles</span>
         )}
       </header>
-      {setRole.error ? (
+      {problem ? (
         <div className="pad">
-          <ProblemPanel problem={setRole.error} alert />
+          <ProblemPanel problem={problem} alert />
         </div>
       ) : null}
       <QueryView
@@ -53,7 +59,7 @@ export function PeopleCard({ org, onLeft }: { org: string; onLeft: () => void })
       >
         {(list) => (
           <table className="flat">
-            <TableHead columns={['Person', 'Role', 'Since']} />
+            <TableHead columns={['Person', 'Role', ...(hasLimits ? ['Access'] : []), 'Since']} />
             <tbody>
               {list.map((member) => (
                 <tr key={member.id}>
@@ -103,6 +109,27 @@ export function PeopleCard({ org, onLeft }: { org: string; onLeft: () => void })
                       )}
                     </div>
                   </td>
+                  {hasLimits && (
+                    <td data-l="Access">
+                      {isOwner && member.role !== 'owner' ? (
+                        <select
+                          className="in"
+                          aria-label={`Access of ${member.email}`}
+                          value={limitValue(member.limit)}
+                          disabled={setLimit.isPending}
+                          onChange={(event) =>
+                            setLimit.mutate({ opened: member, environment: event.target.value || null })
+                          }
+                        >
+                          <LimitOptions names={names} limit={member.limit} />
+                        </select>
+                      ) : member.limit ? (
+                        limitLabel(member.limit)
+                      ) : (
+                        'whole organization'
+                      )}
+                    </td>
+                  )}
                   <td data-l="Since">{member.joined_at && <Moment at={member.joined_at} />}</td>
                   <td className="right">
                     {member.email === me.email ? (

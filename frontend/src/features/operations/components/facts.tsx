@@ -135,7 +135,7 @@ export function OperationFacts({ operation }: { operation: Operation }): ReactEl
             .
           </p>
         </div>
-      ) : subject.type === 'set' || subject.type === 'environment' ? (
+      ) : ['set', 'environment', 'sample'].includes(subject.type) ? (
         <div className="seen">
           <h2>Current state</h2>
           <p className="small">Each step links to the operation of its service.</p>

@@ -1,7 +1,7 @@
 /** The buttons in a project's header. They act on the environment that is shown. */
 
 import type { ReactElement } from 'react'
-import type { EnvironmentDetail, Project } from '../../../api/types'
+import type { Environment, Project } from '../../../api/types'
 import { Button } from '../../../components/button'
 import { Icon } from '../../../components/icon'
 import { Menu, type MenuItem } from '../../../components/menu'
@@ -9,13 +9,14 @@ import { useLimit, useMayChangeAnywhere } from '../../../lib/limit'
 import { promotionTargets } from '../../../lib/projects'
 import { useMayChange, useOrg } from '../../../lib/session'
 import type { ProjectDialog } from '../rules/dialogs'
+import type { Placed } from '../rules/graph'
 import { projectTexts } from '../rules/texts'
 
 /** The ways to install into an environment. If it has one app, the new service is offered to that app. */
-export function useAddItems(environment: EnvironmentDetail | undefined): MenuItem[] {
+export function useAddItems(environment: Environment | undefined, services: Placed[] = []): MenuItem[] {
   const org = useOrg()
   const disabled = useMayChange() ? undefined : projectTexts.forMembers
-  const [app, another] = environment?.services.filter((one) => one.is_app && !one.is_outside) ?? []
+  const [app, another] = services.filter((one) => one.is_app && !one.is_outside)
   const search = { environment: environment?.id, bind: another ? undefined : app?.id }
   const own = (source: string): MenuItem['link'] => ({
     to: '/o/$org/catalogue/$package/install',
@@ -37,15 +38,18 @@ export function useAddItems(environment: EnvironmentDetail | undefined): MenuIte
 export function Actions({
   project,
   environment,
+  services,
   open,
 }: {
   project: Project
-  environment: EnvironmentDetail | undefined
+  environment: Environment | undefined
+  /** Those of the environment, once they are loaded. */
+  services: Placed[] | undefined
   open: (dialog: ProjectDialog) => void
 }): ReactElement {
   const mayChange = useMayChangeAnywhere()
   const limit = useLimit()
-  const addItems = useAddItems(environment)
+  const addItems = useAddItems(environment, services)
   const item = (group: string, label: string, dialog: ProjectDialog, refusal?: string | false): MenuItem => ({
     group,
     label,
@@ -56,7 +60,8 @@ export function Actions({
   const ofPreview = Boolean(environment?.expires_at) && 'Not for a preview'
   const isMain = environment?.id === project.environments[0]?.id
   const canPromote =
-    environment?.services.some((one) => one.is_app && !one.is_outside) &&
+    environment &&
+    services?.some((one) => one.is_app && !one.is_outside) &&
     promotionTargets(project, environment).length > 0
   const items = [
     ...(environment
