@@ -88,7 +88,10 @@ def test_accepting_an_invitation_grants_the_offered_role(alice, bob, invited):
         alice.email,
     )
     joined = me.post(f"{MINE}{row['id']}/accept/")
-    assert (joined.status_code, joined.json()) == (200, {"slug": "acme", "name": "Acme", "role": "member"})
+    assert (joined.status_code, joined.json()) == (
+        200,
+        {"slug": "acme", "name": "Acme", "role": "member", "limit": None},
+    )
     assert me.get(ACME).status_code == 200
     assert me.get(MINE).json()["results"] == []
     assert me.post(f"{MINE}{row['id']}/accept/").status_code == 404

@@ -43,7 +43,7 @@ def test_a_person_signs_in_and_out(alice):
     client = APIClient()
     me = client.post(SESSION, right("Alice@Example.com")).json()["user"]
     assert me["email"] == "alice@example.com"
-    assert me["organizations"] == [{"slug": "acme", "name": "Acme", "role": "owner"}]
+    assert me["organizations"] == [{"slug": "acme", "name": "Acme", "role": "owner", "limit": None}]
     assert client.get("/api/v1/account/").json() == me
     assert client.delete(SESSION).status_code == 204
     assert client.get("/api/v1/account/").status_code == 401

@@ -50,7 +50,7 @@ class LimitField(serializers.Field):  # type: ignore[type-arg]
     """The limit of a membership or an invitation."""
 
     def __init__(self) -> None:
-        super().__init__(source="*", read_only=True, allow_null=True, help_text="Null for the whole organization.")
+        super().__init__(source="*", required=False, allow_null=True, help_text="Null for the whole organization.")
 
     def to_representation(self, value: Membership | Invitation) -> Any:
         """Return the limit, or None."""
