@@ -176,6 +176,7 @@ OTHERS = (
     Slice("path-deploy", path("deploy"), BUILDS + chart("webapp"), "node golang kaniko"),
     Slice("builders", path("builders"), BUILDS, "java gradle ruby sshd"),
     Slice("daily-work", path("daily_work"), app("consoles runs") + chart("webapp") + platform("cli/apps"), "restic"),
+    Slice("previews", path("previews"), app("projects environments previews"), "", "gitea"),
     Slice("builds-authority", path("deploy_company"), BUILDS),
     Slice("path-agent", path("agent", "hidden_cluster", "revocation"), platform("gate accounts"), "jupyter"),
     Slice("path-connect", path("browser", "join.py", "clusters"), platform("clusters")),

@@ -3416,7 +3416,8 @@ paths:
   /api/v1/environments/{id}/previews/:
     get:
       operationId: previews_get
-      description: Return the settings and the pull requests.
+      description: Return the settings and the pull requests. Who is limited to one
+        place gets no pull requests.
       parameters:
       - in: path
         name: id
@@ -22274,7 +22275,6 @@ components:
           allOf:
           - $ref: '#/components/schemas/MemberLimit'
           nullable: true
-          readOnly: true
           description: Null for the whole organization.
         invited_by:
           type: string
@@ -22303,7 +22303,6 @@ components:
       - id
       - invited_at
       - invited_by
-      - limit
       - link
       - link_expires_at
       - mail_error
@@ -23397,7 +23396,6 @@ components:
           allOf:
           - $ref: '#/components/schemas/MemberLimit'
           nullable: true
-          readOnly: true
           description: Null for the whole organization.
         state:
           allOf:
@@ -23436,7 +23434,6 @@ components:
       - id
       - is_disabled
       - joined_at
-      - limit
       - link
       - name
       - role
@@ -25184,7 +25181,6 @@ components:
           allOf:
           - $ref: '#/components/schemas/MemberLimit'
           nullable: true
-          readOnly: true
           description: Null for the whole organization.
         needs:
           type: array
@@ -25193,7 +25189,6 @@ components:
           description: 'What the organization requires and this session or token lacks,
             if anything: second_factor, sso.'
       required:
-      - limit
       - name
       - role
       - slug
@@ -26791,6 +26786,11 @@ components:
           type: string
           description: Return where the git host sends the events of pull requests.
           readOnly: true
+        namespace_manifest:
+          type: string
+          description: Return what the cluster's administrator applies, once, so that
+            the portal may delete namespaces it made.
+          readOnly: true
         results:
           type: array
           items:
@@ -26801,6 +26801,7 @@ components:
       - has_token
       - hours
       - limit
+      - namespace_manifest
       - options
       - results
       - webhook_url

@@ -48,7 +48,7 @@ def plan(source: Service, cluster: Cluster, at: datetime | None, *, as_standby: 
     if RepositoryMethod.ARCHIVE in methods:
         then = _state_in_archive(source, then, at)
         version = _reading_version(source, then)
-    replaced = _replacements(source, then, cluster, as_standby=as_standby)
+    replaced = replacements(source, then, cluster, as_standby=as_standby)
     values = copies.applied(then.values, replaced)
     return RestorePlan(then, version, values, replaced, _notes(source, then), backups)
 
@@ -76,9 +76,10 @@ def storage_classes(cluster: Cluster) -> list[str]:
     return [one["name"] for one in (cluster.inventory or {}).get("storage_classes") or ()]
 
 
-def _replacements(
-    source: Service, then: Revision | Service, cluster: Cluster, *, as_standby: bool
+def replacements(
+    source: Service, then: Revision | Service, cluster: Cluster, *, as_standby: bool = False
 ) -> list[copies.Replacement]:
+    """Return the values of a state of the source that a second service on the cluster cannot have."""
     definition, own = then.version.definition, then.values
     merged = effective_values.merged(then.version, then.plan, own)
     carrying = definition if "carry" in definition else (source.package.latest or then.version).definition

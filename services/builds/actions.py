@@ -107,10 +107,10 @@ def add_build(service: Service, operation: Operation, trigger: str, commit: str 
 def expire_images(service: Service, registry: str) -> list[str]:
     """Give up a service's old images, except those that ran last or are shared; return the latest such digests."""
     rows = selectors.builds(service).filter(registry=registry).exclude(built={})
+    kept = Build.objects.filter(service__organization=service.organization_id, is_expired=False)
     used = [*list(selectors.working_revisions(service))[:2], find(service.values, "built.id")]
     for build in rows.filter(is_expired=False)[KEPT_IMAGES - 1 :]:
-        sharing = Build.objects.filter(key=build.key, built__image=build.built["image"], is_expired=False)
-        if str(build.pk) not in used and sharing.count() == 1:
+        if str(build.pk) not in used and kept.filter(built__image=build.built["image"]).count() == 1:
             rows.filter(pk=build.pk).update(is_expired=True)
     return [build.built["image"].partition("@")[2] for build in rows.filter(is_expired=True)[:5]]
 
@@ -131,6 +131,23 @@ def request_deploy(
     summary = "Deploy" if user else "Deploy after a push"
     operation = service_requests.start_operation(row, user, "change", summary, supersede=bool(user), changes=changes)
     add_build(row, operation, trigger)
+    return operation
+
+
+@transaction.atomic
+def request_image(service: Service, user: User, original: Build, summary: str) -> Operation:
+    """Return the operation that deploys another service's image, as if it had been built from this one's source."""
+    row = service_requests.lock_present(service)
+    if (recipe := selectors.recipe_of(row)) is None:
+        raise errors.no_source(row.name)
+    operation = service_requests.start_operation(row, user, "change", summary, supersede=False)
+    build = add_build(row, operation, "promotion", original.commit)
+    build.key, build.registry, build.finished_at = recipe.key, original.registry, timezone.now()
+    build.runtime, build.ref, build.message = original.runtime, original.ref, original.message
+    key = recipe.key + original.built["key"].removeprefix(original.key)
+    build.built = {**original.built, "id": str(build.pk), "key": key, "pullSecret": selectors.pull_secret_name(row)}
+    build.log = [f"The image of build {original.number} in {original.service.namespace}: {original.built['image']}"]
+    build.save()
     return operation
 
 

@@ -75,7 +75,7 @@ class WebhookRefused(UserFault):
     """The webhook is unknown or turned off, or the request is not signed with its secret."""
 
     code = "build.webhook_refused"
-    title = "The push was not accepted"
+    title = "The event was not accepted"
 
 
 def webhook_refused() -> WebhookRefused:

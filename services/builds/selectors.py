@@ -39,6 +39,11 @@ def recipe_of(service: Service) -> recipes.Recipe | None:
     return recipes.of_values(service.version.definition, values)
 
 
+def pull_secret_name(service: Service) -> str:
+    """Return the name of a service's pull Secret; the id keeps it from being somebody else's."""
+    return f"{service.name}-pull-{service.pk.hex[:8]}"
+
+
 def predates_plans(service: Service) -> bool:
     """Return whether a service's last image was built without a plan, and the service has not asked for one."""
     last = builds(service).exclude(built={}).first()
@@ -62,6 +67,19 @@ def recent_images(service: Service, registry: str) -> QuerySet[Build]:
     """Return the builds that have succeeded on the service's cluster with this registry in the last day."""
     rows = Build.objects.filter(service__cluster=service.cluster_id, registry=registry).exclude(built={})
     return rows.filter(finished_at__gt=timezone.now() - timedelta(days=1)).defer("log").order_by("-finished_at")
+
+
+def orphaned_images(organization: UUID, registry: str) -> list[str]:
+    """Return the expired images, with their caches, of services that were uninstalled since the last build began."""
+    rows = Build.objects.filter(service__organization=organization, registry=registry).exclude(built={})
+    last = rows.exclude(trigger="promotion").order_by("-created_at").values("created_at")[:1]
+    gone = rows.filter(
+        is_expired=True, service__state=ServiceState.UNINSTALLED, service__operation__finished_at__gt=Subquery(last)
+    )
+    images = set(gone.values_list("built__image", flat=True)[:200])
+    images -= set(rows.filter(is_expired=False, built__image__in=images).values_list("built__image", flat=True))
+    names = {image.rpartition("/")[2] for image in images}
+    return sorted(names | {f"{name.partition('@')[0]}:cache" for name in names})
 
 
 def working_revisions(service: Service) -> dict[str, int]:

@@ -14,6 +14,7 @@ from django.db.models import Q
 from django.utils import timezone
 
 from anywhere.accounts import access
+from anywhere.alerts.models import Mute
 from anywhere.lib.errors import UserFault
 from anywhere.lib.http_client import HttpClient, RequestError
 from anywhere.operations.models import ACTIVE, State
@@ -83,6 +84,7 @@ def _request_next(preview: Preview) -> timedelta | None:
             preview.deployed_commit = ""
         if last.kind != "remove_environment" or last.state not in ACTIVE:
             request_removal(environment, None)
+            _mute(preview, timezone.now() + AFTER_FAILURE)
         return SOON
     if last and last.state in ACTIVE:
         return SOON
@@ -96,7 +98,17 @@ def _request_next(preview: Preview) -> timedelta | None:
     else:
         _create(preview, row)
     preview.deployed_commit = preview.commit
+    _mute(preview, preview.expires_at + AFTER_FAILURE)
     return SOON
+
+
+def _mute(preview: Preview, until: datetime) -> None:
+    """Keep the preview's alerts from the channels: a broken pull request is no reason to wake anybody."""
+    assert preview.environment
+    reason = f"The preview {preview.environment.reference}"
+    for service in projects.services_in(preview.environment.cluster_id, preview.environment.namespace):
+        fields = {"organization": preview.organization, "service": service.pk, "reason": reason}
+        Mute.objects.update_or_create(**fields, defaults={"until": until})
 
 
 def _gets_secrets(preview: Preview) -> bool:
@@ -164,7 +176,9 @@ def _report(preview: Preview) -> None:
     page = f"{settings.PUBLIC_URL}/o/{preview.organization.slug}/projects/{project.name}"
     page += f"/{preview.environment.name}" if preview.environment else ""
     link = (selectors.app_url(preview) if state == "ready" else "") or page
-    status = statuses.CommitStatus(preview.commit, state, f"Anywhere / {row.source.reference}", link)
+    status = statuses.CommitStatus(
+        preview.commit, state, f"Anywhere / {row.source.reference}", link, preview.number * preview.is_fork
+    )
     try:
         request = statuses.request(preview.host, git_url, preview.repository, status)
         problem = _post(*request, token, builds.settings_of(preview.organization_id).ca) if token else errors.NO_TOKEN

@@ -43,7 +43,7 @@ class EnvironmentInUse(ConflictFault):
     """A preview, or an environment that is being copied or removed, cannot be forgotten or given another cluster."""
 
     code = "project.environment_in_use"
-    title = "The portal is looking after this environment"
+    title = "The portal has work left on this environment"
 
 
 def is_preview(name: str) -> EnvironmentInUse:

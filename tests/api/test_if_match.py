@@ -16,7 +16,7 @@ from tests.support import factories
 
 NOTHING_READABLE_CHANGES = (
     "/inspect/", "/received/", "/test/", "/names/", "/reveal/", "/open/", "/plan/", "/preflight/", "/corrections/",
-    "/build-plan/",
+    "/build-plan/", "/allow/",
     "/policies/preview/", "/recovery-key/", "/device/review/",
 )  # fmt: skip
 READ_FROM_A_CLUSTER = (

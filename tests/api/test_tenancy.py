@@ -178,6 +178,7 @@ def test_a_service_cannot_be_put_on_a_cluster_of_another_organization(world):
 
 # Alertmanager and git hosts define the fields of their payloads.
 OF_OTHERS = ("organizations/<slug:org>/alerts/received/", "services/<uuid:service>/deploy-on-push/webhook/")
+OF_OTHERS += ("environments/<uuid:environment>/previews/webhook/",)
 WRITES = [
     pytest.param(path, method, id=f"{method} {path}")
     for path, method in EVERY

@@ -23,6 +23,8 @@ from services.approvals.plans import PlannedStep
 from services.core.models import Revision, Service, Stack, Volume
 from services.metering.models import Price
 from services.policies.models import Policy
+from services.previews.models import Preview, PreviewSettings
+from services.projects.models import Environment
 from services.rollouts.models import Rollout
 from services.runs.models import JobRun
 from services.sharing.actions import DEFAULT_QUOTA
@@ -108,6 +110,21 @@ def policy(of: Service, **fields: Any) -> Policy:
     spec = {"action": "scale", "cron": "0 8 * * *", "time_zone": "UTC", "component": "server", "replicas": 2}
     facts = {"kind": "schedule", "spec": spec, "saved_at": timezone.now(), "next_at": timezone.now()}
     return Policy.objects.create(service=of, **(facts | fields))
+
+
+def environment(around: Service, name: str = "production", project: str = "shop") -> Environment:
+    """Return an environment in the place of a service."""
+    row, _ = around.organization.projects.get_or_create(name=project)
+    return row.environments.create(name=name, cluster=around.cluster, namespace=around.namespace)
+
+
+def preview(source: Environment) -> Preview:
+    """Return a pull request from a fork that waits for permission."""
+    settings, now = PreviewSettings.objects.create(source=source), timezone.now()
+    return settings.previews.create(
+        organization=source.project.organization, host="github", repository="acme/shop", number=1, commit="a" * 40,
+        is_fork=True, is_open=True, expires_at=now, due_at=now,
+    )  # fmt: skip
 
 
 def cluster_share(host: Cluster, guest: Organization) -> ClusterShare:

@@ -1170,7 +1170,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** @description Return the settings and the pull requests. */
+        /** @description Return the settings and the pull requests. Who is limited to one place gets no pull requests. */
         get: operations["previews_get"];
         /** @description Turn previews on or off. They are then made in the caller's name. */
         put: operations["previews_set"];
@@ -7421,7 +7421,7 @@ export interface components {
             email: string;
             role: components["schemas"]["RoleEnum"];
             /** @description Null for the whole organization. */
-            readonly limit: components["schemas"]["MemberLimit"] | null;
+            limit?: components["schemas"]["MemberLimit"] | null;
             /** Format: email */
             readonly invited_by: string | null;
             /** Format: date-time */
@@ -7864,7 +7864,7 @@ export interface components {
             readonly name: string;
             role: components["schemas"]["RoleEnum"];
             /** @description Null for the whole organization. */
-            readonly limit: components["schemas"]["MemberLimit"] | null;
+            limit?: components["schemas"]["MemberLimit"] | null;
             readonly state: components["schemas"]["MemberStateEnum"];
             /** Format: date-time */
             readonly joined_at: string | null;
@@ -8556,7 +8556,7 @@ export interface components {
             name: string;
             role: components["schemas"]["RoleEnum"];
             /** @description Null for the whole organization. */
-            readonly limit: components["schemas"]["MemberLimit"] | null;
+            limit?: components["schemas"]["MemberLimit"] | null;
             /** @description What the organization requires and this session or token lacks, if anything: second_factor, sso. */
             needs?: string[];
         };
@@ -9200,6 +9200,8 @@ export interface components {
             readonly has_token: boolean;
             /** @description Return where the git host sends the events of pull requests. */
             readonly webhook_url: string;
+            /** @description Return what the cluster's administrator applies, once, so that the portal may delete namespaces it made. */
+            readonly namespace_manifest: string;
             readonly results: components["schemas"]["Preview"][];
         };
         /** @description The price of a plan from a given time on. */

@@ -144,6 +144,9 @@ def enqueue_dependents(operation: Operation) -> None:
         resume(operation.parent_id)
     if operation.subject_type == "none":
         return
-    rows = Operation.objects.filter(subject_type=operation.subject_type, subject_id=operation.subject_id)
-    for waiting in rows.filter(state=State.QUEUED).values_list("pk", flat=True)[:1]:
-        enqueue(waiting)
+    rows = Operation.objects.values_list("pk", "state")
+    following = rows.filter(subject_type=operation.subject_type, subject_id=operation.subject_id, state=State.QUEUED)
+    step = {"operation": str(operation.pk), "state": "running"}
+    others = rows.filter(organization=operation.organization_id, state=State.RUNNING, steps__contains=[step])
+    for waiting, state in following[:1].union(others.exclude(pk=operation.parent_id), all=True):
+        (enqueue if state == State.QUEUED else resume)(waiting)

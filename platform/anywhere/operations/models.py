@@ -134,7 +134,7 @@ class RowChange(models.Model):
     """
 
     organization = models.UUIDField()
-    kind = models.CharField(max_length=10)  # one of changes.KINDS
+    kind = models.CharField(max_length=12)  # one of changes.KINDS, or the subject type of an operation
     subject = models.UUIDField()
     transaction = models.BigIntegerField()
     at = models.DateTimeField()

@@ -37,6 +37,7 @@ BEAT_SCHEDULE = {
     "sweep-model-gates": {"task": "promotions.sweep", "schedule": Every(5.0)},
     "add-and-wake-healing": {"task": "healing.add_and_wake", "schedule": Every(30.0)},
     "sweep-pushes": {"task": "builds.sweep", "schedule": Every(15.0)},
+    "sweep-previews": {"task": "previews.sweep", "schedule": Every(5.0)},
     "delete-unused-uploads": {"task": "builds.delete_unused_uploads", "schedule": Every(600.0)},
     "sweep-backups": {"task": "backups.sweep", "schedule": Every(15.0)},
     "expire-approvals": {"task": "approvals.expire", "schedule": Every(60.0)},

@@ -10,6 +10,7 @@ from anywhere.kubernetes.objects import mapping_at, text_at
 from anywhere.operations.errors import Cancelled
 from anywhere.operations.models import Operation
 from anywhere.operations.run import Run
+from catalog.rules.values import find
 from services.builds import selectors
 from services.builds.models import Build
 from services.builds.operations import images, registries
@@ -24,6 +25,12 @@ STEP = "build"
 SCALING_KINDS = ("scale", "autoscale")
 
 
+def build_first_image(run: Run, gateways: Gateways, service: Service) -> bool:
+    """Build a new app while its databases are still being installed, unless the build needs their credentials."""
+    is_early = not service.applied_generation and not find(service.values, "source.buildSecrets")
+    return is_early and bool(find(service.values, "source")) and ensure_built(run, gateways, service)
+
+
 def ensure_built(run: Run, gateways: Gateways, service: Service) -> bool:
     """Build if that was requested or the source is another; return whether the values have changed."""
     if "build" not in service.version.definition:
@@ -33,7 +40,7 @@ def ensure_built(run: Run, gateways: Gateways, service: Service) -> bool:
         return _save_values(run, service, _login_of_given_image(run, gateways, service))
     registry = registries.find(gateways.kubernetes, service)
     build = _requested(run, service) or _needed(run, service, recipe, registry)
-    if build.operation_id == run.operation.pk and not run.is_done(STEP):
+    if build.operation_id == run.operation.pk and build.trigger != "promotion" and not run.is_done(STEP):
         run.insert_steps([(STEP, "Build the image")], before="preflight")
         with run.step(STEP):
             if not build.built:

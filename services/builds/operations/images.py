@@ -146,6 +146,7 @@ def _describe_job(
         pull_secrets=registries.in_pull_secrets(kubernetes, service, pull_secrets),
         mirror=own.mirror, memory_gib=own.memory_gib, has_probe=not is_proven,
         expired=actions.expire_images(service, registry.identity) if is_pruned else (),
+        orphaned=selectors.orphaned_images(service.organization_id, registry.identity) if is_pruned else (),
     )  # fmt: skip
 
 

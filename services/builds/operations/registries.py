@@ -38,8 +38,8 @@ def find(kubernetes: KubernetesGateway, service: Service) -> ImageRegistry | Non
 
 
 def pull_secret(service: Service) -> Ref:
-    """Return the reference of a service's pull Secret; the id keeps it from being somebody else's."""
-    return Ref.named("Secret", f"{service.name}-pull-{service.pk.hex[:8]}", service.namespace)
+    """Return the reference of a service's pull Secret."""
+    return Ref.named("Secret", selectors.pull_secret_name(service), service.namespace)
 
 
 def in_pull_secrets(kubernetes: KubernetesGateway, service: Service, names: Iterable[str]) -> Auths:

@@ -4,7 +4,7 @@
 # It is used while the base, the install command and the files that name dependencies stay the same.
 set -eu
 registry() { crane --insecure="$INSECURE" "$@"; }
-forget() { [ "$PRUNE" = false ] || registry delete "$REPOSITORY@${1#*@}" >/dev/null 2>&1 || true; }
+forget() { [ "$PRUNE" = false ] || registry delete "${2:-$REPOSITORY}@${1#*@}" >/dev/null 2>&1 || true; }
 fail() { echo "error: $*" >&2; exit 1; }
 
 # Docker Hub and others create a repository at its first push, and may make it public. So an empty image goes first.
@@ -25,6 +25,9 @@ require_private() {
 restore() {
   require_private
   for digest in $EXPIRED; do forget "$digest"; done
+  for image in $ORPHANED; do
+    forget "$(registry digest "${REPOSITORY%/*}/$image" 2>/dev/null || true)" "${REPOSITORY%/*}/${image%%[:@]*}"
+  done
   : >/meta/base
   if [ -n "$BASE" ]; then
     platform=linux/$(uname -m | sed 's/x86_64/amd64/; s/aarch64/arm64/')

@@ -49,6 +49,7 @@ class BuildJob:
     mirror: str = ""
     memory_gib: int = 2
     expired: Sequence[str] = ()  # digests to delete
+    orphaned: Sequence[str] = ()  # to delete in other repositories of the registry, as NAME@DIGEST or NAME:TAG
     has_probe: bool = False
     disk_gib: int = 0
     ca: str = field(default="", repr=False)
@@ -179,6 +180,7 @@ def _crane(build: BuildJob, plan: BuildPlan, verb: str, *options: str) -> Object
         PRUNE=json.dumps(build.registry.is_pruned),
         PRIVATE=json.dumps(build.registry.must_be_private),
         EXPIRED=" ".join(build.expired),
+        ORPHANED=" ".join(build.orphaned),
         TAG=build.name,
         INSTALL=plan.install.value,
         INSECURE=json.dumps(build.registry.is_insecure),

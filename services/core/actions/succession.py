@@ -73,7 +73,7 @@ def _take_identity(original: Service, heir: Service, occasion: Occasion) -> None
     heir.deletion_protection |= original.deletion_protection
     heir.labels = original.labels if occasion == Occasion.MOVE else heir.labels | original.labels
     if occasion == Occasion.MOVE:  # a promotion leaves the rest of the stack where it is
-        heir.stack, heir.member = _stack_beside(original, heir), original.member
+        heir.stack, heir.member = stack_beside(original, heir), original.member
     heir.save(update_fields=["channel", "scaled", "hook_seconds", "deletion_protection", "labels", "stack", "member"])
     if occasion == Occasion.MOVE or not original.stack_id:
         _take_set(original, heir)
@@ -81,11 +81,12 @@ def _take_identity(original: Service, heir: Service, occasion: Occasion) -> None
         link(original, heir)
 
 
-def _stack_beside(original: Service, heir: Service) -> Stack | None:
+def stack_beside(original: Service, heir: Service) -> Stack | None:
+    """Return the stack of the original's name in the heir's place, which is created for its first member."""
     if (stack := original.stack) is None:
         return None
     same = ("organization_id", "package_id", "version_id", "plan", "requested_by_id")
-    place = {"cluster": heir.cluster, "namespace": stack.namespace, "name": stack.name, "state": StackState.PRESENT}
+    place = {"cluster": heir.cluster, "namespace": heir.namespace, "name": stack.name, "state": StackState.PRESENT}
     return Stack.objects.get_or_create(**place, defaults={name: getattr(stack, name) for name in same})[0]
 
 

@@ -51,11 +51,16 @@ def with_name_below(
         find(values, paths[key]) is not None for key in paths.keys() & {"host", "enabled"}
     ):
         return values
+    added = patch(paths, service, {"host": host_below(domain, service, namespace), "issuer": issuer})
+    return overlay([_without_nulls(added), values])
+
+
+def host_below(domain: str, service: str, namespace: str) -> str:
+    """Return the host of a service below a cluster's domain."""
     label = service if service == namespace else f"{service}-{namespace}"
     if len(label) > LABEL_LENGTH:
         label = f"{label[: LABEL_LENGTH - 9]}-{hashlib.sha256(label.encode()).hexdigest()[:8]}"
-    added = patch(paths, service, {"host": f"{label}.{domain}", "issuer": issuer})
-    return overlay([_without_nulls(added), values])
+    return f"{label}.{domain}"
 
 
 def _without_nulls(tree: Mapping[str, Any]) -> dict[str, Any]:

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Mapping
+from collections.abc import Iterable, Mapping, Sequence
 from uuid import UUID
 
 from django.db.models import Case, Q, QuerySet, TextField, When
@@ -61,13 +61,37 @@ def bound_among(service: Service, others: Iterable[Service]) -> list[Service]:
     return [one for one in beside if secrets_used(service, one)]
 
 
+def bound_within(services: Sequence[Service]) -> dict[Service, list[Service]]:
+    """Return `bound_among` for each of the services, reading the values of each only once."""
+    homes: dict[tuple[UUID, str], list[tuple[int, str]]] = {}
+    for index, one in enumerate(services):
+        if secret := secret_of(one):
+            homes.setdefault((one.cluster_id, one.namespace), []).append((index, secret))
+
+    def bound(service: Service) -> list[Service]:
+        found = {
+            index
+            for home, name in named_secrets(service, is_near=(service.cluster_id, service.namespace) in homes)
+            for index, secret in homes.get((service.cluster_id, home), ())
+            if is_binding_of(secret, name)
+        }
+        return [services[index] for index in sorted(found) if services[index] != service]
+
+    return {one: bound(one) for one in services}
+
+
+def named_secrets(service: Service, *, is_near: bool = True) -> set[tuple[str, str]]:
+    """Return (namespace, name) of each Secret that a service's values may bind to; `is_near` adds the plain names."""
+    far = {(home, original(name)) for name, home in qualified_names(service.values).items()}
+    near = bound_names(effective_values.merged_values(service), _paths(service)) if is_near else ()
+    return far | {(service.namespace, name) for name in near}
+
+
 def secrets_used(service: Service, source: Service) -> set[str]:
     """Return the names of the source's binding Secrets that a service's values refer to."""
     secret = secret_of(source)
-    names = {original(name) for name, home in qualified_names(service.values).items() if home == source.namespace}
-    if secret and service.namespace == source.namespace:
-        names |= set(bound_names(effective_values.merged_values(service), _paths(service)))
-    return {name for name in names if is_binding_of(secret, name)}
+    named = named_secrets(service, is_near=bool(secret) and service.namespace == source.namespace)
+    return {name for home, name in named if home == source.namespace and is_binding_of(secret, name)}
 
 
 def own_secret(service: Service, source: Service) -> str:

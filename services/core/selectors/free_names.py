@@ -57,6 +57,13 @@ def name_conflict(
     return None
 
 
+def is_namespace_in_use(cluster: Cluster, namespace: str) -> bool:
+    """Return whether any organization has a service, a kept volume or a share in a namespace of the cluster."""
+    place = {"cluster__in": clusters.registrations(cluster, removed=True), "namespace": namespace}
+    has_service = Service.objects.filter(**place).exclude(state=ServiceState.UNINSTALLED).exists()
+    return has_service or Volume.objects.filter(**place).exists() or namespace in clusters.guest_namespaces(cluster)
+
+
 def _holds_name(service: Mapping[str, Any], *, waiting: bool) -> bool:
     """Return whether a service of another registration has a release, or with `waiting` may soon have one."""
     if service["release"] != ReleaseState.NONE or service["applied_generation"] > 0:

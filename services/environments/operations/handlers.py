@@ -6,7 +6,7 @@ from contextlib import suppress
 
 from anywhere.clusters.connection import access_of
 from anywhere.clusters.models import ClusterState
-from anywhere.kubernetes.errors import Forbidden
+from anywhere.kubernetes.errors import Forbidden, Invalid
 from anywhere.kubernetes.gateway import Ref
 from anywhere.kubernetes.objects import text_at
 from anywhere.lib.errors import UserFault
@@ -25,6 +25,7 @@ from services.projects.models import Environment
 
 DAY = 24 * 3600
 NAMESPACE_STEP, NAMESPACE_SECONDS = "namespace", 120
+NAMESPACE_STAYS = "It stays, empty: the portal may not delete it. `anywhere previews manifest` has that permission."
 KEPT = "What has succeeded stays."
 UNSCRUBBED = "The data that was not scrubbed is being deleted. Remove this environment, and copy again."
 
@@ -103,8 +104,8 @@ def _delete_namespace(run: Run, environment: Environment) -> None:
         if not text_at(found, "metadata", "deletionTimestamp"):
             try:
                 gateways.kubernetes.delete(ref, uid=text_at(found, "metadata", "uid"))
-            except Forbidden:
-                return run.skip(NAMESPACE_STEP, f"The portal may not delete namespaces on {cluster.name}. It is empty.")
+            except (Forbidden, Invalid):  # by its role, or by an admission policy
+                return run.skip(NAMESPACE_STEP, NAMESPACE_STAYS)
     if "deleting_since" not in run.checkpoint:
         run.save_checkpoint(deleting_since=run.seconds_spent())
     if run.seconds_spent() > run.checkpoint["deleting_since"] + NAMESPACE_SECONDS:

@@ -30,6 +30,7 @@ class CommitStatus:
     state: str
     name: str
     url: str
+    fork_request: int = 0  # the number of the pull request, if no branch of the repository has the commit
 
 
 def is_repository(git_url: str, path: str) -> bool:
@@ -53,11 +54,10 @@ def request(host: str, git_url: str, path: str, status: CommitStatus) -> tuple[s
     body = {"target_url": status.url, "description": text}
     if host == GITLAB:
         url = f"{root}/api/v4/projects/{quote(path, safe='')}/statuses/{status.commit}"
-        return url, body | {"state": of_gitlab, "name": status.name}
-    api = f"{root}/api/v1" if host == GITEA else "https://api.github.com" if root == "https://github.com" else None
-    return f"{api or root + '/api/v3'}/repos/{path}/statuses/{status.commit}", body | {
-        "state": common, "context": status.name
-    }  # fmt: skip
+        ref = {"ref": f"refs/merge-requests/{status.fork_request}/head"} if status.fork_request else {}
+        return url, body | ref | {"state": of_gitlab, "name": status.name}
+    api = "https://api.github.com" if root == "https://github.com" else f"{root}/api/v{1 if host == GITEA else 3}"
+    return f"{api}/repos/{path}/statuses/{status.commit}", body | {"state": common, "context": status.name}
 
 
 def _trimmed(git_url: str) -> str:

@@ -27,6 +27,7 @@ from services.approvals.selectors import guard_of_changes
 from services.core.actions.service_requests import users_of
 from services.core.models import Service, ServiceState
 from services.core.rules.found_secrets import is_marked
+from services.sets.actions.environments import in_environment
 from services.sets.actions.handovers import with_handovers
 from services.sets.actions.ordering import bind_and_order
 from services.sets.actions.resolving import DocumentResolver, ResolvedDocument
@@ -82,6 +83,9 @@ def request_apply(organization: Organization, user: User, request: SetRequest) -
         raise InvalidDocument("The files have no service, so pruning would remove all. Confirm with --allow-empty.")
     lock_sets(organization)
     resolver = DocumentResolver(organization, user, header["name"], request.secrets)
+    if header.keys() & {"project", "environment"}:
+        with next(document for document in read if document.data["kind"] == "Set").locating_errors():
+            header = in_environment(resolver, header, is_saved=not request.dry_run)
     entries = bind_and_order(organization, user, resolver.resolve(described, header))
     applier = SetApplier(organization, user, header["name"], request.take_over, resolver.places(entries, header))
     known = [entry.row for entry in entries if entry.row]
@@ -176,7 +180,7 @@ def _rehearse_pruning(applier: SetApplier, rows: Sequence[installed.Installed]) 
     """Return the plan for what has left the files, each after those that use it."""
     users = {}
     for row in rows:
-        access.check_place(applier.user, row.cluster_id, row.namespace)
+        access.check_place(applier.user, row.organization_id, row.cluster_id, row.namespace)
         others = (other.stack or other for one in installed.services_of(row).values() for other in users_of(one))
         users[row] = [other for other in others if other != row and other in rows]
     try:

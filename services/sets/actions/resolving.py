@@ -118,7 +118,7 @@ class DocumentResolver:
         if (kind == "stack") != (data["kind"] == "Stack"):
             raise InvalidDocument.of_field("kind", f"The package {package.name} needs the kind {kind.capitalize()}.")
         namespace = data.get("namespace") or name_suggestions.namespace_for(cluster, data["name"], package)
-        access.check_place(self.user, cluster.pk, namespace)
+        access.check_place(self.user, self.organization, cluster.pk, namespace)
         target = SetTarget(kind, data["name"], namespace, cluster.name, str(cluster.pk), document.file)
         row = rows.get(target.key)
         _check_not_moved(target, rows.values())

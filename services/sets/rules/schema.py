@@ -63,6 +63,8 @@ _SET = {
     "name": _text("The name by which the portal remembers what these files created.") | {"pattern": SET_NAME},
     "cluster": _text("The cluster of documents that name none."),
     "namespace": _text("The namespace of documents that name none."),
+    "project": _text("With this, the environment gives cluster and namespace. Both are created if they are missing."),
+    "environment": _text("The environment of that project; by default production."),
 }
 KINDS = {
     "Set": _document(_SET),

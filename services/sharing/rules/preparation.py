@@ -5,9 +5,8 @@ The portal cannot change these policies. They close what RBAC, quotas and Pod Se
 
 from __future__ import annotations
 
-import yaml
-
-from anywhere.clusters.rules.access import LABELS, AccessRequest, make_binding, make_object
+from anywhere.clusters.rules import admission
+from anywhere.clusters.rules.access import make_object
 from services.sharing.rules.namespace import DOMAIN, NAME, SHARE, Object
 
 PERMISSIONS = {
@@ -72,53 +71,26 @@ REFUSAL = "On a shared cluster"
 
 def manifest(account_namespace: str, account: str) -> str:
     """Return the YAML for the host's registration with this account."""
-    name = f"{account}-sharing"
-    rules = [{"apiGroups": [""], "resources": [resource], "verbs": verbs} for resource, verbs in PERMISSIONS.items()]
-    objects = [obj for resource in _GUESTS for obj in _for_guests(resource)]
-    objects += _for_portal(name, f"system:serviceaccount:{account_namespace}:{account}")
-    objects += [
-        {**make_object("ClusterRole", name, ""), "rules": rules},
-        make_binding("ClusterRoleBinding", name, "ClusterRole", "", AccessRequest("", account_namespace, account, ())),
-    ]
-    for obj in objects:
-        obj["metadata"]["labels"] = {**LABELS, "app.kubernetes.io/component": "sharing"}
-    return yaml.safe_dump_all(objects, sort_keys=False, width=120)
+    portal = account_namespace, account
+    checks = _refusals({"the portal changes only guests' namespaces": f"'{SHARE}' in oldObject.metadata.labels"})
+    policies = [obj for resource in _GUESTS for obj in _for_guests(resource)]
+    policies += admission.on_namespaces(portal, "sharing", ["UPDATE", "DELETE"], checks)
+    return admission.manifest(portal, "sharing", PERMISSIONS, policies)
 
 
 def _for_guests(resource: str) -> list[Object]:
     group, operations, checks = _GUESTS[resource]
-    constraints = _matching(group, resource, operations)
+    constraints = admission.matching(group, resource, operations)
     constraints["namespaceSelector"] = {"matchExpressions": [{"key": SHARE, "operator": "Exists"}]}
     spec: Object = {"matchConstraints": constraints}
     if resource == "networkpolicies":  # the host writes one, and Kubernetes deletes it with the namespace
         is_guest = "!authorizer.group('').resource('namespaces').check('delete').allowed()"
         spec["matchConditions"] = [{"name": "guest", "expression": is_guest}]
-    return _policy(f"anywhere-guest-{resource}", spec, checks)
+    return admission.policy(f"anywhere-guest-{resource}", spec, _refusals(checks))
 
 
-def _for_portal(name: str, user: str) -> list[Object]:
-    spec = {
-        "matchConstraints": _matching("", "namespaces", ["UPDATE", "DELETE"]),
-        "matchConditions": [{"name": "portal", "expression": f"request.userInfo.username == '{user}'"}],
-    }
-    return _policy(
-        name, spec, {"the portal changes only guests' namespaces": f"'{SHARE}' in oldObject.metadata.labels"}
-    )
-
-
-def _matching(group: str, resource: str, operations: list[str]) -> Object:
-    rule = {"apiGroups": [group], "apiVersions": ["v1"], "resources": [resource], "operations": operations}
-    return {"resourceRules": [rule]}
-
-
-def _policy(name: str, spec: Object, checks: dict[str, str]) -> list[Object]:
-    validations = [{"expression": cel, "message": f"{REFUSAL}, {message}."} for message, cel in checks.items()]
-    specs = {
-        "ValidatingAdmissionPolicy": {**spec, "failurePolicy": "Fail", "validations": validations},
-        "ValidatingAdmissionPolicyBinding": {"policyName": name, "validationActions": ["Deny"]},
-    }
-    version = "admissionregistration.k8s.io/v1"
-    return [{"apiVersion": version, "kind": kind, "metadata": {"name": name}, "spec": specs[kind]} for kind in specs]
+def _refusals(checks: dict[str, str]) -> dict[str, str]:
+    return {f"{REFUSAL}, {message}.": cel for message, cel in checks.items()}
 
 
 def probe(namespace: str) -> Object:

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import httpx2 as httpx
 import pytest
+import yaml
 
 from tests.cluster.path.test_backups import done, first_backup, store  # noqa: F401
 from tests.cluster.path.test_bound_elsewhere import binding
@@ -56,6 +57,7 @@ class Team:
         first_backup(aw, f"{name}-db")
         assert self.ask(f"{self.production}/add/ada") == "v1 real-key ada"
         (project,) = api.call("GET", f"organizations/home/projects/?name={name}")["results"]
+        self.manifest = aw.run("previews", "manifest", name)
         self.previews = f"environments/{project['environments'][0]['id']}/previews/"
 
     def ask(self, url):
@@ -95,7 +97,10 @@ def team(aw, api, kubectl, store, sources, tmp_path_factory):  # noqa: F811, PLR
     aw.run("clusters", "set", "real", "--app-domain", "apps.test")
     try:
         with running_gitea(tmp_path_factory.mktemp("gitea"), address_for_pods()) as gitea:
-            yield Team(aw, api, kubectl, gitea, name)
+            made = Team(aw, api, kubectl, gitea, name)
+            kubectl("apply", "-f", "-", stdin=made.manifest)
+            yield made
+            kubectl("delete", "-f", "-", stdin=made.manifest)
     finally:
         aw.run("clusters", "set", "real", "--app-domain", "")
         for namespace in kubectl("get", "namespaces", "-o", "name").split():
@@ -139,6 +144,17 @@ def test_a_pull_request_gets_a_url_with_forked_data_and_leaves_nothing_behind(te
     assert team.ask(team.url_of(forked)) == "v4 no-key"
     aw.run("previews", "off", f"{team.name}/production")
     aw.wait_for(lambda: team.is_gone("pr-2"), 180, "the fork's preview is removed")
+
+
+def test_the_portal_deletes_only_namespaces_that_it_has_made(team, kubectl, name):
+    (account,) = [*yaml.safe_load_all(team.manifest)][-1]["subjects"]
+    as_portal = f"--as=system:serviceaccount:{account['namespace']}:{account['name']}"
+    kubectl("create", "namespace", name)
+    deleted = [
+        kubectl("delete", "namespace", one, as_portal, "--dry-run=server", check=False)
+        for one in (team.name, name, account["namespace"])
+    ]
+    assert ["deleted" in printed for printed in deleted] == [True, False, False]
 
 
 def test_a_copy_is_scrubbed_before_its_app_starts_and_its_image_is_promoted(team, aw, kubectl):

@@ -70,6 +70,7 @@ def test_a_pull_request_has_a_preview_until_it_is_closed_or_expires(host):
     assert host.settle() == {7: "ready"}
     web = shop.service("shop-pr-7", "web")
     assert (web.values["source"]["git"]["ref"], web.values["sleep"]) == (FIRST, {"enabled": True})
+    assert shop.organization.mutes.get(service=web.pk).until > timezone.now() + timedelta(hours=71)
     last = host.statuses.requests[-1]
     assert (last.path, last.headers["authorization"], json.loads(last.body)["target_url"]) == (
         f"/api/v3/repos/acme/shop/statuses/{FIRST}", "Bearer token-for-statuses", "http://web-shop-pr-7.apps.test",

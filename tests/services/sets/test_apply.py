@@ -317,3 +317,15 @@ def test_the_documents_count_against_a_quota_together(both):  # noqa: F811
     problem = both.guest.post(f"/api/v1/organizations/{both.lab.slug}/apply/", {"files": files}).json()
     assert (problem["code"], list(problem["fields"])) == ("share.no_services_left", ["b.yaml:2"])
     assert not Service.objects.exists()
+
+
+def test_a_set_describes_an_environment(world):  # noqa: F811
+    files = Repository(world)
+    header = "apiVersion: anywhere/v1\nkind: Set\nname: shop\nproject: shop\nenvironment: staging\n"
+    assert files.apply(DB, header=header, dry_run=True) == {"db": "install"}
+    assert not world.organization.projects.exists()
+    files.apply(DB, header=header)
+    environment = world.organization.projects.get().environments.get()
+    assert (environment.reference, environment.namespace) == ("shop/staging", service("db").namespace)
+    assert files.apply(DB, header=header) == {"db": "none"}
+    assert list(files.send(DB, header=f"{header}namespace: shop\n")["fields"]) == ["set.yaml:6"]

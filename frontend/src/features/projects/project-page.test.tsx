@@ -14,6 +14,7 @@ const previews = {
   hours: 72,
   options: defaultOptions,
   has_token: true,
+  namespace_manifest: 'kind: ClusterRole',
   webhook_url: 'u',
   results: [],
 }
@@ -32,6 +33,7 @@ beforeEach(() => {
 
 test('Add passes the environment, and its app only if it has one', async () => {
   const { user } = renderAt('/o/tern/projects/shop')
+  await screen.findByText('Uses db')
   await user.click(await button('Add'))
   const item = await screen.findByRole('menuitem', { name: 'From the catalogue' })
   expect(item).toHaveAttribute('href', '/o/tern/catalogue?environment=production&bind=web')
@@ -119,4 +121,50 @@ test.each([
 ])('the address %s says what is missing', async (path, name) => {
   renderAt(`/o/tern/projects/${path}`)
   expect(await screen.findByRole('heading', { name })).toBeInTheDocument()
+})
+
+test.each([
+  ['forget', 'Forget', 'environments/production/', '/o/tern/projects/shop'],
+  ['delete', 'Delete', 'projects/p1/', '/o/tern/projects'],
+])('%s asks first, and then leaves the page', async (dialog, verb, address, landing) => {
+  const deleted = answer('delete', address, null, 204)
+  const { user, path } = renderAt(`/o/tern/projects/shop/production?do=${dialog}`)
+  await user.click(await button(verb))
+  await waitFor(() => expect(path()).toBe(landing))
+  expect(deleted).toHaveLength(1)
+  await waitFor(() => expect(screen.queryByRole('dialog')).not.toBeInTheDocument())
+})
+
+test('an environment gets another cluster', async () => {
+  const clusters = ['prod-eu', 'prod-us'].map((name, i) => ({ id: `c${i + 1}`, name, state: 'registered' }))
+  answer('get', 'organizations/tern/clusters/', listOf(clusters))
+  const saved = answer('put', 'environments/production/', environment('production'))
+  const { user } = renderAt('/o/tern/projects/shop?do=cluster')
+  await screen.findByRole('option', { name: 'prod-us' })
+  await user.selectOptions(screen.getByLabelText('Cluster'), 'prod-us')
+  await user.click(inDialog('Change the cluster'))
+  await waitFor(() => expect(screen.queryByRole('dialog')).not.toBeInTheDocument())
+  expect(saved.map(({ body }) => body)).toEqual([{ cluster: 'c2' }])
+})
+
+test.each([
+  ['projects?add=true', 'organizations/tern/projects/'],
+  ['projects/shop?do=add', 'projects/p1/environments/'],
+])('%s shows a refusal of the namespace at its field', async (page, address) => {
+  const made = answer('post', address, problem('project.taken', 'Taken', '', { namespace: ['It is taken.'] }), 409)
+  const { user } = renderAt(`/o/tern/${page}`)
+  await screen.findByRole('option', { name: 'prod-eu' })
+  await user.type(screen.getByLabelText('Name'), 'blog{Enter}')
+  expect(await screen.findByText('It is taken.')).toBeVisible()
+  expect(made.map(({ body }) => body)).toEqual([{ name: 'blog', cluster: 'c1', namespace: '' }])
+})
+
+test('the command palette finds what can be done with an environment', async () => {
+  const { user } = renderAt('/o/tern/projects/shop')
+  await screen.findByText('Uses db')
+  answer('post', 'environments/production/copy/', { namespace: 'n', services: [] })
+  await user.keyboard('{Control>}k{/Control}')
+  await user.type(await screen.findByRole('combobox', { name: 'Search or run a command' }), 'clone')
+  await user.click(await screen.findByRole('option', { name: /^Copy shop \/ production/ }))
+  expect(await screen.findByRole('dialog', { name: 'Copy production' })).toBeInTheDocument()
 })

@@ -14,6 +14,7 @@ from anywhere.cli.projects import copy_options, views
 from anywhere.cli.projects.copy_options import CopyCluster, Data, KeepPlans, Scrubs, Secrets, Shares
 
 app = typer.Typer(no_args_is_help=True)
+NAMESPACES = "A removed preview leaves an empty namespace, unless you apply: anywhere previews manifest {}"
 EVENTS = (
     "“Pull requests” on GitHub, with the content type application/json; “Merge request events” on GitLab; "
     "“Pull Request” and “Pull Request Synchronized” on Gitea"
@@ -62,7 +63,7 @@ def turn_on(
         output.out.print(f"Previews of {reference(found)} are on. {_settings(state)}", soft_wrap=True)
     state |= client.post(f"{_address(found)}secret/", {"renew": renew_secret})
     webhook = f"URL: {state['webhook_url']}\nSecret: {state['secret']}\nEvents: {EVENTS}"
-    output.result(state, f"Add this webhook to the repository.\n{webhook}")
+    output.result(state, f"Add this webhook to the repository.\n{webhook}\n{NAMESPACES.format(reference(found))}")
 
 
 def _settings(state: dict[str, Any]) -> str:
@@ -99,6 +100,14 @@ def list_previews(source: EnvironmentOrLinked = "") -> None:
     views.print_previews(reference(found), state)
     if state["enabled"]:
         output.out.print(_settings(state), style="dim", soft_wrap=True)
+
+
+@app.command("manifest")
+def manifest(source: EnvironmentOrLinked = "") -> None:
+    """Print, for kubectl apply, the permission to delete the namespaces of removed previews and copies."""
+    client = connected()
+    text = client.get(_address(environments.named(client, source)))["namespace_manifest"]
+    output.result({"manifest": text}, text)
 
 
 @app.command("allow")

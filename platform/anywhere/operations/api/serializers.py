@@ -22,6 +22,7 @@ class SubjectOut(Out):
             "service",
             "cluster",
             "stack",
+            "environment",
             "volume",
             "repository",
             "backups",

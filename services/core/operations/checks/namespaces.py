@@ -14,6 +14,8 @@ from anywhere.kubernetes.gateway import KubernetesGateway, Object, Ref
 from anywhere.lib.log_context import ContextPool
 from services.core.operations.checks.dry_run import DryRunNamespace
 
+OWN_LABELS = {"app.kubernetes.io/managed-by": "anywhere"}
+
 
 @dataclass(frozen=True)
 class NamespaceState:
@@ -34,8 +36,12 @@ class NamespaceState:
 
 def new_namespace(name: str) -> Object:
     """Return the namespace the portal makes for a release."""
-    labels = {"app.kubernetes.io/managed-by": "anywhere"}
-    return {**kinds.type_meta("Namespace"), "metadata": {"name": name, "labels": labels}}
+    return {**kinds.type_meta("Namespace"), "metadata": {"name": name, "labels": dict(OWN_LABELS)}}
+
+
+def is_made_by_portal(namespace: Object) -> bool:
+    """Return whether a namespace has the labels of `new_namespace`."""
+    return OWN_LABELS.items() <= (namespace["metadata"].get("labels") or {}).items()
 
 
 def find(cluster: Cluster, kubernetes: KubernetesGateway, name: str) -> Object | None:

@@ -49,6 +49,24 @@ function Webhook({ id, previews }: { id: string; previews: Previews }): ReactEle
   )
 }
 
+function Namespaces({ manifest }: { manifest: string }): ReactElement {
+  return (
+    <details className="pad">
+      <summary>
+        <Icon name="right" className="chev" />
+        The permission to delete namespaces
+      </summary>
+      <div className="stack advanced-fields">
+        <p className="dim">
+          A removed preview leaves an empty namespace until the cluster’s administrator has applied this manifest. It
+          lets the portal delete only namespaces that it has made.
+        </p>
+        <CodeBlock text={manifest} label="manifest" />
+      </div>
+    </details>
+  )
+}
+
 function TurnOff({ id, previews }: { id: string; previews: Previews }): ReactElement {
   const [isAsking, setAsking] = useState(false)
   const save = useSavePreviews(id, previews)
@@ -119,6 +137,7 @@ export function PreviewsCard({
             </PullRequest>
           ))}
           {previews.enabled && <Webhook id={source.id} previews={previews} />}
+          {previews.enabled && previews.namespace_manifest && <Namespaces manifest={previews.namespace_manifest} />}
           {isEditing && <PreviewsDialog source={source} previews={previews} onClose={onClose} />}
         </section>
       )}
