@@ -1,1 +1,1 @@
-"""The manual and the API's reference, rendered by the portal. They are public, and the browser app loads none of them."""
+"""The manual and the API's reference, as public pages that the portal renders."""
