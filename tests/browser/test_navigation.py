@@ -58,9 +58,10 @@ def click(page: Page, label: str) -> None:
     """Click the only control with this label, which must be in view without scrolling the page."""
     control = page.get_by_role("menuitem", name=label).or_(page.get_by_role("link", name=label))
     control = control.or_(page.get_by_role("button", name=label)).and_(page.locator("nav *, .top *, [role=menu] *"))
-    if control.evaluate("link => link.closest('.settings > nav, .tabs') !== null"):  # these rows scroll on a phone
-        control.scroll_into_view_if_needed()
-    expect(control).to_be_in_viewport(ratio=0.99, timeout=PATIENCE)
+    is_in_row = control.evaluate("link => link.closest('.settings > nav, .tabs') !== null")
+    if is_in_row:  # it scrolls sideways on a phone, and clips the pixel by which a tab overlaps its border
+        control.evaluate("link => { link.parentElement.scrollLeft = link.offsetLeft }")
+    expect(control).to_be_in_viewport(ratio=0.95 if is_in_row else 0.99, timeout=PATIENCE)
     control.click()
 
 
