@@ -70,7 +70,7 @@ def merge(layers: Sequence[Layer | tuple[str, Mapping[str, Any]]]) -> Merged:
     """
     named = [Layer(*layer) for layer in layers]
     if named and named[0].name == CHART:
-        values = _coalesce(named[0].values, overlay([layer.values for layer in named[1:]]))
+        values = on_defaults(named[0].values, [layer.values for layer in named[1:]])
     else:
         values = overlay([layer.values for layer in named])
     origin = dict.fromkeys(_leaves(values), "")
@@ -79,6 +79,11 @@ def merge(layers: Sequence[Layer | tuple[str, Mapping[str, Any]]]) -> Merged:
             if path in origin:
                 origin[path] = layer.name
     return Merged(values, origin)
+
+
+def on_defaults(defaults: Mapping[str, Any], layers: Sequence[Mapping[str, Any]]) -> Values:
+    """Return the values of `merge` with these defaults as the chart's, without the cost of tracing their origins."""
+    return _coalesce(defaults, overlay(layers))
 
 
 def _coalesce(defaults: Mapping[str, Any], above: Mapping[str, Any]) -> Values:

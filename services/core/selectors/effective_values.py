@@ -8,7 +8,7 @@ from typing import Any
 
 from anywhere.operations.models import FINAL, Operation
 from catalog.models import Version
-from catalog.rules.values import MASK, MASKED, find, insert_secrets, merge
+from catalog.rules.values import MASK, MASKED, find, insert_secrets, on_defaults
 from services.core.models import Revision, Service, Verdict
 from services.core.rules import found_secrets, server
 
@@ -22,7 +22,7 @@ def plan_values(version: Version, plan: str) -> dict[str, Any]:
 
 def merged(version: Version, plan: str, values: Mapping[str, Any]) -> dict[str, Any]:
     """Return chart, plan and a person's values as the chart will see them."""
-    return merge([("chart", version.values), ("plan", plan_values(version, plan)), ("person", values)]).values
+    return on_defaults(version.values, [plan_values(version, plan), values])
 
 
 def merged_values(service: Service) -> dict[str, Any]:

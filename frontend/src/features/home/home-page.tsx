@@ -12,7 +12,7 @@ import { Verdict, verdictLabels, verdictOrder } from '../../components/verdict'
 import { projectsQuery } from '../../lib/projects'
 import { servicesCount } from '../../lib/service-totals'
 import { useMayChange, useOrg } from '../../lib/session'
-import { Offers, ProjectCards } from '../projects'
+import { ProjectCards } from '../projects'
 import { attentionQuery } from './api/attention'
 import { overviewQuery } from './api/overview'
 import { AttentionCard } from './components/attention-card'
@@ -22,7 +22,6 @@ import { ServicesCard } from './components/services-card'
 import { homeTitle } from './rules/title'
 
 const MOST_PROJECTS = 12
-const MOST_OFFERS = 3
 
 const skeleton = (
   <div className="stack">
@@ -114,12 +113,7 @@ function Ready({
         </section>
       )}
       {mayChange && needs.first_steps && <Checklist org={org} done={needs.first_steps} />}
-      {projects.length === 0 && servicesCount(overview) > 0 && (
-        <>
-          <ServicesCard org={org} />
-          <Offers org={org} most={MOST_OFFERS} />
-        </>
-      )}
+      {projects.length === 0 && servicesCount(overview) > 0 && <ServicesCard org={org} />}
     </>
   )
 }

@@ -62,7 +62,7 @@ function Ready({
         tab={shown ? environmentLabel(shown) : project.name}
         state={project.is_sample && <span className="tag">sample</span>}
         crumbs={crumbsOf(org)}
-        acts={<Actions project={project} environment={query.data} open={open} />}
+        acts={<Actions project={project} environment={shown} services={query.data?.services} open={open} />}
       />
       <Tabs label="Environments">
         {project.environments.map((one) => (

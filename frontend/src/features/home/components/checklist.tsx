@@ -78,7 +78,7 @@ export function Checklist({ org, done }: { org: string; done: Done }): ReactElem
           <li key={key}>
             {done[key] ? <VerdictIcon verdict="healthy" label="Done" /> : <Icon name="todo" label="To do" />}
             <span className="grow">
-              {done[key] ? title : <b>{title}</b>} {!done[key] && <span className="dim">{why}</span>}
+              {done[key] ? title : <b>{title}</b>} {!done[key] && <span className="dim block-line small">{why}</span>}
             </span>
             {done[key] ? null : key === 'has_channel' && !isOwner ? (
               <span className="faint small">An owner can do this.</span>

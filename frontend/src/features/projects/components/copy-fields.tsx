@@ -44,7 +44,7 @@ export function CopyFields({
       />
       <Choice
         label="Copy the data"
-        help="Each service that has backups starts from its latest one. Otherwise all start empty."
+        help="Each service that has backups starts from its latest one. Without this, all start empty."
         checked={options.data}
         onChange={(data) => set({ data })}
       />
@@ -64,7 +64,7 @@ export function CopyFields({
         {sharable.size > 0 && (
           <fieldset className="field">
             <legend className="lab">Shared services</legend>
-            <span className="help">These are not copied. The copy reads and writes the originals.</span>
+            <span className="help">Those that you choose are not copied: the copy reads and writes the originals.</span>
             {[...sharable].map((name) => (
               <Choice
                 key={name}
@@ -112,7 +112,7 @@ const planText = ({ plan, source_plan: before }: { plan: string; source_plan: st
 export function CopyPlanView({ title, plan }: { title: string; plan: CopyPlan }): ReactElement {
   if (plan.error) return <Refusal plan={plan} />
   return (
-    <section aria-label={title} aria-busy={!plan.isCurrent} className="stack" style={{ '--gap': 'var(--aw-2)' }}>
+    <section aria-label={title} aria-busy={!plan.isCurrent}>
       <h3>{title}</h3>
       {!plan.last && <Skeleton height="4rem" />}
       <ul className={`plan-lines${plan.isCurrent ? '' : ' faint'}`}>

@@ -26,9 +26,9 @@ function freeName(name: string, taken: string[]): string {
 export function Offers({ org, most }: { org: string; most?: number }): ReactElement | null {
   const mayChange = useMayChangeAnywhere()
   const offers = useQuery({ ...offersQuery(org), enabled: mayChange }).data?.results ?? []
-  const taken = useQuery(projectsQuery(org)).data?.map((one) => one.name) ?? []
+  const taken = useQuery(projectsQuery(org)).data?.map((one) => one.name)
   const create = useCreateProject()
-  if (offers.length === 0) return null
+  if (offers.length === 0 || !taken) return null
   return (
     <section className="card" aria-labelledby="offers-head">
       <header>

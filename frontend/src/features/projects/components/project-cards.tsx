@@ -39,7 +39,7 @@ function Card({ org, project }: { org: string; project: Project }): ReactElement
         )}
         {main && (
           <p className="small dim break">
-            {count(main.service_count, 'service')} on {main.cluster.name}
+            {main.name} on {main.cluster.name}
             {previews > 0 && ` · ${count(previews, 'preview')}`}
           </p>
         )}

@@ -30,6 +30,11 @@ test('a service stands to the right of all that use it, and each group is drawn 
   })
 })
 
+test('what nobody uses stands next to what it uses', () => {
+  const services = [uses('api', 'db'), uses('db'), uses('web', 'api'), uses('worker', 'db')]
+  expect(shape(services).drawings).toEqual([['web', 'api worker', 'db']])
+})
+
 test('a stack is one box, which has the bindings that leave it', () => {
   const stack = { id: 'lake', name: 'lake' }
   const members = [placed('lab', { stack, bound_to: ['files', 'db'] }), placed('files', { stack })]

@@ -61,11 +61,24 @@ function columnsOf(group: Box[]): Box[][] {
   return columns
 }
 
+/** Moves what nobody uses next to the first thing that it uses, so that its lines pass behind no box. */
+function closeUp([first = [], ...rest]: Box[][]): Box[][] {
+  const columns = [[], ...rest.map((column) => [...column])]
+  for (const box of first) {
+    const nearest = rest.findIndex((column) => column.some(({ id }) => box.uses.includes(id)))
+    columns[Math.max(nearest, 0)]?.push(box)
+  }
+  return columns
+}
+
 /** The order never depends on health, so that nothing moves under the pointer. */
 export function layOut(services: Placed[]): Layout {
   const groups = groupsOf(boxesOf(services))
   const isDrawn = (group: Box[]) => group.length > 1 && group.length <= MOST_DRAWN
-  return { drawings: groups.filter(isDrawn).map(columnsOf), others: groups.filter((one) => !isDrawn(one)).flat() }
+  return {
+    drawings: groups.filter(isDrawn).map(columnsOf).map(closeUp),
+    others: groups.filter((one) => !isDrawn(one)).flat(),
+  }
 }
 
 /** The services that match, and those that they are bound to. */

@@ -10,5 +10,4 @@ export const projectTexts = {
   forkRuns:
     'Its code runs on your cluster, and its build gets the build variables of the organization, whichever you choose.',
   forMembers: 'Owners and members can do this',
-  forUnlimited: 'Owners and members of the whole organization can do this',
 }
