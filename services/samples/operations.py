@@ -27,7 +27,7 @@ from services.samples import actions, selectors
 from services.sets.actions.requests import SetRequest, request_apply
 
 FILE = Path(__file__).with_name("sample.yaml")
-DATABASE, MODEL = "orders", "recommender"
+SET, DATABASE, MODEL = "anywhere-sample", "orders", "recommender"
 KEPT = "What has succeeded stays. Furnish the sample again to continue, or remove it."
 STEPS = (
     ("cluster", "Create a practice cluster"),
@@ -58,12 +58,13 @@ def furnish(run: Run) -> None:
     with run.step("model"):
         if model := services.filter(name=MODEL).first():
             _wait_for_version(model)
+    services.filter(managed_by__name=SET).update(managed_by=None)  # nobody has its file, so people change it by hand
     run.result = {"project": environment.project.name}
 
 
 def _apply(environment: Environment, user: User) -> Operation | None:
     place = f"cluster: {environment.cluster_id}\nnamespace: {environment.namespace}"
-    text = f"apiVersion: anywhere/v1\nkind: Set\nname: anywhere-sample\n{place}\n---\n{FILE.read_text()}"
+    text = f"apiVersion: anywhere/v1\nkind: Set\nname: {SET}\n{place}\n---\n{FILE.read_text()}"
     files = [{"name": FILE.name, "text": text}]
     return request_apply(environment.project.organization, user, SetRequest(files)).operation
 

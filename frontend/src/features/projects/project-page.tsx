@@ -60,7 +60,7 @@ function Ready({
       <PageHead
         title={project.name}
         tab={shown ? environmentLabel(shown) : project.name}
-        state={project.is_sample && <span className="tag">sample</span>}
+        state={project.is_sample && <span className="tag">simulated</span>}
         crumbs={crumbsOf(org)}
         acts={<Actions project={project} environment={shown} services={query.data?.services} open={open} />}
       />

@@ -23,7 +23,7 @@ function Card({ org, project }: { org: string; project: Project }): ReactElement
             <Link to="/o/$org/projects/$project" params={{ org, project: name }}>
               {name}
             </Link>{' '}
-            {project.is_sample && <span className="tag">sample</span>}
+            {project.is_sample && <span className="tag">simulated</span>}
           </h3>
           <Health environment={main} />
         </div>
