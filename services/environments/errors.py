@@ -37,6 +37,11 @@ def shared_across_clusters(name: str) -> EnvironmentRefused:
     return EnvironmentRefused.of_field("share", f"Bindings do not cross clusters, so the copy cannot use {name}.")
 
 
+def shared_with_stranger(name: str) -> EnvironmentRefused:
+    """Return the error for code that is not trusted and would be bound to an original."""
+    return EnvironmentRefused(f"{name} is never copied, and only a trusted preview may use the original.")
+
+
 def namesakes(name: str) -> EnvironmentRefused:
     """Return the error for two services that would get the same name in one namespace."""
     return EnvironmentRefused(f"Two services of different namespaces are called {name}, and a copy has one namespace.")
@@ -93,7 +98,7 @@ def unconfirmed(name: str) -> EnvironmentRefused:
 def not_scrubbed(name: str) -> OperationFailed:
     """Return the failure of a copied service whose database still has the original's data."""
     return OperationFailed(
-        f"It is bound to {name}, whose install or scrub did not succeed. So it was not started.",
+        f"The install or the scrub of {name} did not succeed. So this service was not started.",
         code="environment.not_scrubbed",
         title=f"The data of {name} is not scrubbed",
     )

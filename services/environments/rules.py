@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Callable, Mapping, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from typing import Any
 
 from catalog.rules.values import find, put
@@ -12,7 +12,7 @@ from services.core.rules import logins
 from services.core.rules.binding_names import is_binding_of, qualified
 from services.core.rules.edits import patched
 
-_HOST = re.compile(r"(?<![a-z0-9-])([a-z0-9-]+)\.([a-z0-9-]+)(?=\.svc\b|[:/]|$)")
+_HOST = re.compile(r"(?<![a-z0-9-])([a-z0-9-]+)\.([a-z0-9-]+)(?=\.svc\b|[^a-z0-9.-]|$)")
 
 
 @dataclass(frozen=True)
@@ -26,11 +26,15 @@ class Original:
 
 @dataclass(frozen=True)
 class Relocation:
-    """The services that get a copy in `namespace`, and those whose originals the copies use."""
+    """The services that get a copy in `namespace`, and those whose originals the copies use.
+
+    `urls` has the URL of each copy by that of its original.
+    """
 
     namespace: str
     copied: Sequence[Original]
     shared: Sequence[Original]
+    urls: Mapping[str, str] = field(default_factory=dict)
 
     def text(self, text: str, home: str) -> str:
         """Return a text of a service in `home` so that its bindings and addresses lead to the copies."""
@@ -43,6 +47,9 @@ class Relocation:
                 return name
             if text == f"{one.namespace}/{one.name}":
                 return f"{self.namespace}/{one.name}"
+        for old, new in self.urls.items():
+            host = new.partition("://")[2]
+            text = naming(old).sub(lambda found: new if found[1] else host, text)  # noqa: B023
         return _HOST.sub(self._host, text)
 
     def _host(self, found: re.Match[str]) -> str:
@@ -62,6 +69,11 @@ class Relocation:
         if logins.entries(moved):
             del moved[logins.LOGINS]
         return moved | ({logins.LOGINS: own} if own else {})
+
+
+def naming(url: str) -> re.Pattern[str]:
+    """Return the pattern for the host of a URL, with or without a scheme, but not as part of another name."""
+    return re.compile(rf"(https?://)?(?<![@\w.-]){re.escape(url.partition('://')[2])}(?![\w-]|\.\w)")
 
 
 def _with_texts(node: Any, change: Callable[[str], str]) -> Any:

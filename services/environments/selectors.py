@@ -32,13 +32,17 @@ GIT_LOGIN = ("source.git.token", "source.git.sshKey")  # only the step that fetc
 
 @dataclass(frozen=True)
 class CopyOptions:
-    """What a copy gets. `patches` are merge patches of values, by the name of the service."""
+    """What a copy gets. `patches` are merge patches of values, by the name of the service.
+
+    Unless it `is_trusted`, it gets no git login, with which its submodules could read other repositories.
+    """
 
     data: bool = False
     scrub: Mapping[str, str] = field(default_factory=dict)
     share: Sequence[str] = ()
     secrets: bool = True
     keep_plans: bool = False
+    is_trusted: bool = True
     patches: Mapping[str, Mapping[str, Any]] = field(default_factory=dict)
 
 
@@ -60,15 +64,17 @@ def copied_services(source: Environment, share: Sequence[str] = ()) -> tuple[lis
     graph = projects.graph_of(source)
     for name in set(share) - {one.name for one in graph}:
         raise errors.unknown_service("share", name, (one.name for one in graph))
-    needs = {one: [other for other in bound if other.name not in share] for one, bound in graph.items()}
-    roots = (one for one in graph if one.namespace == source.namespace and one.name not in share and _is_copied(one))
+    copied = {one for one in graph if one.name not in share and _is_copied(one)}
+    needs = {one: [other for other in bound if other in copied] for one, bound in graph.items()}
+    roots = (one for one in graph if one.namespace == source.namespace and one in copied)
     try:
         order = list(TopologicalSorter({one: needs[one] for one in reached(roots, needs.__getitem__)}).static_order())
     except CycleError as cycle:
         raise errors.bound_in_circle(one.name for one in cycle.args[1][1:]) from None
     rows = Service.objects.select_related("organization", "cluster", "version", "package__provider", "stack")
     whole = rows.in_bulk(one.pk for one in order)
-    return [whole[one.pk] for one in order], [one for one in graph if one.name in share]
+    used = {other for one in order for other in graph[one]}
+    return [whole[one.pk] for one in order], [one for one in graph if one.name in share or one in used - copied]
 
 
 def _is_copied(service: Service) -> bool:
@@ -90,18 +96,37 @@ def plan_copy(source: Environment, cluster: Cluster, namespace: str, options: Co
         raise errors.namesakes(twice)
     if shared and cluster.pk != source.cluster_id:
         raise errors.shared_across_clusters(shared[0].name)
-    relocation = rules.Relocation(namespace, list(map(_original, services)), list(map(_original, shared)))
+    if shared and not options.is_trusted:
+        raise errors.shared_with_stranger(shared[0].name)
+    urls = {url: _url_of_copy(one, cluster, namespace) for one in services if (url := projects.url_of(one))}
+    relocation = rules.Relocation(namespace, list(map(_original, services)), list(map(_original, shared)), urls)
     planned = [_plan_service(one, cluster, relocation, options) for one in services]
-    forks = [one.source.name for one in planned if one.fork]
-    if options.data and not forks:
+    if options.data and not any(one.fork for one in planned):
         raise errors.no_backups(source.reference)
-    for name in options.scrub.keys() - forks:
-        raise errors.unknown_service("scrub", name, forks)
+    # An app would serve before its scrub.
+    scrubbable = [one.source.name for one in planned if one.fork and not projects.is_app(one.source)]
+    for name in options.scrub.keys() - scrubbable:
+        raise errors.unknown_service("scrub", name, scrubbable)
     return planned
 
 
 def _original(service: Service) -> rules.Original:
     return rules.Original(service.namespace, service.name, bindings.secret_of(service))
+
+
+def _url_of_copy(service: Service, cluster: Cluster, namespace: str) -> str:
+    """Return the URL that takes the place of a service's own; without a domain for apps, its address inside."""
+    if not cluster.app_domain:
+        return f"http://{service.name}.{namespace}.svc"
+    scheme = "https" if cluster.app_issuer else "http"
+    scheme = projects.url_of(service).partition(":")[0] if _gateway(service, cluster) else scheme
+    return f"{scheme}://{domains.host_below(cluster.app_domain, service.name, namespace)}"
+
+
+def _gateway(source: Service, cluster: Cluster) -> str:
+    """Return the Gateway of the original's domain, if the copy is on the same cluster."""
+    shared = domains.shared(service_details.domain_paths(source), effective_values.merged_values(source))
+    return shared["gateway"] if cluster == source.cluster else ""
 
 
 def _plan_service(source: Service, cluster: Cluster, relocation: rules.Relocation, options: CopyOptions) -> ServiceCopy:
@@ -117,7 +142,8 @@ def _plan_service(source: Service, cluster: Cluster, relocation: rules.Relocatio
     has_old_passwords = RepositoryMethod.VOLUMES in methods and "users" not in version.definition
     generated = set() if has_old_passwords else dict(generated_secrets(version.schema)).keys()
     given = {path: text for path, text in (state.secrets or {}).items() if path not in generated}
-    secrets = {path: text for path, text in given.items() if options.secrets or path in GIT_LOGIN}
+    login = GIT_LOGIN if options.is_trusted else ()
+    secrets = {path: text for path, text in given.items() if options.secrets or path in login}
     values = insert_secrets(values, {path: "" for path in given.keys() - secrets if is_masked(find(values, path))})
     values = relocation.values(rules.without_runs(version.definition, values), source.namespace)
     values = _with_own_domain(source, values, cluster, relocation.namespace)
@@ -145,8 +171,7 @@ def _with_own_domain(source: Service, values: dict[str, Any], cluster: Cluster, 
     if not (cluster.app_domain and projects.url_of(source)):
         return values
     paths = service_details.domain_paths(source)
-    gateway = domains.shared(paths, effective_values.merged_values(source))["gateway"]
-    route = {"gateway": gateway} if gateway and cluster == source.cluster else {"issuer": cluster.app_issuer}
+    route = {"gateway": gateway} if (gateway := _gateway(source, cluster)) else {"issuer": cluster.app_issuer}
     host = domains.host_below(cluster.app_domain, source.name, namespace)
     return dict(patched(values, domains.patch(paths, source.name, {"host": host, **route}, values)))
 

@@ -58,12 +58,14 @@ def save_settings(source: Environment, user: User, body: Mapping[str, Any]) -> P
         row.tokens = {origin_of(selectors.git_url(app)): token for app in apps if token}
     if options["cluster"]:
         options["cluster"] = str(get_cluster_by_name(source.project.organization, options["cluster"]).pk)
-    row.options, row.requested_by = options, user
+    row.options, row.requested_by, row.source_cluster = options, user, source.cluster_id
     if row.enabled:
         if source.expires_at:
             raise errors.of_preview(source.reference)
         if not apps:
             raise errors.no_app_from_git(source.reference)
+        if all(app.name in options["share"] for app in apps):
+            raise errors.without_app("the repository")
         rehearse_copy(source, user, f"pr-{source.pk.hex[:8]}", cluster_of(row), "", options_of(row))
         _note_for_approval(row, "Copy it for each pull request")
     row.save()
@@ -78,9 +80,7 @@ def _note_for_approval(row: PreviewSettings, summary: str) -> None:
     if not plans.is_recording():
         return
     cluster, options = cluster_of(row), options_of(row)
-    details = [
-        f"{key.replace('_', ' ')}: {value}" for key, value in sorted(asdict(options).items()) if key != "patches"
-    ]
+    details = [f"{key.replace('_', ' ')}: {value}" for key, value in sorted(row.options.items())]
     for service in (one for part in copied_services(row.source, options.share) for one in part):
         plans.note_service(guard_of_changes(service) or cluster, service, summary, details)
         twins.note_transfer(service, cluster, f"Send it to {cluster.name}")

@@ -40,6 +40,16 @@ def at_limit(limit: int) -> PreviewRefused:
     return PreviewRefused(f"The limit of previews, {limit}, is reached. This one starts when another is removed.")
 
 
+def source_moved(name: str) -> PreviewRefused:
+    """Return why no preview is made of services that the settings were not saved for."""
+    return PreviewRefused(f"{name} has another cluster now. Save the settings of its previews again.")
+
+
+def without_app(repository: str) -> PreviewRefused:
+    """Return the error for a preview that would not run the pull request's code."""
+    return PreviewRefused(f"The preview would have no app of {repository}. It is shared, or was uninstalled.")
+
+
 def without_owner() -> PreviewRefused:
     """Return why no preview is made in the name of somebody who has lost the role."""
     return PreviewRefused("Whoever turned previews on may no longer change services. Save their settings again.")

@@ -16,6 +16,7 @@ class PreviewSettings(Row):
     enabled = models.BooleanField(default=False)
     requested_by = models.ForeignKey("accounts.User", null=True, on_delete=models.SET_NULL, related_name="+")
     options = models.JSONField(default=dict)
+    source_cluster = models.UUIDField(null=True)  # when they were saved: an approval holds for that cluster only
     limit = models.PositiveSmallIntegerField(default=5)
     hours = models.PositiveSmallIntegerField(default=72)
     secret_blob = SealedField()
@@ -51,6 +52,7 @@ class Preview(Row):
     environment = models.OneToOneField(Environment, null=True, on_delete=models.SET_NULL, related_name="+")
     deployed_commit = models.CharField(max_length=64, blank=True)
     has_secrets = models.BooleanField(default=False)
+    options = models.JSONField(default=dict)  # those of its settings, when its environment was made
     problem = models.TextField(blank=True)
     reported = models.CharField(max_length=80, blank=True)  # the commit and the state that the git host was told
     report_problem = models.TextField(blank=True)

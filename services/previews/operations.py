@@ -21,6 +21,7 @@ from anywhere.operations.models import ACTIVE, State
 from catalog.rules.values import find, put
 from services.builds import selectors as builds
 from services.core.actions.service_requests import request_patch
+from services.core.models import Service
 from services.environments.actions.copying import request_copy
 from services.environments.actions.parents import request_parent
 from services.environments.actions.removing import request_removal
@@ -77,14 +78,16 @@ def _request_next(preview: Preview) -> timedelta | None:
     environment, row = preview.environment, preview.settings
     last = environment.operation if environment else None
     is_wanted = selectors.is_wanted(preview)
-    if environment and last and (not is_wanted or _is_outdated(preview, environment)):
-        if last.kind == "remove_environment" and last.finished_at and timezone.now() < last.finished_at + AFTER_FAILURE:
+    if environment and last and last.kind == "remove_environment":  # one by a person lasts until the next commit
+        if last.finished_at and timezone.now() < last.finished_at + AFTER_FAILURE:
             return AFTER_FAILURE
-        if last.kind != "remove_environment":  # one that a person has removed comes back only with the next commit
-            preview.deployed_commit = ""
-        if last.kind != "remove_environment" or last.state not in ACTIVE:
+        if last.finished_at:
             request_removal(environment, None)
-            _mute(preview, timezone.now() + AFTER_FAILURE)
+        return SOON
+    if environment and (not is_wanted or _is_outdated(preview, environment)):
+        request_removal(environment, None)
+        _mute(preview, timezone.now() + AFTER_FAILURE)
+        preview.deployed_commit = ""
         return SOON
     if last and last.state in ACTIVE:
         return SOON
@@ -116,23 +119,23 @@ def _gets_secrets(preview: Preview) -> bool:
 
 
 def _is_outdated(preview: Preview, environment: Environment) -> bool:
-    """Return whether the environment has to go before the next commit runs: it is not whole, or has other secrets."""
-    last = environment.operation
-    if last and last.kind == "remove_environment":
-        return True
+    """Return whether the environment has to be made anew: it is not whole, or has more or less than it should."""
+    last, options = environment.operation, preview.settings and preview.settings.options
     is_next = preview.deployed_commit != preview.commit and not preview.needs_permission
     is_broken = last is not None and last.kind == "copy_environment" and last.state not in (*ACTIVE, State.SUCCEEDED)
-    return (is_next and is_broken) or preview.has_secrets != _gets_secrets(preview)
+    return (is_next and is_broken) or (preview.has_secrets, preview.options) != (_gets_secrets(preview), options)
 
 
 def _create(preview: Preview, row: PreviewSettings) -> None:
     source, name = row.source, f"pr-{preview.number}"
+    if row.source_cluster != source.cluster_id:
+        raise errors.source_moved(source.reference)
     if row.previews.exclude(environment=None).count() >= row.limit:
         raise errors.at_limit(row.limit)
     if source.project.environments.filter(name=name).exists():  # of another repository or source
         name = f"{name}-{preview.pk.hex[:4]}"
-    preview.has_secrets = _gets_secrets(preview)
-    options = actions.options_of(row) if preview.has_secrets else CopyOptions(secrets=False)
+    preview.has_secrets, preview.options = _gets_secrets(preview), row.options
+    options = actions.options_of(row) if preview.has_secrets else CopyOptions(secrets=False, is_trusted=False)
     patches: dict[str, Any] = {
         one.name: {"sleep": {"enabled": True}}
         for one in projects.graph_of(source)
@@ -145,14 +148,19 @@ def _create(preview: Preview, row: PreviewSettings) -> None:
     assert row.requested_by
     copy = request_copy(source, row.requested_by, name, actions.cluster_of(row), "", replace(options, patches=patches))
     preview.environment = copy.environment
+    _apps(preview, copy.environment)
+
+
+def _apps(preview: Preview, environment: Environment) -> list[Service]:
+    """Return the apps that run the pull request's code. Without one, a ready preview would prove nothing."""
+    if apps := selectors.apps_from_git(environment, preview.repository):
+        return apps
+    raise errors.without_app(preview.repository)
 
 
 def _deploy(preview: Preview, row: PreviewSettings, environment: Environment) -> None:
     summary, patch = f"Deploy {preview.commit[:7]}", put({}, "source.git.ref", preview.commit)
-    changes = [
-        request_patch(app, row.requested_by, summary, lambda _: patch)
-        for app in selectors.apps_from_git(environment, preview.repository)
-    ]
+    changes = [request_patch(app, row.requested_by, summary, lambda _: patch) for app in _apps(preview, environment)]
     request_parent(environment, row.requested_by, "deploy_environment", summary, changes)
 
 

@@ -47,15 +47,17 @@ def is_wanted(preview: Preview) -> bool:
 def state_of(preview: Preview) -> str:
     """Return the state of the preview of the pull request's newest commit."""
     operation = preview.environment.operation if preview.environment else None
-    is_gone = preview.deployed_commit == preview.commit and not operation
+    is_gone = preview.deployed_commit == preview.commit and not preview.environment
     if not is_wanted(preview) or is_gone or (operation and operation.kind == "remove_environment"):
         return "removing" if preview.environment else "removed"
     if preview.needs_permission:
         return "needs_permission"
     if preview.problem:
         return "waiting"
-    if not operation or operation.state in ACTIVE or preview.deployed_commit != preview.commit:
+    if preview.deployed_commit != preview.commit or (operation and operation.state in ACTIVE):
         return "deploying"
+    if operation is None:  # it has left the history
+        return "ready" if preview.reported.endswith(" ready") else "failed"
     return "ready" if operation.state == State.SUCCEEDED else "failed"
 
 

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
+from contextlib import suppress
 from typing import Any
 from uuid import UUID
 
@@ -96,7 +97,13 @@ def cancel(operation: Operation, user: User | None = None) -> Operation:
         if user is not None:
             subject = (row.subject_type, row.subject_id, row.subject_name)
             write_audit(operation.organization, user, "operation.cancel", subject, {"operation": str(row.pk)})
-        if row.state == State.QUEUED:
+        started = Operation.objects.filter(parent=row, state__in=ACTIVE) if row.state == State.QUEUED else ()
+        if started:  # they were requested together with it, and its handler cleans up after them
+            Operation.objects.filter(pk=row.pk).update(cancel_requested_at=Now())
+            for child in started:
+                with suppress(errors.NotCancellable):
+                    cancel(child)
+        elif row.state == State.QUEUED:
             row.state, row.finished_at, row.input_blob = State.CANCELLED, Now(), None
             row.error = errors.cancelled_before_start()
             row.save()

@@ -7,9 +7,11 @@ from anywhere.kubernetes.gateway import Object
 from anywhere.operations.run import Run
 from services.core.models import Service
 from services.core.operations.procedures.commands import run_tasks
+from services.core.operations.release.bound_installs import wait_for_install
 from services.core.rules.commands import CommandContext, Task, workloads
 from services.core.selectors import bindings
 from services.environments import errors
+from services.projects import selectors as projects
 from services.projects.models import Environment
 
 SCRUB, SCRUB_SECONDS = "scrub", 6 * 3600
@@ -23,11 +25,24 @@ def _copy_of(run: Run, service: Service) -> Environment | None:
 
 
 def require_scrubbed(run: Run, gateways: Gateways, service: Service) -> bool:
-    """Fail the first apply of a copy that is bound to data whose scrub has not succeeded. It writes no values."""
-    if (environment := _copy_of(run, service)) and environment.pending_scrubs:
-        for other in bindings.bound_to(service):
-            if other.namespace == service.namespace and other.name in environment.pending_scrubs:
-                raise errors.not_scrubbed(other.name)
+    """Hold back the first apply of a copy until the data that it may read is scrubbed. It writes no values.
+
+    That is what it is bound to. An app may also know an address, and so waits for all.
+    """
+    if not (environment := _copy_of(run, service)):
+        return False
+    if "scrubs" not in run.checkpoint:
+        run.save_checkpoint(scrubs=list(environment.pending_scrubs))
+    read = run.checkpoint["scrubs"]
+    scrubbed = projects.services_in(service.cluster_id, service.namespace).filter(name__in=read)
+    if projects.is_app(service):
+        for other in scrubbed:
+            wait_for_install(run, other)
+    else:
+        read = [other.name for other in bindings.bound_among(service, scrubbed)]
+    environment.refresh_from_db(fields=["pending_scrubs"])
+    if unscrubbed := next((name for name in read if name in environment.pending_scrubs), None):
+        raise errors.not_scrubbed(unscrubbed)
     return False
 
 

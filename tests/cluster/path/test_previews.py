@@ -133,7 +133,7 @@ def test_a_pull_request_gets_a_url_with_forked_data_and_leaves_nothing_behind(te
     gitea.call("PATCH", f"repos/{REPOSITORY}/pulls/1", {"state": "closed"})
     aw.wait_for(lambda: team.is_gone("pr-1"), 180, "the preview is removed")
 
-    gitea.call("PUT", f"repos/{REPOSITORY}/collaborators/stranger", {"permission": "read"})
+    gitea.call("PATCH", f"repos/{REPOSITORY}", {"private": False})
     gitea.call("POST", f"repos/{REPOSITORY}/forks", {}, "stranger")
     forked = gitea.commit("stranger/shop", {"version": "v4"})
     gitea.call(

@@ -89,7 +89,7 @@ def test_data_whose_scrub_fails_is_deleted_and_no_app_sees_it(shop, practice):
     practice.configure(fail="command")
     web = shop.service("shop-staging", "web")
     Service.objects.filter(pk=web.pk).update(
-        values=web.values | {"source": {}, "image": {"repository": "a", "tag": "1"}}
+        values=web.values | {"source": {}, "bindings": {}, "image": {"repository": "a", "tag": "1"}}
     )
     failures = shop.work()
     assert any("Scrub the data" in one for one in failures) and any("is not scrubbed" in one for one in failures)
@@ -99,6 +99,13 @@ def test_data_whose_scrub_fails_is_deleted_and_no_app_sees_it(shop, practice):
         "/api/v1/namespaces/shop-staging/persistentvolumeclaims",
     ):
         assert practice.get(kind)["items"] == []
+
+
+def test_a_removal_that_is_cancelled_in_the_queue_uninstalls_nothing(shop):
+    removal = shop.call("post", f"{shop.production}remove/", {"confirm": "production"})["id"]
+    shop.call("post", f"operations/{removal}/cancel/")
+    assert (shop.work(), shop.call("get", f"operations/{removal}/")["state"]) == ([], "cancelled")
+    assert [one["name"] for one in shop.call("get", shop.production)["services"]] == ["web", "db"]
 
 
 def test_the_guard_of_the_source_holds_a_copy_on_another_cluster(shop):

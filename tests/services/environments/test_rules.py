@@ -10,6 +10,7 @@ COPY = Relocation(
     "stage",
     [Original("data", "db", "db-binding"), Original("shop", "web", "web-binding")],
     [Original("shop", "kafka", "kafka-binding"), Original("data", "db-archive", "db-archive-binding")],
+    {"https://shop.example": "http://web-stage.apps.test"},
 )
 
 
@@ -27,6 +28,9 @@ COPY = Relocation(
         ("db-0.db-headless.data", "db-0.db-headless.stage"),
         ("db-archive.data:5432", "db-archive.data:5432"),
         ("https://web.shop.example.com", "https://web.shop.example.com"),
+        ("db.data,db.data?a", "db.stage,db.stage?a"),
+        ("https://shop.example/api shop.example", "http://web-stage.apps.test/api web-stage.apps.test"),
+        ("ada@shop.example cdn.shop.example shop.example.org", "ada@shop.example cdn.shop.example shop.example.org"),
         ("mongodb.data:27017", "mongodb.data:27017"),
     ],
 )

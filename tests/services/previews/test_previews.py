@@ -11,7 +11,7 @@ from django.utils import timezone
 
 from services.core.models import Service
 from services.previews import operations
-from services.previews.models import Preview
+from services.previews.models import Preview, PreviewSettings
 from services.projects.models import Environment
 from tests.services.environments.conftest import Shop
 from tests.services.previews.test_rules import FIRST, github_event
@@ -95,6 +95,22 @@ def test_a_pull_request_has_a_preview_until_it_is_closed_or_expires(host):
     )  # fmt: skip
 
 
+def test_a_preview_follows_its_settings_and_those_hold_for_one_cluster(host):
+    shop = host.shop
+    assert "shared" in shop.call("put", host.address, {"enabled": True, "share": ["web"]}, 409)["detail"]
+    shop.call("put", host.address, {"enabled": True})
+    host.send()
+    host.settle()
+    shop.call("put", host.address, {"enabled": True, "secrets": False})
+    assert (host.settle(), list(shop.service("shop-pr-7", "web").secrets)) == ({7: "ready"}, ["source.git.token"])
+
+    PreviewSettings.objects.update(source_cluster=factories.cluster(shop.organization).pk)
+    Environment.objects.update(operation=None)
+    host.send(number=8)
+    host.send(state="closed", minute=1)
+    assert (host.settle(), Environment.objects.count()) == ({8: "waiting"}, 1)
+
+
 def test_a_fork_runs_only_an_allowed_commit_and_gets_no_secrets_unless_it_is_trusted(host):
     shop = host.shop
     shop.back_up()
@@ -105,7 +121,7 @@ def test_a_fork_runs_only_an_allowed_commit_and_gets_no_secrets_unless_it_is_tru
     shop.call("post", allow, {"commit": FIRST[:7]})
     assert host.settle() == {7: "ready"}
     db, web = (shop.service("shop-pr-7", name) for name in ("db", "web"))
-    assert (list(web.secrets), db.origins) == (["source.git.token"], [])
+    assert (list(web.secrets or ()), db.origins) == ([], [])
 
     host.send(is_fork=True, commit=SECOND, minute=2)
     assert (host.settle(), web.builds.count()) == ({7: "needs_permission"}, 1)

@@ -12,7 +12,7 @@ from rich.text import Text
 
 from anywhere.cli.apps import build_plan, source_folder
 from anywhere.cli.apps.variables import ConfigFiles, assignments, read_config_files, read_dotenv
-from anywhere.cli.lib import errors, files, output
+from anywhere.cli.lib import environments, errors, files, output
 from anywhere.cli.lib.client import Client, reference_of
 from anywhere.cli.lib.completion import ClusterOfService, Namespace
 from anywhere.cli.lib.errors import REFUSED, CliError
@@ -136,6 +136,11 @@ def _workers(client: Client, service: Any, names: list[str]) -> list[dict[str, A
 
 def _existing(client: Client, name: str, cluster: str, namespace: str) -> Any:
     found = client.namesakes("service", name, cluster, namespace)
+    if not (found or namespace) and (chosen := environments.choice(client, has_place=bool(cluster))):
+        bound = client.get(f"environments/{environments.resolve(client, chosen)['id']}/")["services"]
+        found = [one for one in bound if one["name"] == name and one["is_outside"]]
+        if found:  # it may be another environment's, so it is neither changed nor installed a second time
+            raise errors.not_here("service", name, [f"the namespace {found[0]['namespace']}"])
     return client.only("service", name, found) if found else None
 
 

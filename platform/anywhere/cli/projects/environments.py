@@ -96,9 +96,7 @@ def _print_copies(services: list[dict[str, Any]]) -> None:
         for one in services
     ]  # fmt: skip
     output.table(("SERVICE", "PACKAGE", "PLAN", "DATA", "URL"), rows, "There is no service to copy.")
-    for one in services:
-        for note in one["notes"]:
-            output.out.print(f"{one['name']}: {note}", style="yellow", soft_wrap=True)
+    views.print_notes(services)
 
 
 @app.command("promote")

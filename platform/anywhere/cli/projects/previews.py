@@ -61,6 +61,8 @@ def turn_on(
     state = _save(client, found, ({"scrub": {}} if data is False else {}) | changes | {"enabled": True})
     if not output.options.json:  # before the secret, which may need an approval of its own
         output.out.print(f"Previews of {reference(found)} are on. {_settings(state)}", soft_wrap=True)
+        copy = {**state["options"], "name": f"pr-{found['id'][:8]}", "dry_run": True}
+        views.print_notes(client.post(f"environments/{found['id']}/copy/", copy)["services"])
     state |= client.post(f"{_address(found)}secret/", {"renew": renew_secret})
     webhook = f"URL: {state['webhook_url']}\nSecret: {state['secret']}\nEvents: {EVENTS}"
     output.result(state, f"Add this webhook to the repository.\n{webhook}\n{NAMESPACES.format(reference(found))}")

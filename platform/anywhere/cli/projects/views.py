@@ -92,3 +92,10 @@ def print_previews(source: str, previews: dict[str, Any]) -> None:
         if one["state"] == "needs_permission":
             command = f"anywhere previews allow {source} {one['number']} --commit {one['commit']}"
             output.out.print(f"{one['number']} is from a fork. Read its changes, then run: {command}", soft_wrap=True)
+
+
+def print_notes(services: Sequence[dict[str, Any]]) -> None:
+    """Print what the plan of a copy says about each service."""
+    for one in services:
+        for note in one["notes"]:
+            output.out.print(f"{one['name']}: {note}", style="yellow", soft_wrap=True)

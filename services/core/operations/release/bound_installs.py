@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from typing import Any
+
 from anywhere.clusters.gateways import Gateways
 from anywhere.operations.errors import WaitFor
 from anywhere.operations.models import ACTIVE, Operation
@@ -18,16 +20,19 @@ def wait_for_bound_installs(run: Run, gateways: Gateways, service: Service) -> b
     Only earlier installs count, so two services never wait for each other. Preflight reports a failed one.
     """
     for source in bindings.bound_to(service):
-        step = f"bound-{source.pk.hex[-12:]}"
-        install = Operation.objects.filter(
-            pk=source.operation_id, kind="install", state__in=ACTIVE, created_at__lt=run.operation.created_at
-        ).first()
-        if install:
-            run.insert_steps([(step, f"Wait for the install of {source.name}")], before="preflight")
-            run.extend_deadline(RESTORE_SECONDS, "bound")
-        if any(one["name"] == step for one in run.steps) and not run.is_done(step):
-            with run.step(step):
-                if install:
-                    run.set_step_operation(step, install.pk)
-                    raise WaitFor(install.pk)
+        wait_for_install(run, source, created_at__lt=run.operation.created_at)
     return False
+
+
+def wait_for_install(run: Run, source: Service, **match: Any) -> None:
+    """Raise WaitFor, in a step of its own, while another service has an install with these field values."""
+    step = f"bound-{source.pk.hex[-12:]}"
+    install = Operation.objects.filter(pk=source.operation_id, kind="install", state__in=ACTIVE, **match).first()
+    if install:
+        run.insert_steps([(step, f"Wait for the install of {source.name}")], before="preflight")
+        run.extend_deadline(RESTORE_SECONDS, "bound")
+    if any(one["name"] == step for one in run.steps) and not run.is_done(step):
+        with run.step(step):
+            if install:
+                run.set_step_operation(step, install.pk)
+                raise WaitFor(install.pk)
