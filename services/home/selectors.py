@@ -144,9 +144,9 @@ def _without_backups(organization: Organization) -> Iterator[Item]:
     is_on = Q(backup_schedule__enabled=True)
     has_backup = Exists(VolumeBackup.objects.filter(repository__service=OuterRef("pk")))
     rows = _installed(organization, BACKUPS).filter(objects_seen__claims__0__isnull=False).exclude(is_on & has_backup)
-    rows = rows.annotate(is_applied=Q(operation__state=State.SUCCEEDED, applied_generation__gte=F("generation")))
+    is_applied = Q(operation__state=State.SUCCEEDED, applied_generation__gte=F("generation"))
     rows = rows.select_related("backup_schedule").prefetch_related("cluster", "version", "package__latest")
-    for service in rows.iterator(MOST + 1):
+    for service in rows.annotate(is_applied=is_applied).iterator(MOST + 1):
         if not (service.is_applied and _asks_for_own_schedule(service)) and _lacks_backups(service):
             is_scheduled = hasattr(service, "backup_schedule") and service.backup_schedule.enabled
             detail = (

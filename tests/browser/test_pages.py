@@ -15,6 +15,8 @@ PAGES = {
     "sign in": "/sign-in",
     "home": "/o/{org}",
     "home of nobody yet": "/o/{empty}",
+    "projects": "/o/{org}/projects",
+    "new project": "/o/{org}/projects?add=true",
     "services": "/o/{org}/services",
     "services of which none matches": "/o/{org}/services?q=nothing-has-this-name",
     "service": "/o/{org}/services/{service}",
