@@ -19349,6 +19349,9 @@ components:
           pattern: ^[-a-zA-Z0-9_]+$
         is_practice:
           type: boolean
+        has_simulated_storage:
+          type: boolean
+          description: Its backups need no bucket.
         is_guest:
           type: boolean
           description: Return whether it is a namespace of a shared cluster.
@@ -26550,6 +26553,10 @@ components:
           format: double
           maximum: 300
           minimum: 0
+        simulated_storage:
+          type: boolean
+          description: Back its services up to a simulated storage of its own, from
+            now on.
       additionalProperties: false
     PreflightRequest:
       type: object

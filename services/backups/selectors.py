@@ -77,8 +77,8 @@ class VolumeBackups:
 
 
 def find_storage(service: Service) -> Storage | None:
-    """Return the storage of the service's organization. The sample's cluster has a simulated, unsaved one."""
-    if not service.cluster.is_sample:
+    """Return the storage of the service's organization. A practice cluster may have a simulated, unsaved one."""
+    if not service.cluster.has_simulated_storage:
         return Storage.objects.filter(organization=service.organization_id).first()
     storage = Storage(endpoint="https://simulated.invalid", bucket="simulated", created_at=service.cluster.created_at)
     storage.keys = dict.fromkeys((*logins.KEYS, "recovery_key"), service.cluster_id.hex)
@@ -279,7 +279,7 @@ def statuses(services: Sequence[Service], now: datetime) -> dict[UUID, BackupSta
     last = dict(backups.values_list("repository__service").annotate(Max("taken_at")))
     enabled = BackupSchedule.objects.filter(service__in=services, enabled=True, service__state=ServiceState.PRESENT)
     scheduled = {schedule.service_id: (schedule, mounted) for schedule, mounted in with_repositories(enabled)}
-    has_storage = Q(is_sample=True) | Q(organization__in=Storage.objects.values("organization"))
+    has_storage = Q(has_simulated_storage=True) | Q(organization__in=Storage.objects.values("organization"))
     clusters = Cluster.objects.filter(has_storage, pk__in={service.cluster_id for service in services})
     with_storage = set(clusters.values_list("pk", flat=True))
 
@@ -325,5 +325,5 @@ def volume_backups(service: Service, now: datetime) -> VolumeBackups:
         service.state == ServiceState.PRESENT
         and not service.cluster.is_practice
         and declared_download(service) is not None,
-        service.cluster.is_sample,
+        service.cluster.has_simulated_storage,
     )

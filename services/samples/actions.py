@@ -51,7 +51,7 @@ def request_cluster(organization: Organization, user: User) -> Operation | None:
     if cluster and cluster.state != ClusterState.FAILED:
         return None
     operation = clusters.request_practice(organization, user, name=cluster.name if cluster else "")
-    Cluster.objects.filter(pk=str(operation.subject_id)).update(is_sample=True)
+    Cluster.objects.filter(pk=str(operation.subject_id)).update(is_sample=True, has_simulated_storage=True)
     return operation
 
 

@@ -6259,6 +6259,8 @@ export interface components {
             name: string;
             organization: string;
             is_practice: boolean;
+            /** @description Its backups need no bucket. */
+            has_simulated_storage?: boolean;
             /** @description Return whether it is a namespace of a shared cluster. */
             readonly is_guest: boolean;
             /** @description Whether changes and credentials need a second person. */
@@ -9090,6 +9092,8 @@ export interface components {
             fail?: (components["schemas"]["FailEnum"] | components["schemas"]["NullEnum"]) | null;
             /** Format: double */
             ready_seconds?: number;
+            /** @description Back its services up to a simulated storage of its own, from now on. */
+            simulated_storage?: boolean;
         };
         /** @description A preflight request: checks whether a package fits on clusters. */
         PreflightRequest: {

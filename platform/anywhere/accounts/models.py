@@ -38,6 +38,25 @@ class Limit(NamedTuple):
         return self.cluster_id in (None, cluster_id) and self.namespace in ("", namespace)
 
 
+class PlaceLimit(Row):
+    """The place of the environment to which an owner has limited a person, if any."""
+
+    cluster_id = models.UUIDField(null=True, blank=True)  # no foreign key: the limit outlives cluster and environment
+    namespace = models.CharField(max_length=63, blank=True, default="", db_default="")
+
+    class Meta:
+        abstract = True
+
+    @property
+    def place(self) -> Place | None:
+        """Return the place, or None without a limit."""
+        return Place(self.cluster_id, self.namespace) if self.cluster_id else None
+
+    def set_place(self, place: Place | None) -> None:
+        """Set or lift the limit, without saving."""
+        self.cluster_id, self.namespace = place or (None, "")
+
+
 def has_limits(user: str) -> models.Exists:
     """Return the annotation that spares `User.limits` its query; `user` is the path to the person."""
     return models.Exists(Membership.objects.filter(user=models.OuterRef(user), limited_at__isnull=False))
@@ -132,25 +151,6 @@ class Organization(Row):
 
     def __str__(self) -> str:
         return self.slug
-
-
-class PlaceLimit(Row):
-    """The place of the environment to which an owner has limited a person, if any."""
-
-    cluster_id = models.UUIDField(null=True, blank=True)  # no foreign key: the limit outlives cluster and environment
-    namespace = models.CharField(max_length=63, blank=True, default="", db_default="")
-
-    class Meta:
-        abstract = True
-
-    @property
-    def place(self) -> Place | None:
-        """Return the place, or None without a limit."""
-        return Place(self.cluster_id, self.namespace) if self.cluster_id else None
-
-    def set_place(self, place: Place | None) -> None:
-        """Set or lift the limit, without saving."""
-        self.cluster_id, self.namespace = place or (None, "")
 
 
 class Membership(PlaceLimit):

@@ -182,7 +182,9 @@ def configure_practice(cluster: Cluster, user: User, **wanted: Any) -> dict[str,
     if not cluster.practice_id:
         raise errors.cluster_not_registered(cluster.name)
     with transaction.atomic():
-        write_audit(cluster.organization, user, "cluster.configure_practice", cluster, wanted)
+        write_audit(cluster.organization, user, "cluster.configure_practice", cluster, {**wanted})
+        if wanted.pop("simulated_storage", False):
+            Cluster.objects.filter(pk=cluster.pk).update(has_simulated_storage=True)
         return practice.configure(cluster.practice_id, wanted)
 
 

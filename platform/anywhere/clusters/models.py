@@ -33,6 +33,7 @@ class Cluster(Row):
     state = models.CharField(max_length=12, choices=ClusterState.choices, default=ClusterState.REGISTERING)
     is_practice = models.BooleanField(default=False)
     is_sample = models.BooleanField(default=False, db_default=False)  # the practice cluster of the sample project
+    has_simulated_storage = models.BooleanField(default=False, db_default=False)  # for backups, on a practice cluster
     server = models.URLField(max_length=500)
     ca_data = models.BinaryField(null=True, blank=True)
     tls_server_name = models.CharField(max_length=253, blank=True)

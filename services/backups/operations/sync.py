@@ -132,7 +132,7 @@ def turn_on_for_new_services() -> None:
     """Take the first backup of each healthy service with volumes that was installed after its storage was set."""
     storage = Storage.objects.filter(organization=OuterRef("organization"), created_at__lt=OuterRef("created_at"))
     new = Service.objects.filter(
-        Exists(storage) | Q(cluster__is_sample=True), state=ServiceState.PRESENT, verdict=Verdict.HEALTHY,
+        Exists(storage) | Q(cluster__has_simulated_storage=True), state=ServiceState.PRESENT, verdict=Verdict.HEALTHY,
         applied_generation__gt=0, backup_schedule=None, objects_seen__claims__0__isnull=False,
     ).exclude(revisions__kind="adopt")  # fmt: skip
     first = new.annotate(turn=Window(RowNumber(), partition_by="organization")).filter(turn__lte=BATCH)

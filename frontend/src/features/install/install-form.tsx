@@ -117,8 +117,6 @@ export function InstallForm(props: InstallFormProps): ReactElement {
   )
   const added = extras.extras.offers.flatMap((offer) => ('card' in offer ? [offer.title] : []))
   const hasData = Boolean((takes ?? plan?.requests)?.storage) || added.length > 0
-  // The sample's cluster has a simulated backup storage of its own.
-  const isOnSample = projects?.some((one) => one.is_sample && one.environments[0]?.cluster.id === checked?.cluster.id)
   const serverVersion =
     chosenServerVersion(form, mergeValues(state.base, state.values)) ??
     item.versions.find((each) => each.version === version)?.app_version
@@ -178,12 +176,7 @@ export function InstallForm(props: InstallFormProps): ReactElement {
             />
             {asksWhere && <WhereBlock org={org} state={state} places={fixed || own ? null : places} />}
             <ExtrasBlock state={state} extras={extras} />
-            {hasData && !isOnSample && (
-              <BackupsBlock
-                org={org}
-                practice={clusters?.every((one) => one.is_practice) ? checked?.cluster.id : undefined}
-              />
-            )}
+            {hasData && <BackupsBlock org={org} cluster={clusters?.find((one) => one.id === checked?.cluster.id)} />}
             {item.kind === 'stack' && (
               <MembersBlock
                 item={item}

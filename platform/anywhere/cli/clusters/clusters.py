@@ -204,13 +204,15 @@ class SimulatedFailure(StrEnum):
 @app.command("simulate")
 def simulate(
     name: ClusterName,
-    failure: Annotated[SimulatedFailure, typer.Argument(help="The failure; none stops it.")],
+    failure: Annotated[SimulatedFailure, typer.Argument(help="The failure; none stops it.")] = SimulatedFailure.NONE,
+    storage: Annotated[bool, typer.Option("--backup-storage", help="Give it a simulated backup storage.")] = False,
 ) -> None:
-    """Simulate a failure on a practice cluster."""
+    """Simulate a failure or a backup storage on a practice cluster."""
     client = connected()
     fail = None if failure is SimulatedFailure.NONE else failure.value
-    settings = client.save("PATCH", f"clusters/{client.cluster(name)['id']}/practice/", {"fail": fail})
-    output.result(settings, f"{name} simulates {fail or 'no failure'}.")
+    body = {"fail": fail, **({"simulated_storage": True} if storage else {})}
+    settings = client.save("PATCH", f"clusters/{client.cluster(name)['id']}/practice/", body)
+    output.result(settings, f"{name} simulates {'a backup storage and ' * storage}{fail or 'no failure'}.")
 
 
 @app.command("refresh")

@@ -172,6 +172,15 @@ class PracticeSettingsIn(In):
 
     fail = serializers.ChoiceField(choices=FAULTS, required=False, allow_null=True)  # type: ignore[assignment]
     ready_seconds = serializers.FloatField(required=False, min_value=0, max_value=300)
+    simulated_storage = serializers.BooleanField(
+        required=False, help_text="Back its services up to a simulated storage of its own, from now on."
+    )
+
+    def validate_simulated_storage(self, is_on: bool) -> bool:
+        """Refuse to take the storage from the backups that are in it."""
+        if not is_on:
+            raise serializers.ValidationError("It can only be turned on. Add another practice cluster without it.")
+        return is_on
 
 
 class PracticeSettingsOut(Out):
@@ -436,6 +445,7 @@ class ClusterOut(Out):
     name = serializers.CharField()
     organization = serializers.SlugField(source="organization.slug")
     is_practice = serializers.BooleanField()
+    has_simulated_storage = serializers.BooleanField(required=False, help_text="Its backups need no bucket.")
     is_guest = serializers.SerializerMethodField()
     needs_approval = serializers.BooleanField(help_text="Whether changes and credentials need a second person.")
     server_host = serializers.SerializerMethodField()

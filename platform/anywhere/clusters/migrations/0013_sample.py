@@ -15,4 +15,9 @@ class Migration(migrations.Migration):
             name='is_sample',
             field=models.BooleanField(db_default=False, default=False),
         ),
+        migrations.AddField(
+            model_name='cluster',
+            name='has_simulated_storage',
+            field=models.BooleanField(db_default=False, default=False),
+        ),
     ]

@@ -2,6 +2,7 @@
 import { useQuery } from '@tanstack/react-query'
 import { Link } from '@tanstack/react-router'
 import { type ReactNode, useState } from 'react'
+import type { Cluster } from '../../../api/types'
 import { StorageDialog } from '../../../components/backup-storage-dialog'
 import { Button } from '../../../components/button'
 import { VerdictIcon } from '../../../components/icon'
@@ -11,21 +12,22 @@ import { useRole } from '../../../lib/session'
 import { usePracticeStorage } from '../api/practice-storage'
 import { installTexts } from '../rules/texts'
 
-/** `practice` is the chosen cluster, if the organization has only practice clusters. */
-export function BackupsBlock({ org, practice }: { org: string; practice: string | undefined }): ReactNode {
+export function BackupsBlock({ org, cluster }: { org: string; cluster: Cluster | undefined }): ReactNode {
   const storage = useQuery(backupStorageQuery(org)).data
   const isOwner = useRole() === 'owner'
   const [dialog, setDialog] = useState<'unused' | 'open' | 'closed'>('unused')
   const simulate = usePracticeStorage(org)
-  if (!storage || (storage.bucket && dialog === 'unused' && simulate.isIdle)) return null
+  const isSimulated = cluster?.has_simulated_storage
+  const isSet = isSimulated || storage?.bucket
+  if (!storage || (isSet && dialog === 'unused' && simulate.isIdle)) return null
   return (
     <div className="block">
       <h2 className="block-head">Backups</h2>
-      {storage.bucket ? (
+      {isSet ? (
         <div className="note v-healthy" role="status">
           <VerdictIcon verdict="healthy" />
           <p className="grow break">
-            {simulate.isSuccess ? (
+            {isSimulated ? (
               installTexts.simulatedStorage
             ) : (
               <>
@@ -47,8 +49,8 @@ export function BackupsBlock({ org, practice }: { org: string; practice: string 
             </p>
             {isOwner && (
               <div className="row">
-                {practice && (
-                  <Button small busy={simulate.isPending} onClick={() => simulate.mutate(practice)}>
+                {cluster?.is_practice && (
+                  <Button small busy={simulate.isPending} onClick={() => simulate.mutate(cluster.id)}>
                     Use a simulated store
                   </Button>
                 )}

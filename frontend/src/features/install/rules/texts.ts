@@ -2,8 +2,7 @@
 
 export const installTexts = {
   noBackupStorage: 'It will have no backups, since there is no backup storage.',
-  simulatedStorage:
-    'Backups go to an object store on this practice cluster. Change that before you connect a real cluster.',
+  simulatedStorage: 'Backups on this practice cluster are simulated. A real cluster needs a bucket.',
   settingStorage: 'The backup storage is being set…',
   noCluster: 'Connect a cluster first.',
   fitsNowhere: 'None of your clusters can run it. See the reason under each cluster.',
