@@ -11,7 +11,8 @@ from django.apps import apps
 from django.utils import timezone
 
 from anywhere.accounts import administration, memberships
-from anywhere.accounts.models import Invitation, Place, Role, User
+from anywhere.accounts.limits import Place
+from anywhere.accounts.models import Invitation, Role, User
 from anywhere.clusters import joins
 from anywhere.clusters.models import Cluster
 from anywhere.lib.errors import AppError

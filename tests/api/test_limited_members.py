@@ -9,7 +9,8 @@ from django.db import connection, transaction
 from django.test.utils import CaptureQueriesContext
 
 from anywhere.accounts import administration, memberships, teams
-from anywhere.accounts.models import AuditEntry, Membership, Place, Role, User
+from anywhere.accounts.limits import Place
+from anywhere.accounts.models import AuditEntry, Membership, Role, User
 from anywhere.clusters.models import Cluster
 from anywhere.operations import changes
 from anywhere.operations.access import changes_within

@@ -13,7 +13,8 @@ from django.db.models import Model, Q, QuerySet, Subquery
 from django.utils import timezone
 
 from anywhere.accounts import errors
-from anywhere.accounts.models import SECOND_FACTOR, Limit, Membership, Organization, Role, TokenScope, User
+from anywhere.accounts.limits import Limit
+from anywhere.accounts.models import SECOND_FACTOR, Membership, Organization, Role, TokenScope, User
 from anywhere.lib.api.faults import SignInNeeded
 from anywhere.lib.errors import UserFault
 

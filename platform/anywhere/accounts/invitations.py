@@ -7,8 +7,9 @@ from django.db import transaction
 from anywhere.accounts import errors, invitation_links
 from anywhere.accounts.access import found
 from anywhere.accounts.actions import new_person, write_audit
+from anywhere.accounts.limits import Place
 from anywhere.accounts.memberships import changing_members, check_limitable, set_limit, set_source, write_limit_audit
-from anywhere.accounts.models import DIRECT, Invitation, Membership, Organization, Place, Role, User
+from anywhere.accounts.models import DIRECT, Invitation, Membership, Organization, Role, User
 from anywhere.accounts.selectors import valid_invitations
 from anywhere.lib.locks import lock_until_commit
 

@@ -10,7 +10,8 @@ from django.db import transaction
 from anywhere.accounts import errors, places
 from anywhere.accounts.access import found
 from anywhere.accounts.actions import write_audit
-from anywhere.accounts.models import DIRECT, Invitation, Membership, Organization, Place, Role, User
+from anywhere.accounts.limits import Place
+from anywhere.accounts.models import DIRECT, Invitation, Membership, Organization, Role, User
 from anywhere.accounts.selectors import active_owners
 from anywhere.lib.locks import lock_until_commit
 

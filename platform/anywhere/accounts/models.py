@@ -2,9 +2,8 @@
 
 from __future__ import annotations
 
-from datetime import datetime
 from functools import cached_property
-from typing import Any, NamedTuple
+from typing import Any
 from uuid import UUID
 
 from django.contrib.auth.models import AbstractBaseUser, BaseUserManager, PermissionsMixin
@@ -12,30 +11,12 @@ from django.db import models
 from django.db.models.functions import Lower
 from django.utils import timezone
 
+from anywhere.accounts.limits import Limit, Place
 from anywhere.lib.encryption import Sealed, SealedField
 from anywhere.lib.models import Row
 
 SECOND_FACTOR = "second_factor"  # a proof; the others name an identity provider
 DIRECT = "direct"  # the source of a role that an owner gave to the person
-
-
-class Place(NamedTuple):
-    """The cluster and namespace of an environment."""
-
-    cluster_id: UUID
-    namespace: str
-
-
-class Limit(NamedTuple):
-    """What a request is limited to. A token's limit may leave the cluster or the namespace open, and has no `since`."""
-
-    cluster_id: UUID | None
-    namespace: str
-    since: datetime | None = None
-
-    def covers(self, cluster_id: UUID | None, namespace: str) -> bool:
-        """Return whether a place is within the limit."""
-        return self.cluster_id in (None, cluster_id) and self.namespace in ("", namespace)
 
 
 class PlaceLimit(Row):
@@ -74,7 +55,8 @@ class UserManager(BaseUserManager["User"]):
 
     def get(self, *args: Any, **kwargs: Any) -> User:
         """Return a user with `may_have_limits` known. Django loads the person of a session by this."""
-        user: User = self.annotate(may_have_limits=has_limits("pk")).get(*args, **kwargs)
+        user = self.annotate(has_limits=has_limits("pk")).get(*args, **kwargs)
+        user.may_have_limits = user.has_limits
         return user
 
     def create_superuser(self, email: str, password: str | None = None, **extra: Any) -> User:

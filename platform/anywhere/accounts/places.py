@@ -6,7 +6,7 @@ from collections.abc import Callable
 from uuid import UUID
 
 from anywhere.accounts import errors
-from anywhere.accounts.models import Place
+from anywhere.accounts.limits import Place
 
 # Each gives an organization's (cluster id, namespace) by "project/environment".
 SOURCES: list[Callable[[UUID], dict[str, tuple[UUID, str]]]] = []

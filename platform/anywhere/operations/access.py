@@ -10,7 +10,8 @@ from uuid import UUID
 from django.db.models import Q, QuerySet
 
 from anywhere.accounts import access
-from anywhere.accounts.models import Limit, Role, User
+from anywhere.accounts.limits import Limit
+from anywhere.accounts.models import Role, User
 from anywhere.accounts.selectors import active_memberships
 from anywhere.operations.changes import Changes
 from anywhere.operations.models import READ_ONLY_KINDS, Operation

@@ -8,7 +8,8 @@ from typing import Any
 
 from django.db.models import Q
 
-from anywhere.accounts.models import Limit, Organization
+from anywhere.accounts.limits import Limit
+from anywhere.accounts.models import Organization
 from anywhere.clusters import selectors as clusters
 from anywhere.clusters.models import Cluster, ClusterState
 from catalog import references

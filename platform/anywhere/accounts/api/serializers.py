@@ -46,7 +46,7 @@ class MemberLimitOut(Out):
 
 
 @extend_schema_field(MemberLimitOut(allow_null=True))
-class LimitField(serializers.Field):  # type: ignore[type-arg]
+class LimitField(serializers.Field):
     """The limit of a membership or an invitation."""
 
     def __init__(self) -> None:

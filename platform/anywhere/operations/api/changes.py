@@ -23,7 +23,7 @@ from rest_framework.response import Response
 
 from anywhere.accounts import access
 from anywhere.accounts.errors import not_found
-from anywhere.accounts.models import Limit
+from anywhere.accounts.limits import Limit
 from anywhere.lib.api.errors import as_app_error
 from anywhere.lib.api.faults import as_response
 from anywhere.lib.api.serializers import Out
