@@ -30,7 +30,7 @@ class Newcomer:
         return Operation.objects.get(pk=getattr(self.client, method)(self.path).json()["id"])
 
     def furnished(self) -> tuple[Cluster, Project]:
-        cluster = factories.cluster(self.organization, is_practice=True, is_sample=True)
+        cluster = factories.cluster(self.organization, is_practice=True, is_sample=True, has_simulated_storage=True)
         project = self.organization.projects.create(name="sample", is_sample=True)
         project.environments.create(name="production", cluster=cluster, namespace="sample")
         return cluster, project
