@@ -20931,8 +20931,7 @@ components:
       - url
     Environment:
       type: object
-      description: A named place of a project, with the worst health of the services
-        in it.
+      description: A named place of a project, with the worst health of its services.
       properties:
         id:
           type: string
@@ -31659,6 +31658,7 @@ components:
       - runs
       - model
       - set
+      - sample
       - verify
       - storage
       - none

@@ -76,7 +76,8 @@ def _with_environments(items: list[Item]) -> list[Item]:
 
 def first_steps(organization: Organization) -> dict[str, bool] | None:
     """Return which first steps are done; None once all are, or the organization has a cluster and is no longer new."""
-    has_cluster = organization.clusters.exclude(state__in=(ClusterState.FAILED, ClusterState.REMOVED)).exists()
+    own = organization.clusters.filter(is_sample=False)
+    has_cluster = own.exclude(state__in=(ClusterState.FAILED, ClusterState.REMOVED)).exists()
     if has_cluster and organization.created_at < timezone.now() - NEW_FOR:
         return None
     services = _lasting(organization)

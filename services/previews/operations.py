@@ -14,7 +14,6 @@ from django.db.models import Q
 from django.utils import timezone
 
 from anywhere.accounts import access
-from anywhere.alerts.models import Mute
 from anywhere.lib.errors import UserFault
 from anywhere.lib.http_client import HttpClient, RequestError
 from anywhere.operations.models import ACTIVE, State
@@ -69,7 +68,8 @@ def take_step(preview_id: UUID) -> Preview | None:
         wait = min(LATER if wait is None else wait, LATER) if preview.report_problem else SOON
     preview.due_at = preview.expires_at if wait is None else now + wait
     preview.save()
-    Environment.objects.filter(pk=preview.environment_id).update(expires_at=preview.expires_at)
+    if preview.environment_id:
+        Environment.objects.filter(pk=preview.environment_id).update(expires_at=preview.expires_at)
     return preview
 
 
@@ -110,8 +110,7 @@ def _mute(preview: Preview, until: datetime) -> None:
     assert preview.environment
     reason = f"The preview {preview.environment.reference}"
     for service in projects.services_in(preview.environment.cluster_id, preview.environment.namespace):
-        fields = {"organization": preview.organization, "service": service.pk, "reason": reason}
-        Mute.objects.update_or_create(**fields, defaults={"until": until})
+        preview.organization.mutes.update_or_create(service=service.pk, reason=reason, defaults={"until": until})
 
 
 def _gets_secrets(preview: Preview) -> bool:

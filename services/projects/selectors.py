@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections import defaultdict
-from collections.abc import Iterable, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass
 from typing import Any
 from uuid import UUID
@@ -14,9 +14,9 @@ from django.db.models.functions import Cast
 from anywhere.accounts.models import Organization
 from catalog.models import Version
 from catalog.rules.values import find
-from services.core.models import Revision, Service, ServiceState
+from services.core.models import Revision, Service, ServiceState, Verdict
 from services.core.rules import domains
-from services.core.rules.binding_names import is_binding_of
+from services.core.rules.binding_names import is_binding_of, original, qualified_names
 from services.core.rules.stacks import worst
 from services.core.selectors import bindings
 from services.core.selectors.effective_values import merged_values
@@ -24,6 +24,7 @@ from services.projects import rules
 from services.projects.models import NAME_LIMIT, Environment, Project
 
 MOST_EXAMINED, MOST_SUGGESTED = 500, 20
+TROUBLES = (Verdict.FAILED, Verdict.DEGRADED)  # of a service in another namespace, these count for the environment
 Graph = dict[Service, list[Service]]  # each service, and those that it is bound to
 Place = tuple[UUID, str]
 
@@ -129,6 +130,8 @@ def cards(projects: Sequence[Project], seen: QuerySet[Environment]) -> list[Proj
     counts: dict[Place, dict[str, int]] = defaultdict(dict)
     for cluster, namespace, verdict, n in counted.values_list("cluster", "namespace", "verdict").annotate(Count("pk")):
         counts[cluster, namespace][verdict] = n
+    for place, verdict in _troubles_elsewhere(counted, {cluster for cluster, _ in counts}):
+        counts[place].setdefault(verdict, 0)
     own: dict[UUID, list[Environment]] = defaultdict(list)
     for one in shown.defer("cluster__inventory"):
         own[one.project_id].append(one)
@@ -143,6 +146,18 @@ def cards(projects: Sequence[Project], seen: QuerySet[Environment]) -> list[Proj
     ]
 
 
+def _troubles_elsewhere(services: QuerySet[Service], clusters: set[UUID]) -> Iterator[tuple[Place, str]]:
+    """Yield the place of each service that is bound to an unhealthy one in another namespace, with that verdict."""
+    unhealthy = Service.objects.filter(cluster__in=clusters, state=ServiceState.PRESENT, verdict__in=TROUBLES)
+    rows = unhealthy.exclude(binding={}).order_by("severity").values_list("cluster", "namespace", "binding", "verdict")
+    verdicts = {(pk, home, binding.get("secret")): verdict for pk, home, binding, verdict in rows[:MOST_EXAMINED]}
+    users = services.alias(text=Cast("values", TextField())).filter(text__regex=r"-binding[-a-z0-9]*\.")
+    for cluster, namespace, values in users.values_list("cluster", "namespace", "values") if verdicts else ():
+        for name, home in qualified_names(values).items():
+            found = (verdicts.get((cluster, home, main)) for main in rules.main_secrets(original(name)))
+            yield from (((cluster, namespace), verdict) for verdict in found if verdict)
+
+
 def _with_health(environment: Environment, counts: dict[str, int]) -> dict[str, Any]:
     verdict, _ = worst([("", verdict, "") for verdict in counts])
     return {"row": environment, "verdict": verdict, "service_count": sum(counts.values())}
@@ -152,7 +167,8 @@ def with_services(environment: Environment, *, is_limited: bool = False) -> dict
     """Return an environment with its health and its graph; with `is_limited`, without other namespaces."""
     graph = graph_of(environment)
     graph = {one: bound for one, bound in graph.items() if not is_limited or one.namespace == environment.namespace}
-    verdict, _ = worst([(one.name, one.verdict, "") for one in graph if one.namespace == environment.namespace])
+    counted = (one for one in graph if one.namespace == environment.namespace or one.verdict in TROUBLES)
+    verdict, _ = worst([(one.name, one.verdict, "") for one in counted])
     services = [
         {
             "row": one, "bound_to": [other.pk for other in bound if other in graph], "url": url_of(one),

@@ -6894,7 +6894,7 @@ export interface components {
             /** @description External URL for a browser; empty if there is no web page. */
             url: string;
         };
-        /** @description A named place of a project, with the worst health of the services in it. */
+        /** @description A named place of a project, with the worst health of its services. */
         Environment: {
             /** Format: uuid */
             id: string;
@@ -11196,7 +11196,7 @@ export interface components {
             name: string;
         };
         /** @enum {string} */
-        SubjectTypeEnum: "service" | "cluster" | "stack" | "environment" | "volume" | "repository" | "backups" | "copies" | "standby" | "import" | "access" | "share" | "move" | "runs" | "model" | "set" | "verify" | "storage" | "none";
+        SubjectTypeEnum: "service" | "cluster" | "stack" | "environment" | "volume" | "repository" | "backups" | "copies" | "standby" | "import" | "access" | "share" | "move" | "runs" | "model" | "set" | "sample" | "verify" | "storage" | "none";
         /** @description Services without a project that their bindings join. Create it with this name, cluster and namespace. */
         SuggestedProject: {
             name: string;

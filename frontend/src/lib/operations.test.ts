@@ -103,6 +103,6 @@ test.each([
   ['Restore a backup of orders', 'Restoring db'],
   ['Create a standby of orders', 'Creating the standby db'],
 ])('an install with the summary "%s" is titled "%s"', (summary, title) => {
-  const subject = { type: 'service', id: 's1', name: 'db' }
+  const subject = { type: 'service', id: 's1', name: 'db' } as const
   expect(operationTitle({ kind: 'install', state: 'running', summary, subject })).toBe(title)
 })

@@ -155,5 +155,5 @@ def enqueue_dependents(operation: Operation) -> None:
     following = rows.filter(subject_type=operation.subject_type, subject_id=operation.subject_id, state=State.QUEUED)
     step = {"operation": str(operation.pk), "state": "running"}
     others = rows.filter(organization=operation.organization_id, state=State.RUNNING, steps__contains=[step])
-    for waiting, state in following[:1].union(others.exclude(pk=operation.parent_id), all=True):
+    for waiting, state in following[:1].union(others.exclude(pk__in=filter(None, [operation.parent_id])), all=True):
         (enqueue if state == State.QUEUED else resume)(waiting)

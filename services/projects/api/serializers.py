@@ -49,7 +49,7 @@ class ProjectRefOut(Out):
 
 
 class EnvironmentOut(Out):
-    """A named place of a project, with the worst health of the services in it."""
+    """A named place of a project, with the worst health of its services."""
 
     id = serializers.UUIDField(source="row.pk")
     name = serializers.CharField(source="row.name")

@@ -63,6 +63,15 @@ def test_bound_services_are_offered_a_project_which_draws_them(team):
     assert [(one["name"], one["bound_to"]) for one in seen] == [("cache", []), ("web", [str(cache.pk)])]
 
 
+def test_a_failed_database_in_another_namespace_counts_for_the_environment(team):
+    team.add("db", "db", verdict="failed", binding={"secret": "db-binding"})
+    team.add("shop", "web", "db-binding.db", verdict="healthy")
+    team.add("blog", "web", verdict="healthy")
+    shop, blog = (team.post(name=name).json()["environments"][0] for name in ("shop", "blog"))
+    assert (shop["verdict"], shop["service_count"], blog["verdict"]) == ("failed", 1, "healthy")
+    assert team.get(f"environments/{shop['id']}/")["verdict"] == "failed"
+
+
 def test_names_and_places_are_taken_once_and_deleting_changes_no_service(team):
     project = f"projects/{team.post(name='shop').json()['id']}/"
     service = team.add("shop", "web")

@@ -35,6 +35,7 @@ class SubjectOut(Out):
             "runs",
             "model",
             "set",
+            "sample",
             "verify",
             "storage",
             "none",

@@ -27,7 +27,7 @@ def wait_for_bound_installs(run: Run, gateways: Gateways, service: Service) -> b
 def wait_for_install(run: Run, source: Service, **match: Any) -> None:
     """Raise WaitFor, in a step of its own, while another service has an install with these field values."""
     step = f"bound-{source.pk.hex[-12:]}"
-    install = Operation.objects.filter(pk=source.operation_id, kind="install", state__in=ACTIVE, **match).first()
+    install = Operation.objects.filter(pk__in=[source.operation_id], kind="install", state__in=ACTIVE, **match).first()
     if install:
         run.insert_steps([(step, f"Wait for the install of {source.name}")], before="preflight")
         run.extend_deadline(RESTORE_SECONDS, "bound")

@@ -10,7 +10,7 @@ export function usePracticeStorage(org: string) {
   return useMutation({
     mutationKey: practiceStorageKey,
     mutationFn: (id: string) =>
-      api.patch('/clusters/{id}/practice/', { path: { id }, body: { simulated_storage: true } }),
+      api.patch('/clusters/{id}/practice/', { path: { id }, body: { simulated_storage: true }, tag: undefined }),
     onSuccess: () => queryClient.invalidateQueries({ queryKey: clustersQuery(org).queryKey }),
   })
 }
