@@ -191,8 +191,9 @@ def test_only_get_answers_of_views_that_say_so_are_compressed():
     views = {view.cls for _, view in routes() if issubclass(getattr(view, "cls", object), ApiView)}
     packed = {view.__name__ for view in views if view.is_compressed}
     assert packed == {
-        "AttentionList", "ChartIndex", "Corrections", "Form", "MonthlyUsage", "OnePackage", "Overview",
-        "ProviderUsage", "ReleaseNotes", "ServiceEvents", "ServiceMetrics", "ServiceObjects", "ServiceTimeline",
+        "AttentionList", "ChartIndex", "Corrections", "EnvironmentDetail", "Form", "MonthlyUsage", "OnePackage",
+        "Overview", "ProviderUsage", "ReleaseNotes", "ServiceEvents", "ServiceMetrics", "ServiceObjects",
+        "ServiceTimeline",
     }, "An answer with a secret must not be compressed: look at the view, then add it here."  # fmt: skip
 
 
