@@ -32873,7 +32873,7 @@ components:
           description: Another portal can recover its backups.
         is_simulated:
           type: boolean
-          description: They go to the sample's simulated storage.
+          description: They go to a simulated storage.
         can_download:
           type: boolean
           description: Its data has a portable format.

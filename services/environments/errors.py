@@ -23,7 +23,9 @@ def nothing_to_copy(name: str) -> EnvironmentRefused:
 def no_backups(name: str) -> EnvironmentRefused:
     """Return the error for a copy with data of an environment that has no backup."""
     return EnvironmentRefused.of_field(
-        "data", f"No service of {name} has a backup. Take one on the Backups tab of each database, or copy no data."
+        "data",
+        f"No service of {name} has a backup. Take one of each database, on its Backups tab or with "
+        "`anywhere backups create SERVICE`, or copy no data.",
     )
 
 

@@ -182,8 +182,12 @@ def _notes(
     runs = source.version.definition.get("runs") or {}
     if options.data and not fork and source.objects_seen.get("claims"):
         yield "It has no backup, so it starts empty."
-    if fork and options.scrub and source.name not in options.scrub:
-        yield "Its data is not scrubbed."
+    if fork:
+        yield (
+            "Its data is scrubbed before any app starts."
+            if source.name in options.scrub
+            else "Its data is not scrubbed."
+        )
     if secrets:
         yield f"It keeps {', '.join(secrets)}. Change each that leads to the original's data or accounts."
     if any(find(source.values, runs[key]) for key in runs.keys() & {"cron", "commands"}):

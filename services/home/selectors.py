@@ -27,6 +27,7 @@ from services.core.selectors import attention
 from services.core.selectors.attention import Item, item, reference
 from services.core.selectors.effective_values import is_standby, merged_values
 from services.home.models import ALERTS, BACKUPS, Dismissal
+from services.previews import selectors as previews
 from services.projects import selectors as projects
 from services.projects.models import Environment
 from services.protection import selectors as protection
@@ -92,12 +93,13 @@ def first_steps(organization: Organization) -> dict[str, bool] | None:
 
 
 def waiting(organization: Organization) -> list[Item]:
-    """Return the requests that wait for approval, then the versions of models that wait for sign-off."""
+    """Return the requests that wait for approval, the versions of models that wait for sign-off, and forks."""
     home = f"/o/{organization.slug}"
     versions = _from_alerts(organization, "model.waiting", "approval", "Review", "versions")
     return [
         *_bounded(_approvals(organization), "approvals", f"{home}/inbox/approvals"),
         *_bounded(versions, "models", f"{home}/services"),
+        *_bounded(_forks(organization), "pull requests", f"{home}/projects"),
     ]
 
 
@@ -117,6 +119,14 @@ def _approvals(organization: Organization) -> Iterator[Item]:
     ):
         detail = f"Requested by {held.requested_by.email}."
         yield item("approval", f"{held.name} waits for approval", detail, held.created_at, "Review", held.page)
+
+
+def _forks(organization: Organization) -> Iterator[Item]:
+    for preview in previews.waiting_forks(organization)[: MOST + 1]:
+        assert preview.settings
+        page = f"/o/{organization.slug}/projects/{preview.settings.source.reference}?request={preview.number}"
+        title = f"The pull request {preview} waits for its preview to be allowed"
+        yield item("approval", title, "It comes from a fork.", preview.created_at, "Review", page)
 
 
 def _from_alerts(organization: Organization, code: str, kind: str, label: str, tab: str) -> Iterator[Item]:

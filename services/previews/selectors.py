@@ -2,9 +2,10 @@
 
 from __future__ import annotations
 
-from django.db.models import QuerySet
+from django.db.models import F, QuerySet
 from django.utils import timezone
 
+from anywhere.accounts.models import Organization
 from anywhere.operations.models import ACTIVE, State
 from catalog.rules.values import find
 from services.core.models import Service
@@ -25,6 +26,12 @@ def previews() -> QuerySet[Preview]:
     """Return the known pull requests, newest first."""
     rows = Preview.objects.select_related("settings__source__project", "environment__operation", "environment__project")
     return rows.order_by("-created_at")
+
+
+def waiting_forks(organization: Organization) -> QuerySet[Preview]:
+    """Return the open pull requests whose newest commit no member has allowed yet."""
+    rows = previews().filter(organization=organization, settings__enabled=True, is_fork=True, is_open=True)
+    return rows.filter(expires_at__gt=timezone.now()).exclude(allowed_commit=F("commit"))
 
 
 def git_url(service: Service) -> str:

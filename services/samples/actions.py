@@ -90,6 +90,8 @@ def request_removal(organization: Organization, user: User) -> Operation:
         return running
     if not (cluster or running or selectors.project_of(organization)):
         raise errors.no_sample()
+    if cluster and (others := organization.projects.filter(is_sample=False, environments__cluster=cluster)):
+        raise errors.used_by(sorted({project.name for project in others}))
     write_audit(organization, user, "sample.remove", _subject(organization))
     operation = operations.request(
         kind=selectors.REMOVE, organization=organization, summary="Remove", subject=_subject(organization),

@@ -2,7 +2,19 @@
 
 from __future__ import annotations
 
-from anywhere.lib.errors import NotFoundFault
+from anywhere.lib.errors import ConflictFault, NotFoundFault
+
+
+class SampleInUse(ConflictFault):
+    """Other projects have environments on the sample's cluster, which its removal would delete."""
+
+    code = "sample.in_use"
+    title = "Other projects use the sample's cluster"
+
+
+def used_by(projects: list[str]) -> SampleInUse:
+    """Return the error that names those projects."""
+    return SampleInUse(f"The services of {', '.join(projects)} would be removed too. Delete these projects first.")
 
 
 def no_sample() -> NotFoundFault:

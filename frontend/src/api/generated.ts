@@ -11698,7 +11698,7 @@ export interface components {
             windows?: components["schemas"]["RestoreWindow"][];
             /** @description Another portal can recover its backups. */
             is_recorded?: boolean;
-            /** @description They go to the sample's simulated storage. */
+            /** @description They go to a simulated storage. */
             is_simulated?: boolean;
             /** @description Its data has a portable format. */
             can_download?: boolean;

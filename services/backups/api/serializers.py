@@ -156,5 +156,5 @@ class VolumeBackupsOut(Out):
     takes_hooks = serializers.BooleanField(required=False, help_text="Hooks can be set for it.")
     windows = RestoreWindowOut(many=True, required=False)
     is_recorded = serializers.BooleanField(required=False, help_text="Another portal can recover its backups.")
-    is_simulated = serializers.BooleanField(required=False, help_text="They go to the sample's simulated storage.")
+    is_simulated = serializers.BooleanField(required=False, help_text="They go to a simulated storage.")
     can_download = serializers.BooleanField(required=False, help_text="Its data has a portable format.")

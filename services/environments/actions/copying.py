@@ -67,11 +67,12 @@ def rehearse_copy(
 
 def _install(copy: ServiceCopy, user: User, target: Environment) -> Service:
     source, cluster = copy.source, target.cluster
+    summary = f"Restore a backup of {source.name}" + ", and scrub it" * (source.name in target.pending_scrubs)
     try:
         service, _ = service_requests.request_install(
             source.organization, user, cluster=cluster, version=copy.version, name=source.name,
             namespace=target.namespace, plan=copy.plan or None, values=copy.values, secrets=copy.secrets,
-            hook_seconds=source.hook_seconds, summary=f"Restore a backup of {source.name}" * bool(copy.fork),
+            hook_seconds=source.hook_seconds, summary=summary if copy.fork else "",
         )  # fmt: skip
     except UserFault as refusal:
         refusal.detail, refusal.fields = f"{source.name} cannot be copied. {refusal.detail}", {}

@@ -17,12 +17,16 @@ from services.sets.rules.documents import errors_at
 
 
 def in_environment(resolver: DocumentResolver, header: Mapping[str, Any], *, is_saved: bool) -> dict[str, Any]:
-    """Return the Set with the place of its environment. One that is missing is created, and kept if `is_saved`."""
+    """Return the Set with the place of its environment. One that is missing is created, and kept if `is_saved`.
+
+    The Set then has a `note` for the plan.
+    """
     if "project" not in header:
         raise InvalidDocument.of_field("environment", "Name its project too.")
     name = header.get("environment", projects.MAIN)
     rows = environments().filter(project__organization=resolver.organization, project__name=header["project"])
     found = access.within_limit(rows, resolver.user, "project__organization").filter(name=name).first()
+    note = {} if found else {"note": f"This creates the environment {header['project']}/{name}."}
     if found is None:
         access.check_unlimited(resolver.user, resolver.organization)
         with transaction.atomic():
@@ -32,7 +36,7 @@ def in_environment(resolver: DocumentResolver, header: Mapping[str, Any], *, is_
     for key, value in place.items():
         if header.get(key, value) not in (value, str(found.cluster_id)):
             raise InvalidDocument.of_field(key, f"The {key} of {found.reference} is {value}. Remove this line.")
-    return {**header, **place}
+    return {**header, **place, **note}
 
 
 def _create(resolver: DocumentResolver, header: Mapping[str, Any], name: str) -> Environment:

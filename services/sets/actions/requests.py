@@ -100,6 +100,8 @@ def request_apply(organization: Organization, user: User, request: SetRequest) -
         transaction.set_rollback(True)
     if request.prune:
         lines += _kept(user, [row for row in named if row not in left], ELSEWHERE)
+    if lines and "note" in header:
+        lines[0].notes.append(header["note"])
     if request.dry_run:
         return SetPlan(applier.name, lines, None)
     if applier.name:  # a commit that reverts another must not leave that one to be approved

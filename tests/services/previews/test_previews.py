@@ -117,6 +117,9 @@ def test_a_fork_runs_only_an_allowed_commit_and_gets_no_secrets_unless_it_is_tru
     shop.call("put", host.address, {"enabled": True, "data": True})
     allow = f"previews/{host.send(is_fork=True).json()['preview']}/allow/"
     assert (host.settle(), Environment.objects.count()) == ({7: "needs_permission"}, 1)
+    assert [one["action"]["href"] for one in shop.call("get", f"{shop.org}overview/")["waiting"]] == [
+        "/o/acme/projects/shop/production?request=7"
+    ]
     shop.call("post", allow, {"commit": SECOND[:7]}, 409)
     shop.call("post", allow, {"commit": FIRST[:7]})
     assert host.settle() == {7: "ready"}

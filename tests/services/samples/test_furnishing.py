@@ -88,6 +88,12 @@ def test_a_removal_leaves_nothing(newcomer):
     assert not service.backup_repositories.exists()
 
 
+def test_another_project_on_its_cluster_refuses_the_removal(newcomer):
+    cluster, _ = newcomer.furnished()
+    factories.environment(factories.service(newcomer.organization, cluster=cluster))
+    assert newcomer.client.delete(newcomer.path).json()["code"] == "sample.in_use"
+
+
 def test_a_copy_on_another_cluster_stays_as_an_ordinary_project(newcomer):
     _, project = newcomer.furnished()
     project.environments.create(name="staging", cluster=factories.cluster(newcomer.organization), namespace="staging")

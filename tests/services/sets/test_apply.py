@@ -322,7 +322,8 @@ def test_the_documents_count_against_a_quota_together(both):  # noqa: F811
 def test_a_set_describes_an_environment(world):  # noqa: F811
     files = Repository(world)
     header = "apiVersion: anywhere/v1\nkind: Set\nname: shop\nproject: shop\nenvironment: staging\n"
-    assert files.apply(DB, header=header, dry_run=True) == {"db": "install"}
+    (line,) = files.send(DB, header=header, dry_run=True)["results"]
+    assert line["action"] == "install" and "shop/staging" in line["notes"][0]
     assert not world.organization.projects.exists()
     files.apply(DB, header=header)
     environment = world.organization.projects.get().environments.get()

@@ -8,7 +8,7 @@ import { useMayChange, useRole } from '../../lib/session'
 import { useClusterActions, useServiceActions } from './action-results'
 import { type Command, matchRank } from './command'
 import { serviceActions } from './service-actions'
-import { actionCommands } from './service-commands'
+import { actionCommands, placeHint } from './service-commands'
 
 /** Commands for resources whose name contains the query; empty below two characters. */
 export function useSearchResults(org: string, text: string): Command[] {
@@ -47,7 +47,7 @@ export function useSearchResults(org: string, text: string): Command[] {
       {
         id: each.id,
         label: each.name,
-        hint: `${each.package.title} on ${each.cluster.name}`,
+        hint: placeHint(each),
         icon: 'services',
         link: { to: '/o/$org/services/$id', params: { org, id: each.id } },
       },

@@ -4,6 +4,10 @@ import { isActive, operationTitle } from '../../lib/operations'
 import type { Command } from './command'
 import { type Offer, type ServiceAction, type Subject, serviceActions } from './service-actions'
 
+/** The namespace tells apart the namesakes in a project's environments. */
+export const placeHint = ({ name, namespace, cluster, package: { title } }: Subject): string =>
+  `${title}${namespace === name ? '' : ` in ${namespace}`} on ${cluster.name}`
+
 export const mayDo = (action: Pick<ServiceAction, 'role'>, role: Role | null): boolean =>
   !action.role || (role !== null && role !== 'viewer' && (role !== 'operator' || action.role === 'operator'))
 
@@ -13,7 +17,7 @@ export function actionCommands(org: string, service: Subject, role: Role | null,
   const { label, icon, names, dialog, applies = () => true } = action
   if (!mayDo(action, role) || (action.role && service.state !== 'present') || !applies(service)) return []
   const page = action.pageOf?.(service) ?? action.page
-  const hint = action.hint?.(service) ?? `${service.package.title} on ${service.cluster.name}`
+  const hint = action.hint?.(service) ?? placeHint(service)
   return [
     {
       id: `${id}-${label}`,

@@ -5,6 +5,7 @@ import type { Package, PackageForm, Project, Service } from '../../api/types'
 import { fieldsOf } from '../../lib/form/fields'
 import { getPath } from '../../lib/form/values'
 import { packageFormQuery, referenceOf } from '../../lib/packages'
+import { environmentLabel } from '../../lib/projects'
 import { serviceValuesQuery } from '../../lib/service-values'
 import { clustersQuery } from '../../lib/subjects'
 import { curatedPackagesQuery } from './api/curated-packages'
@@ -55,11 +56,11 @@ export function useExtras(given: {
   const isGuarded = useQuery(clustersQuery(org)).data?.results.some((one) => one.id === clusterId && one.needs_approval)
   const cards = useQuery({ ...curatedPackagesQuery, enabled: needs.length > 0 })
   const fields = useMemo(() => fieldsOf(form.schema), [form])
-  const isInEnvironment =
-    state.place !== null ||
-    (projects ?? []).some(({ environments }) =>
-      environments.some((one) => one.cluster.id === clusterId && one.namespace === state.namespace),
-    )
+  const isInEnvironment = state.place !== null
+  // A service that is named like a project would get its namespace, and so land in production unasked.
+  const unchosen = (isInEnvironment ? [] : (projects ?? []))
+    .flatMap(({ environments }) => environments)
+    .find((one) => one.cluster.id === clusterId && one.namespace === state.namespace)
   const offers =
     source && state.bindable
       ? offersOf(fields, {
@@ -87,6 +88,7 @@ export function useExtras(given: {
   }
   const isOpen =
     cards.isLoading || field.isLoading || (source !== null && (state.isListingBindable || state.nameChecking))
+  const waiting = plan.isReading ? installTexts.readingSource : isOpen ? 'Your choices are being checked…' : null
   return {
     extras,
     plan,
@@ -98,6 +100,6 @@ export function useExtras(given: {
     note: app && field.isFull ? installTexts.alreadyBound(app.name, item.title) : null,
     project: canBeProject ? { isOn: wantsProject, set: setWantsProject } : null,
     /** Why the install has to wait: the user would not see yet what goes with it. */
-    blocked: plan.isReading ? installTexts.readingSource : isOpen ? 'Your choices are being checked…' : null,
+    blocked: unchosen ? installTexts.inEnvironment(unchosen.namespace, environmentLabel(unchosen)) : waiting,
   }
 }

@@ -15,8 +15,8 @@ export function SampleNote({ org }: { org: string }): ReactElement {
   const { operation, waiting_model_id: model } = sample ?? {}
   return (
     <>
-      <section className="note" aria-label="Sample project">
-        <p className="grow break">
+      <section className="note" aria-label="Sample project" style={{ flexWrap: 'wrap' }}>
+        <p className="grow break" style={{ flexBasis: '16rem' }}>
           <b>This sample is simulated.</b>{' '}
           <span className="dim">No container runs on its practice cluster, which is removed with it.</span>
         </p>

@@ -100,7 +100,9 @@ def approve(
     address = _address(client, name, cluster, namespace)
     whole = _find(client.get(address), version)["digest"]
     body = {"version": version, "digest": whole if whole.startswith(digest) else digest, "comment": comment}
-    return _follow(client, address, _find(client.post(f"{address}approve/", body), version), wait, timeout)
+    approved = _find(client.post(f"{address}approve/", body), version)
+    output.err.print("Your sign-off is recorded.")
+    return _follow(client, address, approved, wait, timeout)
 
 
 @app.command("reject")

@@ -84,7 +84,9 @@ def resolve(client: Client, chosen: ChosenEnvironment) -> Any:
             if chosen.environment in ("", one["name"]):
                 return one
         names = ", ".join(one["name"] for one in known) or "none"
-        raise errors.not_found("environment", f"{chosen.project}/{chosen.environment}", f"There are: {names}.")
+        raise errors.not_found(
+            "environment", f"{chosen.project}/{chosen.environment or 'production'}", f"There are: {names}."
+        )
     except errors.CliError as error:
         if error.exit_code == errors.NOT_FOUND:
             raise errors.choice_not_found(error, chosen.origin) from None

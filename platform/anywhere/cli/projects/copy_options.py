@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from typing import Annotated, Any
 
 import typer
@@ -32,7 +33,7 @@ def given(scrub: list[str] | None, share: list[str] | None, **others: Any) -> di
 def _scrubs(texts: list[str]) -> dict[str, str]:
     commands: dict[str, str] = {}
     for service, _, command in (text.partition("=") for text in texts if text):
-        if not (service and command) or service in commands:
+        if not (re.fullmatch("[a-z0-9-]+", service) and command) or service in commands:
             raise errors.no_scrub()
         commands[service] = command
     return commands

@@ -82,12 +82,16 @@ def print_previews(source: str, previews: dict[str, Any]) -> None:
     """Print the pull requests of an environment, and the command for each that needs permission."""
     rows = [
         (one["number"], one["title"], one["state"].replace("_", " "), one["environment"], one["commit"][:COMMIT_LENGTH],
-         one["app_url"], one["problem"] or one["report_problem"])
+         one["app_url"], one["problem"])
         for one in previews["results"]
     ]  # fmt: skip
     off = f"Previews are off. Turn them on: anywhere previews on {source}"
     empty = "Previews are on, and no pull request is open." if previews["enabled"] else off
     output.table(("REQUEST", "TITLE", "STATE", "ENVIRONMENT", "COMMIT", "URL", ""), rows, empty)
+    for problem in dict.fromkeys(filter(None, (one["report_problem"] for one in previews["results"]))):
+        output.out.print(problem, style="yellow", soft_wrap=True)
+    if any(one["state"] == "ready" and not one["app_url"] for one in previews["results"]):
+        output.out.print("Open one that has no URL: anywhere open APP --environment PROJECT/pr-NUMBER", soft_wrap=True)
     for one in previews["results"]:
         if one["state"] == "needs_permission":
             command = f"anywhere previews allow {source} {one['number']} --commit {one['commit']}"

@@ -3,6 +3,8 @@
 export const installTexts = {
   noBackupStorage: 'It will have no backups, since there is no backup storage.',
   simulatedStorage: 'Backups on this practice cluster are simulated. A real cluster needs a bucket.',
+  inEnvironment: (namespace: string, environment: string) =>
+    `The namespace ${namespace} is the environment ${environment}. Choose it under Where, or choose another name.`,
   settingStorage: 'The backup storage is being set…',
   noCluster: 'Connect a cluster first.',
   fitsNowhere: 'None of your clusters can run it. See the reason under each cluster.',
