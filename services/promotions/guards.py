@@ -37,7 +37,7 @@ def refusals(service: Service, choice: Choice) -> Iterator[GuardRefusal]:
     is_strict = service.organization.needs_second_person
     stays_on = "promotion" in choice.version.definition and find(values, "promotion.model")
     if not stays_on and (is_strict or service.model_versions.exists()):
-        detail, way = "The gate of this service cannot be turned off.", "Install another service without a gate."
+        detail, way = "The go-live rules of this service cannot be turned off.", "Install another one without them."
         yield GuardRefusal(code=CODE, path="promotion.model", detail=detail, way=way)
     for path in service.version.definition["promotion"].get("protected", []) if is_strict else []:
         if find(choice.values, path) != find(service.values, path):

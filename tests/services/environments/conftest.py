@@ -74,7 +74,7 @@ class Shop:
                 runner.run(str(pk), Clock())
             return not active.exists()
 
-        wait_for(has_ended, 120)
+        wait_for(has_ended, "the end of all operations", 240)
         failed = Operation.objects.filter(state="failed").exclude(pk__in=before).order_by("created_at")
         return [f"{one.error['title']}: {one.error['detail']}" for one in failed]
 

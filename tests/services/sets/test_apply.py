@@ -319,14 +319,13 @@ def test_the_documents_count_against_a_quota_together(both):  # noqa: F811
     assert not Service.objects.exists()
 
 
-def test_a_set_describes_an_environment(world):  # noqa: F811
-    files = Repository(world)
+def test_a_set_describes_an_environment(git):
     header = "apiVersion: anywhere/v1\nkind: Set\nname: shop\nproject: shop\nenvironment: staging\n"
-    (line,) = files.send(DB, header=header, dry_run=True)["results"]
+    (line,) = git.send(DB, header=header, dry_run=True)["results"]
     assert line["action"] == "install" and "shop/staging" in line["notes"][0]
-    assert not world.organization.projects.exists()
-    files.apply(DB, header=header)
-    environment = world.organization.projects.get().environments.get()
+    assert not git.world.organization.projects.exists()
+    git.apply(DB, header=header)
+    environment = git.world.organization.projects.get().environments.get()
     assert (environment.reference, environment.namespace) == ("shop/staging", service("db").namespace)
-    assert files.apply(DB, header=header) == {"db": "none"}
-    assert list(files.send(DB, header=f"{header}namespace: shop\n")["fields"]) == ["set.yaml:6"]
+    assert git.apply(DB, header=header) == {"db": "none"}
+    assert list(git.send(DB, header=f"{header}namespace: shop\n")["fields"]) == ["set.yaml:6"]

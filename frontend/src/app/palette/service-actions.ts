@@ -8,6 +8,7 @@ import { hasDeployments } from '../../lib/services'
 /** List items lack the scaling options and what the package declares; the service's page has them. */
 export type Subject = Pick<ServiceSummary, 'id' | 'name' | 'package' | 'state' | 'operation' | 'update' | 'desired'> & {
   cluster: { name: string }
+  namespace: string
   scaling?: Scaling[]
   installed?: boolean
   health?: { verdict: string }
