@@ -16,6 +16,7 @@ from collections.abc import Iterator
 from pathlib import Path
 from typing import Any
 
+from tests.bench.bench_daily_work import _step
 from tests.bench.bench_git_to_url import APP, _through_portal
 from tests.bench.cluster import install, kubectl, portal_on_cluster, some_namespace, wait_for
 from tests.bench.result import Result
@@ -83,11 +84,17 @@ class PreviewSource:
             waiting.wait_for(lambda: self._states() != ["deploying"], "the preview", 300, longest_pause=0.25)
             assert self._states() == ["ready"]
             took = time.monotonic() - began  # its probe has had a response
+            self._print_steps(namespace)
             self._send(number, commit, "closed")
             waiting.wait_for(lambda: not self._states(), "its removal", 300)
         finally:
             kubectl("delete", "namespace", "--wait=false", "--ignore-not-found", namespace)
         return took
+
+    def _print_steps(self, namespace: str) -> None:
+        for service in self.client.get(f"{ORG}services/", params={"namespace": namespace}).json()["results"]:
+            steps = self.client.get(f"/api/v1/operations/{service['operation']['id']}/").json()["steps"]
+            print(f"  {service['name']}:", *map(_step, steps), flush=True)
 
     def _states(self) -> list[str]:
         return [one["state"] for one in self.client.get(self.address).json()["results"]]

@@ -36,8 +36,10 @@ first_use:
   first use of spark-job, plan small, beside plain workloads: {noise: 0.25, ratio: 1.05}
   first use of valkey, plan small, beside the chart valkey: {noise: 0.5, ratio: 0.73}
 daily_work:
-  The plan: {noise: 0.5, ratio: 1.76}
-  A changed variable: {noise: 0.25, ratio: 2.64}
+  The plan: {noise: 0.5, ratio: 1.5}
+  A changed variable: {noise: 0.25, ratio: 2.24}
+previews:
+  A preview: {noise: 0.25, ratio: 1.66}
 git_to_url:
   Git to URL: {noise: 0.25, ratio: 1.19}
 install_throughput:
