@@ -3287,8 +3287,8 @@ paths:
           description: A refusal, with a stable code.
     put:
       operationId: environments_set_cluster
-      description: Let the environment name another cluster, after its services have
-        moved there. This moves none.
+      description: 'Change the environment''s cluster. Its services are not moved:
+        move each of them first.'
       parameters:
       - in: header
         name: If-Match

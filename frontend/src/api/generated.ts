@@ -1136,7 +1136,7 @@ export interface paths {
         };
         /** @description Return the environment with its services and their bindings. */
         get: operations["environments_get"];
-        /** @description Let the environment name another cluster, after its services have moved there. This moves none. */
+        /** @description Change the environment's cluster. Its services are not moved: move each of them first. */
         put: operations["environments_set_cluster"];
         post?: never;
         /** @description Delete the environment. Its services keep running. */

@@ -110,7 +110,7 @@ class EnvironmentDetail(ApiView):
         responses=shapes.EnvironmentDetailOut,
     )
     def put(self, request: ApiRequest, id: UUID) -> Response:
-        """Let the environment name another cluster, after its services have moved there. This moves none."""
+        """Change the environment's cluster. Its services are not moved: move each of them first."""
         environment, body = get_environment(request.user, id, to="change"), self.read(shapes.EnvironmentClusterIn)
         cluster = get_cluster_by_name(environment.project.organization, body["cluster"])
         actions.set_cluster(environment, request.user, cluster)

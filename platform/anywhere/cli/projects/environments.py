@@ -128,7 +128,7 @@ def promote(
 
 @app.command("set-cluster")
 def set_cluster(name: EnvironmentName, cluster: completion.ClusterName) -> None:
-    """Give an environment another cluster, after `services move` has moved its services. This moves none."""
+    """Change the cluster of an environment. Its services are not moved: run `services move` for each first."""
     client = connected()
     found = client.call("PUT", f"environments/{environments.named(client, name)['id']}/", {"cluster": cluster})
     services = output.count(found["service_count"], "service")
