@@ -64,6 +64,7 @@ class Watcher:
         self._marked_at: dict[UUID, float] = {}
         self._updates: dict[UUID, HealthUpdate] = {}
         self._urgent = asyncio.Event()
+        self._writing = asyncio.Lock()
         self._cache_entries: dict[UUID, tuple[Manifest, str]] = {}
         self._events: list[ServiceEvent] = []
         self._reachability: dict[UUID, Reachability] = {}
@@ -264,16 +265,20 @@ class Watcher:
 
     async def _write(self) -> None:
         """Write the queued updates; any that could not be written stay queued."""
-        if self._reachability:
-            sent = dict(self._reachability)
-            await self._db(writer.write_held, list(sent.values()), writer.write_reachability, self.name, self.epochs)
-            self._reachability = {id_: one for id_, one in self._reachability.items() if sent.get(id_) is not one}
-        for _ in range(0, len(self._updates), BATCH):
-            await self._write_health(list(islice(self._updates.values(), BATCH)))
-        for _ in range(0, len(self._events), BATCH):
-            events = self._events[:BATCH]
-            await self._db(writer.write_held, events, writer.write_events, self.name, self.epochs)
-            del self._events[: len(events)]
+        await asyncio.shield(self._write_queued())  # a stop does not undo a commit, so its rows must leave the queue
+
+    async def _write_queued(self) -> None:
+        async with self._writing:
+            if self._reachability:
+                sent = dict(self._reachability)
+                await self._db(writer.write_held, [*sent.values()], writer.write_reachability, self.name, self.epochs)
+                self._reachability = {id_: one for id_, one in self._reachability.items() if sent.get(id_) is not one}
+            for _ in range(0, len(self._updates), BATCH):
+                await self._write_health(list(islice(self._updates.values(), BATCH)))
+            for _ in range(0, len(self._events), BATCH):
+                events = self._events[:BATCH]
+                await self._db(writer.write_held, events, writer.write_events, self.name, self.epochs)
+                del self._events[: len(events)]
 
     async def _write_health(self, batch: list[HealthUpdate]) -> None:
         """Write updates, and cache the manifests from which the written ones were computed."""

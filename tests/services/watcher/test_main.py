@@ -18,6 +18,7 @@ from anywhere.operations.models import ProcessHeartbeat
 from practice import client
 from services.core.live import connection
 from services.core.models import ClusterLease, Service, Sighting
+from services.watcher import writer
 from tests.services.watcher.conftest import QUICK, Place, Running
 from tests.support.charts import DEPLOYMENT, STATEFUL_SET, write_chart
 from tests.support.waiting import wait_for
@@ -238,6 +239,25 @@ def test_only_changes_are_written(
     again.stop()
     now = Service.objects.filter(pk=service.pk).values("health_since").get()
     assert now["health_since"] == seen["health_since"]
+    assert Sighting.objects.filter(service=service, kind="health", reason="healthy").count() == 1
+
+
+def test_a_write_during_which_the_watcher_stops_is_not_repeated(
+    place: Callable[..., Place], chart: Path, watch: Callable[..., Running], until: Until, monkeypatch: Any
+) -> None:
+    write = writer.write_held
+
+    def slow(*arguments: Any) -> Any:
+        written = write(*arguments)
+        if arguments[1] is writer.write_health:
+            time.sleep(1.5)
+        return written
+
+    monkeypatch.setattr(writer, "write_held", slow)
+    service = place().install("shop", chart)
+    running = watch()
+    until(service, "healthy")
+    running.stop()
     assert Sighting.objects.filter(service=service, kind="health", reason="healthy").count() == 1
 
 
