@@ -97,6 +97,7 @@ def test_the_plan_is_shown_first_and_the_app_gets_its_variables_and_a_url(sit, a
             page.get_by_label("Repository URL").fill(sources.url(name))
             page.get_by_label("Repository URL").blur()
             expect(plan).to_contain_text(text)
+            expect(page.get_by_text("The build may fail")).to_have_count(int(name == "rust"))
             assert_accessible(seat)
         plan.get_by_role("button", name="Add the variables").click()
         expect(plan).not_to_contain_text("asks for")

@@ -229,6 +229,7 @@ export function InstallForm(props: InstallFormProps): ReactElement {
             refusal={state.refusal}
             valid={state.valid}
             checking={state.checking}
+            hasSourceProblem={extras.plan.hasProblem}
           />
           <div hidden={!fold[0]}>
             <Suspense fallback={<SkeletonCard />}>

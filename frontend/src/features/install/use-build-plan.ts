@@ -28,6 +28,8 @@ export function useBuildPlan(org: string, name: string, state: InstallFormState,
     isAsked,
     /** True until this repository has a plan, or the attempt has failed. */
     isReading: isAsked && query.data?.url !== url && !(query.isError && values === typed),
+    /** True when the repository cannot be read, or its build would fail. */
+    hasProblem: Boolean(url) && (query.isError || Boolean(query.data?.problem)),
     /** Undefined while a plan is being read. */
     needs: url && !query.isError ? query.data?.needs : noNeeds,
     setTyping,

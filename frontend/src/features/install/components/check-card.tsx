@@ -19,6 +19,7 @@ export interface CheckCardProps {
   refusal: string | null
   valid: boolean
   checking: boolean
+  hasSourceProblem: boolean
 }
 
 /** The text shown while there is no cluster to check. */
@@ -27,7 +28,8 @@ function absence(clusters: Checked[] | undefined): string {
   return clusters.length === 0 ? 'Connect a cluster to run the checks.' : installTexts.fitsNowhere
 }
 
-function Findings({ checked, refusal, valid, checking }: CheckCardProps & { checked: Checked }): ReactElement {
+function Findings(props: CheckCardProps & { checked: Checked }): ReactElement {
+  const { checked, refusal, valid, checking, hasSourceProblem } = props
   if (valuesRefusal(checked.findings)) {
     return (
       <ul className={`ticks${checking ? ' stale' : ''}`}>
@@ -46,7 +48,13 @@ function Findings({ checked, refusal, valid, checking }: CheckCardProps & { chec
   }
   return (
     <ul className={`ticks${checking || !valid ? ' stale' : ''}`}>
-      {checked.findings.every((each) => each.level === 'note') && (
+      {hasSourceProblem && (
+        <li>
+          <VerdictIcon verdict="degraded" label="Warning" />
+          <span>The build may fail. The reason is below the repository's address.</span>
+        </li>
+      )}
+      {!hasSourceProblem && checked.findings.every((each) => each.level === 'note') && (
         <li>
           <VerdictIcon verdict="healthy" />
           <span>No problems found. Permissions, capacity, storage and policies were checked.</span>
