@@ -12,5 +12,5 @@ export const statusQuery = queryOptions({
 export const trendsQuery = queryOptions({
   queryKey: ['status', 'trends'],
   queryFn: ({ signal }) => api.get('/status/trends/', { signal }),
-  refetchInterval: 60_000,
+  refetchInterval: 600_000, // its points are days
 })
