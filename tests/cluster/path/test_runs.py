@@ -48,5 +48,5 @@ def test_runs_are_started_recorded_and_stopped(
         ("schedule", "succeeded"), ("request", "failed"), ("request", "stopped"), ("request", "failed"),
         ("change", "succeeded"),
     ]  # fmt: skip
-    aw.json("services", "uninstall", name, "--yes", "--wait")
+    aw.json("services", "uninstall", name, "--wait")
     aw.wait_for(lambda: not kubectl("-n", name, "get", "cronjobs,jobs,pods", "-o", "name"))
