@@ -48,7 +48,7 @@ def save_keras(folder: str) -> None:
 
     model = keras.Sequential([keras.Input((FEATURES,)), keras.layers.Dense(1, use_bias=False)])
     model.set_weights([WEIGHTS])
-    mlflow.tensorflow.save_model(model, folder, input_example=X, pip_requirements=["tensorflow-cpu"])
+    mlflow.tensorflow.save_model(model, folder, input_example=X, pip_requirements=["tensorflow-cpu", "numpy==2.4.*"])
 
 
 if __name__ == "__main__":

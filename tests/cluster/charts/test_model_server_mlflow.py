@@ -68,7 +68,7 @@ def index(tmp_path_factory: pytest.TempPathFactory) -> Iterator[str]:
         sources.add_wheels(
             "--platform=manylinux_2_27_x86_64", "--platform=manylinux2010_x86_64", "tensorflow-cpu==2.22.*"
         )
-        model_client.fill_index(sources, "scikit-learn==1.10.0", "skops")
+        model_client.fill_index(sources, "scikit-learn==1.10.0", "skops", "numpy==2.4.*")
         yield sources.address
 
 
