@@ -13,7 +13,7 @@ import { Verdict } from '../../components/verdict'
 import { bytes, count } from '../../lib/format'
 import { useLastError } from '../../lib/last-error'
 import { listingRequestsQuery } from '../providers'
-import { statusQuery } from './api/status'
+import { statusQuery, trendsQuery } from './api/status'
 import { PortalTrends } from './components/portal-trends'
 import { statusTexts } from './rules/texts'
 
@@ -264,6 +264,8 @@ function Messages({ notices }: Pick<PortalStatus, 'notices'>): ReactElement {
 export function StatusPage(): ReactElement {
   const status = useQuery(statusQuery)
   const error = useLastError(status)
+  const trends = useQuery(trendsQuery)
+  const awaitsTrends = trends.isPending && trends.failureCount === 0 // they would push the cards below them away
   return (
     <>
       <PageHead
@@ -294,12 +296,16 @@ export function StatusPage(): ReactElement {
             )}
             <ListingRequests />
             <PortalTrends />
-            <Processes processes={data.processes} />
-            <Operations queue={data.queue} />
-            <PeriodicWork periodic={data.periodic} />
-            <Clusters clusters={data.clusters} clusters_count={data.clusters_count} />
-            <Storage database={data.database} disk={data.disk} />
-            <Messages notices={data.notices} />
+            {!awaitsTrends && (
+              <>
+                <Processes processes={data.processes} />
+                <Operations queue={data.queue} />
+                <PeriodicWork periodic={data.periodic} />
+                <Clusters clusters={data.clusters} clusters_count={data.clusters_count} />
+                <Storage database={data.database} disk={data.disk} />
+                <Messages notices={data.notices} />
+              </>
+            )}
           </>
         )}
       </QueryView>
