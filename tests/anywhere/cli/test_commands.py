@@ -50,7 +50,7 @@ def test_a_service_from_install_to_uninstall(aw: CommandLine):
     for command in (("list", "cache"), ("drift", "cache"), ("approve", "cache", "1")):
         assert aw.json("models", *command, code=4)["error"]["title"] == "cache is not a model server"
     assert aw.json("runs", "list", "cache", code=4)["error"]["title"] == "cache is not a job"
-    logs = aw.run("logs", "cache", "--grep", "READY")
+    logs = aw.run("logs", "cache", "--grep", "READY TO")
     assert logs.startswith("cache-0/") and "Ready to accept connections" in logs and logs.count("\n") == 1
     usage = {line.split("  ")[0] for line in aw.run("metrics", "cache").splitlines()}
     assert {"CPU", "Memory", "data-cache-0", "Restarts"} <= usage
