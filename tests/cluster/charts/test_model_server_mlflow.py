@@ -118,5 +118,6 @@ def test_a_keras_model_answers(models: Release, index: str) -> None:
 def test_a_model_with_another_digest_does_not_start_and_gets_no_request(models: Release) -> None:
     changed = {**entry("onnx", 100), "version": "changed", "sha256": "0" * 64}
     assert models.apply({**SMALL, "models": [entry("table"), changed]}).returncode == 0
-    eventually(lambda: "Cannot use the model" in str(models.pods("version-changed")), "the model is refused", 90)
+    statuses = lambda: str([pod.status.to_dict() for pod in models.pods("version-changed")])  # noqa: E731
+    eventually(lambda: "Cannot use the model: its SHA-256" in statuses(), "the model is refused", 90)
     assert Client(model_client.address(models)).infer(body=request(np.ones((1, 20))))[0] == "table"
