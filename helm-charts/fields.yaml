@@ -637,3 +637,56 @@ global:
       type: boolean
       title: Platform-assigned user IDs
       description: As on OpenShift. The pods request no specific user or group ID.
+
+sidecar:
+  type: object
+  title: Sidecar
+  properties:
+    resources: {use: resources, title: Sidecar resources, properties: {cpu: {form: null}, memory: {form: null}, cpuLimit: {form: null}}}
+    image: {use: otherImage}
+
+# The form of `profile: server`. A chart gets those of these fields that its values have, and its form.yaml is merged over them.
+server:
+  serverVersion: {use: version, description: Servers restart one at a time. A version cannot go back to an earlier series.}
+  replicas: {type: integer, title: Servers, description: The number of servers., minimum: 1, maximum: 9, form: {group: Basics}}
+  auth:
+    type: object
+    title: Access
+    properties:
+      username: {use: username, description: The main user., not: {pattern: "_b$"}, words: "a name of at most 63 lowercase letters, digits and underscores that starts with a letter and does not end in _b"}
+      password: {use: password}
+      loginPasswords: {use: loginPasswords}
+      seed: {use: seed}
+  users:
+    type: array
+    title: Additional users
+    description: Each has its own password in the Secret NAME-binding-USER. One that is removed from the list is deleted.
+    maxItems: 100
+    items:
+      type: object
+      required: [name]
+      properties:
+        name: {type: string, title: Name, pattern: "^[a-z][a-z0-9_-]{0,38}[a-z0-9]$", not: {pattern: "_b$"}, words: "2 to 40 lowercase letters, digits, hyphens and underscores that begin with a letter and do not end in _b"}
+        access: {type: string, title: Access, description: "If omitted: write.", enum: [read, write, owner]}
+  logins: {use: logins}
+  tls: {use: tlsWithSidecar}
+  tools: {use: sidecar, title: Tools}
+  scaleIn: {use: scaleIn}
+  resources: {use: resources}
+  persistence: {use: persistence}
+  service: {use: service}
+  metrics: {use: metrics}
+  networkPolicy: {use: networkPolicy}
+  image: {use: image}
+  nodeSelector: {use: nodeSelector}
+  tolerations: {use: tolerations}
+  terminationGracePeriodSeconds: {use: terminationGracePeriodSeconds}
+  clusterDomain: {use: clusterDomain}
+  fullnameOverride: {use: fullnameOverride}
+  global: {use: global}
+
+exporterMetrics:
+  use: metrics
+  properties:
+    resources: {use: resources, title: Exporter resources, properties: {cpu: {form: null}, memory: {form: null}, cpuLimit: {form: null}}}
+    image: {use: otherImage, title: Exporter image}

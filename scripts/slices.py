@@ -82,7 +82,7 @@ def below(folder: str, names: str) -> Paths:
 def chart(names: str) -> Paths:
     """Return the paths of charts, with their library and their images among those of every run."""
     images = " ".join(IMAGES[name] for name in names.split() if name in IMAGES)
-    return below("helm-charts", f"common {names}") + below("tests/cluster/images", images)
+    return below("helm-charts", f"common kit {names}") + below("tests/cluster/images", images)
 
 
 def app(names: str) -> Paths:

@@ -7,7 +7,7 @@ from collections.abc import Iterator, Mapping
 from copy import deepcopy
 from typing import Any
 
-from catalog.rules import clients, documents, pages, validation
+from catalog.rules import clients, documents, pages, profile, validation
 from catalog.rules.archive import ChartFiles
 from catalog.rules.faults import ArchiveRefused
 from catalog.rules.ranges import is_in_range
@@ -77,8 +77,8 @@ def check_metadata(metadata: Any) -> Mapping[str, Any]:
 
 
 def read(archive: ChartFiles, package_schema: Mapping[str, Any]) -> dict[str, Any]:
-    """Return package.yaml of the archive, checked for its shape; raise ArchiveRefused when it is invalid."""
-    data = documents.load(archive.files["package.yaml"], "package.yaml")
+    """Return package.yaml with its profile expanded, checked for its shape; raise ArchiveRefused when it is invalid."""
+    data = profile.expanded(documents.load(archive.files["package.yaml"], "package.yaml"), archive)
     check_shape(data, package_schema)
     return dict(data)
 

@@ -15,6 +15,7 @@ import django
 import yaml
 
 from tests.bench.result import Result
+from tests.support.bundled import definition_of
 
 ROWS, PROJECTS, ROUNDS = 10_000, 20, 15
 GOAL = 2.0
@@ -109,7 +110,7 @@ def _bundled(chart: str) -> dict[str, Any]:
 
     package, folder = factories.package(), ROOT / "helm-charts" / chart
     package.versions.update(
-        definition=yaml.safe_load((folder / "package.yaml").read_text()),
+        definition=definition_of(folder),
         values=yaml.safe_load((folder / "values.yaml").read_text()),
     )
     return {"package": package, "version": package.latest}

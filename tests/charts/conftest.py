@@ -1,16 +1,14 @@
 """Fixtures for the charts: each packed with its library as it is published, and the real Helm to render it."""
 
 import json
-import shutil
 from collections.abc import Callable
 from pathlib import Path
 
 import pytest
 import yaml
 
-from tests.charts.chart import CHARTS, ROOT, Chart, find_helm
-
-COMPILED = shutil.ignore_patterns("__pycache__")
+from tests.charts.chart import CHARTS, Chart, find_helm
+from tests.support.bundled import copy_chart, definition_of
 
 
 @pytest.fixture(scope="session")
@@ -24,8 +22,7 @@ def packed(tmp_path_factory: pytest.TempPathFactory, helm: str) -> Callable[[str
     """Return a function that packs a chart by name, with the shared library vendored into charts/."""
     target = tmp_path_factory.mktemp("charts")
     for name in CHARTS:
-        shutil.copytree(ROOT / name, target / name, ignore=COMPILED)
-        shutil.copytree(ROOT / "common", target / name / "charts" / "common", ignore=COMPILED)
+        copy_chart(name, target)
     charts = {
         name: Chart(
             name=name,
@@ -33,7 +30,7 @@ def packed(tmp_path_factory: pytest.TempPathFactory, helm: str) -> Callable[[str
             helm=helm,
             schema=json.loads((target / name / "values.schema.json").read_text()),
             values=yaml.safe_load((target / name / "values.yaml").read_text()),
-            package=yaml.safe_load((target / name / "package.yaml").read_text()),
+            package=definition_of(name),
         )
         for name in CHARTS
     }

@@ -1,7 +1,6 @@
 """The package.yaml, plans, values and schema of each chart are consistent."""
 
 import ast
-import importlib.util
 import json
 import re
 import subprocess
@@ -13,6 +12,7 @@ import jsonschema
 import pytest
 import yaml
 
+from anywhere.lib.chart_generation import generated
 from catalog.rules.requests import total_requests
 from catalog.rules.values import conditions, merge
 from services.core.operations.release.binding import PUBLIC_KEYS
@@ -20,6 +20,7 @@ from services.core.rules.conditions import in_force, scaling
 from services.core.rules.connection import snippets
 from services.core.rules.costs import counted
 from tests.charts.chart import REPOSITORY, ROOT, Chart, leaves, of_kind, only, told_pods
+from tests.support.bundled import definition_of
 
 RULES = json.loads((REPOSITORY / "catalog/rules/package.schema.json").read_text())
 GROUPS = {"Basics", "Size", "Storage", "Security", "Network", "Monitoring", "Advanced", "Go-live rules"}
@@ -167,10 +168,7 @@ def test_the_package_has_the_essential_alerts_and_a_dashboard(chart: Chart) -> N
 
 
 def test_the_schema_and_values_table_match_those_generated_from_form_yaml(chart: Chart) -> None:
-    spec = importlib.util.spec_from_file_location("charts", REPOSITORY / "scripts/charts.py")
-    charts = importlib.util.module_from_spec(spec)
-    spec.loader.exec_module(charts)
-    for path, text in charts.written(chart.name).items():
+    for path, text in generated(ROOT / chart.name, ROOT).items():
         assert path.read_text() == text, f"run scripts/charts.py write {chart.name}"
 
 
@@ -359,7 +357,7 @@ def test_examples_are_valid_values(chart: Chart) -> None:
     ],
 )
 def test_kafka_snippets_use_the_protocol_of_the_listener(mechanism: str, tls: bool, words: list[str]) -> None:
-    package = yaml.safe_load((ROOT / "kafka/package.yaml").read_text())
+    package = definition_of("kafka")
     entries = in_force(package["snippets"], {"auth": {"mechanism": mechanism}, "tls": {"enabled": tls}})
     facts = {"security_protocol": "SASL_SSL" if tls else "SASL_PLAINTEXT", "sasl_mechanism": mechanism}
     shown = [each["text"] for each in snippets(entries, [], facts)]

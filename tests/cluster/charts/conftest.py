@@ -11,9 +11,10 @@ import pytest
 from kubernetes import client, config
 
 from anywhere.clusters.rules import access
-from tests.charts.chart import CHARTS, ROOT, find_helm
+from tests.charts.chart import CHARTS, find_helm
 from tests.cluster.charts.ledger import REPORTS
 from tests.cluster.charts.release import SLOW, Release
+from tests.support.bundled import copy_chart
 from tests.support.power import turn
 
 
@@ -29,8 +30,7 @@ def packed_charts(tmp_path_factory: pytest.TempPathFactory) -> Path:
     """Return a folder with each chart, the library vendored as it is published."""
     target = tmp_path_factory.mktemp("charts")
     for name in CHARTS:
-        shutil.copytree(ROOT / name, target / name)
-        shutil.copytree(ROOT / "common", target / name / "charts" / "common")
+        copy_chart(name, target)
     return target
 
 

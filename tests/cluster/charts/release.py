@@ -16,6 +16,7 @@ import yaml
 from kubernetes import client
 
 from catalog.rules.values import holds
+from tests.support.bundled import definition_of
 from tests.support.waiting import wait_for
 
 # Lets `helm template` query the cluster without checking that Helm owns the existing objects.
@@ -175,7 +176,7 @@ class Release:
 
         `when` is beforeIn, afterIn or afterOut; `before` and `after` are the numbers of nodes.
         """
-        package = yaml.safe_load((self.chart / "package.yaml").read_text())
+        package = definition_of(self.chart)
         values = self.values()
         entries = [entry for entry in package["scaling"] if entry["component"] == component]
         entry = next(entry for entry in entries if holds(entry, values))
@@ -201,7 +202,7 @@ class Release:
 
         A step for one pod runs in `first`, or in the pod with the lowest number.
         """
-        package = yaml.safe_load((self.chart / "package.yaml").read_text())
+        package = definition_of(self.chart)
         outputs = []
         values = self.values()
         offered = [entry for entry in package["procedures"] if holds({"when": entry.get("showIf")}, values)]
@@ -213,7 +214,7 @@ class Release:
 
     def told(self, component: str, what: str = "role") -> dict[str, str]:
         """Return what each pod of a component reports to the command in package.yaml; `what` is role or lag."""
-        package = yaml.safe_load((self.chart / "package.yaml").read_text())
+        package = definition_of(self.chart)
         node = next(node for node in package["nodes"] if node["component"] == component)
         pods = [pod.metadata.name for pod in self.staying(component)]
         command = node[what]["command"]

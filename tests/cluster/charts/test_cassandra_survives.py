@@ -7,11 +7,11 @@ import time
 from collections.abc import Callable, Iterator
 
 import pytest
-import yaml
 
 from tests.cluster.charts.cassandra_client import CHEAP, Writer, connected, numbers, states
 from tests.cluster.charts.ledger import Ledger, Report, found_again
 from tests.cluster.charts.release import Release, eventually
+from tests.support.bundled import definition_of
 
 pytestmark = [pytest.mark.cluster, pytest.mark.slow]
 RING = {**CHEAP, "replicas": 3, "racks": 3}
@@ -48,7 +48,7 @@ def check(ring: Release, ledger: Ledger, what: str, seconds: float | None = None
 
 def procedure(release: Release, name: str) -> None:
     """Run a procedure of package.yaml on every node, as the portal does."""
-    package = yaml.safe_load((release.chart / "package.yaml").read_text())
+    package = definition_of(release.chart)
     steps = next(entry["steps"] for entry in package["procedures"] if entry["name"] == name)
     for step in steps:
         assert step["pods"] == "each"

@@ -4,11 +4,9 @@ import re
 from collections.abc import Callable, Iterator, Mapping
 
 import pytest
-import yaml
 from kubernetes import client
 
 from catalog.rules.values import holds, overlay
-from tests.charts.chart import ROOT
 from tests.cluster.charts import model_client
 from tests.cluster.charts.knocking import knock, reaches
 from tests.cluster.charts.release import LOOKING, SLOW, Release, eventually
@@ -59,7 +57,7 @@ def guarded(chart: str, live: Mapping) -> dict[str, dict]:
 
 def package(chart: str) -> dict:
     """Return a chart's package.yaml."""
-    return yaml.safe_load((ROOT / chart / "package.yaml").read_text())
+    return definition_of(chart)
 
 
 def values(chart: str, clients: str = "namespace") -> dict:
@@ -217,6 +215,7 @@ def test_guards_are_enforced_with_plain_helm(made: Release) -> None:
 WAITING = """
 import time
 from pyspark.sql import SparkSession
+from tests.support.bundled import definition_of
 
 spark = SparkSession.builder.getOrCreate()
 spark.sparkContext.parallelize(range(4), 2).count()

@@ -6,7 +6,6 @@ from pathlib import Path
 from typing import Any
 
 import pytest
-import yaml
 
 from catalog.models import Version
 from services.backups import errors
@@ -14,13 +13,14 @@ from services.backups.rules import copies, jobs
 from services.core.models import Service
 from tests.services.backups.test_backups import cell, post, run, service
 from tests.services.core.operations.conftest import World
+from tests.support.bundled import definition_of
 
 __all__ = ["cell", "service"]
 CHARTS = Path(__file__).parents[3] / "helm-charts"
 
 
 def package(name: str) -> Any:
-    return yaml.safe_load((CHARTS / name / "package.yaml").read_text())
+    return definition_of(name)
 
 
 @pytest.mark.django_db(transaction=True)

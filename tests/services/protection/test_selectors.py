@@ -11,6 +11,7 @@ from django.utils import timezone
 from anywhere.launcher.paths import ROOT
 from services.core.models import Revision, Service
 from tests.support import factories
+from tests.support.bundled import definition_of
 
 pytestmark = pytest.mark.django_db
 
@@ -20,7 +21,7 @@ BACKED_UP = {"backup": {"enabled": True}, "bindings": {"objectStore": "files-bin
 def installed(chart: str, values: dict[str, Any] | None = None) -> Service:
     """Return a service of a bundled package that runs with these values."""
     package, folder = factories.package(), ROOT / "helm-charts" / chart
-    package.latest.definition = yaml.safe_load((folder / "package.yaml").read_text())
+    package.latest.definition = definition_of(folder)
     package.latest.values = yaml.safe_load((folder / "values.yaml").read_text())
     package.latest.version = yaml.safe_load((folder / "Chart.yaml").read_text())["version"]
     package.latest.save()

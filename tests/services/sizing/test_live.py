@@ -30,6 +30,7 @@ from tests.catalog.archives import chart
 from tests.charts.chart import CHARTS, ROOT, default_values
 from tests.services.policies import readings
 from tests.support import factories, fakes
+from tests.support.bundled import definition_of
 
 VALUES = """\
 resources: {}
@@ -186,5 +187,5 @@ def test_every_request_of_a_bundled_package_is_found(name, settings, tmp_path):
     marked = blocks.markers(blocks.candidates(values), plain)
     probed = render(ReleaseRequest("shop", "apps", archive, overlay([own, blocks.probe(marked)])))
     found = {f"{one.path}.memory" for one in blocks.with_containers(marked, plain, probed) if one.followers("memory")}
-    costs = yaml.safe_load((ROOT / name / "package.yaml").read_text())["costs"]
+    costs = definition_of(name)["costs"]
     assert found >= {one["path"] for one in costs if one["unit"] == "memory" and holds(one, values)} != set()

@@ -26,6 +26,7 @@ from services.watcher.object_cache import Manifest, ObjectCache, Reference, Watc
 from tests.charts.chart import ROOT
 from tests.services.watcher.test_object_cache import put, raw
 from tests.support import factories
+from tests.support.bundled import definition_of
 
 START = datetime(2026, 1, 2, 12, tzinfo=UTC)
 BEAT = timedelta(seconds=10)
@@ -33,9 +34,8 @@ LABEL = "anywhere/role"
 
 
 def settings_of(package: str, plan: str = "standard", **values: Any) -> tuple[dict, dict]:
-    files = ("package.yaml", "values.yaml", f"plans/{plan}.yaml")
-    definition, *layers = (yaml.safe_load((ROOT / package / file).read_text()) for file in files)
-    return definition, overlay([*layers, values])
+    layers = (yaml.safe_load((ROOT / package / file).read_text()) for file in ("values.yaml", f"plans/{plan}.yaml"))
+    return definition_of(package), overlay([*layers, values])
 
 
 def declared(package: str, plan: str = "standard", **values: Any) -> tuple[roles.WriteRule, ...]:

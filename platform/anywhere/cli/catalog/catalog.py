@@ -8,7 +8,7 @@ from urllib.parse import quote
 import typer
 from rich.text import Text
 
-from anywhere.cli.catalog import corrections, releases
+from anywhere.cli.catalog import authoring, corrections, releases
 from anywhere.cli.lib import output
 from anywhere.cli.lib.client import package_address
 from anywhere.cli.lib.completion import PackageName
@@ -19,6 +19,8 @@ app = typer.Typer(no_args_is_help=True)
 for command in (releases.offer, releases.deprecate, releases.withdraw, releases.promote, releases.notes):
     app.command(command.__name__)(command)
 app.command("correct")(corrections.correct)
+app.command("new")(authoring.new)
+app.command("generate")(authoring.generate)
 
 
 BADGES = {"curated": "curated", "verified": "verified publisher", "signed": "signed", "deprecated": "deprecated"}

@@ -383,6 +383,17 @@ def dependencies_missing(names: Iterable[str], folder: str) -> CliError:
     return CliError("Subcharts are missing", detail, USAGE)
 
 
+def bad_package_name(name: str, taken: Iterable[str]) -> CliError:
+    """Return the error for a name that a new chart cannot have."""
+    detail = f"Use up to 30 lowercase letters, digits and hyphens, a letter first, and none of: {', '.join(taken)}."
+    return CliError(f"A package cannot be called {name}", detail, USAGE)
+
+
+def chart_not_written(folder: str, cause: object) -> CliError:
+    """Return the error for a chart whose files could not be made."""
+    return CliError("The chart was not written", f"{folder}: {cause}", USAGE)
+
+
 def no_run_token(cause: str) -> CliError:
     """Return the error for a CI system that did not issue the run's OIDC token."""
     detail = f"GitHub did not answer as expected ({cause}). The job needs the permission id-token: write."

@@ -1,0 +1,3 @@
+serverVersion: "9.1.2"
+replicas: 1
+image: {registry: docker.io, repository: valkey/valkey, tag: "", digest: "", pullPolicy: IfNotPresent}
