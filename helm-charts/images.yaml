@@ -37,6 +37,22 @@ images:
     dockerfile: https://github.com/cloudnative-pg/pgbouncer-containers/blob/main/Dockerfile
     architectures: [amd64, arm64]
     license: ISC
+  - image: docker.io/library/mariadb
+    tags: ["11.8.9"]
+    used_by: [mariadb]
+    published: https://github.com/docker-library/official-images/blob/master/library/mariadb
+    dockerfile: https://github.com/MariaDB/mariadb-docker/blob/master/11.8/Dockerfile
+    architectures: [amd64, arm64]
+    user: 999
+    license: GPL-2.0-only
+  - image: docker.io/prom/mysqld-exporter
+    tags: ["v0.17.2"]
+    used_by: [mariadb]
+    published: https://github.com/prometheus/mysqld_exporter/blob/main/README.md
+    dockerfile: https://github.com/prometheus/mysqld_exporter/blob/main/Dockerfile
+    architectures: [amd64, arm64]
+    user: 65534
+    license: Apache-2.0
   - &valkey
     image: docker.io/valkey/valkey
     tags: ["9.1.2", "8.1.11"]
@@ -54,6 +70,27 @@ images:
     architectures: [amd64, arm64]
     user: 1000
     license: Apache-2.0
+  - image: docker.io/library/nats
+    tags: ["2.15.1-alpine"]
+    used_by: [nats]
+    published: https://github.com/docker-library/official-images/blob/master/library/nats
+    dockerfile: https://github.com/nats-io/nats-docker/blob/main/2.15.x/alpine3.22/Dockerfile
+    architectures: [amd64, arm64]
+    license: Apache-2.0
+  - image: docker.io/natsio/nats-box
+    tags: ["0.19.5-nonroot"]
+    used_by: [nats]
+    published: https://github.com/nats-io/nats-box/blob/main/docker-bake.hcl
+    dockerfile: https://github.com/nats-io/nats-box/blob/main/Dockerfile
+    architectures: [amd64, arm64]
+    license: Apache-2.0
+  - image: docker.io/natsio/prometheus-nats-exporter
+    tags: ["0.20.2"]
+    used_by: [nats]
+    published: https://github.com/nats-io/prometheus-nats-exporter/blob/main/docker-bake.hcl
+    dockerfile: https://github.com/nats-io/prometheus-nats-exporter/blob/main/docker/linux/Dockerfile
+    architectures: [amd64, arm64]
+    license: Apache-2.0
   - image: docker.io/library/cassandra
     tags: ["5.0.9", "5.0.8"]
     used_by: [cassandra]
@@ -62,6 +99,14 @@ images:
     architectures: [amd64, arm64]
     user: 999
     license: Apache-2.0
+  - image: docker.io/library/rabbitmq
+    tags: ["4.3.6-management"]
+    used_by: [rabbitmq]
+    published: https://github.com/docker-library/official-images/blob/master/library/rabbitmq
+    dockerfile: https://github.com/docker-library/rabbitmq/blob/master/Dockerfile-ubuntu.template
+    architectures: [amd64, arm64]
+    user: 999
+    license: MPL-2.0
   - image: docker.io/apache/spark
     tags: ["4.1.4", "4.0.5"]
     used_by: [spark, spark-job]
@@ -190,7 +235,7 @@ images:
   - &python
     image: docker.io/library/python
     tags: ["3.13-slim"]
-    used_by: [agent, Dockerfile, job, postgresql, kafka, backups, model-server, registry, webapp, table-store, valkey, cassandra]
+    used_by: [agent, Dockerfile, job, postgresql, kafka, backups, model-server, registry, webapp, table-store, valkey, mariadb, cassandra, rabbitmq, nats]
     published: https://github.com/docker-library/official-images/blob/master/library/python
     dockerfile: https://github.com/docker-library/python/blob/master/Dockerfile-linux.template
     architectures: [amd64, arm64]

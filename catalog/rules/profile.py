@@ -11,7 +11,7 @@ from catalog.rules.archive import ChartFiles
 from catalog.rules.faults import ArchiveRefused
 from catalog.rules.values import find, merge
 
-SCRIPT = "files/verbs.sh"
+SCRIPTS = {"sh": "verbs.sh", "bash": "verbs.sh", "python3": "verbs.py"}
 VERBS = ("probe", "role", "declare", "export", "import", "count", "write", "read")
 PARTNERS = {"export": "import", "import": "export", "count": "export", "write": "read", "read": "write"}
 PLANS = ("small", "standard", "large")
@@ -25,12 +25,13 @@ SCHEMA = {
             "additionalProperties": False,
             "properties": {
                 "verbs": {"type": "array", "items": {"enum": list(VERBS)}},
-                "shell": {"enum": ["sh", "bash"]},
+                "shell": {"enum": list(SCRIPTS)},
                 **dict.fromkeys(("type", "holds", "unit", "note", "member"), _TEXT),
             },
         },
         "conformance": {"type": "object"},
-        **dict.fromkeys(("guards", "costs", "snippets", "volumeBackups"), _ENTRIES),
+        "guards": {"type": "array", "items": {"type": "object", "properties": {"path": _TEXT, "rule": _TEXT}}},
+        **dict.fromkeys(("costs", "snippets", "volumeBackups"), _ENTRIES),
     }
 }
 BINDING_SNIPPET = """\
@@ -83,9 +84,10 @@ class _Server:
         self.type: str = options.get("type", self.name)
         self.member: str = options.get("member", "server")
         self.shell: str = options.get("shell", "sh")
+        self.script = f"files/{SCRIPTS[self.shell]}"
         self.container = "tools" if self.has("tools") else self.name
-        if self.verbs and SCRIPT not in archive.files:
-            raise ArchiveRefused("package.invalid", f"package.yaml: server.verbs needs the file {SCRIPT}.")
+        if self.verbs and self.script not in archive.files:
+            raise ArchiveRefused("package.invalid", f"package.yaml: server.verbs needs the file {self.script}.")
         for verb in self.verbs:
             if PARTNERS.get(verb, verb) not in self.verbs:
                 raise ArchiveRefused("package.invalid", f"package.yaml: the verb {verb} needs {PARTNERS[verb]}.")
@@ -94,11 +96,11 @@ class _Server:
         return find(self.values, path) is not None
 
     def command(self, verb: str) -> list[str]:
-        return [self.shell, "/settings/verbs.sh", verb]
+        return [self.shell, f"/settings/{SCRIPTS[self.shell]}", verb]
 
     def hooks(self, *verbs: str) -> dict[str, str]:
         commands = {verb: f'{self.shell} -c "$SCRIPT" verbs {verb}' for verb in verbs if verb in self.verbs}
-        return {"script": SCRIPT, **commands} | ({"container": "tools"} if self.has("tools") else {})
+        return {"script": self.script, **commands} | ({"container": "tools"} if self.has("tools") else {})
 
     def usual(self) -> dict[str, Any]:
         job = ["1 Job that applies the users"] if "declare" in self.verbs else []
@@ -154,7 +156,7 @@ class _Server:
             ("clusterDomain", "no-change", f"The {self.member}s know each other by their current addresses.",
              f"Install again with the other domain {copy}"),
             *((path, "no-change", "Applications sign in with it.", "Keep the value, and add another.")
-              for path in ("auth.username", "auth.database") if self.has("logins")),
+              for path in ("auth.username", "auth.database") if self.verbs),
         ):  # fmt: skip
             if self.has(path):
                 yield {"path": path, "rule": rule, "reason": reason, "way": way}

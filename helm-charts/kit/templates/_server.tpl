@@ -139,12 +139,13 @@ binding has them, "logins" (dict LOGIN PASSWORD) with all that must work, and "k
 
 {{- $options := ($root.Files.Get "package.yaml" | fromYaml).server | default dict }}
 {{- $shell := default "sh" $options.shell }}
-{{- $script := $root.Files.Get "files/verbs.sh" }}
+{{- $verbs := ternary "verbs.py" "verbs.sh" (eq $shell "python3") }}
+{{- $script := $root.Files.Get (print "files/" $verbs) }}
 {{- $client := merge (dict "image" (default $image ($values.tools).image) "memory" (default "128Mi" $server.jobMemory)) $part }}
 {{- if has "declare" (default list $options.verbs) }}
 {{- $own := list (dict "name" "REPLICAS" "value" (toString $values.replicas)) (dict "name" "CHECKSUM" "value" (cat $script (toJson $secrets) | sha256sum | trunc 10)) }}
 ---
-{{ include "kit.job" (merge (dict "component" "declare" "command" (toJson (list $shell "/settings/verbs.sh" "declare")) "env" (concat $env $own | toYaml)) $client) }}
+{{ include "kit.job" (merge (dict "component" "declare" "command" (toJson (list $shell (print "/settings/" $verbs) "declare")) "env" (concat $env $own | toYaml)) $client) }}
 {{- end }}
 ---
 {{ include "common.testPod" (merge (dict "script" (default (printf "%s -c \"$SCRIPT\" verbs probe" $shell) $server.test) "env" (append $env (dict "name" "SCRIPT" "value" (replace "$" "$$" $script)))) $client) }}

@@ -1,0 +1,1 @@
+tls: {enabled: true, hosts: [queue.example.org]}
