@@ -361,9 +361,11 @@ appBindings:
   additionalProperties: {use: binding, form: null}
   properties:
     database: {use: binding, title: PostgreSQL, description: Sets DATABASE_URL and the PG variables of libpq., form: {accepts: postgresql}}
+    mysql: {use: binding, title: MariaDB, description: "Sets the MYSQL variables, and DATABASE_URL unless a PostgreSQL is bound.", form: {accepts: mysql, level: advanced}}
     cache: {use: binding, title: Valkey, description: Sets REDIS_URL., form: {accepts: redis}}
     objectStore: {use: binding, title: Object store, description: "Sets AWS_ENDPOINT_URL, the AWS keys and S3_BUCKET.", form: {accepts: s3}}
     kafka: {use: binding, title: Kafka, description: "Sets KAFKA_BOOTSTRAP_SERVERS, KAFKA_USERNAME and KAFKA_PASSWORD.", form: {accepts: kafka, level: advanced}}
+    rabbitmq: {use: binding, title: RabbitMQ, description: Sets AMQP_URL and RABBITMQ_URL., form: {accepts: rabbitmq, level: advanced}}
     cassandra: {use: binding, title: Cassandra, description: "Sets CASSANDRA_HOST, CASSANDRA_USERNAME and CASSANDRA_PASSWORD.", form: {accepts: cassandra, level: advanced}}
     spark: {use: binding, title: Spark, description: Sets SPARK_REMOTE., form: {accepts: spark, level: advanced}}
     tableStore: {use: binding, title: Table store, description: Sets AWS_ENDPOINT_URL_DYNAMODB and the AWS keys., form: {accepts: dynamodb, level: advanced}}
@@ -645,8 +647,8 @@ sidecar:
     resources: {use: resources, title: Sidecar resources, properties: {cpu: {form: null}, memory: {form: null}, cpuLimit: {form: null}}}
     image: {use: otherImage}
 
-# The form of `profile: server`. A chart gets those of these fields that its values have, and its form.yaml is merged over them.
-server:
+# A chart gets those of these fields that its values have, after the fields of its form.yaml.
+usual:
   serverVersion: {use: version, description: Servers restart one at a time. A version cannot go back to an earlier series.}
   replicas: {type: integer, title: Servers, description: The number of servers., minimum: 1, maximum: 9, form: {group: Basics}}
   auth:

@@ -6,9 +6,8 @@ version: 1.8.0
 appVersion: "5.0.9"
 kubeVersion: ">=1.29.0-0"
 dependencies:
-  - name: common
-    version: 1.0.0
-    repository: file://../common
+  - {name: common, version: 1.0.0, repository: file://../common}
+  - {name: kit, version: 1.0.0, repository: file://../kit}
 maintainers:
   - name: Anywhere
 annotations:

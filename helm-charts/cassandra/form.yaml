@@ -54,7 +54,6 @@ properties:
     pattern: ^[a-z][a-z0-9_]{0,47}$
     words: a name of at most 48 lowercase letters, digits and underscores, starting with a letter
     form: {group: Basics, immutable: true}
-  tls: {use: tlsWithSidecar}
   settings:
     type: object
     title: Settings
@@ -85,18 +84,11 @@ properties:
         use: settings
         description: "Settings of cassandra.yaml, one per line as name: value."
         propertyNames: {pattern: "^[a-z][a-z0-9_]*$", words: "the name of a setting, such as read_request_timeout"}
-  scaleIn: {use: scaleIn}
   resources:
     use: resources
     properties:
       memory: {description: "Request and limit of each server. At least 640Mi; half of it is heap."}
-  persistence: {use: persistence}
   metrics: {use: jmxMetrics}
-  networkPolicy: {use: networkPolicy}
-  image: {use: image}
-  nodeSelector: {use: nodeSelector}
-  tolerations: {use: tolerations}
-  terminationGracePeriodSeconds: {use: terminationGracePeriodSeconds}
-  clusterDomain: {use: clusterDomain}
-  fullnameOverride: {use: fullnameOverride}
-  global: {use: global}
+  users: null
+  logins: null
+  service: null

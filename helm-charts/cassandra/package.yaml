@@ -10,12 +10,13 @@ links:
   - {title: Documentation, url: "https://cassandra.apache.org/doc/latest/"}
   - {title: Image, url: "https://hub.docker.com/_/cassandra"}
 maintainer: Anywhere
+profile: server
+server: {holds: tables}
 plans:
   - {name: small, title: Small, summary: "One server: half a core, 2 GiB of memory, 10 GiB of disk. For development.", values: plans/small.yaml, recommended: true}
   - {name: standard, title: Standard, summary: "Three servers, each 1 core, 4 GiB of memory, 100 GiB of disk. Survives the loss of one server.", values: plans/standard.yaml}
   - {name: large, title: Large, summary: "Six servers, each 4 cores, 16 GiB of memory, 500 GiB of disk. Survives the loss of one server.", values: plans/large.yaml}
   - {name: zones, title: Zones, summary: "Three servers in three zones, each 1 core, 4 GiB of memory, 100 GiB of disk. Survives the loss of a zone. Needs Kubernetes 1.35 and three zones.", values: plans/zones.yaml}
-requires: {kubernetes: ">=1.29.0-0", storage: true}
 creates:
   - 1 StatefulSet with a pod for each server
   - 1 volume per pod, which is kept when the service is uninstalled
@@ -79,24 +80,6 @@ guards:
     rule: no-change
     reason: The tables would stay in the previous keyspace.
     way: Create another keyspace as the superuser.
-  - path: persistence.size
-    rule: no-decrease
-    reason: A volume can grow but not shrink.
-    way: Install with smaller volumes under another name and copy the tables.
-  - path: persistence.storageClass
-    rule: no-change
-    reason: The storage class of an existing volume cannot be changed.
-    way: Install with the other storage class under another name and copy the tables.
-  - path: fullnameOverride
-    rule: no-change
-    reason: Under another name the data would not be found.
-    way: Install under the other name and copy the tables.
-  - path: clusterDomain
-    rule: no-change
-    reason: The servers know each other by their current addresses.
-    way: Install again with the other domain and copy the tables.
-volumes:
-  - {path: persistence.size, template: data}
 upgrades:
   - path: serverVersion
     from: ">=5.0.0 <6.0.0"
@@ -134,8 +117,6 @@ volumeBackups:
       import: python3 -c "$SCRIPT" import
       count: python3 -c "$SCRIPT" count
       unit: rows
-drill:
-  - values: {metrics: {enabled: false, operator: false}}
 rebuild:
   - component: server
     when: {path: replicas, above: 2}
@@ -183,15 +164,6 @@ clients:
       username = {username}
       password = {password}
     install: "Install it with pipx install cqlsh."
-monitoring: {alerts: monitoring/alerts.yaml, dashboard: monitoring/dashboard.yaml}
-costs:
-  - {unit: cpu, path: resources.cpu, times: replicas}
-  - {unit: memory, path: resources.memory, times: replicas}
-  - {unit: disk, path: persistence.size, times: replicas}
-  - {unit: cpu, path: metrics.resources.cpu, times: replicas, when: {path: metrics.enabled, equals: true}}
-  - {unit: memory, path: metrics.resources.memory, times: replicas, when: {path: metrics.enabled, equals: true}}
-  - {unit: cpu, path: tls.resources.cpu, times: replicas, when: {path: tls.enabled, equals: true}}
-  - {unit: memory, path: tls.resources.memory, times: replicas, when: {path: tls.enabled, equals: true}}
 probe:
   - timeoutSeconds: 90
     command:
@@ -213,7 +185,6 @@ probe:
         exit 1
       - "{values.auth.username}"
       - "{release}.{namespace}.svc.{values.clusterDomain}"
-defaults: {tls: {enabled: true}}
 reports:
   - name: databases
     title: Keyspaces
@@ -225,8 +196,6 @@ reports:
         set -o pipefail
         bash /settings/ask.sh admin 127.0.0.1 <<<"SELECT keyspace_name, replication FROM system_schema.keyspaces;" |
           sed -nE "/^ *system(_[a-z_]+)? /d; s/'class': '[^']*'(, )?//; s/'//g; s/^ *([^ ]+) \| +\{(.*)\}.*/\1\t\2/p" | sort
-binding: {secret: "{fullname}-binding", type: cassandra}
-fullname: "{release}"
 credentials: [username, password, contact-points, port, keyspace-name, local-datacenter]
 endpoints:
   - {name: cql, service: "{fullname}", port: 9042, scope: inside, protocol: tcp}
@@ -269,16 +238,6 @@ snippets:
       datastax-java-driver.basic.request.consistency = LOCAL_QUORUM
       datastax-java-driver.advanced.auth-provider.username = {username}
   - {id: console, title: Console, language: shell, text: "cqlsh -u {username} {host} {port}"}
-  - id: binding
-    title: In a pod
-    language: yaml
-    text: |
-      env:
-        - {name: SERVICE_BINDING_ROOT, value: /bindings}
-      volumeMounts:
-        - {name: cassandra, mountPath: /bindings/cassandra, readOnly: true}
-      volumes:
-        - {name: cassandra, secret: {secretName: "{service}-binding"}}
 notes: >-
   Clients connect to each server by its pod address, so they must run inside the cluster or where these addresses are reachable. Use
   LOCAL_QUORUM for reads and writes to stay consistent while a server is unavailable.

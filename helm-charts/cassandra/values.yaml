@@ -36,10 +36,6 @@ resources:
   cpuLimit: ""
   memory: 2Gi
 
-persistence:
-  size: 10Gi
-  storageClass: ""
-
 metrics:
   enabled: false               # a JMX exporter sidecar for each server
   operator: false              # a PodMonitor and the alerts, for the Prometheus Operator
@@ -53,11 +49,6 @@ metrics:
     tag: "1.5.0"
     digest: ""
 
-networkPolicy:
-  enabled: true
-  clients: cluster
-  namespaces: []               # additional allowed namespaces, for clients: namespace
-
 image:
   registry: docker.io
   repository: library/cassandra
@@ -65,12 +56,12 @@ image:
   digest: ""
   pullPolicy: IfNotPresent
 
+# The kit's defaults follow. They are generated: to change a block, move it above this line.
+persistence: {size: 10Gi, storageClass: ""}
+networkPolicy: {enabled: true, clients: cluster, namespaces: []}   # namespaces: also allowed, for clients: namespace
 nodeSelector: {}
 tolerations: []
 terminationGracePeriodSeconds: 120
 clusterDomain: cluster.local
 fullnameOverride: ""
-global:
-  imageRegistry: ""
-  imagePullSecrets: []
-  openshift: false           # true: the platform assigns user IDs
+global: {imageRegistry: "", imagePullSecrets: [], openshift: false}   # openshift: the platform assigns user IDs

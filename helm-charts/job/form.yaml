@@ -121,8 +121,3 @@ properties:
         title: Network policy
         description: Only the job's workers reach each other, on clusters that enforce network policies.
         form: {group: Network, level: advanced}
-  nodeSelector: {use: nodeSelector}
-  tolerations: {use: tolerations}
-  terminationGracePeriodSeconds: {use: terminationGracePeriodSeconds}
-  fullnameOverride: {use: fullnameOverride}
-  global: {use: global}

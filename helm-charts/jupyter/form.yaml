@@ -200,21 +200,3 @@ properties:
     use: ingress
     properties:
       path: {description: "The base path of the notebook, such as /user/ada."}
-  metrics:
-    use: metrics
-  networkPolicy:
-    use: networkPolicy
-  image:
-    use: image
-  nodeSelector:
-    use: nodeSelector
-  tolerations:
-    use: tolerations
-  terminationGracePeriodSeconds:
-    use: terminationGracePeriodSeconds
-  clusterDomain:
-    use: clusterDomain
-  fullnameOverride:
-    use: fullnameOverride
-  global:
-    use: global

@@ -6,9 +6,8 @@ version: 1.9.0
 appVersion: "4.3.1"
 kubeVersion: ">=1.29.0-0"
 dependencies:
-  - name: common
-    version: 1.0.0
-    repository: file://../common
+  - {name: common, version: 1.0.0, repository: file://../common}
+  - {name: kit, version: 1.0.0, repository: file://../kit}
 maintainers:
   - name: Anywhere
 annotations:

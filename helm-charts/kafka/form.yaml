@@ -227,12 +227,6 @@ properties:
           resources: {use: resources, title: Resources of the comparison, properties: {cpu: {form: null}, memory: {form: null}, cpuLimit: {form: null}}}
           image: {use: otherImage, title: Python image}
   metrics: {use: jmxMetrics}
-  networkPolicy: {use: networkPolicy}
   scaleIn: {use: scaleIn}
-  image: {use: image}
-  nodeSelector: {use: nodeSelector}
-  tolerations: {use: tolerations}
-  terminationGracePeriodSeconds: {use: terminationGracePeriodSeconds}
-  clusterDomain: {use: clusterDomain}
-  fullnameOverride: {use: fullnameOverride}
-  global: {use: global}
+  logins: null
+  service: null

@@ -10,6 +10,8 @@ links:
   - {title: Documentation, url: "https://kafka.apache.org/documentation/"}
   - {title: Image, url: "https://hub.docker.com/r/apache/kafka"}
 maintainer: Anywhere
+profile: server
+server: {holds: topics, member: broker}
 plans:
   - {name: small, title: Small, summary: "One broker: a quarter of a core, 768 MiB of memory, 5 GiB of disk. For development.", values: plans/small.yaml, recommended: true}
   - {name: standard, title: Standard, summary: "Three brokers, each half a core, 2 GiB of memory, 50 GiB of disk, and three controllers. Survives the loss of one of each.", values: plans/standard.yaml}
@@ -112,22 +114,6 @@ guards:
     rule: no-change
     reason: Brokers with the old and the new password could not communicate during the rolling restart.
     way: Leave the password as it is. It is used between the brokers only.
-  - path: persistence.size
-    rule: no-decrease
-    reason: A volume can grow but not shrink.
-    way: Install with smaller volumes under another name and copy the topics.
-  - path: persistence.storageClass
-    rule: no-change
-    reason: The storage class of an existing volume cannot be changed.
-    way: Install with the other storage class under another name and copy the topics.
-  - path: fullnameOverride
-    rule: no-change
-    reason: Under another name the data would not be found.
-    way: Install under the other name and copy the topics.
-  - path: clusterDomain
-    rule: no-change
-    reason: The brokers know each other by their current addresses.
-    way: Install again with the other domain and copy the topics.
 volumes:
   - {path: persistence.size, template: data}
   - {path: controller.persistence.size, template: data, component: controller}
@@ -185,8 +171,6 @@ volumeBackups:
       import: bash -c "$SCRIPT" hooks import
       count: awk '$1 == "topic" {topics++} END {print topics + 0}'
       unit: topics
-drill:
-  - values: {metrics: {enabled: false, operator: false}}
 rebuild:
   - component: server
     when: [{path: replicas, above: 2}, {path: controllers, equals: 0}]
@@ -253,16 +237,10 @@ clients:
       sasl.username={username}
       sasl.password={password}
     install: "Install kcat (Debian, Ubuntu, Homebrew)."
-monitoring: {alerts: monitoring/alerts.yaml, dashboard: monitoring/dashboard.yaml}
 costs:
-  - {unit: cpu, path: resources.cpu, times: replicas}
-  - {unit: memory, path: resources.memory, times: replicas}
-  - {unit: disk, path: persistence.size, times: replicas}
   - {unit: cpu, path: controller.resources.cpu, times: controllers}
   - {unit: memory, path: controller.resources.memory, times: controllers}
   - {unit: disk, path: controller.persistence.size, times: controllers}
-  - {unit: cpu, path: metrics.resources.cpu, times: replicas, when: {path: metrics.enabled, equals: true}}
-  - {unit: memory, path: metrics.resources.memory, times: replicas, when: {path: metrics.enabled, equals: true}}
   - {unit: cpu, path: metrics.resources.cpu, times: controllers, when: {path: metrics.enabled, equals: true}}
   - {unit: memory, path: metrics.resources.memory, times: controllers, when: {path: metrics.enabled, equals: true}}
   - {unit: cpu, path: standby.resources.cpu, when: {path: standby.follow, equals: true}}
@@ -330,8 +308,6 @@ reports:
             group = substr($0, 1, at - 1); sub(/ +$/, "", group); split(substr($0, at), cell, " "); if (cell[2] !~ /^[0-9]+$/) next
             key = group "\t" cell[1]; lag[key] += cell[5]; all[key]++; read[key] += cell[6] != "-"}
           END {for (key in all) printf "%s\t%.0f\t%d\t%d\n", key, lag[key], all[key], read[key]}' | sort -t $'\t' -k 3nr | sed -n 1,200p
-binding: {secret: "{fullname}-binding", type: kafka}
-fullname: "{release}"
 credentials: [username, password, bootstrap-servers, security-protocol, sasl-mechanism]
 endpoints:
   - {name: kafka, service: "{fullname}", port: 9092, scope: inside, protocol: tcp, forward: {port: 19092, nodes: replicas}}
@@ -389,16 +365,6 @@ snippets:
           # With TLS and an authority of your own: "ssl.ca.location": "/bindings/kafka/certificates", an entry of the binding.
       })
   - {id: console, for: cluster, title: Console, language: shell, text: "kafka-console-producer.sh --bootstrap-server {host}:{port} --command-config client.properties --topic NAME"}
-  - id: binding
-    title: In a pod
-    language: yaml
-    text: |
-      env:
-        - {name: SERVICE_BINDING_ROOT, value: /bindings}
-      volumeMounts:
-        - {name: kafka, mountPath: /bindings/kafka, readOnly: true}
-      volumes:
-        - {name: kafka, secret: {secretName: "{service}-binding"}}
 notes: >-
   Clients outside the cluster need external.enabled or a forwarded port, because Kafka sends them to the address of each broker.
   After going from one broker to three, the topics that exist keep their one replica.

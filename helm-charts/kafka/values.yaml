@@ -80,11 +80,6 @@ metrics:
     tag: "1.5.0"
     digest: ""
 
-networkPolicy:
-  enabled: true
-  clients: cluster
-  namespaces: []               # additional allowed namespaces, for clients: namespace
-
 image:
   registry: docker.io
   repository: apache/kafka
@@ -92,12 +87,12 @@ image:
   digest: ""
   pullPolicy: IfNotPresent
 
+terminationGracePeriodSeconds: 180
+
+# The kit's defaults follow. They are generated: to change a block, move it above this line.
+networkPolicy: {enabled: true, clients: cluster, namespaces: []}   # namespaces: also allowed, for clients: namespace
 nodeSelector: {}
 tolerations: []
-terminationGracePeriodSeconds: 180
 clusterDomain: cluster.local
 fullnameOverride: ""
-global:
-  imageRegistry: ""
-  imagePullSecrets: []
-  openshift: false             # true: the platform assigns user IDs
+global: {imageRegistry: "", imagePullSecrets: [], openshift: false}   # openshift: the platform assigns user IDs

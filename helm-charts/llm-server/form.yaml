@@ -152,12 +152,5 @@ properties:
     properties:
       host: {description: Such as llm.example.org. It must resolve to the ingress controller.}
       path: null
-  metrics: {use: metrics}
-  networkPolicy: {use: networkPolicy}
   image: {use: image, properties: {tag: {description: "Empty: server-VERSION."}}}
-  nodeSelector: {use: nodeSelector}
-  tolerations: {use: tolerations}
   terminationGracePeriodSeconds: {use: terminationGracePeriodSeconds, description: Seconds a pod gets to finish its answers.}
-  clusterDomain: {use: clusterDomain}
-  fullnameOverride: {use: fullnameOverride}
-  global: {use: global}

@@ -29,8 +29,6 @@ properties:
         pattern: ^$|^[A-Za-z0-9._~-]{16,128}$
         words: a password of 16 to 128 letters, digits and the symbols . _ ~ and -
       seed: {use: seed}
-  resources:
-    use: resources
   scratch:
     type: string
     title: Scratch space
@@ -45,21 +43,3 @@ properties:
     properties:
       host: {description: Such as mlflow.example.org. It must resolve to the ingress controller.}
       path: null
-  metrics:
-    use: metrics
-  networkPolicy:
-    use: networkPolicy
-  image:
-    use: image
-  nodeSelector:
-    use: nodeSelector
-  tolerations:
-    use: tolerations
-  terminationGracePeriodSeconds:
-    use: terminationGracePeriodSeconds
-  clusterDomain:
-    use: clusterDomain
-  fullnameOverride:
-    use: fullnameOverride
-  global:
-    use: global

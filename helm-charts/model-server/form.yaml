@@ -365,23 +365,9 @@ properties:
     properties:
       host: {description: Such as models.example.org. It must resolve to the ingress controller.}
       path: null
-  metrics:
-    use: metrics
-  networkPolicy:
-    use: networkPolicy
   image:
     use: image
-  nodeSelector:
-    use: nodeSelector
-  tolerations:
-    use: tolerations
   terminationGracePeriodSeconds:
     use: terminationGracePeriodSeconds
     description: Seconds a pod gets to finish its requests. For ten of them it is out of rotation and waits for the last requests.
     minimum: 20
-  clusterDomain:
-    use: clusterDomain
-  fullnameOverride:
-    use: fullnameOverride
-  global:
-    use: global

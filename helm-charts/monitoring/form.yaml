@@ -67,17 +67,3 @@ properties:
         uniqueItems: true
         items: {type: string, pattern: "^[0-9a-f:.]{2,45}/[0-9]{1,3}$", words: "a range of addresses, such as 192.0.2.10/32"}
         form: {group: Network, level: advanced, widget: list, showIf: {path: networkPolicy.enabled, equals: true}}
-  image:
-    use: image
-  nodeSelector:
-    use: nodeSelector
-  tolerations:
-    use: tolerations
-  terminationGracePeriodSeconds:
-    use: terminationGracePeriodSeconds
-  clusterDomain:
-    use: clusterDomain
-  fullnameOverride:
-    use: fullnameOverride
-  global:
-    use: global

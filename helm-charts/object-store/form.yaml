@@ -178,8 +178,6 @@ properties:
     use: persistence
     properties:
       size: {description: "Without volume servers: for all data. With them: for the filer metadata, about 2 GiB per million objects. It can be expanded if the storage class allows it."}
-  scaleIn:
-    use: scaleIn
   auth:
     type: object
     title: Internal credentials
@@ -205,10 +203,6 @@ properties:
     use: ingress
     properties:
       path: {const: /, form: null}
-  metrics:
-    use: metrics
-  networkPolicy:
-    use: networkPolicy
   image:
     use: image
   tools:
@@ -217,17 +211,7 @@ properties:
     description: The image with curl that creates the buckets.
     properties:
       image: {use: otherImage}
-  nodeSelector:
-    use: nodeSelector
-  tolerations:
-    use: tolerations
   terminationGracePeriodSeconds:
     use: terminationGracePeriodSeconds
     description: Seconds a server gets to shut down gracefully. It needs 10 to 30.
     minimum: 60
-  clusterDomain:
-    use: clusterDomain
-  fullnameOverride:
-    use: fullnameOverride
-  global:
-    use: global

@@ -29,8 +29,6 @@ properties:
         minimum: 0
         maximum: 23
         form: {group: Storage, level: advanced, showIf: {path: garbageCollection.enabled, equals: true}}
-  resources: {use: resources}
-  persistence: {use: persistence}
   pullFrom:
     type: string
     title: Pull from
@@ -47,16 +45,8 @@ properties:
     properties:
       host: {description: "Such as images.example.org. With a certificate, the nodes of the cluster pull from this name."}
       path: null
-  metrics: {use: metrics}
   networkPolicy:
     use: networkPolicy
     properties:
       clients: {description: "The nodes of the cluster reach the node port only with anywhere. cluster: every pod. namespace: pods of this namespace and of those listed below."}
-  image: {use: image}
   pythonImage: {use: otherImage, title: Python image}
-  nodeSelector: {use: nodeSelector}
-  tolerations: {use: tolerations}
-  terminationGracePeriodSeconds: {use: terminationGracePeriodSeconds}
-  clusterDomain: {use: clusterDomain}
-  fullnameOverride: {use: fullnameOverride}
-  global: {use: global}

@@ -153,7 +153,6 @@ properties:
         use: settings
         description: "Settings of Spark, one per line as name: value."
         propertyNames: {pattern: "^spark\\.[A-Za-z][A-Za-z0-9._-]*$", words: "the name of a setting of Spark, such as spark.sql.shuffle.partitions"}
-  metrics: {use: metrics}
   networkPolicy:
     type: object
     title: Network policy
@@ -167,10 +166,6 @@ properties:
     use: image
     properties:
       tag: {description: "Empty: the server version. Otherwise it must begin with that version, such as 4.1.4-mine."}
-  nodeSelector: {use: nodeSelector}
-  tolerations: {use: tolerations}
   terminationGracePeriodSeconds:
     use: terminationGracePeriodSeconds
     description: Seconds the driver gets to shut down its executors.
-  fullnameOverride: {use: fullnameOverride}
-  global: {use: global}

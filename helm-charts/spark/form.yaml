@@ -177,18 +177,11 @@ properties:
       enabled: {title: Ingress for the web UI, description: "Exposes the master's web UI through the cluster's ingress controller. It requires no password."}
       host: {description: Such as spark.example.org. It must resolve to the ingress controller.}
       path: null
-  metrics: {use: metrics}
-  networkPolicy: {use: networkPolicy}
   image:
     use: image
     properties:
       tag: {description: "Empty: the server version. Otherwise it must begin with that version, such as 4.1.4-mine."}
       user: {type: integer, title: User ID, description: "Of the image's user: 185 in apache/spark, 1000 in jupyter/pyspark-notebook.", minimum: 1, maximum: 999999, form: {group: Advanced}}
-  nodeSelector: {use: nodeSelector}
-  tolerations: {use: tolerations}
   terminationGracePeriodSeconds:
     use: terminationGracePeriodSeconds
     description: Seconds a worker gets to decommission.
-  clusterDomain: {use: clusterDomain}
-  fullnameOverride: {use: fullnameOverride}
-  global: {use: global}

@@ -75,8 +75,6 @@ properties:
         words: the PEM of a key and of its certificate, each in Base64, joined by a dot
         writeOnly: true
         form: {group: Security, generate: authority, hidden: true}
-  resources:
-    use: resources
   sidecar:
     type: object
     title: Sidecar
@@ -98,23 +96,3 @@ properties:
     properties:
       image:
         use: otherImage
-  service:
-    use: service
-  metrics:
-    use: metrics
-  networkPolicy:
-    use: networkPolicy
-  image:
-    use: image
-  nodeSelector:
-    use: nodeSelector
-  tolerations:
-    use: tolerations
-  terminationGracePeriodSeconds:
-    use: terminationGracePeriodSeconds
-  clusterDomain:
-    use: clusterDomain
-  fullnameOverride:
-    use: fullnameOverride
-  global:
-    use: global

@@ -99,7 +99,6 @@ properties:
           pattern: ^[a-z0-9]([a-z0-9.-]{0,251}[a-z0-9])?$
           words: "a Kubernetes object name: lowercase letters, digits, hyphens and dots, such as my-object"
     form: {group: Security, widget: list, level: advanced}
-  logins: {use: logins}
   tls:
     use: tlsWithSidecar
     properties:
@@ -191,8 +190,6 @@ properties:
     properties:
       memory:
         description: Request and limit of each server. At least 64Mi.
-  scaleIn:
-    use: scaleIn
   sentinel:
     type: object
     title: Sentinel
@@ -211,31 +208,10 @@ properties:
         form: {group: Size, level: advanced, showIf: [{path: replicas, above: 1}, {path: cluster.enabled, equals: false}]}
       resources: {use: resources, title: Proxy resources, properties: {cpu: {form: null}, memory: {form: null}, cpuLimit: {form: null}}}
       image: {use: otherImage, title: Proxy image}
-  persistence:
-    use: persistence
   service:
     use: publicService
     properties:
       type:
         description: "ClusterIP: inside the cluster. NodePort: a port of every node. LoadBalancer: a dedicated address, if the cluster provides one."
   metrics:
-    use: metrics
-    properties:
-      resources: {use: resources, title: Exporter resources, properties: {cpu: {form: null}, memory: {form: null}, cpuLimit: {form: null}}}
-      image: {use: otherImage, title: Exporter image}
-  networkPolicy:
-    use: networkPolicy
-  image:
-    use: image
-  nodeSelector:
-    use: nodeSelector
-  tolerations:
-    use: tolerations
-  terminationGracePeriodSeconds:
-    use: terminationGracePeriodSeconds
-  clusterDomain:
-    use: clusterDomain
-  fullnameOverride:
-    use: fullnameOverride
-  global:
-    use: global
+    use: exporterMetrics

@@ -10,12 +10,13 @@ links:
   - {title: Commands, url: "https://valkey.io/commands/"}
   - {title: Image, url: "https://hub.docker.com/r/valkey/valkey"}
 maintainer: Anywhere
+profile: server
+server: {type: redis, holds: keys}
 plans:
   - {name: small, title: Small, summary: "One server: a twentieth of a core, 128 MiB of memory, 1 GiB of disk. A cache or queue for a small application.", values: plans/small.yaml, recommended: true}
   - {name: standard, title: Standard, summary: "A primary and two replicas, each half a core, 2 GiB of memory, 8 GiB of disk. Survives the loss of one server.", values: plans/standard.yaml}
   - {name: large, title: Large, summary: "A primary and two replicas, each 2 cores, 16 GiB of memory, 64 GiB of disk. Survives the loss of one server.", values: plans/large.yaml}
   - {name: cluster, title: Cluster, summary: "Three primaries that share the keys, each with a replica: six servers, each a core, 4 GiB of memory, 16 GiB of disk. For clients that support the cluster protocol.", values: plans/cluster.yaml}
-requires: {kubernetes: ">=1.29.0-0", storage: true}
 creates:
   - 1 StatefulSet with a pod for each server; with three or more servers, each pod has a sentinel too; in a cluster, a small watcher
   - 1 volume for each server, which is kept when the service is uninstalled
@@ -90,14 +91,6 @@ guards:
     rule: no-decrease
     reason: A volume can grow but not shrink.
     way: Install with a smaller volume under another name and copy the keys.
-  - path: persistence.storageClass
-    rule: no-change
-    reason: The storage class of an existing volume cannot be changed.
-    way: Install with the other storage class under another name and copy the keys.
-  - path: fullnameOverride
-    rule: no-change
-    reason: Under another name the data would not be found.
-    way: Install under the other name and copy the keys.
   - path: clusterDomain
     rule: no-change
     reason: Clients know the servers by their current addresses.
@@ -179,13 +172,27 @@ drill:
       ask() { valkey-cli -e -h "$HOST" --user "$user" --no-auth-warning "$@"; }
       for _ in $(seq 30); do ! ask PING || break; sleep 1; done
       ask INFO keyspace | awk -F '[=,]' '/^# Keyspace/ {seen = 1} /^db/ {keys += $2} END {if (!seen) exit 1; printf "%d\n", keys}'
+conformance:
+  plan: standard
+  values: {resources: {cpu: 30m, memory: 128Mi}, proxy: {resources: {cpu: 20m, memory: 64Mi}}, persistence: {size: 1Gi}}
+  ledger:
+    # A write counts once a replica has it too.
+    write: |
+      REDISCLI_AUTH=$(cat /binding/password)
+      export REDISCLI_AUTH
+      answer=$(printf 'SADD ledger %s\nWAIT 1 2000\n' "$FIRST" |
+        valkey-cli -t 2 -h "$(cat /binding/host)" --user "$(cat /binding/username)" --no-auth-warning | tr '\n' ' ')
+      case $answer in "1 "[1-9]" ") echo "$FIRST" ;; *) echo "$answer" >&2; exit 1 ;; esac
+    read: |
+      REDISCLI_AUTH=$(cat /binding/password)
+      export REDISCLI_AUTH
+      valkey-cli -e -h "$(cat /binding/host)" --user "$(cat /binding/username)" --no-auth-warning SMEMBERS ledger
 import:
   - when: {path: cluster.enabled, equals: false}
     schemes: [redis, rediss, valkey, valkeys]
     files: [import/keys.py, backup/hooks.py]
     image: docker.io/library/python:3.13-slim
     command: python3 /import/keys.py
-defaults: {tls: {enabled: true}}
 users:
   access:
     read: {keys: ["*"], channels: ["*"], commands: read}
@@ -279,21 +286,11 @@ clients:
     arguments: [-h, "{host}", -p, "{port}", --user, "{username}"]
     environment: {REDISCLI_AUTH: "{password}"}
     install: "Install redis-tools (Debian, Ubuntu) or redis (Fedora, Homebrew)."
-monitoring: {alerts: monitoring/alerts.yaml, dashboard: monitoring/dashboard.yaml}
-volumes:
-  - {path: persistence.size, template: data}
 costs:
-  - {unit: cpu, path: resources.cpu, times: replicas}
-  - {unit: memory, path: resources.memory, times: replicas}
-  - {unit: disk, path: persistence.size, times: replicas}
   - {unit: cpu, path: sentinel.resources.cpu, times: replicas, when: {path: replicas, above: 1}}
   - {unit: memory, path: sentinel.resources.memory, times: replicas, when: {path: replicas, above: 1}}
   - {unit: cpu, path: proxy.resources.cpu, times: proxy.replicas, when: [{path: replicas, above: 1}, {path: cluster.enabled, equals: false}]}
   - {unit: memory, path: proxy.resources.memory, times: proxy.replicas, when: [{path: replicas, above: 1}, {path: cluster.enabled, equals: false}]}
-  - {unit: cpu, path: metrics.resources.cpu, times: replicas, when: {path: metrics.enabled, equals: true}}
-  - {unit: memory, path: metrics.resources.memory, times: replicas, when: {path: metrics.enabled, equals: true}}
-  - {unit: cpu, path: tls.resources.cpu, times: replicas, when: {path: tls.enabled, equals: true}}
-  - {unit: memory, path: tls.resources.memory, times: replicas, when: {path: tls.enabled, equals: true}}
 probe:
   - command:
       - sh
@@ -316,8 +313,6 @@ probe:
         expect "return what was written" written GETDEL "$key"
       - "{values.auth.username}"
       - "{release}.{namespace}.svc.{values.clusterDomain}"
-binding: {secret: "{fullname}-binding", type: redis}
-fullname: "{release}"
 credentials: [username, password]
 endpoints:
   - {name: valkey, service: "{fullname}", port: 6379, scope: inside, protocol: tcp}

@@ -74,11 +74,6 @@ metrics:
     tag: v1.86.0
     digest: ""
 
-networkPolicy:
-  enabled: true
-  clients: cluster
-  namespaces: []               # additional allowed namespaces, for clients: namespace
-
 image:
   registry: docker.io
   repository: valkey/valkey
@@ -86,12 +81,12 @@ image:
   digest: ""
   pullPolicy: IfNotPresent
 
+terminationGracePeriodSeconds: 60
+
+# The kit's defaults follow. They are generated: to change a block, move it above this line.
+networkPolicy: {enabled: true, clients: cluster, namespaces: []}   # namespaces: also allowed, for clients: namespace
 nodeSelector: {}
 tolerations: []
-terminationGracePeriodSeconds: 60
 clusterDomain: cluster.local
 fullnameOverride: ""
-global:
-  imageRegistry: ""
-  imagePullSecrets: []
-  openshift: false           # true: the platform assigns user IDs
+global: {imageRegistry: "", imagePullSecrets: [], openshift: false}   # openshift: the platform assigns user IDs

@@ -213,10 +213,3 @@ properties:
     use: metrics
     properties:
       enabled: {description: "Requests, errors and response times, counted by a router in front of the app."}
-  networkPolicy: {use: networkPolicy}
-  nodeSelector: {use: nodeSelector}
-  tolerations: {use: tolerations}
-  terminationGracePeriodSeconds: {use: terminationGracePeriodSeconds}
-  clusterDomain: {use: clusterDomain}
-  fullnameOverride: {use: fullnameOverride}
-  global: {use: global}

@@ -2,19 +2,10 @@
 {{- $user := .Values.auth.username -}}
 {{- $password := include "cassandra.password" . -}}
 {{- $host := include "common.host" . -}}
-apiVersion: v1
-kind: Secret
-metadata:
-  {{- include "common.keptMetadata" (dict "context" . "remember" (dict "racks" (int .Values.racks) "datacenter" .Values.datacenter "cluster-name" (include "cassandra.clusterName" .) "username" .Values.auth.username "keyspace" .Values.keyspace)) | nindent 2 }}
-type: Opaque
-data:
-  password: {{ $password | b64enc | quote }}
-  admin-password: {{ include "cassandra.adminPassword" . | b64enc | quote }}
-  {{- $more := dict }}
-  {{- if include "common.hasTls" . }}
-  authority: {{ include "common.authority" . | b64enc | quote }}
-  {{- $more = dict "ca.crt" (include "common.authorityCertificate" .) }}
-  {{- end }}
+{{- $more := dict -}}
+{{- if include "common.hasTls" . }}{{ $more = dict "ca.crt" (include "common.authorityCertificate" .) }}{{ end -}}
+{{- $remember := dict "racks" (int .Values.racks) "datacenter" .Values.datacenter "cluster-name" (include "cassandra.clusterName" .) "username" $user "keyspace" .Values.keyspace -}}
+{{ include "kit.keptSecret" (dict "context" . "remember" $remember "tls" (include "common.hasTls" .) "texts" (dict "password" $password "admin-password" (include "cassandra.adminPassword" .))) }}
 ---
 {{ include "common.binding" (dict "context" . "type" "cassandra" "entries" (merge $more (dict
   "host" $host

@@ -15,10 +15,6 @@
 {{- include "common.secretValue" (dict "context" . "key" "cluster-id" "given" .Values.clusterId "new" $new "fixed" "clusterId") -}}
 {{- end }}
 
-{{- define "kafka.broker" -}}
-{{- dict "replicas" .Values.replicas | toJson -}}
-{{- end }}
-
 {{/* host:port of every broker. Takes (dict "context" $ "port" 9092). */}}
 {{- define "kafka.nodes" -}}
 {{- include "common.podAddresses" (merge (dict "replicas" .context.Values.replicas) .) -}}
@@ -121,9 +117,4 @@ connection setup timeout.
 {{- range $name, $value := merge (dict) (ternary dict $values.settings.extra (eq .role "controller")) $own }}
 {{ $name }}={{ if and (kindIs "float64" $value) (eq (floor $value) $value) }}{{ $value | int64 }}{{ else }}{{ $value }}{{ end }}
 {{- end }}
-{{- end }}
-
-{{/* Everything a pod reads when it starts. Takes (dict "context" $ "role" "broker"). */}}
-{{- define "kafka.checksum" -}}
-{{- include "common.checksum" (cat (include "kafka.configuration" .) (.context.Files.Get "files/log4j2.yaml") (.context.Files.Get "files/java.security") (.context.Files.Get "files/start.sh") (.context.Files.Get "files/before-stop.sh")) -}}
 {{- end }}

@@ -25,39 +25,13 @@ setting {{ $topic }} {{ $name }}={{ if and (kindIs "float64" $value) (eq (floor 
 {{- end }}
 {{- end }}
 {{- end }}
+{{- define "kafka.declareEnv" -}}
 {{- $users := list -}}
 {{- range .Values.users }}{{ $users = append $users (include "kafka.userPassword" (dict "context" $ "name" .name)) }}{{ end -}}
-{{- define "kafka.declarePod" -}}
-{{- include "common.pod" (dict "context" .context "uid" 1000) }}
-containers:
-  - name: declare
-    {{- include "common.containerImage" (dict "context" .context) | nindent 4 }}
-    terminationMessagePolicy: FallbackToLogsOnError
-    {{- include "common.containerSecurity" .context | nindent 4 }}
-    command: [bash, /etc/kafka/settings/declare.sh]
-    env:
-      - {name: SERVERS, value: "{{ include "kafka.nodes" (dict "context" .context "port" 9094) }}"}
-      - {name: PASSWORDS, value: {{ .passwords }}}
-      - name: DECLARATIONS
-        value: |
-          {{- include "kafka.declarations" .context | nindent 10 }}
-    resources:
-      requests: {cpu: 50m, memory: 256Mi}
-      limits: {memory: 256Mi}
-    volumeMounts:
-      - {name: settings, mountPath: /etc/kafka/settings, readOnly: true}
-      - {name: auth, mountPath: /etc/kafka/auth, readOnly: true}
-      - {name: tmp, mountPath: /tmp}
-volumes:
-  - name: settings
-    configMap:
-      name: {{ include "common.fullname" .context }}
-  - name: auth
-    secret:
-      secretName: {{ include "common.keptName" .context }}
-      defaultMode: 0440
-  - name: tmp
-    emptyDir: {sizeLimit: 64Mi}
+- {name: SERVERS, value: "{{ include "kafka.nodes" (dict "context" . "port" 9094) }}"}
+- {name: PASSWORDS, value: {{ include "common.checksum" (cat (include "kafka.password" .) (include "kafka.internalPassword" .) (join " " $users)) }}}
+- name: DECLARATIONS
+  value: |
+    {{- include "kafka.declarations" . | nindent 4 }}
 {{- end }}
-{{- $passwords := include "common.checksum" (cat (include "kafka.password" .) (include "kafka.internalPassword" .) (join " " $users)) -}}
-{{ include "common.job" (dict "context" . "component" "declare" "pod" (include "kafka.declarePod" (dict "context" . "passwords" $passwords))) }}
+{{ include "kit.job" (dict "context" . "component" "declare" "uid" 1000 "memory" "256Mi" "folder" "/etc/kafka" "command" "[bash, /etc/kafka/settings/declare.sh]" "env" (include "kafka.declareEnv" .)) }}

@@ -99,13 +99,7 @@ spec:
         - name: mirror
           configMap:
             name: {{ include "common.componentName" $mirror }}
-        - name: settings
-          configMap:
-            name: {{ include "common.fullname" . }}
-        - name: auth
-          secret:
-            secretName: {{ include "common.keptName" . }}
-            defaultMode: 0440
+        {{- include "kit.volumes" . | nindent 8 }}
         {{- if .Values.tls.enabled }}
         - name: tls
           secret:

@@ -1,11 +1,9 @@
-{{- $server := dict "context" . -}}
-{{- $controller := dict "context" . "component" "controller" -}}
 {{- $alone := eq (int .Values.controllers) 0 -}}
 {{- $ports := ternary (dict "client" 9092 "internal" 9094 "controller" 9093) (dict "client" 9092 "internal" 9094) $alone -}}
 {{ include "common.clientService" (dict "context" . "name" "client" "port" 9092 "service" dict) }}
 ---
 {{- /* Helm deletes Services before pods. Nodes that cannot resolve each other cannot shut down cleanly, so this Service is kept. */}}
-{{ include "common.headlessService" (merge (dict "ports" $ports "keep" true) $server) }}
+{{ include "kit.network" (dict "context" . "named" $ports "keep" true "ports" (list "client") "inner" (ternary (list "controller" "internal" 9096) (list "internal") $alone) "open" (ternary (list "external") list .Values.external.enabled)) }}
 {{- if .Values.external.enabled }}
 {{- range $ordinal := until (int .Values.replicas) }}
 ---
@@ -26,20 +24,8 @@ spec:
     - {name: external, port: 9095, targetPort: external, nodePort: {{ add $.Values.external.firstNodePort $ordinal }}}
 {{- end }}
 {{- end }}
----
-{{ include "common.disruptionBudget" $server }}
-{{- if .Values.networkPolicy.enabled }}
----
-{{ include "common.networkPolicy" (merge (dict "ports" (list "client") "inner" (ternary (list "controller" "internal" 9096) (list "internal") $alone) "open" (ternary (list "external") list .Values.external.enabled)) $server) }}
-{{- end }}
 {{- if not $alone }}
 ---
-{{ include "common.headlessService" (merge (dict "ports" (dict "controller" 9093) "keep" true) $controller) }}
----
-{{ include "common.disruptionBudget" $controller }}
-{{- if .Values.networkPolicy.enabled }}
----
-{{ include "common.networkPolicy" (merge (dict "inner" (list "controller" 9096)) $controller) }}
-{{- end }}
+{{ include "kit.network" (dict "context" . "component" "controller" "named" (dict "controller" 9093) "keep" true "inner" (list "controller" 9096)) }}
 {{- end }}
 {{- include "common.monitoring" (dict "context" .) }}

@@ -7,18 +7,9 @@
 {{- $tls := lookup "v1" "Secret" .Release.Namespace .Values.tls.secret | default dict -}}
 {{- with dig "data" "ca.crt" "" $tls }}{{ $_ := set $shared "certificates" (b64dec .) }}{{ end -}}
 {{- end -}}
-apiVersion: v1
-kind: Secret
-metadata:
-  {{- include "common.keptMetadata" (dict "context" . "remember" (dict "controllers" (int .Values.controllers))) | nindent 2 }}
-type: Opaque
-data:
-  password: {{ $password | b64enc | quote }}
-  internal-password: {{ include "kafka.internalPassword" . | b64enc | quote }}
-  cluster-id: {{ include "kafka.clusterId" . | b64enc | quote }}
-  {{- range .Values.users }}
-  user-{{ .name }}: {{ include "kafka.userPassword" (dict "context" $ "name" .name) | b64enc | quote }}
-  {{- end }}
+{{- $texts := dict "password" $password "internal-password" (include "kafka.internalPassword" .) "cluster-id" (include "kafka.clusterId" .) -}}
+{{- range .Values.users }}{{ $_ := set $texts (print "user-" .name) (include "kafka.userPassword" (dict "context" $ "name" .name)) }}{{ end -}}
+{{ include "kit.keptSecret" (dict "context" . "remember" (dict "controllers" (int .Values.controllers)) "texts" $texts) }}
 ---
 {{ include "common.binding" (dict "context" . "type" "kafka" "entries" (merge (dict
   "username" $user

@@ -22,12 +22,12 @@ def schema(form: Mapping[str, Any], fields: Mapping[str, Any], values: Mapping[s
     return {"$schema": "http://json-schema.org/draft-07/schema#", **built}
 
 
-def of_server(own: Mapping[str, Any], fields: Mapping[str, Any], values: Mapping[str, Any]) -> dict[str, Any]:
-    """Return the properties of a server's form: its own, then the usual ones that its values have.
+def with_usual(own: Mapping[str, Any], fields: Mapping[str, Any], values: Mapping[str, Any]) -> dict[str, Any]:
+    """Return the properties of a form: its own, then the usual ones that its values have.
 
     An own property with `use` or `type` replaces the usual one, and any other is merged over it.
     """
-    usual = fields["server"]
+    usual = fields["usual"]
     made = {
         name: node if name not in usual or {"use", "type"} & node.keys() else _merged(_used(usual[name], fields), node)
         for name, node in own.items()

@@ -24,12 +24,14 @@ def generated(chart: Path, charts: Path) -> dict[Path, str]:
     """
     fields, form, metadata = _map(charts / "fields.yaml"), _map(chart / "form.yaml"), _map(chart / "Chart.yaml")
     libraries = [one["name"] for one in metadata.get("dependencies", ()) if one["name"] in LIBRARIES]
-    properties, values, files = form.get("properties", {}), _map(chart / "values.yaml"), {}
+    properties, files = form.get("properties", {}), {}
     if _map(chart / "package.yaml").get("profile") == "server":
         unwanted = [name for name, node in properties.items() if node is None]
         text = _with_usual_values((chart / "values.yaml").read_text(), charts / "kit/defaults.yaml", unwanted)
         files[chart / "values.yaml"], values = text, helm_yaml.load(text)
-        properties = chart_form.of_server(properties, fields, values)
+    else:
+        values = _map(chart / "values.yaml")
+    properties = chart_form.with_usual(properties, fields, values)
     properties |= {name: {"type": "object", "title": "The library", "additionalProperties": True} for name in libraries}
     schema = chart_form.schema({**form, "properties": properties}, fields, values)
     files[chart / "values.schema.json"] = json.dumps(schema, indent=1, ensure_ascii=False) + "\n"
