@@ -100,6 +100,12 @@ def platform(names: str) -> Paths:
     return below("platform/anywhere", names)
 
 
+def conformance(engine: str, images: str) -> Slice:
+    """Return the slice in which a bundled engine passes the conformance suite."""
+    paths = app("verification") + chart(f"{engine} kit")
+    return Slice(f"conformance-{engine}", path(f"conformance.py*[{engine}]"), paths, f"restic prometheus {images}")
+
+
 SUCCESSION = app("core/actions/succession.py core/rules/carry.py") + core("checks/carry_check.py")
 BACKUPS = app("backups core/extensions.py") + core("volumes procedures cluster_jobs.py uninstall.py") + SUCCESSION
 MOVES = BACKUPS + app("moves") + core("children.py suspend.py")
@@ -142,6 +148,11 @@ DATA_SAFETY = (
     Slice("postgresql-others", charts("postgresql", "table_store") + plans("postgresql"),
           chart("postgresql table-store"), "postgres-exporter"),
     Slice("path-rebuild", path("rebuild"), app("healing") + chart("postgresql object-store"), "etcd"),
+    Slice("conformance", path("conformance"), app("verification"), "restic"),
+    conformance("mariadb", "mariadb mysqld-exporter"),
+    conformance("valkey", "haproxy"),
+    conformance("rabbitmq", "rabbitmq"),
+    Slice("rabbitmq", path("rabbitmq"), chart("rabbitmq"), "rabbitmq restic"),
     Slice("valkey-sentinels", charts("valkey_survives"), VALKEY, "haproxy"),
     Slice("kafka-failures", charts("kafka_survives", "kafka_secure"), KAFKA, "prometheus maven"),
     Slice("object-store-failures", charts("object_store_survives"), STORE, "etcd"),
@@ -203,6 +214,8 @@ OTHERS = (
     Slice("valkey-cluster", charts("valkey_cluster"), VALKEY, "haproxy"),
     Slice("valkey-others", charts("valkey", "valkey_cluster.py*loses_power"), VALKEY, "haproxy"),
     Slice("valkey-plans", plans("valkey"), VALKEY, "haproxy"),
+    Slice("nats", charts("nats") + plans("nats"), chart("nats"), "buildpack-deps golang nats nats-box nats-exporter"),
+    Slice("mariadb", charts("mariadb") + plans("mariadb"), chart("mariadb"), "mariadb mysqld-exporter"),
     Slice("kafka-apart", charts("kafka_apart"), KAFKA),
     Slice("kafka-others", charts("kafka") + plans("kafka"), KAFKA, "maven"),
     Slice("object-store-others", charts("object_store", "any_uid") + plans("object-store"), STORE, "etcd"),

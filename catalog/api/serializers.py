@@ -13,6 +13,7 @@ from anywhere.lib import chart_findings
 from anywhere.lib.api.serializers import In, Out
 from anywhere.operations.models import Operation, State
 from catalog import references, selectors
+from catalog.api.conformance_serializers import ConformanceOut, PromisesOut
 from catalog.models import Listing, Package, PackageKind, Version, VersionState
 from catalog.references import icon_url
 from catalog.rules import derive, readme
@@ -71,6 +72,13 @@ class PackageCardOut(Out):
     successor = serializers.SerializerMethodField()
     publishers = serializers.SerializerMethodField()
     binding_type = serializers.SerializerMethodField()
+    conformance = serializers.SerializerMethodField()
+
+    @extend_schema_field(PromisesOut(allow_null=True))
+    def get_conformance(self, package: Package) -> Any:
+        """Return what this version was tested to do; null if its provider has published no result for it."""
+        result = self.version_of(package).conformance
+        return PromisesOut(result).data if result else None
 
     @extend_schema_field(serializers.ListField(child=serializers.ChoiceField(choices=[*facets.BADGES])))
     def get_badges(self, package: Package) -> list[str]:
@@ -295,6 +303,12 @@ class PackageOut(PackageCardOut):
         """Return the requested version."""
         version: Version = self.context["version"]
         return version
+
+    @extend_schema_field(ConformanceOut(allow_null=True))
+    def get_conformance(self, package: Package) -> Any:
+        """Return the result of the conformance suite; null if its provider has published none for this version."""
+        result = self.version_of(package).conformance
+        return ConformanceOut(result).data if result else None
 
     def _from_definition(self, package: Package, key: str, otherwise: Any) -> Any:
         return self.version_of(package).definition.get(key) or otherwise

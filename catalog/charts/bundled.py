@@ -10,13 +10,13 @@ import yaml
 
 from catalog.charts.reading import read_stack
 from catalog.errors import InvalidPackage
-from catalog.rules import documents
+from catalog.rules import conformance, documents
 from catalog.rules.archive import REQUIRED_VALUES
 from catalog.rules.faults import ArchiveRefused
 from catalog.rules.packing import digest, pack
 from catalog.rules.values import put
 
-EXCLUDED = {"ci", "charts", "tests"}
+EXCLUDED = {"ci", "charts", "tests", conformance.FILE}  # a result is about the archive, so it is not in it
 LOCAL_REPOSITORY = "file://../"
 
 

@@ -207,6 +207,7 @@ class Version(Row):
     # The last check of its signature: the digest of the repository's key, and why it failed ("" when it passed).
     key_digest = models.CharField(max_length=64, blank=True, default="", db_default="")
     signature_refusal = models.TextField(blank=True, default="", db_default="")
+    conformance = models.JSONField(null=True)  # the result of the suite that its provider has published
 
     class Meta:
         constraints = [models.UniqueConstraint(fields=["package", "version"], name="version_once_a_package")]

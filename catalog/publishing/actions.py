@@ -18,7 +18,7 @@ from catalog.charts import bundled, cache, checks, reading
 from catalog.charts.reading import Chart
 from catalog.errors import InvalidPackage, PackageNameTaken, ProviderSlugTaken
 from catalog.models import Listing, PackageKind, Provider, Version, VersionState
-from catalog.publishing import corrections, releases
+from catalog.publishing import conformance, corrections, releases
 from catalog.rules import icon, stack
 from catalog.rules.faults import ArchiveRefused
 from catalog.rules.packing import digest
@@ -180,6 +180,7 @@ def publish_bundled(root: Path) -> list[Version]:
     for folder in bundled.folders(root):
         try:
             found.append(_publish_folder(provider, folder))
+            conformance.publish_bundled_result(found[-1], folder)
         except (InvalidPackage, PackageNameTaken) as refusal:
             logger.error("package.not_offered", extra={"package": folder.name, "reason": refusal.detail})
     return found

@@ -122,7 +122,7 @@ def read_plans(definition: Mapping[str, Any], archive: ChartFiles) -> list[dict[
 
 
 def with_hook_scripts(definition: Mapping[str, Any], archive: ChartFiles) -> dict[str, Any]:
-    """Return the definition with the text of the scripts of backups and imports, which also serve earlier versions."""
+    """Return the definition with the text of the scripts of backups, imports and the ledger."""
 
     def text_of(path: str) -> str:
         if not 0 < len((text := archive.text(path)).encode()) <= MAX_SCRIPT:
@@ -133,6 +133,8 @@ def with_hook_scripts(definition: Mapping[str, Any], archive: ChartFiles) -> dic
     for hooks in (entry.get("hooks", {}) for entry in copy.get("volumeBackups") or []):
         if path := hooks.get("script"):
             hooks["text"] = text_of(path)
+    if path := copy.get("conformance", {}).get("ledger", {}).get("script"):
+        copy["conformance"]["ledger"]["text"] = text_of(path)
     for entry in copy.get("import") or []:
         entry["texts"] = {path: text_of(path) for path in entry["files"]}
     return copy
@@ -180,6 +182,11 @@ def inconsistencies(
         for path in paths
         if part in definition and not has_value(path, values, schema)
     ]
+    if suite := definition.get("conformance"):
+        if suite["plan"] not in (plan["name"] for plan in plans):
+            found.append(f"conformance names the plan {suite['plan']}, which is not in plans.")
+        if "binding" not in definition:
+            found.append("conformance needs a binding, with which its ledger logs in.")
     if "build" in definition:
         found += _build_problems(definition["build"], values, schema)
     found += _command_problems(definition)

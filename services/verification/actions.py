@@ -4,6 +4,8 @@ from __future__ import annotations
 
 import secrets
 from collections.abc import Mapping, Sequence
+from dataclasses import dataclass
+from typing import Any
 
 from django.db import transaction
 
@@ -13,26 +15,45 @@ from anywhere.clusters.models import Cluster
 from anywhere.lib.errors import NotFoundFault, UserFault
 from anywhere.operations import actions as operations
 from anywhere.operations.models import Operation
-from catalog.access import get_chart
+from catalog.access import get_chart, get_offered, get_provider
 from catalog.models import Version
+from catalog.models.packages import INSTALLABLE
 from services.builds import selectors as builds
 from services.core.actions.service_choices import validated_choice, values_of_new
 from services.core.actions.service_requests import check_cluster
 from services.core.rules import names
-from services.verification import errors, rules
+from services.metrics.selectors.monitoring import endpoint_of
+from services.verification import errors
+from services.verification.rules import trials as rules
+
+
+@dataclass(frozen=True)
+class SuiteChoice:
+    """The options of the conformance suite."""
+
+    lose_node: bool
+    publish: bool
 
 
 @transaction.atomic
 def request_verification(
-    cluster: Cluster, user: User, packages: Sequence[str], options: Mapping[str, str]
+    cluster: Cluster,
+    user: User,
+    packages: Sequence[str],
+    options: Mapping[str, str],
+    number: str = "",
+    suite: SuiteChoice | None = None,
 ) -> Operation:
-    """Return the operation that verifies the newest version of each package; raise OperationInProgress for a second."""
+    """Return the operation that verifies each package; raise OperationInProgress for a second.
+
+    It takes the version with this `number`, by default the newest. With `suite`, it runs the conformance suite.
+    """
     check_cluster(cluster)
     if cluster.is_practice:
         raise errors.practice_cluster(cluster.name)
     namespace = cluster.namespace if cluster.access_mode == "namespace" else rules.NAMESPACE
     try:
-        versions = list(dict.fromkeys(get_chart(user, package) for package in packages or rules.DEFAULT_PACKAGES))
+        versions = list(dict.fromkeys(get_chart(user, one, number) for one in packages or rules.DEFAULT_PACKAGES))
     except NotFoundFault as missing:  # 404 would say that the cluster is
         raise errors.CannotVerify(missing.detail) from None
     has_registry = bool(builds.settings_of(cluster.organization_id).registry) or (
@@ -40,31 +61,63 @@ def request_verification(
     )
     trials, steps = [], []
     for version in versions:
-        _check_defaults(version, namespace, options)
+        if problem := names.problem_with_place(version.package.provider.slug, version.package.name, namespace):
+            raise errors.not_with_defaults(version.package.name, problem)
         name = f"verify-{version.package.name[:12].rstrip('-')}-{secrets.token_hex(2)}"
-        parts = rules.parts(version.definition, has_registry=has_registry)
+        if suite:
+            titles, parts = rules.SUITE_TITLES, list(rules.SUITE_TITLES)
+            more = _suite_input(cluster, user, version, options, suite)
+        else:
+            _check_values(version, None, rules.values(version.definition, version.values, options))
+            titles, parts, more = rules.TITLES, rules.parts(version.definition, has_registry=has_registry), {}
         registry = str(get_chart(user, rules.REGISTRY).pk) if "registry" in parts else ""
-        trials.append({"name": name, "version": str(version.pk), "parts": parts, "registry": registry})
-        steps += [(f"{name}-{part}", f"{version.package.title}: {rules.TITLES[part].lower()}") for part in parts]
+        trials.append({"name": name, "version": str(version.pk), "parts": parts, "registry": registry, **more})
+        steps += [(f"{name}-{part}", f"{version.package.title}: {titles[part].lower()}") for part in parts]
     operation = operations.request(
         kind="verify_cluster", organization=cluster.organization, requested_by=user, steps=steps, supersede=False,
         summary=f"Verify {', '.join(version.package.title for version in versions)}",
         subject=("verify", cluster.pk, cluster.name),
-        input={"namespace": namespace, "trials": trials, "options": dict(options)},
+        input={"namespace": namespace, "trials": trials, "options": dict(options), "conformance": bool(suite)},
     )  # fmt: skip
     chosen = [f"{version.package.reference} {version.version}" for version in versions]
-    detail = {"packages": chosen, "namespace": namespace, "operation": str(operation.pk), **options}
+    detail: dict[str, Any] = {"packages": chosen, "namespace": namespace, "operation": str(operation.pk), **options}
+    if suite:
+        detail |= {"conformance": True, "lose_node": suite.lose_node, "publish": suite.publish}
     write_audit(cluster.organization, user, "cluster.verify", cluster, detail)
     return operation
 
 
-def _check_defaults(version: Version, namespace: str, options: Mapping[str, str]) -> None:
+def _suite_input(
+    cluster: Cluster, user: User, version: Version, options: Mapping[str, str], suite: SuiteChoice
+) -> dict[str, Any]:
     package = version.package
-    if problem := names.problem_with_place(package.provider.slug, package.name, namespace):
-        raise errors.not_with_defaults(package.name, problem)
+    if "conformance" not in version.definition:
+        raise errors.no_suite(package.name, version.version)
+    if suite.publish:
+        try:
+            is_own = get_provider(user, package.provider.slug, to="own").organization_id == cluster.organization_id
+        except UserFault:
+            is_own = False
+        if not is_own:
+            raise errors.not_the_provider(package.reference)
+    plan = version.definition["conformance"]["plan"]
+    values = rules.suite_values(version.definition, version.values, options, is_monitored=bool(endpoint_of(cluster)))
+    _check_values(version, plan, values)
+    unchecked = {} if suite.lose_node else {"node": errors.NODE_NOT_REQUESTED}
+    earlier = package.versions.filter(position__lt=version.position, state__in=INSTALLABLE).order_by("-position")
+    if (previous := earlier.first()) is None:
+        unchecked["upgrade"] = errors.NO_PREVIOUS
+    else:
+        try:
+            _check_values(get_offered(user, package, previous.version), plan, values)
+        except UserFault:
+            unchecked["upgrade"] = errors.PREVIOUS_UNFIT
+    before = str(previous.pk) if previous else ""
+    return {"values": values, "previous": before, "unchecked": unchecked, "publish": suite.publish}
+
+
+def _check_values(version: Version, plan: str | None, values: Mapping[str, Any]) -> None:
     try:
-        validated_choice(
-            version, None, values_of_new(version, None, rules.values(version.definition, version.values, options))
-        )
+        validated_choice(version, plan, values_of_new(version, plan, values))
     except UserFault as refusal:
-        raise errors.not_with_defaults(package.name, refusal.detail) from None
+        raise errors.not_with_defaults(version.package.name, refusal.detail) from None

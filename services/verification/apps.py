@@ -12,4 +12,4 @@ class VerificationConfig(AppConfig):
 
     def ready(self) -> None:
         """Register the operation handler."""
-        from services.verification import operations  # noqa: F401
+        from services.verification.operations import verify_cluster  # noqa: F401

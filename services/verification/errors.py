@@ -2,13 +2,28 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Collection, Sequence
 
+from anywhere.lib import redact
 from anywhere.lib.errors import ConflictFault
 from anywhere.operations.errors import OperationFailed
 
 NO_STORAGE = "There is no backup storage. Set one on the Backups page, or with `anywhere backups storage set`."
 NO_BACKUP = "No backup was taken."
+AFTER_FAILURE = "An earlier check failed."
+NO_COUNT = "Its backups leave the ledger out, and it declares no count that could be compared."
+DATA_LEFT_OUT = "Backups leave out the data that clients write."
+NODE_NOT_REQUESTED = "It was not requested, since somebody has to turn a node off."
+NODE_STAYED_ON = "Nobody turned the node off."
+NODES_NOT_VISIBLE = "The portal's account may not read the cluster's nodes."
+ONE_NODE = "The cluster has only one node for pods."
+NO_SCALING = "The package declares no scaling."
+NOT_SCALED_OUT = "It was not scaled out."
+NO_RULES = "The package has no alert rules."
+NO_MONITORING = "The cluster has no monitoring, or the service's metrics are off."
+NO_PREVIOUS = "No earlier version is published."
+PREVIOUS_UNFIT = "The previous version cannot be installed with the suite's plan and values."
+STILL_OPEN = "Waiting until the former password is refused"
 REMOVED = "The scratch services were removed."
 
 
@@ -27,6 +42,108 @@ def practice_cluster(name: str) -> CannotVerify:
 def not_with_defaults(package: str, why: str) -> CannotVerify:
     """Return the error for a package that needs values or a namespace of its own."""
     return CannotVerify(f"{package} cannot be installed with its defaults in a scratch namespace. {why}")
+
+
+def no_suite(package: str, version: str) -> CannotVerify:
+    """Return the error for a version that does not say how it is tested."""
+    return CannotVerify(f"{package} {version} has no `conformance` in its package.yaml. Verify it without the suite.")
+
+
+def not_the_provider(package: str) -> CannotVerify:
+    """Return the error for a result that another organization wants to publish."""
+    return CannotVerify(
+        f"Only an owner of the organization that provides {package} can publish a result, from a cluster of that "
+        "organization. Run the suite without publishing."
+    )
+
+
+class CheckFailed(OperationFailed):
+    """A check of the conformance suite has failed. Its title is published with the version."""
+
+    def __init__(self, code: str, title: str, detail: str) -> None:
+        super().__init__(detail, code=f"conformance.{code}", title=title, whose="package")
+
+
+def _quoted(lines: Sequence[str], secrets: Collection[str] = ()) -> str:
+    return redact.text(" ".join(lines[-3:]), secrets, 600)
+
+
+def no_container(name: str) -> str:
+    """Return why the ledger has no image."""
+    return f"No pod that the package declares in nodes has the container {name or 'of its server'}."
+
+
+def ledger_not_started(why: str) -> CheckFailed:
+    """Return the failure of a ledger whose pod does not start."""
+    return CheckFailed("ledger_not_started", "The ledger did not start", why)
+
+
+def ledger_lost(log: Sequence[str], secrets: Collection[str]) -> CheckFailed:
+    """Return the failure of a ledger whose pod has ended or is gone."""
+    detail = f"Its pod has ended, so nobody knows what was acknowledged. {_quoted(log, secrets)}"
+    return CheckFailed("ledger_lost", "The ledger's record was lost", detail.strip())
+
+
+def ledger_too_long() -> CheckFailed:
+    """Return the failure of a ledger that prints more than the portal reads."""
+    return CheckFailed("ledger_too_long", "The ledger is too long", "Let it write about ten numbers a second.")
+
+
+def no_writes(when: str, seconds: int, complaints: Sequence[str]) -> CheckFailed:
+    """Return the failure of a service that acknowledges nothing, with the ledger's last errors."""
+    detail = f"The ledger tried for {seconds} seconds. {_quoted(complaints) or 'It printed no error.'}"
+    return CheckFailed("no_writes", f"Writes did not flow {when}", detail)
+
+
+def not_read(why: str) -> CheckFailed:
+    """Return the failure of the ledger's read."""
+    return CheckFailed("not_read", "The ledger could not be read", why or "Its read printed no number.")
+
+
+def writes_lost(lost: int) -> CheckFailed:
+    """Return the failure of a service that lacks what it has acknowledged."""
+    return CheckFailed("writes_lost", "Acknowledged writes were lost", f"The ledger's read lacks {lost} of them.")
+
+
+def not_counted(log: Sequence[str], secrets: Collection[str]) -> CheckFailed:
+    """Return the failure of a package's count."""
+    return CheckFailed("not_counted", "The count did not end with a number", _quoted(log, secrets))
+
+
+def other_count(original: str, restored: str) -> CheckFailed:
+    """Return the failure of a restore that has less or more than was backed up."""
+    return CheckFailed("other_count", "The restored service differs", f"It has {restored} in place of {original}.")
+
+
+def former_password_works() -> CheckFailed:
+    """Return the failure of a rotation that ends nothing."""
+    return CheckFailed("not_rotated", "The former password still works", "The binding from before reads the ledger.")
+
+
+def no_leader(seconds: int) -> CheckFailed:
+    """Return the failure of a service in which no pod has the leader's role."""
+    return CheckFailed("no_leader", "No pod is the leader", f"None had that role within {seconds} seconds.")
+
+
+def not_recovered(seconds: int, reason: str) -> CheckFailed:
+    """Return the failure of a service that does not come back by itself."""
+    return CheckFailed("not_recovered", "It did not recover", f"It was not healthy after {seconds} seconds. {reason}")
+
+
+def node_stayed_off(node: str) -> CheckFailed:
+    """Return the failure of a check whose node did not return."""
+    return CheckFailed("node_stayed_off", "The node did not come back", f"Turn on the node {node}.")
+
+
+def no_alert(seconds: int, why: str) -> CheckFailed:
+    """Return the failure of alert rules that miss a server that is down."""
+    detail = f"No rule began to hold within {seconds} seconds. {why}"
+    return CheckFailed("no_alert", "No alert rule noticed a server that was down", detail.strip())
+
+
+def alert_stayed(names: Sequence[str]) -> CheckFailed:
+    """Return the failure of alert rules that hold for a repaired service."""
+    return CheckFailed("alert_stayed", "An alert did not end", f"{', '.join(names)} held after the repair.")
 
 
 def not_seen_healthy(reason: str) -> OperationFailed:

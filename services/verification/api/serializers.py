@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from typing import Any
+
 from rest_framework import serializers
 
 from anywhere.lib.api.serializers import In, Out
@@ -23,6 +25,28 @@ class VerifyClusterIn(In):
     image_registry = serializers.RegexField(
         r"\A[\w.:/-]+\Z", max_length=253, required=False, help_text="A mirror from which all images are pulled."
     )
+    version = serializers.CharField(max_length=60, required=False, help_text="Of one package; by default the newest.")
+    conformance = serializers.BooleanField(
+        required=False, help_text="Run the conformance suite on the replicated plan of each of `packages`."
+    )
+    lose_node = serializers.BooleanField(
+        required=False,
+        help_text="In the suite, a step names a node to turn off and later on again, and waits for that.",
+    )
+    publish = serializers.BooleanField(
+        required=False, help_text="Publish the suite's result with the version; for an owner of its provider."
+    )
+
+    def validate(self, attrs: dict[str, Any]) -> dict[str, Any]:
+        """Refuse options that would have no effect."""
+        for option in ("lose_node", "publish"):
+            if attrs.get(option) and not attrs.get("conformance"):
+                raise serializers.ValidationError({option: "It is an option of the conformance suite."})
+        if attrs.get("conformance") and not attrs.get("packages"):
+            raise serializers.ValidationError({"packages": "Name the packages for the conformance suite."})
+        if "version" in attrs and len(attrs.get("packages", ())) != 1:
+            raise serializers.ValidationError({"version": "Name the one package whose version this is."})
+        return attrs
 
 
 class PackageVerificationOut(Out):

@@ -22,11 +22,15 @@ class VerifyCluster(ApiView):
     def post(self, request: ApiRequest, id: UUID) -> Response:
         """Return the operation that installs, probes, backs up, restores and removes each package.
 
-        Its result has the `report`, also when it has failed.
+        Its result has the `report`, also when it has failed. That of the suite also has `conformance`, with the
+        checks of each package.
         """
         cluster = get_cluster(request.user, id, to="change")
         body = self.read(VerifyClusterIn)
-        operation = actions.request_verification(cluster, request.user, body.pop("packages", []), body)
+        packages, version = body.pop("packages", []), body.pop("version", "")
+        choice = actions.SuiteChoice(body.pop("lose_node", False), body.pop("publish", False))
+        suite = choice if body.pop("conformance", False) else None
+        operation = actions.request_verification(cluster, request.user, packages, body, version, suite)
         return self.accepted(OperationOut(operation).data)
 
 

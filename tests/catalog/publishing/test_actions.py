@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import json
 import random
 import re
 import shutil
@@ -16,6 +17,8 @@ from catalog.charts import bundled, cache, reading
 from catalog.errors import ChartDamaged, InvalidPackage, PackageNameTaken, VersionExists
 from catalog.models import Archive, Package, Version
 from catalog.publishing.actions import publish_archive, publish_bundled, publish_bundled_stacks
+from catalog.publishing.conformance import content_of
+from catalog.rules import conformance
 from catalog.rules.definition import is_job
 from catalog.rules.packing import digest
 from catalog.rules.type_warnings import type_warnings
@@ -253,6 +256,34 @@ def test_a_bundled_chart_changed_under_the_same_version_is_published_beside_the_
     assert [version.pk for version in publish_bundled(charts) if version.package.name == "valkey"] == [after.pk]
 
 
+def test_a_bundled_result_counts_only_for_the_content_that_was_tested(charts):
+    def published():
+        return _publish_only(charts, "valkey")
+
+    file = charts / "valkey" / conformance.FILE
+    file.unlink(missing_ok=True)
+    before = published()
+    result = {"content": content_of(before), "tested_at": "2026-01-01T00:00:00Z", "left_out": "", "checks": []}
+    file.write_text("{")
+    assert published().conformance is None
+    file.write_text(json.dumps(result))
+    assert (published().pk, published().conformance) == (before.pk, result)
+    (charts / "valkey" / "README.md").write_text("Other words.")
+    (charts / "common" / "templates" / "_more.tpl").write_text('{{- define "common.unused" -}}x{{- end }}')
+    assert published().pk != before.pk and published().conformance == result
+    used = charts / "common" / "templates" / "_logins.tpl"
+    used.write_text(used.read_text().replace('default "a"', 'default "b"'))
+    assert published().conformance is None
+
+
+def _publish_only(charts, name):
+    for other in bundled.folders(charts):
+        if other.name != name:
+            (other / "package.yaml").unlink()
+    (version,) = publish_bundled(charts)
+    return Version.objects.get(pk=version.pk)
+
+
 def test_a_template_that_never_ends_is_stopped(provider):
     data = chart(
         {"templates/loop.yaml": "{{ range until 200000000 }}x{{ end }}", "templates/deployment.yaml": DEPLOYMENT}
@@ -293,6 +324,7 @@ WORDS = {
     "pg": {"postgresql"},
     "postgres": {"postgresql"},
     "psql": {"postgresql"},
+    "mysql": {"mariadb"},
     "db": {"postgresql", "cassandra"},
     "message broker": {"kafka", "valkey"},
     "message queue": {"kafka"},

@@ -30,6 +30,7 @@ POWER_CUTS = [
     "test_rebuild.py",
     "test_downtime.py",
     "test_full_volume.py",
+    "test_conformance.py",
 ]
 collect_ignore = [] if os.environ.get("ANYWHERE_CLUSTER_TOOL") else POWER_CUTS
 

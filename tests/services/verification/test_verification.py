@@ -10,7 +10,8 @@ from anywhere.operations import actions as operations
 from anywhere.operations.models import ACTIVE, Operation
 from services.backups.models import VolumeBackup
 from services.core.models import Service
-from services.verification import errors, rules
+from services.verification import errors
+from services.verification.rules import trials as rules
 from tests.services.backups.test_backups import STORAGE, cell, post
 from tests.services.core.operations.conftest import Killed, due, work, world
 from tests.services.core.operations.probing.test_probe_step import answers, declare

@@ -38,7 +38,7 @@ def search(
         output.document(answer["results"])
         return
     rows = [
-        (_name(p), p["version"], p["category"], p["publishers"], _size(p) + _badges(p) + p["summary"])
+        (_name(p), p["version"], p["category"], p["publishers"], _size(p) + _badges(p) + p["summary"] + _tested(p))
         for p in answer["results"]
     ]
     meant = answer.get("did_you_mean")
@@ -105,9 +105,34 @@ def show(package: PackageName, version: Annotated[str, typer.Option(help="An old
     for member in found["members"]:
         bound = f", bound to {', '.join(member['bound_to'])}" if member["bound_to"] else ""
         output.out.print(f"Installs {member['title']}: {member['package']} {member['version']}{bound}")
+    if result := found.get("conformance"):
+        _show_conformance(result)
     if found["creates"]:
         output.out.print("Creates: " + "; ".join(found["creates"]))
     output.out.print(Text("Versions: " + ", ".join(releases.version_text(version) for version in found["versions"])))
+
+
+def _show_conformance(result: dict) -> None:
+    tested = f"Tested on the plan {result['plan']} on {result['tested_at'][:10]}"
+    output.out.print(Text(" ".join([f"{tested}: {_promises(result) or 'it promises nothing'}.", *result["caveats"]])))
+    rows = [
+        (one["title"], one["outcome"].replace("_", " "), one["acknowledged"], one["lost"],
+         "" if one["pause_seconds"] is None else f"{one['pause_seconds']} s", one["detail"])
+        for one in result["checks"]
+    ]  # fmt: skip
+    output.table(("CHECK", "OUTCOME", "ACKNOWLEDGED", "LOST", "LONGEST PAUSE", ""), rows, "")
+
+
+def _promises(result: dict) -> str:
+    return ", ".join(result["promises"]).lower()
+
+
+def _tested(card: dict) -> str:
+    result = card.get("conformance")
+    if not result:
+        return ""
+    promised = [f"Tested on the plan {result['plan']}: {_promises(result)}."] if result["promises"] else []
+    return " ".join(["", *promised, *result["caveats"]])
 
 
 def _listed(package: dict) -> None:

@@ -2,14 +2,20 @@
 
 from __future__ import annotations
 
-from typing import Annotated
+import json
+from contextlib import suppress
+from pathlib import Path
+from typing import Annotated, Any
 
 import typer
 
-from anywhere.cli.lib import output
+from anywhere.cli.clusters.node_power import NodePower
+from anywhere.cli.lib import errors, output
 from anywhere.cli.lib.completion import ClusterName
-from anywhere.cli.lib.errors import DONE
+from anywhere.cli.lib.errors import DONE, FAILED
 from anywhere.cli.lib.session import connected
+
+RESULT = "conformance.json"
 
 
 def verify(
@@ -20,6 +26,22 @@ def verify(
     ] = None,
     storage_class: Annotated[str, typer.Option(help="A storage class in place of the cluster's default.")] = "",
     image_registry: Annotated[str, typer.Option(help="A mirror from which all images are pulled.")] = "",
+    version: Annotated[str, typer.Option(help="The version of the one package; by default its newest.")] = "",
+    conformance: Annotated[
+        bool, typer.Option("--conformance", help="Run the conformance suite on each package's replicated plan.")
+    ] = False,
+    lose_node: Annotated[
+        bool, typer.Option("--lose-node", help="In the suite, wait for you to turn a node off and on again.")
+    ] = False,
+    node_command: Annotated[
+        str, typer.Option(help="As --lose-node, by a command that gets `off NODE` or `on NODE`.")
+    ] = "",
+    publish: Annotated[
+        bool, typer.Option("--publish", help="Publish the suite's result with the version, as its provider.")
+    ] = False,
+    save: Annotated[
+        Path | None, typer.Option(help=f"The folder of a bundled chart, in which to write the result as {RESULT}.")
+    ] = None,
     last: Annotated[bool, typer.Option("--last", help="Only print the latest report of each package.")] = False,
     wait: Annotated[bool, output.wait_option("Wait, and print the report.")] = True,
     timeout: Annotated[float, typer.Option(help="Seconds to wait at most.")] = 3600,
@@ -32,11 +54,39 @@ def verify(
         reports = (f"{one['created_at'][:10]}: {one['outcome']}\n{one['report']}" for one in found)
         output.result(found, "\n\n".join(reports) or f"Nothing was verified on {name} yet.")
         return DONE
-    given = {"packages": package, "storage_class": storage_class, "image_registry": image_registry}
+    if node_command and not wait:
+        raise typer.BadParameter("It cannot be used with --no-wait.", param_hint="--node-command")
+    if save and not (conformance and wait and len(package or ()) == 1):
+        raise errors.result_not_saved("--save needs --conformance and one --package, and has to wait.")
+    if save and not (save / "Chart.yaml").is_file():
+        raise errors.result_not_saved(f"{save} is not the folder of a chart.")
+    given = {
+        "packages": package, "storage_class": storage_class, "image_registry": image_registry, "version": version,
+        "conformance": conformance, "lose_node": lose_node or bool(node_command), "publish": publish,
+    }  # fmt: skip
     operation = client.post(f"clusters/{cluster['id']}/verify/", {key: value for key, value in given.items() if value})
-    if not wait or output.options.json:
+    if not wait or (output.options.json and not conformance):
         return output.follow(client, operation, wait, timeout)
-    operation = output.watch(client, operation, timeout)
-    if operation["result"]:
-        output.file(operation["result"]["report"] + "\n")
+    power = NodePower(node_command)
+    try:
+        operation = output.watch(client, operation, timeout, power.on_step)
+    except errors.CliError:
+        if node_command:  # nobody would answer its next request
+            with suppress(errors.CliError):
+                client.post(f"operations/{operation['id']}/cancel/")
+        raise
+    finally:
+        power.restore()
+    return _ended(operation, save)
+
+
+def _ended(operation: dict[str, Any], folder: Path | None) -> int:
+    result = operation["result"]
+    if result and folder:
+        (folder / RESULT).write_text(json.dumps(result["conformance"][0], indent=1) + "\n")
+    if output.options.json:
+        output.document(operation)
+        return DONE if operation["state"] == "succeeded" else FAILED
+    if result:
+        output.file(result["report"] + "\n")
     return output.ended(operation)

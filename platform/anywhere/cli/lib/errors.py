@@ -303,6 +303,16 @@ def not_confirmed() -> CliError:
     return CliError("Nothing was done", "You did not confirm.", REFUSED)
 
 
+def result_not_saved(why: str) -> CliError:
+    """Return the error for a --save that would write the result of the suite to the wrong place, or not at all."""
+    return CliError("The result cannot be saved", why, USAGE)
+
+
+def node_command_failed(command: str, why: str) -> CliError:
+    """Return the error for a command that was to turn a node off or on."""
+    return CliError(f"`{command}` failed", f"{why} The suite is cancelled. Check that the node is on.")
+
+
 def monitoring_options_conflict() -> CliError:
     """Return the error for mutually exclusive monitoring options."""
     return CliError("These options are mutually exclusive", "Specify one of --install, --use and --forget.", USAGE)

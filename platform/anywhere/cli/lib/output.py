@@ -306,7 +306,9 @@ def _plain_step(step: dict[str, Any]) -> Text:
     return Text.assemble((mark, style), f" {step['title']} {_seconds(step)} {step['detail']}".rstrip())
 
 
-def watch(client: Client, operation: dict[str, Any], timeout: float) -> dict[str, Any]:
+def watch(
+    client: Client, operation: dict[str, Any], timeout: float, on_step: Callable[[dict[str, Any]], None] | None = None
+) -> dict[str, Any]:
     """Show an operation's progress and return it once it has ended; raise CliError on timeout."""
     until = time.monotonic() + timeout
     try:
@@ -326,6 +328,8 @@ def watch(client: Client, operation: dict[str, Any], timeout: float) -> dict[str
                 elif not options.json and (event["event"], event.get("step")) == ("log", "build"):
                     err.print(Text(f"  {event['message']}", "dim"), soft_wrap=True)
                 show(event)
+                if on_step and event["event"] == "step":
+                    on_step(event["data"])
         return dict(client.operation(operation["id"]))
     except KeyboardInterrupt:
         raise errors.watch_ended("Stopped watching", operation["id"], INTERRUPTED) from None

@@ -6,7 +6,9 @@ from collections.abc import Iterable, Mapping, Sequence
 from typing import Any
 
 from anywhere.kubernetes.objects import Raw, mappings_at, name_of, text_at
+from catalog.rules.conformance import CHECKS
 from catalog.rules.values import find, put
+from services.core.rules.edits import patched
 
 NAMESPACE = "anywhere-verify"
 DEFAULT_PACKAGES = ("anywhere/postgresql", "anywhere/valkey", "anywhere/webapp")
@@ -21,6 +23,7 @@ TITLES = {
     "restore": "Restore and probe",
     "remove": "Remove",
 }
+SUITE_TITLES = {**CHECKS, "remove": TITLES["remove"]}
 WARNING = "Warning: "  # begins the detail of a probe that has not passed, where that fails no operation
 WORDS = {"done": "passed", "failed": "FAILED", "skipped": "not checked", "needless": "not needed, it has no volumes"}
 
@@ -44,6 +47,15 @@ def values(definition: Mapping[str, Any], defaults: Mapping[str, Any], options: 
         if find(defaults, PATHS[option]) is not None:
             chosen = put(chosen, PATHS[option], value)
     return chosen
+
+
+def suite_values(
+    definition: Mapping[str, Any], defaults: Mapping[str, Any], options: Mapping[str, str], *, is_monitored: bool
+) -> dict[str, Any]:
+    """Return the values with which the suite installs its plan; metrics are on where their alert rules can be tried."""
+    has_metrics = is_monitored and find(defaults, "metrics.enabled") is not None
+    chosen = patched({"metrics": {"enabled": True}} if has_metrics else {}, definition["conformance"].get("values", {}))
+    return patched(chosen, values({}, defaults, options))
 
 
 def environment(portal: str, kubernetes: str, nodes: Iterable[Raw], options: Mapping[str, str]) -> list[str]:
@@ -86,8 +98,8 @@ def failure_lines(error: Mapping[str, Any]) -> list[str]:
 
 
 def package_report(title: str, checks: Sequence[tuple[str, str, Sequence[str]]], used: Sequence[str]) -> list[str]:
-    """Return the lines about a package, given the part, the state and the explanation of each check."""
+    """Return the lines about a package, given the title, the state and the explanation of each check."""
     lines = [title]
-    for part, state, explanation in checks:
-        lines += [f"  {TITLES[part]}: {WORDS[state]}", *(f"    {line}" for line in explanation)]
+    for check, state, explanation in checks:
+        lines += [f"  {check}: {WORDS[state]}", *(f"    {line}" for line in explanation)]
     return lines + [f"  Image: {image}" for image in used]

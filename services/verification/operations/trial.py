@@ -1,8 +1,4 @@
-"""Verifies one package after the other, so that the cluster needs room for only one.
-
-The operation only starts ordinary operations and waits without a worker. A failed check ends the checks of its package,
-whose scratch services are then removed, as they are when the operation is cancelled.
-"""
+"""The checks of one package on a cluster. A failed check ends them, and the scratch services are removed."""
 
 from __future__ import annotations
 
@@ -14,7 +10,6 @@ from functools import partial
 
 from django.utils import timezone
 
-from anywhere import __version__
 from anywhere.accounts.models import User
 from anywhere.clusters.connection import access_of
 from anywhere.clusters.models import Cluster
@@ -25,56 +20,28 @@ from anywhere.lib.errors import UserFault
 from anywhere.operations import actions as operations
 from anywhere.operations.errors import Cancelled, CheckAgain, NotCancellable, OperationFailed
 from anywhere.operations.models import ACTIVE, Operation
-from anywhere.operations.registry import handler
 from anywhere.operations.run import Run
 from catalog.models import Version
 from services.backups import actions as backups
 from services.backups import selectors as backup_selectors
 from services.backups.models import Storage, VolumeRepository
+from services.backups.rules import jobs
 from services.core.actions import service_requests
 from services.core.models import Service, ServiceState, Verdict
-from services.core.operations import children
-from services.verification import errors, rules
+from services.core.operations import children, cluster_jobs
+from services.verification import errors
 from services.verification.models import PackageVerification, VerificationOutcome
+from services.verification.rules import trials
 
-DEADLINE_SECONDS = 24 * 3600  # each child has its own, and the removal has to follow the slowest
 SEEN_WITHIN = timedelta(minutes=2)
 
 
-@handler("verify_cluster", steps=(), deadline_seconds=DEADLINE_SECONDS, verifies=True, stops_itself=True)
-def verify_cluster(run: Run) -> None:
-    """Run the checks of each package and save its result; the operation's result is the whole report."""
-    cluster = Cluster.objects.get(pk=str(run.operation.subject_id))
-    trials = [Trial(run, cluster, **one) for one in run.input["trials"]]
-    run.confirm()
-    try:
-        run.read_stop_request()
-        run.raise_if_cancelled()
-        if "environment" not in run.checkpoint:
-            about = __version__, (cluster.inventory or {}).get("version", ""), _list(run, cluster, "Node")
-            run.save_checkpoint(environment=rules.environment(*about, run.input["options"]))
-        for trial in trials:
-            trial.carry_out()
-    except Cancelled:
-        run.ignore_stops()
-        for trial in (trial for trial in trials if trial.services()):
-            trial.check("remove")
-        raise Cancelled(" ".join(_problems(trials, "remove")) or errors.REMOVED) from None
-    sections = [run.checkpoint["environment"], *(run.checkpoint[trial.name] for trial in trials)]
-    run.result = {"report": _text(sections)}
-    if problems := _problems(trials, *rules.TITLES):
-        raise errors.failed(cluster.name, problems)
-
-
-def _problems(trials: Iterable[Trial], *parts: str) -> list[str]:
-    return [f"{one.chart.package.title}: {one.notes(part)[0]}" for one in trials for part in parts if one.failed(part)]
-
-
-def _text(sections: Iterable[Iterable[str]]) -> str:
+def joined(sections: Iterable[Iterable[str]]) -> str:
+    """Return a report from the lines of its sections."""
     return "\n\n".join(map("\n".join, sections))
 
 
-def _list(run: Run, cluster: Cluster, kind: str, namespace: str | None = None) -> list[Object]:
+def listed(run: Run, cluster: Cluster, kind: str, namespace: str | None = None) -> list[Object]:
     """Return objects for the report, which is also needed when the cluster does not answer."""
     with suppress(GatewayError), run.connect(access_of(cluster)) as gateways:
         return list(gateways.kubernetes.list(kinds.collection(kind), namespace))
@@ -91,6 +58,8 @@ class Trial:
     version: str
     parts: list[str]
     registry: str  # the version of the registry that a build needs
+
+    titles = trials.TITLES
 
     @property
     def chart(self) -> Version:
@@ -131,19 +100,30 @@ class Trial:
                 self.run.skip(f"{self.name}-{part}", "an earlier check failed")
             self.check(part)
         chart = self.chart
-        checks = [(part, self._outcome(part), self.notes(part)) for part in self.parts]
-        lines = rules.package_report(f"{chart.package.reference} {chart.version}", checks, self.notes("images"))
+        checks = [
+            (self.titles[part], self.outcome(part), self.notes(part) + self.findings(part)) for part in self.parts
+        ]
+        lines = trials.package_report(f"{chart.package.reference} {chart.version}", checks, self.notes("images"))
         states = {state for _, state, _ in checks}
         partly = VerificationOutcome.PARTIAL if "skipped" in states else VerificationOutcome.PASSED
         with self.run.fenced():
             PackageVerification.objects.filter(cluster=self.cluster, version__package=chart.package).delete()
             PackageVerification.objects.create(
-                cluster=self.cluster, version=chart, report=_text([self.run.checkpoint["environment"], lines]),
+                cluster=self.cluster, version=chart, report=joined([self.run.checkpoint["environment"], lines]),
                 outcome=VerificationOutcome.FAILED if "failed" in states else partly,
             )  # fmt: skip
+            self.conclude()
             self.run.save_checkpoint(**{self.name: lines})
 
-    def _outcome(self, part: str) -> str:
+    def findings(self, part: str) -> list[str]:
+        """Return what a check has measured."""
+        return []
+
+    def conclude(self) -> None:
+        """Save what else follows from the checks, in the transaction of their result."""
+
+    def outcome(self, part: str) -> str:
+        """Return how a check has ended, as a key of `trials.WORDS`."""
         if part in ("backup", "restore") and self.notes("stateless"):
             return "needless"
         return "skipped" if self.state(part) == "done" and self.notes(part) else self.state(part)
@@ -154,20 +134,24 @@ class Trial:
         if self.state(part) in ("done", "skipped", "failed"):
             return
         self.run.raise_if_cancelled()
+        with suppress(OperationFailed), self.run.step(step):
+            try:
+                unchecked = self.perform(part, step)
+            except (OperationFailed, UserFault) as error:
+                failure = children.as_failure(error)
+                self.run.save_checkpoint(**{step: trials.failure_lines(failure.as_error())})
+                raise failure from None
+            if unchecked:
+                self.run.save_checkpoint(**{step: [unchecked]})
+                self.run.detail(step, f"{trials.WARNING}It was not checked. {unchecked}")
+
+    def perform(self, part: str, step: str) -> str:
+        """Make a check; return why it could not be made, or ""."""
         methods = {
             "registry": self._registry, "app": self._install, "install": self._install, "backup": self._backup,
             "restore": self._restore, "remove": self._remove,
         }  # fmt: skip
-        with suppress(OperationFailed), self.run.step(step):
-            try:
-                unchecked = methods[part](step)
-            except (OperationFailed, UserFault) as error:
-                failure = children.as_failure(error)
-                self.run.save_checkpoint(**{step: rules.failure_lines(failure.as_error())})
-                raise failure from None
-            if unchecked:
-                self.run.save_checkpoint(**{step: [unchecked]})
-                self.run.detail(step, f"{rules.WARNING}It was not checked. {unchecked}")
+        return methods[part](step)
 
     def _delegate(self, step: str, request: Callable[[], Operation], kind: str, name: str) -> Operation:
         child = children.delegate(self.run, step, request, kind=kind, subject_name=name)
@@ -179,10 +163,10 @@ class Trial:
             return service_requests.request_install(
                 self.cluster.organization, self.user, cluster=self.cluster, version=chart, name=name,
                 namespace=self.run.input["namespace"],
-                values=rules.values(chart.definition, chart.values, self.run.input["options"]),
+                values=trials.values(chart.definition, chart.values, self.run.input["options"]),
             )[1]  # fmt: skip
 
-        return rules.why_not_probed(self._delegate(step, request, "install", name).steps)
+        return trials.why_not_probed(self._delegate(step, request, "install", name).steps)
 
     def _registry(self, step: str) -> str:
         return self._install_as(step, f"{self.name}-images", Version.objects.get(pk=self.registry))
@@ -217,32 +201,51 @@ class Trial:
         if not children.find(self.run, subject_name=self.name, kind="back_up"):
             self.run.detail(step, "nothing to restore")
             return errors.NO_BACKUP if self.notes("backup") else ""
-        source, name = self._source(), f"{self.name}-copy"
-        request = partial(
-            backups.request_restore, source, self.user, name=name, namespace=source.namespace, cluster=self.cluster,
-            at=None,
-        )  # fmt: skip
-        return rules.why_not_probed(self._delegate(step, request, "install", name).steps)
+        return trials.why_not_probed(self.restore_copy(step, self._source()).steps)
+
+    def restore_copy(self, step: str, source: Service) -> Operation:
+        """Return the install of a second service from the newest backup, once it has succeeded."""
+        name = f"{self.name}-copy"
+
+        def request() -> Operation:
+            install = backups.request_restore(
+                source, self.user, name=name, namespace=source.namespace, cluster=self.cluster, at=None
+            )
+            return self.unscheduled(install)
+
+        return self._delegate(step, request, "install", name)
+
+    def unscheduled(self, install: Operation) -> Operation:
+        """Keep a new scratch service from taking a backup of its own accord, and return its install."""
+        service = Service.objects.get(pk=str(install.subject_id))
+        if not backup_selectors.declared_archive(service.version):  # an archive is backed up only while it is on
+            backups.set_schedule(service, self.user, enabled=False)
+        return install
 
     def _remove(self, step: str) -> str:
         if f"{self.name}-images" not in self.run.checkpoint:
-            pods = _list(self.run, self.cluster, "Pod", self.run.input["namespace"])
-            self.run.save_checkpoint(**{f"{self.name}-images": rules.images(pods, self.name)})
+            pods = listed(self.run, self.cluster, "Pod", self.run.input["namespace"])
+            self.run.save_checkpoint(**{f"{self.name}-images": trials.images(pods, self.name)})
         left = []
         for service in self.services():
             try:
-                self._uninstall(step, service)
+                self.uninstall(step, service)
             except (OperationFailed, UserFault) as error:
                 left.append(f"{service.name} is left in {service.namespace}: {error.title}. {error.detail}")
         if left:
             raise errors.not_removed(left)
         return ""
 
-    def _uninstall(self, step: str, service: Service) -> None:
-        for backup in Operation.objects.filter(subject_type="backups", subject_id=service.pk, state__in=ACTIVE):
+    def uninstall(self, step: str, service: Service) -> None:
+        """Remove a scratch service with its data."""
+        others = Operation.objects.filter(subject_type__in=("backups", "access"), subject_id=service.pk)
+        for other in others.filter(state__in=ACTIVE):
             with suppress(NotCancellable):  # it has ended just now
-                operations.cancel(backup)
+                operations.cancel(other)
         if service.state == ServiceState.PRESENT:
+            with suppress(GatewayError), self.run.connect(access_of(self.cluster)) as gateways:
+                for repository in service.backup_repositories.all():  # the pods of a cancelled backup hold its volumes
+                    cluster_jobs.delete(gateways.kubernetes, service.namespace, f"{jobs.LABEL}={repository.pk}")
             # In nobody's name, so that it also happens when the requester has lost their role.
             options = {"delete_data": True, "skip_backup": True}
             request = partial(service_requests.request_uninstall, service, None, confirm=service.name, **options)

@@ -1,0 +1,116 @@
+"""Each bundled engine passes the conformance suite, and packages that are broken on purpose fail it.
+
+With SAVE_RESULT=1, the result of an engine is written into its chart, as the catalogue shows it. SHORT=1 saves some
+minutes: without monitoring and an earlier version, the alert and the upgrade are not checked.
+"""
+
+from __future__ import annotations
+
+import base64
+import json
+import os
+import shutil
+import subprocess
+from pathlib import Path
+
+import pytest
+import yaml
+
+from anywhere.launcher.paths import ROOT
+from catalog.charts import bundled
+from services.verification import errors
+from services.verification.rules.trials import NAMESPACE
+from tests.cluster.path import tally
+from tests.cluster.path.conftest import publish
+from tests.cluster.path.test_backups import store
+from tests.cluster.path.told import install_monitoring
+from tests.support.power import turn
+
+__all__ = ["store"]
+pytestmark = [pytest.mark.cluster, pytest.mark.slow, pytest.mark.timeout(1500)]
+CHARTS = ROOT / "helm-charts"
+ENGINES = [one.name for one in bundled.folders(CHARTS) if "\nconformance:" in (one / "package.yaml").read_text()]
+IS_SHORT = bool(os.environ.get("SHORT"))
+ALWAYS_CHECKED = ("install", "backup", "restore", "pod", "all", "node", *([] if IS_SHORT else ["alert"]))
+
+
+@pytest.fixture(scope="module", autouse=True)
+def _scratch_namespace(kubectl):
+    kubectl("delete", "namespace", NAMESPACE, "--ignore-not-found")
+    yield
+    kubectl("delete", "namespace", NAMESPACE, "--wait=false", "--ignore-not-found", check=False)
+
+
+@pytest.fixture(scope="module")
+def monitoring(aw, api, kubectl):
+    if IS_SHORT:
+        yield
+        return
+    install_monitoring(api)
+    yield
+    kubectl("delete", "namespace", "monitoring", "--wait=false", check=False)
+
+
+@pytest.fixture
+def power(kubectl):
+    """Return the command for --node-command. A test that is interrupted leaves no node off."""
+    yield f"{os.environ['ANYWHERE_CLUSTER_TOOL']} node"
+    for node in kubectl("get", "nodes", "-o", "jsonpath={.items[*].metadata.name}").split():
+        turn("node", "on", node)
+
+
+def run_suite(aw, kubectl, package, *options):
+    """Return the operation and its checks by name, once nothing of it is left."""
+    ended = aw.json(
+        "clusters", "verify", "real", "--conformance", "--package", package, *options, code=None, seconds=1400
+    )
+    assert ended.get("result"), ended
+    print(ended["result"]["report"])
+    print(*(f"{step['started_at']} {step['title']}" for step in ended["steps"]), sep="\n")
+    aw.wait_for(lambda: not kubectl("-n", NAMESPACE, "get", "pods,pvc,jobs,secrets", "-o", "name"), 90, "removal")
+    return ended, {check["name"]: check for check in ended["result"]["conformance"][0]["checks"]}
+
+
+def publish_previous(api, engine: str, folder: Path) -> bool:
+    """Publish the chart as it was before its version was last raised; return whether there was such a time."""
+
+    def git(*arguments: str) -> bytes:
+        return subprocess.run(["git", *arguments], cwd=ROOT, capture_output=True, check=True).stdout
+
+    file = f"helm-charts/{engine}/Chart.yaml"
+    now = yaml.safe_load((ROOT / file).read_text())["version"]
+    for commit in ["HEAD", *(f"{one}^" for one in git("log", "--format=%H", "--", file).decode().split())]:
+        if git("ls-tree", commit, file) and yaml.safe_load(git("show", f"{commit}:{file}"))["version"] != now:
+            subprocess.run(["tar", "-xC", folder], input=git("archive", commit, "helm-charts"), check=True)
+            body = {"archive": base64.b64encode(bundled.pack_folder(folder / "helm-charts" / engine)).decode()}
+            ended = api.ended(api.call("POST", "providers/anywhere/versions/", body)["id"], 120)
+            assert ended["state"] == "succeeded", ended["error"]
+            return True
+    return False
+
+
+@pytest.mark.parametrize("engine", ENGINES)
+def test_a_bundled_engine_passes(aw, api, kubectl, monitoring, store, power, tmp_path, engine):
+    has_previous = not IS_SHORT and publish_previous(api, engine, tmp_path)
+    shutil.copy(CHARTS / engine / "Chart.yaml", tmp_path)
+    folder = CHARTS / engine if os.environ.get("SAVE_RESULT") else tmp_path
+    ended, checks = run_suite(aw, kubectl, engine, "--node-command", power, "--publish", "--save", str(folder))
+    assert ended["state"] == "succeeded", ended["error"]
+    assert [checks[name]["outcome"] for name in ALWAYS_CHECKED] == ["passed"] * len(ALWAYS_CHECKED)
+    assert (checks["upgrade"]["detail"] != errors.NO_PREVIOUS) == has_previous
+    shown = aw.json("catalog", "show", engine)["conformance"]
+    assert {"Survives a node", "Restores"} <= set(shown["promises"])
+    assert json.loads((folder / "conformance.json").read_text())["checks"] == list(checks.values())
+
+
+@pytest.mark.parametrize(
+    ("name", "flaw", "failing"),
+    [("unreplicated", {"replicas": 3}, "install"), ("forgetful", {"export": "echo"}, "restore")],
+)
+def test_a_broken_package_fails(aw, api, kubectl, store, tmp_path, name, flaw, failing):
+    publish(api, tally.archive(tmp_path, name, **flaw))
+    ended, checks = run_suite(aw, kubectl, name, "--publish")
+    assert ended["state"] == "failed"
+    assert [check["name"] for check in checks.values() if check["outcome"] == "failed"] == [failing]
+    assert checks[failing]["lost"] > 0
+    assert aw.json("catalog", "show", name)["conformance"]["promises"] == []

@@ -1,0 +1,47 @@
+"""ledger.sh with real shells and writers that end, fail, hang and print other things."""
+
+from __future__ import annotations
+
+import os
+import shutil
+import subprocess
+
+import pytest
+
+from services.verification.rules import ledger
+from tests.support.waiting import PATIENCE, wait_for
+
+pytestmark = pytest.mark.skipif(not shutil.which("setsid"), reason="It needs Linux.")
+
+
+@pytest.mark.parametrize(
+    ("write", "first"),
+    [
+        ('echo "$FIRST"', [1000, 1100, 1200]),
+        ('echo connected; echo 7; echo "$FIRST"; echo $((FIRST + 1)); printf 99999; exit 1', [1000, 1001, 1101]),
+        ('[ "$FIRST" -gt 1000 ] || exit 1; echo "$FIRST"', [1100, 1200, 1300]),
+        ('echo "$FIRST"; sleep 600 | cat', [1000, 1100, 1200]),
+    ],
+)
+def test_only_acknowledged_numbers_are_recorded_and_a_writer_restarts_with_an_unused_one(tmp_path, write, first):
+    env = {"PATH": os.environ["PATH"], "HOME": str(tmp_path), "WRITE": write, "FIRST": "1000", "SILENCE": "2"}
+
+    def ask(verb):
+        return subprocess.run(
+            ledger.command(verb), env=env, capture_output=True, text=True, check=True, timeout=PATIENCE
+        ).stdout
+
+    with subprocess.Popen(ledger.command("write"), env=env) as pod:
+        try:
+            wait_for(lambda: int(ask("count")) >= 3, "three writes", 60)
+        finally:
+            record = ledger.record_of(ask("stop"))
+            pod.kill()
+    assert [number for _, number in record][:3] == first
+
+
+def test_the_figures_count_what_this_and_earlier_checks_have_lost():
+    record = ledger.record_of("1.00 10\n1.50 11\n8.75 111\n")
+    earlier = ledger.of_ranges(ledger.as_ranges([1, 2, 3, 5]))
+    stored = ledger.numbers_of("number\n 1\n3\r\n5\n10\n12\n111\n(2 rows)\n")
+    assert ledger.figures(record, earlier, stored) == {"acknowledged": 3, "lost": 2, "pause_seconds": 7.2}
