@@ -3,7 +3,8 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
+from dataclasses import replace
 from typing import Any
 
 from anywhere.accounts import access
@@ -45,7 +46,7 @@ def read(service: Service, user: User, name: str) -> dict[str, Any]:
     kinds = [column["kind"] for column in report["columns"]]
     may_see = access.may(user, service.organization, "reveal") and credentials.is_allowed(service, user)
     rows, secrets = [], service.secret_texts
-    for line in filter(None, _ask(service, report["command"]).split("\n")):
+    for line in filter(None, _ask(service, report, report["command"]).split("\n")):
         cells = line.split("\t")
         if report["can_cancel"] and not ROW_ID.fullmatch(cells[0]):
             continue
@@ -63,7 +64,7 @@ def cancel(service: Service, user: User, name: str, row: str) -> None:
     report = _report(service, name)
     if not report["can_cancel"]:
         raise errors.NoReport(errors.NO_CANCEL)
-    _ask(service, report["cancel"], row)
+    _ask(service, report, report["cancel"], row)
     write_audit(service.organization, user, "service.cancel_statement", service, {"report": name, "row": row})
 
 
@@ -75,7 +76,7 @@ def _report(service: Service, name: str) -> dict[str, Any]:
     return known[name]
 
 
-def _ask(service: Service, command: Sequence[str], *arguments: str) -> str:
+def _ask(service: Service, report: Mapping[str, Any], command: Sequence[str], *arguments: str) -> str:
     if service.cluster.is_practice:
         raise errors.NoReport(errors.PRACTICE)
     if service.state != ServiceState.PRESENT or service.suspension:
@@ -83,4 +84,5 @@ def _ask(service: Service, command: Sequence[str], *arguments: str) -> str:
     words = command_of({"command": command}, service.name, service.namespace, merged_values(service))
     with open_cluster(access_of(service.cluster)) as gateways:
         ownership.check_owner(gateways.helm, service)
-        return CommandTarget.of(gateways.kubernetes, service, "").ask([*words, *arguments], SECONDS)
+        target = CommandTarget.of(gateways.kubernetes, service, "")
+        return replace(target, container=report.get("container", target.container)).ask([*words, *arguments], SECONDS)

@@ -36,6 +36,36 @@ cassandra:
       kubelet_volume_stats_available_bytes{persistentvolumeclaim="data-$release-1", node="node2"}: 190
       kubelet_volume_stats_capacity_bytes{persistentvolumeclaim="data-$release-1", node="node2"}: 200
 
+rabbitmq:
+  RabbitMQDown:
+    after: 2
+    series:
+      up{pod="$release-0"}: 1
+      up{pod="$release-1"}: [1, 0]
+  RabbitMQDiskFull:
+    after: 10
+    series:
+      kubelet_volume_stats_available_bytes{persistentvolumeclaim="data-$release-0"}: [16, 14]
+      kubelet_volume_stats_capacity_bytes{persistentvolumeclaim="data-$release-0"}: 100
+  RabbitMQServerMissing:
+    after: 5
+    series:
+      rabbitmq_unreachable_cluster_peers_count{pod="$release-0"}: [0, 1]
+  RabbitMQMemoryAlarm:
+    after: 1
+    series:
+      rabbitmq_alarms_memory_used_watermark{pod="$release-0"}: 0
+      rabbitmq_alarms_memory_used_watermark{pod="$release-1"}: [0, 1]
+  RabbitMQDiskAlarm:
+    after: 1
+    series:
+      rabbitmq_alarms_free_disk_space_watermark{pod="$release-0"}: 0
+      rabbitmq_alarms_free_disk_space_watermark{pod="$release-1"}: [0, 1]
+  RabbitMQMessagesDropped:
+    after: 11
+    series:
+      rabbitmq_global_messages_unroutable_dropped_total{pod="$release-0", protocol="amqp091"}: [7, 7+1]
+
 jupyter:
   JupyterDown:
     after: 5
@@ -84,6 +114,27 @@ kafka:
       kubelet_volume_stats_capacity_bytes{persistentvolumeclaim="data-$release-0"}: 100
       kubelet_volume_stats_available_bytes{persistentvolumeclaim="data-$release-controller-0"}: [32, [32, 28]]
       kubelet_volume_stats_capacity_bytes{persistentvolumeclaim="data-$release-controller-0"}: 200
+
+mariadb:
+  MariaDBDown:
+    after: 2
+    series:
+      mysql_up{pod="$release-0"}: 1
+      mysql_up{pod="$release-1"}: [1, 0]
+  MariaDBConnectionsNearLimit:
+    after: 5
+    series:
+      mysql_global_status_threads_connected{pod="$release-0"}: [119, 121]
+      mysql_global_variables_max_connections{pod="$release-0"}: 150
+  MariaDBDiskFull:
+    after: 10
+    series:
+      kubelet_volume_stats_available_bytes{persistentvolumeclaim="data-$release-0"}: [16, 14]
+      kubelet_volume_stats_capacity_bytes{persistentvolumeclaim="data-$release-0"}: 100
+  MariaDBWritesHeldBack:
+    after: 12
+    series:
+      mysql_global_status_wsrep_flow_control_paused_ns{pod="$release-0"}: [0+14000000000, 0+50000000000]
 
 mlflow:
   MlflowDown:
@@ -160,6 +211,28 @@ model-server:
     series:
       model_drift_windows{pod="$release-version-1-6d4cf56db6-x7k2p", version="1", kind="prediction", feature="age"}: [[1, 2], 2]
       model_rows_total{pod="$release-version-1-6d4cf56db6-x7k2p", version="1"}: [[0+500, 1000], 0+500]
+
+nats:
+  NatsDown:
+    after: 2
+    series:
+      gnatsd_healthz_status_value{pod="$release-0", value="ok"}: 1
+      gnatsd_healthz_status_value{pod="$release-1", value="ok"}: [1, _]
+      gnatsd_healthz_status_value{pod="$release-1", value="unreachable"}: [_, 0]
+  NatsConnectionsNearLimit:
+    after: 5
+    series:
+      gnatsd_varz_connections{pod="$release-0"}: [79, 81]
+      gnatsd_varz_max_connections{pod="$release-0"}: 100
+  NatsDiskFull:
+    after: 10
+    series:
+      kubelet_volume_stats_available_bytes{persistentvolumeclaim="data-$release-0", node="node1"}: [16, 14]
+      kubelet_volume_stats_capacity_bytes{persistentvolumeclaim="data-$release-0", node="node1"}: 100
+  NatsSlowConsumers:
+    after: 2
+    series:
+      gnatsd_varz_slow_consumers{pod="$release-0"}: [7, 7+1]
 
 object-store:
   ObjectStoreServerDown:

@@ -17,6 +17,7 @@ LESS: dict[str, dict] = {
         "persistence": DISK,
         "controller": {"resources": {"cpu": "50m", "memory": "512Mi"}, "persistence": DISK},
     },
+    "mariadb": {"resources": {"cpu": "100m", "memory": "512Mi"}, "persistence": DISK},
     "model-server": {
         "modelName": model_client.MODEL,
         "models": [{"version": "2", "weight": 100, "claim": "trained", "path": "2/model.joblib"}],
@@ -25,6 +26,7 @@ LESS: dict[str, dict] = {
         "router": {"resources": TINY},
         "autoscaling": {"maximum": 2},
     },
+    "nats": {"resources": {"cpu": "20m", "memory": "128Mi"}, "persistence": DISK},
     "object-store": {
         "resources": {"cpu": "50m", "memory": "256Mi"},
         "persistence": DISK,

@@ -178,6 +178,19 @@ def test_statements_are_shown_only_to_those_who_may_reveal_credentials(team):
     assert factories.client(operator).post(f"{path}cancel/", {"id": "7-1"}).json()["detail"] == "It has ended."
 
 
+def test_a_report_runs_in_the_container_that_it_names(team):
+    db = team.world.installed("db")
+    with_pod(team)
+    pod = fakes.FakeKubernetes(team.world.cell).get(Ref.named("Pod", "db-0", db.namespace))
+    team.world.cell.put({**pod, "spec": {"containers": [{"name": "tools"}]}})
+    team.world.cell.commands = lambda namespace, pod, words: SimulatedResult(0, 0, [])
+    for container, works in (("tools", True), ("absent", False)):
+        for report in db.version.definition["reports"]:
+            report["container"] = container
+        db.version.save()
+        assert (team.client.get(f"/api/v1/services/{db.pk}/reports/sessions/").status_code == 200) is works
+
+
 def test_a_public_service_in_clear_text_is_named_and_a_missing_load_balancer_too(team):
     db = team.world.installed("db", values={"service": {"type": "NodePort"}})
     path = f"/api/v1/services/{db.pk}/public/"

@@ -1,0 +1,3 @@
+replicas: 3
+networkPolicy: {enabled: false}
+fullnameOverride: events

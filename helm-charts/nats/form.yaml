@@ -1,0 +1,23 @@
+title: NATS
+properties:
+  serverVersion:
+    pattern: ^2\.(1[5-9]|[2-9][0-9])\.[0-9]+$
+    words: a version that this chart supports, such as 2.15.1
+    examples: [2.15.1]
+  replicas:
+    description: 1 for development, 3 to survive the loss of one.
+    enum: [1, 3]
+    form: {immutable: true}
+  settings:
+    type: object
+    title: Settings
+    properties:
+      sync:
+        type: string
+        title: Sync to disk
+        description: "always: before a message is acknowledged. An interval is faster, but a power failure can lose what was acknowledged in it."
+        enum: [always, 1s, 10s, 2m]
+        form: {group: Storage}
+      maxPayloadKiB: {type: integer, title: Largest message, description: A larger one is refused., minimum: 1, maximum: 8192, form: {group: Advanced, unit: KiB}}
+      maxConnections: {type: integer, title: Connections, description: The most that each server accepts., minimum: 10, maximum: 1000000, form: {group: Advanced}}
+  metrics: {use: exporterMetrics}
