@@ -5,6 +5,9 @@
 database:
   type: postgresql
   variables: {DATABASE_URL: uri, PGHOST: host, PGPORT: port, PGUSER: username, PGPASSWORD: password, PGDATABASE: database}
+mysql:
+  type: mysql
+  variables: {DATABASE_URL: uri, MYSQL_URL: uri, MYSQL_HOST: host, MYSQL_PORT: port, MYSQL_USER: username, MYSQL_PASSWORD: password, MYSQL_DATABASE: database}
 cache:
   type: redis
   variables: {REDIS_URL: uri}
@@ -14,6 +17,9 @@ objectStore:
 kafka:
   type: kafka
   variables: {KAFKA_BOOTSTRAP_SERVERS: bootstrap-servers, KAFKA_USERNAME: username, KAFKA_PASSWORD: password, KAFKA_SECURITY_PROTOCOL: security-protocol, KAFKA_SASL_MECHANISM: sasl-mechanism}
+rabbitmq:
+  type: rabbitmq
+  variables: {AMQP_URL: uri, RABBITMQ_URL: uri}
 cassandra:
   type: cassandra
   variables: {CASSANDRA_URL: uri, CASSANDRA_HOST: host, CASSANDRA_USERNAME: username, CASSANDRA_PASSWORD: password, CASSANDRA_KEYSPACE: keyspace-name}

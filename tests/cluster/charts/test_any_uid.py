@@ -27,6 +27,7 @@ VALUES = {
     "cassandra": CHEAP,
     "jupyter": {"resources": {"cpu": "50m", "memory": "512Mi"}, **NUMBERS},
     "kafka": {"persistence": {"size": "1Gi"}},
+    "mariadb": {"replicas": 2, **NUMBERS},
     "model-server": {
         "modelName": model_client.MODEL,
         "models": [MODEL],

@@ -1,0 +1,1 @@
+tls: {enabled: true, required: true, hosts: [db.example.com]}
