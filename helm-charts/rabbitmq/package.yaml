@@ -19,7 +19,7 @@ server:
   note: Messages are not backed up. A backup has the definitions of queues, exchanges, bindings, policies and users.
 conformance:
   backedUp: false
-  values: {resources: {cpu: 300m, memory: 512Mi}, persistence: {size: 1Gi}}
+  values: {resources: {cpu: 500m, memory: 512Mi}, persistence: {size: 1Gi}}
 carry:
   losses:
     - {name: messages, lostBy: [restore], text: "Messages are not backed up, so the queues are empty afterwards."}
@@ -56,6 +56,7 @@ procedures:
 role:
   - component: server
     needs: majority
+    pauseSeconds: 10
     remedy: Bring the lost servers back. A message is confirmed once most of its queue's servers have it.
 failover:
   - {when: {path: replicas, above: 2}, mode: automatic, summary: Quorum queues elect another leader. Clients of the lost server have to reconnect.}
