@@ -3210,7 +3210,8 @@ paths:
       description: |-
         Return the operation that installs, probes, backs up, restores and removes each package.
 
-        Its result has the `report`, also when it has failed.
+        Its result has the `report`, also when it has failed. That of the suite also has `conformance`, with the
+        checks of each package.
       parameters:
       - in: header
         name: Idempotency-Key
@@ -19612,6 +19613,83 @@ components:
       - name
       - reachable
       - state
+    Conformance:
+      type: object
+      description: The run of the conformance suite that the provider has published
+        with a version.
+      properties:
+        plan:
+          type: string
+        plan_title:
+          type: string
+        promises:
+          type: array
+          items:
+            type: string
+          readOnly: true
+        caveats:
+          type: array
+          items:
+            type: string
+          readOnly: true
+        tested_at:
+          type: string
+          format: date-time
+        kubernetes:
+          type: string
+        checks:
+          type: array
+          items:
+            $ref: '#/components/schemas/ConformanceCheck'
+      required:
+      - caveats
+      - checks
+      - kubernetes
+      - plan
+      - plan_title
+      - promises
+      - tested_at
+    ConformanceCheck:
+      type: object
+      description: One check. The figures are null if it did not get as far as reading
+        the ledger.
+      properties:
+        name:
+          type: string
+        title:
+          type: string
+          description: Return what the check does.
+          readOnly: true
+        outcome:
+          $ref: '#/components/schemas/ConformanceOutcomeEnum'
+        detail:
+          type: string
+          description: Why it failed or was not made.
+        acknowledged:
+          type: integer
+          nullable: true
+        lost:
+          type: integer
+          nullable: true
+        pause_seconds:
+          type: number
+          format: double
+          nullable: true
+          description: The longest time between two writes.
+      required:
+      - acknowledged
+      - detail
+      - lost
+      - name
+      - outcome
+      - pause_seconds
+      - title
+    ConformanceOutcomeEnum:
+      enum:
+      - passed
+      - failed
+      - not_checked
+      type: string
     Connect:
       type: object
       description: How to connect; `credentials` is null until revealed, and `public`
@@ -25274,6 +25352,11 @@ components:
           description: Return the type of the binding that its services publish, or
             "" if they publish none.
           readOnly: true
+        conformance:
+          allOf:
+          - $ref: '#/components/schemas/Conformance'
+          nullable: true
+          readOnly: true
         state:
           allOf:
           - $ref: '#/components/schemas/VersionStateEnum'
@@ -25336,6 +25419,7 @@ components:
       - badges
       - binding_type
       - category
+      - conformance
       - creates
       - endpoints
       - icon_url
@@ -25425,11 +25509,17 @@ components:
           description: Return the type of the binding that its services publish, or
             "" if they publish none.
           readOnly: true
+        conformance:
+          allOf:
+          - $ref: '#/components/schemas/Promises'
+          nullable: true
+          readOnly: true
       required:
       - app_version
       - badges
       - binding_type
       - category
+      - conformance
       - icon_url
       - installs
       - kind
@@ -27088,6 +27178,29 @@ components:
       - port
       - service
       additionalProperties: false
+    Promises:
+      type: object
+      description: What a version was tested to do on one of its plans.
+      properties:
+        plan:
+          type: string
+        plan_title:
+          type: string
+        promises:
+          type: array
+          items:
+            type: string
+          readOnly: true
+        caveats:
+          type: array
+          items:
+            type: string
+          readOnly: true
+      required:
+      - caveats
+      - plan
+      - plan_title
+      - promises
     PromoteEnvironmentRequest:
       type: object
       description: The environment that gets the images.
@@ -32669,6 +32782,23 @@ components:
           description: A mirror from which all images are pulled.
           maxLength: 253
           pattern: ^[\w.:/-]+$
+        version:
+          type: string
+          minLength: 1
+          description: Of one package; by default the newest.
+          maxLength: 60
+        conformance:
+          type: boolean
+          description: Run the conformance suite on the replicated plan of each of
+            `packages`.
+        lose_node:
+          type: boolean
+          description: In the suite, a step names a node to turn off and later on
+            again, and waits for that.
+        publish:
+          type: boolean
+          description: Publish the suite's result with the version; for an owner of
+            its provider.
       additionalProperties: false
     Version:
       type: object

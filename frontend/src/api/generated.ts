@@ -1118,7 +1118,8 @@ export interface paths {
         /**
          * @description Return the operation that installs, probes, backs up, restores and removes each package.
          *
-         *     Its result has the `report`, also when it has failed.
+         *     Its result has the `report`, also when it has failed. That of the suite also has `conformance`, with the
+         *     checks of each package.
          */
         post: operations["clusters_verify"];
         delete?: never;
@@ -6354,6 +6355,35 @@ export interface components {
             reachable: boolean | null;
             counts: components["schemas"]["VerdictCounts"];
         };
+        /** @description The run of the conformance suite that the provider has published with a version. */
+        Conformance: {
+            plan: string;
+            plan_title: string;
+            readonly promises: string[];
+            readonly caveats: string[];
+            /** Format: date-time */
+            tested_at: string;
+            kubernetes: string;
+            checks: components["schemas"]["ConformanceCheck"][];
+        };
+        /** @description One check. The figures are null if it did not get as far as reading the ledger. */
+        ConformanceCheck: {
+            name: string;
+            /** @description Return what the check does. */
+            readonly title: string;
+            outcome: components["schemas"]["ConformanceOutcomeEnum"];
+            /** @description Why it failed or was not made. */
+            detail: string;
+            acknowledged: number | null;
+            lost: number | null;
+            /**
+             * Format: double
+             * @description The longest time between two writes.
+             */
+            pause_seconds: number | null;
+        };
+        /** @enum {string} */
+        ConformanceOutcomeEnum: "passed" | "failed" | "not_checked";
         /** @description How to connect; `credentials` is null until revealed, and `public` has the entries that are not secret. */
         Connect: {
             endpoints: components["schemas"]["Endpoint"][];
@@ -8594,6 +8624,7 @@ export interface components {
             readonly publishers: number | null;
             /** @description Return the type of the binding that its services publish, or "" if they publish none. */
             readonly binding_type: string;
+            readonly conformance: components["schemas"]["Conformance"] | null;
             readonly state: components["schemas"]["VersionStateEnum"];
             /** @description Return why the version was deprecated or withdrawn. */
             readonly reason: string;
@@ -8638,6 +8669,7 @@ export interface components {
             readonly publishers: number | null;
             /** @description Return the type of the binding that its services publish, or "" if they publish none. */
             readonly binding_type: string;
+            readonly conformance: components["schemas"]["Promises"] | null;
         };
         /** @description A page of PackageCardOut. */
         PackageCardPage: {
@@ -9329,6 +9361,13 @@ export interface components {
             namespace: string;
             service: string;
             port: number;
+        };
+        /** @description What a version was tested to do on one of its plans. */
+        Promises: {
+            plan: string;
+            plan_title: string;
+            readonly promises: string[];
+            readonly caveats: string[];
         };
         /** @description The environment that gets the images. */
         PromoteEnvironmentRequest: {
@@ -11614,6 +11653,14 @@ export interface components {
             storage_class?: string;
             /** @description A mirror from which all images are pulled. */
             image_registry?: string;
+            /** @description Of one package; by default the newest. */
+            version?: string;
+            /** @description Run the conformance suite on the replicated plan of each of `packages`. */
+            conformance?: boolean;
+            /** @description In the suite, a step names a node to turn off and later on again, and waits for that. */
+            lose_node?: boolean;
+            /** @description Publish the suite's result with the version; for an owner of its provider. */
+            publish?: boolean;
         };
         /** @description One published version. */
         Version: {

@@ -4,12 +4,13 @@ from __future__ import annotations
 
 from collections import defaultdict
 from dataclasses import dataclass, field
+from itertools import cycle
 
 import pytest
 import yaml
 from django.utils import timezone
 
-from anywhere.accounts.models import Membership
+from anywhere.accounts.models import Membership, Role
 from anywhere.clusters.models import Cluster
 from anywhere.kubernetes.objects import name_of
 from anywhere.lib import node_requests
@@ -318,29 +319,34 @@ def test_a_cancelled_suite_leaves_and_publishes_nothing(world, storage, check):
 
 
 def test_a_suite_whose_workers_are_killed_goes_on_and_kills_no_pod_twice(world):
+    calls, deaths = cycle([3, 6, 9, 12, 15, 20]), []
+
     def die():
+        if Operation.objects.filter(parent__isnull=False, state__in=ACTIVE).exists():  # only the suite's own worker
+            return world.cell.plan(2, die)
+        deaths.append(True)
         raise Killed
 
     def kill(world, parent):
         follow_requests(world, parent)
-        world.cell.plan(13, die)
+        world.cell.plan(next(calls), die)
 
     publish(world, role=EVERYTHING["role"], scaling=[])
     parent, checks = run_suite(world, kill, lose_node=True)
     assert (parent.state, having(checks, "passed")) == ("succeeded", ["install", "pod", "all", "node"])
-    assert sorted(world.cell.killed) == ["0", "1", "1", "2"]
+    assert sorted(world.cell.killed) == ["0", "1", "1", "2"] and len(deaths) > 5
 
 
 def test_only_an_owner_of_the_provider_publishes(world):
     publish(world)
-    Membership.objects.filter(user=world.owner).update(role="member")
+    Membership.objects.filter(user=world.owner).update(role=Role.MEMBER)
     assert (
         request(world, publish=True).json()["detail"]
         == errors.not_the_provider(Package.objects.get(name="ring").reference).detail
     )
-    Membership.objects.filter(user=world.owner).update(role="viewer")
+    Membership.objects.filter(user=world.owner).update(role=Role.VIEWER)
     assert request(world).status_code == 403
-    Membership.objects.filter(user=world.owner).update(role="owner")
+    Membership.objects.filter(user=world.owner).update(role=Role.OWNER)
     Package.objects.update(listing="public")
     for owner in (world.owner, factories.user()):  # their other organization, and a stranger's
         Provider.objects.update(organization=factories.organization(owner=owner))

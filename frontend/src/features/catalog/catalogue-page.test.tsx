@@ -50,6 +50,16 @@ test('the search runs while typing and is kept in the URL', async () => {
   expect(calls.at(-1)?.url.searchParams.get('q')).toBe('kafka')
 })
 
+test('a card shows the promises that were tested with their caveats, and an untested one shows none', async () => {
+  const caveats = ['Messages are not backed up.']
+  const conformance = { plan: 'standard', plan_title: 'Standard', promises: ['Restores'], caveats }
+  answer('get', 'catalog/packages/', { ...listOf([{ ...cards[0], conformance }, cards[1]]), facets })
+  renderAt('/o/tern/catalogue')
+  const tested = await screen.findByRole('link', { name: /PostgreSQL/ })
+  for (const text of ['Restores', 'Standard', ...caveats]) expect(tested).toHaveTextContent(text)
+  expect(screen.getByRole('link', { name: /Kafka/ })).not.toHaveTextContent('Restores')
+})
+
 test('the cluster in the URL is carried over to the install link', async () => {
   const calls = portal()
   answer('get', 'catalog/packages/kafka/', {

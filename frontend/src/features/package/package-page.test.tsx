@@ -4,7 +4,7 @@ import { sharedTexts } from '../../lib/texts'
 import { violations } from '../../test/axe'
 import { renderAt } from '../../test/render'
 import { answer, problem } from '../../test/server'
-import { managementTexts, packageTexts } from './rules/texts'
+import { conformanceTexts, managementTexts, packageTexts } from './rules/texts'
 
 const item = {
   kind: 'package',
@@ -129,6 +129,25 @@ test('a package that needs a value names it instead of reporting an unfit cluste
   const reason = await screen.findByText(`${packageTexts.notChecked} models is empty. Name at least one version.`)
   expect(reason.parentElement?.querySelector('.v-unknown')).toHaveTextContent('prod-eu')
   expect(screen.queryByText(/cannot be rendered/)).not.toBeInTheDocument()
+})
+
+test('the checks of the conformance suite are listed with their figures, or with why they were not made', async () => {
+  const none = { acknowledged: null, lost: null, pause_seconds: null }
+  const checks = [
+    { name: 'pod', title: 'Kill a pod', outcome: 'passed', detail: '', acknowledged: 212, lost: 0, pause_seconds: 7.5 },
+    { name: 'node', title: 'Lose a node', outcome: 'not_checked', detail: 'The cluster has one node.', ...none },
+  ]
+  const about = { plan: 'small', plan_title: 'Small', tested_at: '2026-11-01T00:00:00Z', kubernetes: 'v1.36.3' }
+  answer('get', 'catalog/packages/kafka/', { ...item, conformance: { ...about, promises: [], caveats: [], checks } })
+  answer('post', 'organizations/tern/services/names/', problem('not_found', 'Not found', ''), 404)
+  renderAt('/o/tern/catalogue/kafka')
+  const card = within(await screen.findByRole('region', { name: conformanceTexts.title }))
+  const cells = (name: RegExp) =>
+    within(card.getByRole('row', { name }))
+      .getAllByRole('cell')
+      .map((cell) => cell.textContent)
+  expect(cells(/Kill a pod/).slice(1)).toEqual([conformanceTexts.outcomes.passed, '212', '0', '7.5 s'])
+  expect(cells(/The cluster has one node/).slice(1)).toEqual([conformanceTexts.outcomes.not_checked])
 })
 
 test('an unknown package is reported as not found', async () => {

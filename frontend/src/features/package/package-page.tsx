@@ -18,6 +18,7 @@ import { useIsMaintainer } from '../../lib/is-maintainer'
 import { packageQuery, referenceOf } from '../../lib/packages'
 import { useMayChange, useOrg } from '../../lib/session'
 import { versionsText } from '../../lib/software'
+import { ConformanceCard } from './components/conformance-card'
 import { FitCard } from './components/fit-card'
 import { ManagementCard } from './components/management-card'
 import { Members } from './components/members'
@@ -228,6 +229,7 @@ function Ready({ org, item }: { org: string; item: Package }): ReactElement {
           {item.kind === 'stack' && <Members org={org} item={item} />}
           <Plans item={item} />
           {item.kind === 'package' && <ManagementCard item={item} />}
+          {item.conformance && <ConformanceCard result={item.conformance} />}
           <Versions item={item} />
         </div>
         <aside className="stack sticky" aria-label="Where it fits and what it requires">

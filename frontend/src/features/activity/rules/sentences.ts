@@ -274,6 +274,7 @@ const sentences: Record<string, (detail: Detail) => string> = {
   'provider.end_trust': (d) => `Stopped allowing the CI job${part(' ', d.workflow)} to publish for ${it}`,
   'provider.let_job_in': (d) => `Gave a CI job a token to publish for ${it}${part(' (', d.run, ')')}`,
   'package.publish': (d) => `Published ${it}${part(' ', d.version)}`,
+  'package.publish_result': (d) => `Published the result of the conformance suite for ${it}${part(' ', d.version)}`,
   'package.correct': (d) => `Corrected ${it}${part(' ', d.version)}`,
   'package.describe_version': (d) =>
     d.state === d.before

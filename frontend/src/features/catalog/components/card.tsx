@@ -3,6 +3,7 @@ import { Link } from '@tanstack/react-router'
 import type { ReactElement } from 'react'
 import type { PackageCard } from '../../../api/types'
 import { Badges } from '../../../components/badges'
+import { Promises } from '../../../components/promises'
 import { Tile } from '../../../components/tile'
 import { VerifiedOn } from '../../../components/verified-on'
 import type { Destination } from '../../../lib/destination'
@@ -35,6 +36,7 @@ export function Card({ org, item, destination, heading: Heading }: CardProps): R
           {!isGroup && <VerifiedOn org={org} item={item} cluster={destination.cluster} />}
         </div>
         <p title={item.summary}>{item.summary}</p>
+        {!isGroup && item.conformance && <Promises of={item.conformance} />}
       </div>
     </>
   )

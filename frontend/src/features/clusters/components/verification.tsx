@@ -11,12 +11,19 @@ import { Field } from '../../../components/field'
 import { VerdictIcon } from '../../../components/icon'
 import { QueryView, Skeleton } from '../../../components/states'
 import { TimeAgo } from '../../../components/time'
-import { useMayChange } from '../../../lib/session'
+import { useMayChange, useRole } from '../../../lib/session'
 import { outcomes, verificationsQuery } from '../../../lib/verifications'
 
 function VerifyDialog({ cluster, org, onClose }: { cluster: Cluster; org: string; onClose: () => void }): ReactElement {
   const navigate = useNavigate()
-  const [given, setGiven] = useState({ packages: 'postgresql, valkey, webapp', storage_class: '', image_registry: '' })
+  const [given, setGiven] = useState({
+    packages: 'postgresql, valkey, webapp',
+    version: '',
+    storage_class: '',
+    image_registry: '',
+  })
+  const [suite, setSuite] = useState({ conformance: false, lose_node: false, publish: false })
+  const isOwner = useRole() === 'owner'
   const packages = given.packages.split(/[\s,]+/).filter(Boolean)
   const verify = useMutation({
     mutationFn: () =>
@@ -24,6 +31,8 @@ function VerifyDialog({ cluster, org, onClose }: { cluster: Cluster; org: string
         path: { id: cluster.id },
         body: {
           packages,
+          version: (packages.length === 1 && given.version.trim()) || undefined,
+          ...(suite.conformance ? suite : {}),
           storage_class: given.storage_class.trim() || undefined,
           image_registry: given.image_registry.trim() || undefined,
         },
@@ -38,6 +47,19 @@ function VerifyDialog({ cluster, org, onClose }: { cluster: Cluster; org: string
       spellCheck={false}
       onChange={(event) => setGiven({ ...given, [name]: event.target.value })}
     />
+  )
+  const option = (name: keyof typeof suite, label: string, help: string) => (
+    <label className="opt">
+      <input
+        type="checkbox"
+        checked={suite[name]}
+        onChange={({ target }) => setSuite({ ...suite, [name]: target.checked })}
+      />
+      <span>
+        <b>{label}</b>
+        <p>{help}</p>
+      </span>
+    </label>
   )
   return (
     <ConfirmDialog
@@ -56,8 +78,27 @@ function VerifyDialog({ cluster, org, onClose }: { cluster: Cluster; org: string
           services are not touched.
         </p>
         {field('packages', 'Packages', 'Names from the catalogue. For webapp, a small app is built and deployed.')}
+        {packages.length === 1 && field('version', 'Version', 'Empty: the newest.')}
         {field('storage_class', 'Storage class', 'Empty: the default of the cluster.')}
         {field('image_registry', 'Image mirror', 'Empty: the public registries.')}
+        {option(
+          'conformance',
+          'Run the conformance suite',
+          'The replicated plan is killed, scaled and upgraded while a client writes. Only for packages that declare a ledger.',
+        )}
+        {suite.conformance &&
+          option(
+            'lose_node',
+            'Lose a node',
+            'A step names a node, and waits for you to turn it off and on again. Everything else on that node stops too.',
+          )}
+        {suite.conformance &&
+          isOwner &&
+          option(
+            'publish',
+            'Publish the result',
+            'The catalogue shows it with the version. Only for packages that your organization provides.',
+          )}
       </div>
     </ConfirmDialog>
   )

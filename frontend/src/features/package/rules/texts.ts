@@ -35,3 +35,9 @@ export const managementTexts = {
   healthAlerts: 'When it is unhealthy.',
   updates: 'New versions are offered with a preview, or installed automatically if you choose.',
 }
+
+export const conformanceTexts = {
+  title: 'What was tested',
+  how: 'A client wrote throughout each check, and then looked for every write that was acknowledged.',
+  outcomes: { passed: 'Passed', failed: 'Failed', not_checked: 'Not checked' },
+}
