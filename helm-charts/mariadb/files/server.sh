@@ -143,10 +143,10 @@ watch() {
     status='' state='' members=''
     case $(wc -l <<<"$seen") in
       4) read -r writer is_member read_only members status own state <<<"${seen//$'\n'/ }" ;;
-      3) read -r status _ <<<"$seen" ;;
+      3) read -r status own state <<<"${seen//$'\n'/ }" ;;
     esac
     [ -z "$status" ] || is_up=yes
-    [ "$status" != Primary ] && [ -n "$is_up" ] || inside_at=$SECONDS
+    if [[ $status = Primary || $state = [13] || -z $is_up ]]; then inside_at=$SECONDS; fi  # 1 and 3: it is catching up
     [ $((SECONDS - inside_at)) -lt "$([ -n "$status" ] && echo 10 || echo 120)" ] || return 0
     if [[ $status = Primary && $state = [24] ]]; then  # synced, or giving a copy
       [ "$members" = "$recorded" ] || { echo "$members" >/data/members; sync /data/members; recorded=$members; }
