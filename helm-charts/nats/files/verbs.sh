@@ -64,19 +64,28 @@ export_streams() {
   tar -cf - .
 }
 
+# load FOLDER: replaces a stream, which an earlier attempt may have left.
+load() {
+  name=$(jq -r .name "$1/config.json") && copies=$(jq "[.num_replicas, $servers] | min" "$1/config.json") || return 1
+  api "STREAM.DELETE.$name" >/dev/null 2>&1 || :
+  if [ -e "$1/backup.json" ]; then
+    nats stream restore --no-progress --timeout 60s --replicas "$copies" "$1" >/dev/null
+  else
+    api "STREAM.CREATE.$name" "$(jq -c ".num_replicas = $copies" "$1/config.json")" >/dev/null
+  fi
+}
+
 import_streams() {
   cd "$(mktemp -d)"
   tar -xf -
   last=$(cat streams)
   for number in $(seq "$last"); do
-    name=$(jq -r .name "$number/config.json")
-    copies=$(jq "[.num_replicas, $servers] | min" "$number/config.json")
-    api "STREAM.DELETE.$name" >/dev/null 2>&1 || : # left by an earlier attempt
-    if [ -e "$number/backup.json" ]; then
-      nats stream restore --no-progress --timeout 60s --replicas "$copies" "$number" >/dev/null
-    else
-      api "STREAM.CREATE.$name" "$(jq -c ".num_replicas = $copies" "$number/config.json")" >/dev/null
-    fi
+    # In a busy cluster, the first chunk can arrive before its server knows which other one waits for it.
+    attempt=1
+    until load "$number"; do
+      [ $((attempt += 1)) -le 8 ] || exit 1
+      sleep 6
+    done
   done
 }
 
