@@ -118,9 +118,8 @@ class Suite(Trial):
         title = next(step["detail"] for step in self.run.steps if step["name"] == f"{self.name}-{part}")
         details = {conformance.PASSED: "", conformance.FAILED: f"{title}."}
         detail = details.get(outcome, "".join(self.notes(part)) or errors.AFTER_FAILURE)
-        return {"name": part, "outcome": outcome, "detail": detail} | (
-            self._progress(part).get("figures") or NO_FIGURES
-        )
+        figures = self._progress(part).get("figures") if outcome != conformance.NOT_CHECKED else None
+        return {"name": part, "outcome": outcome, "detail": detail} | (figures or NO_FIGURES)
 
     # The ledger
 
