@@ -21,7 +21,7 @@ from services.core.rules import commands, roles
 from services.core.selectors.effective_values import merged_values
 from services.verification import errors
 from services.verification.operations.ledger_job import ASK_SECONDS, LedgerJob
-from services.verification.operations.progress import Progress
+from services.verification.operations.progress import StepProgress
 
 LEADER_SECONDS, RECOVERY_SECONDS, PERSON_SECONDS = 60, 300, 1800
 QUIET_SECONDS, ALERT_SECONDS = 90, 180
@@ -37,7 +37,7 @@ def _victim(pod: Object) -> Victim:
 class Disturbances:
     """The disturbances of one check. Each can be called again, and continues where it was."""
 
-    progress: Progress
+    progress: StepProgress
     gateways: Gateways
     service: Service
 

@@ -16,7 +16,7 @@ from services.core.operations import cluster_jobs
 from services.core.operations.procedures.pods import CommandTarget
 from services.core.selectors.bindings import secret_of
 from services.verification import errors
-from services.verification.operations.progress import Progress
+from services.verification.operations.progress import StepProgress
 from services.verification.rules import ledger
 
 FLOW_SECONDS, READ_SECONDS, ASK_SECONDS = 180, 120, 30
@@ -25,7 +25,7 @@ MAX_BYTES = 16 * 1024 * 1024
 
 
 def start_job(
-    progress: Progress, kubernetes: KubernetesGateway, job: Ref, pod: Object, secrets: Iterable[Object] = ()
+    progress: StepProgress, kubernetes: KubernetesGateway, job: Ref, pod: Object, secrets: Iterable[Object] = ()
 ) -> None:
     """Start a Job of a check, and return once its container has started."""
     meta = {"name": job.name, "namespace": job.namespace, "labels": {ledger.LABEL: str(progress.run.operation.pk)}}
@@ -38,7 +38,7 @@ def start_job(
         raise errors.ledger_not_started(why)
 
 
-def job_of(progress: Progress, service: Service, purpose: str) -> Ref:
+def job_of(progress: StepProgress, service: Service, purpose: str) -> Ref:
     """Return the reference of a check's Job."""
     mark = hashlib.sha256(f"{progress.step}:{purpose}".encode()).hexdigest()[:12]
     return Ref.named("Job", f"{purpose}-{mark}", service.namespace)
@@ -52,7 +52,7 @@ def _states(pod: Object) -> Iterable[Mapping[str, object]]:
 class LedgerJob:
     """The ledger of a check. Its record is in its pod, so the check fails if that pod is lost."""
 
-    progress: Progress
+    progress: StepProgress
     kubernetes: KubernetesGateway
     service: Service
     declared: Mapping[str, str]  # `conformance.ledger` of the version that is tested

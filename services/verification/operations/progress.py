@@ -13,7 +13,7 @@ HOLD_SECONDS, LOOK_SECONDS = 10, 2  # how long a wait keeps its worker, and how 
 
 
 @dataclass(frozen=True)
-class Progress:
+class StepProgress:
     """The facts of one step, in the operation's checkpoint."""
 
     run: Run

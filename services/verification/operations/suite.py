@@ -42,7 +42,7 @@ from services.verification import errors
 from services.verification.operations import ledger_job
 from services.verification.operations.disturbances import Disturbances
 from services.verification.operations.ledger_job import LedgerJob
-from services.verification.operations.progress import LOOK_SECONDS, Progress
+from services.verification.operations.progress import LOOK_SECONDS, StepProgress
 from services.verification.operations.trial import Trial
 from services.verification.rules import ledger
 from services.verification.rules.trials import SUITE_TITLES
@@ -52,7 +52,7 @@ NO_FIGURES = dict.fromkeys(("acknowledged", "lost", "pause_seconds"))
 
 
 @dataclass(frozen=True)
-class Check(Disturbances):
+class RunningCheck(Disturbances):
     """A check at work on a service."""
 
     ledger: LedgerJob
@@ -123,22 +123,26 @@ class Suite(Trial):
 
     # The ledger
 
-    def _progress(self, part: str) -> Progress:
-        return Progress(self.run, f"{self.name}-{part}")
+    def _progress(self, part: str) -> StepProgress:
+        return StepProgress(self.run, f"{self.name}-{part}")
 
     def _service(self, suffix: str = "") -> Service:
         return next(one for one in self.services() if one.name == self.name + suffix)
 
     @contextmanager
-    def _at(self, step: str, suffix: str = "") -> Iterator[Check]:
-        service, progress = self._service(suffix), Progress(self.run, step)
+    def _at(self, step: str, suffix: str = "") -> Iterator[RunningCheck]:
+        service, progress = self._service(suffix), StepProgress(self.run, step)
         self.run.secrets |= service.secret_texts
         with self.run.connect(access_of(self.cluster)) as gateways:
             job = LedgerJob(progress, gateways.kubernetes, service, self.declared["ledger"])
-            yield Check(progress, gateways, service, job)
+            yield RunningCheck(progress, gateways, service, job)
 
     def _measure(
-        self, check: Check, disturb: Callable[[], object] = str, earlier: set[int] | None = None, not_on: str = ""
+        self,
+        check: RunningCheck,
+        disturb: Callable[[], object] = str,
+        earlier: set[int] | None = None,
+        not_on: str = "",
     ) -> None:
         """Write while `disturb` runs and until the service has recovered, and fail if a number is missing.
 
@@ -219,7 +223,7 @@ class Suite(Trial):
         self.uninstall(step, check.service)
         return ""
 
-    def _count(self, check: Check) -> str:
+    def _count(self, check: RunningCheck) -> str:
         """Return what the package's `count` finds in a service, as a drill asks it; "" if it has none."""
         service, kubernetes = check.service, check.gateways.kubernetes
         drill, commands = scratch_services.declared(service) or {}, backup_selectors.hooks_of(service)
@@ -287,7 +291,9 @@ class Suite(Trial):
             return errors.NODE_STAYED_ON if check.progress.get("disturbed") else ""
 
     def _out(self, step: str) -> str:
-        rule = Progress(self.run, step).once("rule", lambda: next(iter(service_details.scaling(self._service())), None))
+        rule = StepProgress(self.run, step).once(
+            "rule", lambda: next(iter(service_details.scaling(self._service())), None)
+        )
         if rule is None:
             return errors.NO_SCALING
         now = rule["replicas"]
@@ -321,7 +327,7 @@ class Suite(Trial):
         return ""
 
     def _upgrade(self, step: str) -> str:
-        name, progress = f"{self.name}-old", Progress(self.run, step)
+        name, progress = f"{self.name}-old", StepProgress(self.run, step)
         progress.once("room", lambda: self.uninstall(step, self._service()))
         self._install_plan(step, name, Version.objects.get(pk=self.previous))
         with self._at(step, "-old") as check:
