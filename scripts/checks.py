@@ -38,7 +38,7 @@ LIMITS = {
     "llm-server": 20, "spark-job": 45, "valkey": 75, "mlflow": 15, "plans": 120, "promises": 60,
     "any-uid": 60, "monitoring": 35, "stacks": 60, "life": 30, "job": 30,
     "webapp": 20, "registry": 10,
-    "table-store": 15,
+    "table-store": 15, "mariadb": 20, "nats": 15,
 }  # fmt: skip
 CLEANUP = 180  # seconds that a timed-out check gets to exit on its own
 NOTHING_COLLECTED = 5  # pytest's exit code
