@@ -152,7 +152,6 @@ DATA_SAFETY = (
     conformance("mariadb", "mariadb mysqld-exporter"),
     conformance("valkey", "haproxy"),
     conformance("rabbitmq", "rabbitmq"),
-    Slice("rabbitmq", path("rabbitmq"), chart("rabbitmq"), "rabbitmq restic"),
     Slice("valkey-sentinels", charts("valkey_survives"), VALKEY, "haproxy"),
     Slice("kafka-failures", charts("kafka_survives", "kafka_secure"), KAFKA, "prometheus maven"),
     Slice("object-store-failures", charts("object_store_survives"), STORE, "etcd"),

@@ -144,12 +144,13 @@ def probe() -> None:
 
 
 def write() -> None:
-    """Publish numbers, and print each once it is confirmed."""
-    queue = Queue(LEDGER, seconds=4)
-    for number in itertools.count(int(os.environ["FIRST"])):
+    """Publish fifty numbers, and print each once it is confirmed. A rotation would wait for a connection that stays."""
+    queue, first = Queue(LEDGER, seconds=4), int(os.environ["FIRST"])
+    for number in range(first, first + 50):
         queue.publish(str(number))
         print(number, flush=True)
         time.sleep(0.1)
+    queue.close()
 
 
 def read() -> None:
