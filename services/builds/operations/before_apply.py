@@ -27,8 +27,6 @@ SCALING_KINDS = ("scale", "autoscale")
 
 def build_first_image(run: Run, gateways: Gateways, service: Service) -> bool:
     """Build a new app while its databases are still being installed, unless the build needs their credentials."""
-    if run.is_done(STEP):  # the wait for them has ended, and `ensure_built` follows
-        return False
     is_early = not service.applied_generation and not find(service.values, "source.buildSecrets")
     return is_early and bool(find(service.values, "source")) and ensure_built(run, gateways, service)
 

@@ -238,8 +238,7 @@ def _container(build: BuildJob, name: str, image: str, command: Sequence[str], f
         "image": runtimes.mirrored(image, text_at(build.values, "global", "imageRegistry")),
         "command": [_literal(word) for word in command],
         "env": env + [_from_secret(key, build.name, f"variable.{key}") for key in variables],
-        # On a busy node CPU is shared by requests, and a build must not slow the services beside it.
-        "resources": {"requests": {"cpu": "50m", "memory": "256Mi", **disk}, "limits": limits | disk},
+        "resources": {"requests": {"cpu": "250m", "memory": "256Mi", **disk}, "limits": limits | disk},
         "securityContext": {
             "allowPrivilegeEscalation": False,
             "readOnlyRootFilesystem": True,
