@@ -51,7 +51,7 @@ class Browser:
         expect(region.locator("[data-secret]").first).to_be_visible(timeout=MINUTE)
         shown = {
             row.locator("span").first.inner_text().lower().replace(" ", "-"): row.locator("code").inner_text()
-            for row in region.locator(".end-pt").all()
+            for row in region.locator(".end-pt:has(code)").all()  # the certificate is a download
         }
         return {"username": shown.get("user", ""), **shown}
 
