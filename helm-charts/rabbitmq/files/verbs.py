@@ -39,7 +39,7 @@ SURPRISES = {
 }
 
 
-class Refused(Exception):
+class BrokerRefused(Exception):
     """The server has answered, but not as wanted."""
 
 
@@ -53,7 +53,7 @@ def long(data: bytes) -> bytes:
     return struct.pack(">I", len(data)) + data
 
 
-class Queue:
+class QuorumQueue:
     """A connection to one quorum queue, with publisher confirms. The queue is declared if it is missing."""
 
     def __init__(self, name: str, seconds: int) -> None:
@@ -83,7 +83,7 @@ class Queue:
 
     def _read(self) -> bytes:
         if len(head := self.stream.read(7)) < 7:
-            raise Refused("the server has closed the connection")
+            raise BrokerRefused("the server has closed the connection")
         return self.stream.read(int.from_bytes(head[3:]) + 1)[:-1]
 
     def send(self, method: tuple[int, int], arguments: bytes) -> None:
@@ -91,16 +91,16 @@ class Queue:
         self._write(1, int(method[0] != START[0]), struct.pack(">HH", *method) + arguments)
 
     def expect(self, wanted: tuple[int, int]) -> bytes:
-        """Return the arguments of the next method. Raise Refused if it is another one."""
+        """Return the arguments of the next method. Raise BrokerRefused if it is another one."""
         payload = self._read()
         method, arguments = struct.unpack(">HH", payload[:4]), payload[4:]
         if method == BLOCKED:
             print(f"RabbitMQ blocks publishers: it is {arguments[1:].decode()}.", file=sys.stderr)
             sys.exit(75)
         if method in (CLOSE, CHANNEL_CLOSE):
-            raise Refused(arguments[3:-4].decode(errors="replace"))
+            raise BrokerRefused(arguments[3:-4].decode(errors="replace"))
         if method != wanted:
-            raise Refused(SURPRISES.get(method, f"it has sent the method {method}"))
+            raise BrokerRefused(SURPRISES.get(method, f"it has sent the method {method}"))
         return arguments
 
     def call(self, method: tuple[int, int], arguments: bytes, answer: tuple[int, int]) -> None:
@@ -136,7 +136,7 @@ class Queue:
 
 def probe() -> None:
     """Publish a message and take one. It may be that of another probe, which then takes this one."""
-    queue = Queue(PROBE, seconds=8)
+    queue = QuorumQueue(PROBE, seconds=8)
     queue.publish("written")
     queue.call(GET, b"\0\0" + short(PROBE) + b"\1", GET_OK)
     queue.body()
@@ -145,7 +145,7 @@ def probe() -> None:
 
 def write() -> None:
     """Publish fifty numbers, and print each once it is confirmed. A rotation would wait for a connection that stays."""
-    queue, first = Queue(LEDGER, seconds=4), int(os.environ["FIRST"])
+    queue, first = QuorumQueue(LEDGER, seconds=4), int(os.environ["FIRST"])
     for number in range(first, first + 50):
         queue.publish(str(number))
         print(number, flush=True)
@@ -155,7 +155,7 @@ def write() -> None:
 
 def read() -> None:
     """Print the numbers up to a mark that is published first, and leave them in the queue."""
-    queue, mark = Queue(LEDGER, seconds=30), f"mark {uuid.uuid4()}"
+    queue, mark = QuorumQueue(LEDGER, seconds=30), f"mark {uuid.uuid4()}"
     queue.publish(mark)
     for tag, text in queue.deliveries():
         if text == mark:
@@ -167,7 +167,7 @@ def read() -> None:
 
 
 def api(method: str, path: str, body: object = None) -> Any:
-    """Return the answer of the HTTP API. Raise Refused with its reason for an error."""
+    """Return the answer of the HTTP API. Raise BrokerRefused with its reason for an error."""
     login = base64.b64encode(b"admin:" + Path("/auth/admin-password").read_bytes()).decode()
     request = urllib.request.Request(
         f"http://{os.environ['HOST']}:15672/api/{path}",
@@ -179,7 +179,7 @@ def api(method: str, path: str, body: object = None) -> Any:
         with urllib.request.urlopen(request, timeout=3600 if path == "definitions" else 20) as answer:
             return json.loads(answer.read() or "null")
     except urllib.error.HTTPError as error:
-        raise Refused(f"{method} {path}: {error.code} {error.read(500).decode(errors='replace')}") from None
+        raise BrokerRefused(f"{method} {path}: {error.code} {error.read(500).decode(errors='replace')}") from None
 
 
 def declare() -> None:
@@ -189,8 +189,8 @@ def declare() -> None:
         try:
             if (joined := len(api("GET", "nodes?columns=name"))) >= int(os.environ["REPLICAS"]):
                 break
-            raise Refused(f"only {joined} of {os.environ['REPLICAS']} servers have joined")
-        except (OSError, Refused):
+            raise BrokerRefused(f"only {joined} of {os.environ['REPLICAS']} servers have joined")
+        except (OSError, BrokerRefused):
             if attempt > 600:
                 raise
             time.sleep(1)
@@ -251,5 +251,5 @@ if __name__ == "__main__":
     what, verb = VERBS[sys.argv[-1]]
     try:
         verb()
-    except (OSError, Refused) as error:
+    except (OSError, BrokerRefused) as error:
         sys.exit(f"RabbitMQ does not {what}: {error}")

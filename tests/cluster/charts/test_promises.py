@@ -11,6 +11,7 @@ from tests.cluster.charts import model_client
 from tests.cluster.charts.knocking import knock, reaches
 from tests.cluster.charts.release import LOOKING, SLOW, Release, eventually
 from tests.cluster.charts.sizes import LESS
+from tests.support.bundled import definition_of
 
 pytestmark = [pytest.mark.cluster, pytest.mark.slow]
 SERVICES = [chart for chart in LESS if chart != "spark-job"]
