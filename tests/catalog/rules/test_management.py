@@ -7,6 +7,7 @@ import yaml
 
 from catalog.rules.definition import version_paths
 from catalog.rules.management import Management, management_of
+from tests.support.bundled import definition_of
 
 CHARTS = Path(__file__).resolve().parents[3] / "helm-charts"
 
@@ -25,7 +26,7 @@ def read(chart: str, file: str) -> dict:
     ],
 )
 def test_failover_is_claimed_only_for_the_plans_that_have_it(chart: str, expected: Management) -> None:
-    definition = read(chart, "package.yaml")
+    definition = definition_of(chart)
     plans = [{"name": plan["name"], "values": read(chart, plan["values"])} for plan in definition["plans"]]
     assert management_of(definition, read(chart, "values.yaml"), plans) == expected
 
