@@ -164,6 +164,13 @@ clients:
       username = {username}
       password = {password}
     install: "Install it with pipx install cqlsh."
+conformance:
+  plan: standard
+  values:
+    resources: {cpu: 200m, memory: 900Mi}
+    persistence: {size: 1Gi}
+    settings: {heap: 256M, jvmOptions: ["-XX:TieredStopAtLevel=1", -Dcassandra.ring_delay_ms=5000]}
+  ledger: {script: backup/hooks.py, write: python3 -c "$SCRIPT" write, read: python3 -c "$SCRIPT" read}
 probe:
   - timeoutSeconds: 90
     command:

@@ -247,6 +247,14 @@ costs:
   - {unit: memory, path: standby.resources.memory, when: {path: standby.follow, equals: true}}
   - {unit: cpu, path: standby.compare.resources.cpu, when: {path: standby.follow, equals: true}}
   - {unit: memory, path: standby.compare.resources.memory, when: {path: standby.follow, equals: true}}
+conformance:
+  plan: standard
+  values:
+    resources: {cpu: 200m, memory: 768Mi}
+    persistence: {size: 1Gi}
+    controller: {resources: {cpu: 100m, memory: 512Mi}, persistence: {size: 1Gi}}
+    topics: {declared: [{name: ledger, partitions: 3}]}
+  ledger: {script: ledger.sh, write: sh -c "$SCRIPT" ledger write, read: sh -c "$SCRIPT" ledger read}
 probe:
   - {when: {path: standby.follow, equals: true}, component: mirror, command: [python3, /mirror/mirror.py, probe]}
   - timeoutSeconds: 120

@@ -210,6 +210,15 @@ costs:
   - {unit: memory, path: master.resources.memory, times: master.replicas}
   - {unit: disk, path: master.persistence.size, times: master.replicas}
 monitoring: {alerts: monitoring/alerts.yaml, dashboard: monitoring/dashboard.yaml}
+conformance:
+  plan: standard
+  values:
+    resources: &little {cpu: 50m, memory: 256Mi}
+    persistence: {size: 1Gi}
+    volume: {resources: *little, persistence: {size: 2Gi}}
+    filer: {resources: *little}
+    etcd: {resources: *little}
+  ledger: {script: ledger.sh, write: sh -c "$SCRIPT" ledger write, read: sh -c "$SCRIPT" ledger read}
 probe:
   - timeoutSeconds: 60
     command:

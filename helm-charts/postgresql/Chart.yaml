@@ -2,7 +2,7 @@ apiVersion: v2
 name: postgresql
 description: PostgreSQL, the relational database, as one server or as a primary with replicas and automatic failover.
 type: application
-version: 2.2.0
+version: 2.3.0
 appVersion: "18.6"
 kubeVersion: ">=1.29.0-0"
 dependencies:

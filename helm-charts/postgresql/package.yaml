@@ -323,6 +323,15 @@ costs:
   - {unit: memory, path: pooler.resources.memory, times: replicas, when: {path: pooler.enabled, equals: true}}
   - {unit: cpu, path: backup.resources.cpu, times: replicas, when: {path: backup.enabled, equals: true}}
   - {unit: memory, path: backup.resources.memory, times: replicas, when: {path: backup.enabled, equals: true}}
+conformance:
+  plan: standard
+  values: {resources: {cpu: 100m, memory: 512Mi}, persistence: {size: 1Gi}}
+  ledger:
+    write: |
+      PGPASSWORD=$(cat /binding/password) PGCONNECT_TIMEOUT=2 psql -XAtq -h "$(cat /binding/host)" -U "$(cat /binding/username)" \
+        -v ON_ERROR_STOP=1 -c "CREATE TABLE IF NOT EXISTS ledger (n bigint)" -c "INSERT INTO ledger VALUES ($FIRST)" "$(cat /binding/database)"
+      echo "$FIRST"
+    read: PGPASSWORD=$(cat /binding/password) psql -XAt -h "$(cat /binding/host)" -U "$(cat /binding/username)" -c "TABLE ledger" "$(cat /binding/database)"
 probe:
   - command:
       - bash

@@ -1,6 +1,7 @@
 """hooks.py export | import | count: the schema, roles and rows of a ring as lines of JSON.
 
-Values stay the bytes that the server sends, so no type loses anything. The import may be repeated.
+Values stay the bytes that the server sends, so no type loses anything. The import may be repeated. `write` and
+`read` are the client of the conformance suite.
 """
 
 from __future__ import annotations
@@ -196,12 +197,38 @@ def count() -> int:
     return rows
 
 
+def ledger(action: str) -> None:
+    """Write numbers at QUORUM as the binding's user, or print those that are stored."""
+    use_driver_of_cqlsh()
+    from cassandra import ConsistencyLevel, auth, cluster, policies
+
+    bound = {path.name: path.read_text() for path in Path("/binding").glob("[a-z]*")}
+    profile = cluster.ExecutionProfile(
+        policies.RoundRobinPolicy(), consistency_level=ConsistencyLevel.LOCAL_QUORUM, request_timeout=5
+    )
+    session = cluster.Cluster(
+        [bound["host"]], protocol_version=4, execution_profiles={cluster.EXEC_PROFILE_DEFAULT: profile},
+        auth_provider=auth.PlainTextAuthProvider(bound["username"], bound["password"]), connect_timeout=2,
+        schema_metadata_enabled=False, token_metadata_enabled=False, max_schema_agreement_wait=3,
+    ).connect(bound["keyspace-name"])  # fmt: skip
+    if action == "read":
+        print(*(row.n for row in session.execute("SELECT n FROM ledger", timeout=60)), sep="\n")
+        return
+    session.execute("CREATE TABLE IF NOT EXISTS ledger (n bigint PRIMARY KEY)")
+    for number in range(int(os.environ["FIRST"]), sys.maxsize):
+        session.execute("INSERT INTO ledger (n) VALUES (%s)", [number])
+        print(number, flush=True)
+        time.sleep(0.1)
+
+
 def main(action: str) -> None:
     """Run a hook."""
     if action == "export":
         sys.stdout.writelines(json.dumps(line, separators=(",", ":")) + "\n" for line in exported(RingSession()))
     elif action == "import":
         load(RingSession())
+    elif action in ("write", "read"):
+        ledger(action)
     else:
         print(count())
 

@@ -25,6 +25,9 @@ class VerifyClusterIn(In):
     image_registry = serializers.RegexField(
         r"\A[\w.:/-]+\Z", max_length=253, required=False, help_text="A mirror from which all images are pulled."
     )
+    pypi_mirror = serializers.RegexField(
+        r"\Ahttps?://[\w.:/-]+\Z", max_length=300, required=False, help_text="For packages whose pods fetch from PyPI."
+    )
     version = serializers.CharField(max_length=60, required=False, help_text="Of one package; by default the newest.")
     conformance = serializers.BooleanField(
         required=False, help_text="Run the conformance suite on the replicated plan of each of `packages`."

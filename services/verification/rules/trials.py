@@ -15,6 +15,7 @@ DEFAULT_PACKAGES = ("anywhere/postgresql", "anywhere/valkey", "anywhere/webapp")
 REGISTRY = "anywhere/registry"
 APP = {"source": {"builder": "static", "files": {"index.html": "It works.\n"}}, "health": {"path": "/"}}
 PATHS = {"storage_class": "persistence.storageClass", "image_registry": "global.imageRegistry"}
+INDEX, PYPI = "pypi_mirror", "https://pypi.org/simple"
 TITLES = {
     "registry": "Install a registry for the build",
     "app": "Build, deploy and probe a small app",
@@ -44,9 +45,16 @@ def values(definition: Mapping[str, Any], defaults: Mapping[str, Any], options: 
     """Return the values of a scratch service; an option reaches the charts that have its usual path."""
     chosen: dict[str, Any] = dict(APP) if is_app(definition) else {}
     for option, value in options.items():
-        if find(defaults, PATHS[option]) is not None:
-            chosen = put(chosen, PATHS[option], value)
+        for path in _paths(option, definition, defaults):
+            chosen = put(chosen, path, value)
     return chosen
+
+
+def _paths(option: str, definition: Mapping[str, Any], defaults: Mapping[str, Any]) -> list[str]:
+    if option != INDEX:
+        return [PATHS[option]] if find(defaults, PATHS[option]) is not None else []
+    downloads = definition.get("requires", {}).get("downloads", ())
+    return [one["path"] for one in downloads if find(defaults, one["path"]) == PYPI]
 
 
 def suite_values(
@@ -55,7 +63,7 @@ def suite_values(
     """Return the values with which the suite installs its plan; metrics are on where their alert rules can be tried."""
     has_metrics = is_monitored and find(defaults, "metrics.enabled") is not None
     chosen = patched({"metrics": {"enabled": True}} if has_metrics else {}, definition["conformance"].get("values", {}))
-    return patched(chosen, values({}, defaults, options))
+    return patched(chosen, values(definition, defaults, options))
 
 
 def environment(portal: str, kubernetes: str, nodes: Iterable[Raw], options: Mapping[str, str]) -> list[str]:
@@ -65,7 +73,7 @@ def environment(portal: str, kubernetes: str, nodes: Iterable[Raw], options: Map
     return [
         f"Anywhere {portal}, Kubernetes {kubernetes or 'unknown'}",
         *(f"Nodes: {kind}" for kind in sorted(kinds) or ["not visible"]),
-        *(f"{PATHS[option]}: {value}" for option, value in sorted(options.items())),
+        *(f"{PATHS.get(option, option)}: {value}" for option, value in sorted(options.items())),
     ]
 
 

@@ -85,12 +85,14 @@ def kafka_index(tmp_path_factory: pytest.TempPathFactory) -> Iterator[tuple[str,
 
 @contextmanager
 def serving_client(root: Path) -> Iterator[str]:
-    """Yield the address of a package index that has Kafka's Python client."""
+    """Yield the address of a package index that has Kafka's Python client and Patroni."""
+    files = ("kafka/backup/records.py", "postgresql/files/requirements.txt")
+    pins = re.findall(r"[\w-]+==[0-9.]+", "\n".join((ROOT / "helm-charts" / file).read_text() for file in files))
     with serving_sources(root) as sources:
-        sources.add_wheels(
-            re.findall(r"confluent-kafka==[0-9.]+", (ROOT / "helm-charts/kafka/backup/records.py").read_text())[0]
-        )
-        (root / "wheels").rename(root / "confluent-kafka")
+        sources.add_wheels("--no-deps", *pins)
+        for wheel in list((root / "wheels").iterdir()):
+            (folder := root / wheel.name.partition("-")[0].replace("_", "-").lower()).mkdir()
+            wheel.rename(folder / wheel.name)
         yield sources.address if MIRROR else "https://pypi.org/simple"
 
 

@@ -22,7 +22,7 @@ from services.verification import errors
 from services.verification.rules.trials import NAMESPACE
 from tests.cluster.path import tally
 from tests.cluster.path.conftest import publish
-from tests.cluster.path.test_backups import store
+from tests.cluster.path.test_backups import serving_client, store
 from tests.cluster.path.told import install_monitoring
 from tests.support.power import turn
 
@@ -49,6 +49,12 @@ def monitoring(aw, api, kubectl):
     install_monitoring(api)
     yield
     kubectl("delete", "namespace", "monitoring", "--wait=false", check=False)
+
+
+@pytest.fixture(scope="module")
+def index(tmp_path_factory):
+    with serving_client(tmp_path_factory.mktemp("index")) as address:
+        yield address
 
 
 @pytest.fixture
@@ -90,11 +96,12 @@ def publish_previous(api, engine: str, folder: Path) -> bool:
 
 
 @pytest.mark.parametrize("engine", ENGINES)
-def test_a_bundled_engine_passes(aw, api, kubectl, monitoring, store, power, tmp_path, engine):
+def test_a_bundled_engine_passes(aw, api, kubectl, monitoring, store, power, index, tmp_path, engine):
     has_previous = not IS_SHORT and publish_previous(api, engine, tmp_path)
     shutil.copy(CHARTS / engine / "Chart.yaml", tmp_path)
     folder = CHARTS / engine if os.environ.get("SAVE_RESULT") else tmp_path
-    ended, checks = run_suite(aw, kubectl, engine, "--node-command", power, "--publish", "--save", str(folder))
+    options = ("--node-command", power, "--pypi-mirror", index, "--publish", "--save", str(folder))
+    ended, checks = run_suite(aw, kubectl, engine, *options)
     assert ended["state"] == "succeeded", ended["error"]
     assert [checks[name]["outcome"] for name in ALWAYS_CHECKED] == ["passed"] * len(ALWAYS_CHECKED)
     assert (checks["upgrade"]["detail"] != errors.NO_PREVIOUS) == has_previous

@@ -150,6 +150,12 @@ def test_what_cannot_be_verified_is_refused_at_once(world):
     assert request(world).json()["code"] == "operation.in_progress"
 
 
+def test_a_pypi_mirror_replaces_only_the_downloads_from_pypi():
+    definition = {"requires": {"downloads": [{"path": "tools.index"}, {"path": "model.url"}]}}
+    defaults = {"tools": {"index": "https://pypi.org/simple"}, "model": {"url": "https://models.example.org"}}
+    assert rules.values(definition, defaults, {"pypi_mirror": "http://mirror"}) == {"tools": {"index": "http://mirror"}}
+
+
 def test_an_option_reaches_only_the_charts_that_have_its_path():
     options = {"storage_class": "fast", "image_registry": "mirror"}
     assert rules.values({}, {"persistence": {"storageClass": ""}}, options) == {"persistence": {"storageClass": "fast"}}

@@ -21,6 +21,7 @@ function VerifyDialog({ cluster, org, onClose }: { cluster: Cluster; org: string
     version: '',
     storage_class: '',
     image_registry: '',
+    pypi_mirror: '',
   })
   const [suite, setSuite] = useState({ conformance: false, lose_node: false, publish: false })
   const isOwner = useRole() === 'owner'
@@ -35,6 +36,7 @@ function VerifyDialog({ cluster, org, onClose }: { cluster: Cluster; org: string
           ...(suite.conformance ? suite : {}),
           storage_class: given.storage_class.trim() || undefined,
           image_registry: given.image_registry.trim() || undefined,
+          pypi_mirror: given.pypi_mirror.trim() || undefined,
         },
       }),
     onSuccess: ({ id }) => navigate({ to: '/o/$org/operations/$id', params: { org, id } }),
@@ -81,6 +83,7 @@ function VerifyDialog({ cluster, org, onClose }: { cluster: Cluster; org: string
         {packages.length === 1 && field('version', 'Version', 'Empty: the newest.')}
         {field('storage_class', 'Storage class', 'Empty: the default of the cluster.')}
         {field('image_registry', 'Image mirror', 'Empty: the public registries.')}
+        {field('pypi_mirror', 'PyPI mirror', 'For packages whose pods fetch from PyPI. Empty: pypi.org.')}
         {option(
           'conformance',
           'Run the conformance suite',
