@@ -6,12 +6,18 @@ mkdir -p "$here" && touch "$here/record" "$here/errors" || exit
 
 now() { read -r now _ </proc/uptime; }
 
-# Kills the writer and its children after $SILENCE seconds without a number, and when the ledger stops.
+# Kills the writer and its children after $SILENCE seconds without a number, and when the ledger stops. A changed
+# binding restarts it too, as a rotation restarts bound services and waits for their sessions.
 watch() {
+  known=$(readlink /binding/..data)
   while [ ! -e "$here/stopped" ] && sleep 1; do
     read -r group since <"$here/alive" || continue
     now
-    if [ -e "$here/stop" ] || [ $((${now%.*} - ${since%.*})) -ge "$SILENCE" ]; then kill -9 "-$group"; fi
+    bound=$(readlink /binding/..data)
+    if [ -e "$here/stop" ] || [ "$bound" != "$known" ] || [ $((${now%.*} - ${since%.*})) -ge "$SILENCE" ]; then
+      kill -9 "-$group"
+      known=$bound
+    fi
   done 2>/dev/null
 }
 
