@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Mapping
 from pathlib import Path
 from typing import Any
 
@@ -15,7 +15,7 @@ from catalog.models import ListedVersion, Package, PackageKind, Provider, Versio
 from catalog.rules import versions as order
 from catalog.rules.definition import version_paths
 from catalog.rules.stack import Member, PackageFacts, bound_members, install_order, plan_of
-from catalog.rules.values import overlay
+from catalog.rules.values import find, keys_of, overlay
 
 SORTS = {"name": ("title", "name"), "newest": ("-updated_at", "name"), "popular": ("-installs", "name")}
 MAX_NOTES = 50  # versions whose notes are shown at once
@@ -169,7 +169,7 @@ def _form_of_stack(version: Version) -> dict[str, Any]:
             "$schema": "http://json-schema.org/draft-07/schema#",
             "type": "object",
             "additionalProperties": False,
-            "properties": {m["name"]: {"type": "object", "title": m["title"]} for m in members},
+            "properties": {m["name"]: _schema_of_member(m, members, packages) for m in members},
         },
         "values": {m["name"]: overlay([_values_of(v), m.get("values") or {}]) for m, v in known if v},
         "values_yaml": "",
@@ -177,6 +177,21 @@ def _form_of_stack(version: Version) -> dict[str, Any]:
         "secrets": [f"{m['name']}.{path}" for m, v in known if v for path in v.secret_paths],
         "version_paths": [],
     }
+
+
+def _schema_of_member(member: Member, members: list[Member], packages: Mapping[str, Package]) -> dict[str, Any]:
+    """Return the schema of a member's values: the bindings with which an existing service replaces an optional one."""
+    schema: dict[str, Any] = {"type": "object", "title": member["title"]}
+    optional = {one["name"]: one for one in members if one.get("optional") and one["package"] in packages}
+    for binding in (one for one in member.get("bindings") or () if one["member"] in optional):
+        other = optional[binding["member"]]
+        accepts = find(getattr(packages[other["package"]].latest, "definition", {}), "binding.type", "")
+        form = {"widget": "bindingRef", "accepts": accepts, "replaces": other["name"]}
+        field: dict[str, Any] = {"type": "string", "title": other["title"], "x-form": form}
+        for key in reversed(keys_of(binding["path"])):
+            field = {"type": "object", "properties": {key: field}}
+        schema = overlay([schema, field])
+    return schema
 
 
 def _values_of(version: Version) -> dict[str, Any]:

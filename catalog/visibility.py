@@ -17,6 +17,12 @@ from catalog.references import PORTAL
 PUBLIC = Q(listing=Listing.PUBLIC, is_offered=True)
 
 
+def with_cards() -> QuerySet[Package]:
+    """Return the packages that have a version, except the charts of applications: their stacks stand for them."""
+    parts = Package.objects.filter(provider__slug=PORTAL, latest__definition__has_key="partOf")
+    return Package.objects.exclude(newest="").exclude(pk__in=parts.values("pk"))
+
+
 def is_public_or_own(user: User, package: Package) -> bool:
     """Return whether a package is visible for one of the two reasons that take at most one small query."""
     is_public = package.listing == Listing.PUBLIC and package.is_offered
@@ -57,5 +63,5 @@ class Visibility:
         return PUBLIC | Q(provider__in=self.providers) | Q(pk__in=self.granted)
 
     def packages(self) -> QuerySet[Package]:
-        """Return the visible packages that have a version."""
-        return Package.objects.filter(self.condition).exclude(newest="")
+        """Return the visible packages that have a card."""
+        return with_cards().filter(self.condition)

@@ -10,7 +10,7 @@ import yaml
 
 from catalog.charts.reading import read_stack
 from catalog.errors import InvalidPackage
-from catalog.rules import conformance, documents
+from catalog.rules import application, conformance, documents
 from catalog.rules.archive import REQUIRED_VALUES
 from catalog.rules.faults import ArchiveRefused
 from catalog.rules.packing import digest, pack
@@ -31,10 +31,11 @@ def stacks(root: Path) -> list[Path]:
 
 
 def pack_stack(file: Path) -> bytes:
-    """Return a stack file with the files of each folder STACK/MEMBER beside it as that member's source."""
-    if not (folder := file.with_suffix("")).is_dir():
+    """Return a stack file as it is published: the files of a folder STACK/MEMBER beside it are that member's source."""
+    stack, folder = read_stack(file.read_bytes(), file.name), file.with_suffix("")
+    if not folder.is_dir() and not application.member_of(stack):
         return file.read_bytes()
-    stack = read_stack(file.read_bytes(), file.name)
+    stack = application.as_published(stack)
     for member in stack["members"]:
         files = _files(folder / member["name"])
         if code := {path: data.decode() for path, data in files.items()}:
@@ -42,20 +43,25 @@ def pack_stack(file: Path) -> bytes:
     return yaml.safe_dump(stack, sort_keys=False).encode()
 
 
+def application_chart(file: Path) -> tuple[str, dict[str, bytes]] | None:
+    """Return the name and the files of the chart of a stack's application, if it has one."""
+    stack = read_stack(file.read_bytes(), file.name)
+    if (member := application.member_of(stack)) is None:
+        return None
+    return application.chart_name(stack), application.chart_files(stack, member, files_of(file.parents[1] / "webapp"))
+
+
+def files_of(folder: Path) -> dict[str, bytes]:
+    """Return the files of a chart's folder, including its dependencies from sibling folders under charts/."""
+    files = _files(folder)
+    for dependency in _local_dependencies(files["Chart.yaml"], folder):
+        files |= {f"charts/{dependency.name}/{path}": data for path, data in _files(dependency).items()}
+    return files
+
+
 def pack_folder(folder: Path) -> bytes:
-    """Pack a chart's folder, including its dependencies from sibling folders under charts/."""
-    files = _files(folder)
-    for dependency in _local_dependencies(files["Chart.yaml"], folder):
-        files |= {f"charts/{dependency.name}/{path}": data for path, data in _files(dependency).items()}
-    return pack(folder.name, files)
-
-
-def as_version(folder: Path, version: str) -> bytes:
-    """Return the archive of a chart's folder under another version."""
-    files = _files(folder)
-    for dependency in _local_dependencies(files["Chart.yaml"], folder):
-        files |= {f"charts/{dependency.name}/{path}": data for path, data in _files(dependency).items()}
-    return pack(folder.name, with_version(files, version))
+    """Return the archive of a chart's folder."""
+    return pack(folder.name, files_of(folder))
 
 
 def with_version(files: Mapping[str, bytes], version: str) -> dict[str, bytes]:

@@ -21,7 +21,7 @@ from catalog.models import Listing, PackageKind, Provider, Version, VersionState
 from catalog.publishing import conformance, corrections, releases
 from catalog.rules import icon, stack
 from catalog.rules.faults import ArchiveRefused
-from catalog.rules.packing import digest
+from catalog.rules.packing import digest, pack
 
 logger = logging.getLogger(__name__)
 BUNDLED_PROVIDER = (references.PORTAL, "Anywhere")
@@ -179,26 +179,24 @@ def publish_bundled(root: Path) -> list[Version]:
     found = []
     for folder in bundled.folders(root):
         try:
-            found.append(_publish_folder(provider, folder))
+            found.append(_publish_files(provider, folder.name, bundled.files_of(folder)))
             conformance.publish_bundled_result(found[-1], folder)
         except (InvalidPackage, PackageNameTaken) as refusal:
             logger.error("package.not_offered", extra={"package": folder.name, "reason": refusal.detail})
     return found
 
 
-def _publish_folder(provider: Provider, folder: Path) -> Version:
-    data = bundled.pack_folder(folder)
-    published = Version.objects.filter(
-        digest=digest(data), package__provider=provider, package__name=folder.name
-    ).first()
+def _publish_files(provider: Provider, name: str, files: Mapping[str, bytes]) -> Version:
+    data = pack(name, files)
+    published = Version.objects.filter(digest=digest(data), package__provider=provider, package__name=name).first()
     if published is not None:
         return published
     try:
         return publish_archive(provider, data, listing=Listing.PUBLIC)
     except errors.VersionExists:
         version = bundled.changed_version(reading.read(data).version, data)
-        logger.info("package.changed_without_a_new_version", extra={"package": folder.name, "version": version})
-        return publish_archive(provider, bundled.as_version(folder, version), listing=Listing.PUBLIC)
+        logger.info("package.changed_without_a_new_version", extra={"package": name, "version": version})
+        return publish_archive(provider, pack(name, bundled.with_version(files, version)), listing=Listing.PUBLIC)
 
 
 def publish_bundled_stacks(root: Path) -> list[Version]:
@@ -210,6 +208,8 @@ def publish_bundled_stacks(root: Path) -> list[Version]:
     found = []
     for path in bundled.stacks(root):
         try:
+            if chart := bundled.application_chart(path):
+                _publish_files(provider, *chart)
             found.append(publish_stack(provider, bundled.pack_stack(path), path.name))
         except (InvalidPackage, PackageNameTaken) as refusal:
             logger.warning("stack.not_offered", extra={"stack": path.stem, "reason": refusal.detail})

@@ -11,7 +11,7 @@ from django.db.models import Count, Q, QuerySet
 from anywhere.lib import optional_cache
 from catalog.models import Package
 from catalog.rules.definition import CATEGORIES
-from catalog.visibility import PUBLIC, Visibility
+from catalog.visibility import PUBLIC, Visibility, with_cards
 
 BADGES = {"curated": "Curated", "verified": "Verified publisher", "signed": "Signed", "deprecated": "Deprecated"}
 _FILTERS = {
@@ -76,7 +76,7 @@ def of_catalogue(visibility: Visibility) -> list[Cell]:
     """
     counts = optional_cache.get("catalog.facets")
     if counts is None:
-        rows = Package.objects.exclude(newest="").annotate(is_public=PUBLIC)
+        rows = with_cards().annotate(is_public=PUBLIC)
         counts = list(_counted(rows, "provider", "is_public", *_FIELDS))
         if sum(row[-1] for row in counts) > LARGE:
             optional_cache.put("catalog.facets", counts, KEPT_SECONDS)

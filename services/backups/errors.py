@@ -4,6 +4,8 @@ from __future__ import annotations
 
 from anywhere.lib.errors import ConflictFault, UserFault
 
+DATABASE_NOT_DRILLED = "Its database is not a service that a drill can restore."
+
 
 class NoStorage(ConflictFault):
     """The organization has no backup storage yet."""

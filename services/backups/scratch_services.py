@@ -2,9 +2,10 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Callable, Mapping
 from contextlib import suppress
 from datetime import datetime, timedelta
+from functools import partial
 from typing import Any
 
 from django.db import transaction
@@ -14,13 +15,16 @@ from anywhere.lib.errors import ConflictFault
 from anywhere.lib.inheritance import Occasion
 from anywhere.operations import actions as operations
 from anywhere.operations.models import ACTIVE, Operation
-from services.backups import actions, restore_plans, selectors
+from catalog.rules.values import find, put
+from services.backups import actions, errors, restore_plans, selectors
 from services.backups.models import BackupSchedule
 from services.core.actions.service_choices import validated_choice
 from services.core.models import Service, ServiceState
+from services.core.rules.binding_names import original, qualified, qualified_names
 from services.core.rules.conditions import in_force
+from services.core.rules.connection import binding_secret
 from services.core.rules.edits import patched
-from services.core.selectors import effective_values, service_details
+from services.core.selectors import bindings, effective_values, service_details
 
 DELETE = "delete_scratch"
 RETRY_AFTER = timedelta(hours=1)
@@ -32,24 +36,54 @@ def declared(service: Service) -> Mapping[str, Any] | None:
     return next(iter(in_force(entries, effective_values.merged_values(selectors.as_applied(service)))), None)
 
 
-def _name(drill: Operation) -> str:
+def name_of(drill: Operation) -> str:
+    """Return the name of the scratch service of a drill's subject."""
     return f"drill-{drill.pk.hex[-8:]}"
 
 
-def of(drill: Operation) -> Service | None:
-    """Return the scratch service of a drill."""
-    rows = Service.objects.filter(organization=drill.organization_id, name=_name(drill), state=ServiceState.SCRATCH)
+def named(drill: Operation, name: str) -> Service | None:
+    """Return a scratch service of a drill."""
+    rows = Service.objects.filter(organization=drill.organization_id, name=name, state=ServiceState.SCRATCH)
     return rows.select_related("cluster", "version").first()
 
 
-def request_install(source: Service, drill: Operation) -> Operation:
-    """Return the restore of the newest backups beside their service."""
+def installs(source: Service, drill: Operation) -> dict[str, Callable[[], Operation]]:
+    """Return the requests that restore the newest backups, by the name of their scratch service, in their order.
+
+    The database of an application comes first, and both are in its namespace, which has its passwords already.
+    """
+    name = name_of(drill)
+    if not (path := (declared(source) or {}).get("database")):
+        return {name: partial(_request_install, source, drill, name, source.namespace, {})}
+    database, secret = _database_of(source, path)
+    copy = f"{name}-db"
+    of_user = secret.removeprefix(bindings.secret_of(database))
+    bound = put({}, path, f"{binding_secret(database.version.definition, copy)}{of_user}")
+    return {
+        copy: partial(_request_install, database, drill, copy, database.namespace, {}),
+        name: partial(_request_install, source, drill, name, database.namespace, bound),
+    }
+
+
+def _database_of(source: Service, path: str) -> tuple[Service, str]:
+    """Return the service that a value binds, and the name that the Secret has in its namespace."""
+    secret = str(find(effective_values.merged_values(selectors.as_applied(source)), path, ""))
+    named = qualified_names(secret) or {qualified(secret, source.namespace): source.namespace}
+    for name, database in bindings.services_by_secret(source.cluster, named).items():
+        if declared(database) is not None:
+            return database, original(name)
+    raise errors.NotBackedUp(errors.DATABASE_NOT_DRILLED)
+
+
+def _request_install(
+    source: Service, drill: Operation, name: str, namespace: str, more: Mapping[str, Any]
+) -> Operation:
     plan = restore_plans.plan(source, source.cluster, None)
-    values = patched(plan.values, (declared(source) or {}).get("values", {}))
+    values = patched(patched(plan.values, (declared(source) or {}).get("values", {})), more)
     choice = validated_choice(plan.version, plan.state.plan or None, values, plan.state.secrets)
     scratch = Service(
         organization=source.organization, cluster=source.cluster, package=source.package, version=choice.version,
-        name=_name(drill), namespace=source.namespace, plan=choice.plan, values=choice.values,
+        name=name, namespace=namespace, plan=choice.plan, values=choice.values,
         state=ServiceState.SCRATCH, hook_seconds=source.hook_seconds,
     )  # fmt: skip
     scratch.secrets = choice.secrets

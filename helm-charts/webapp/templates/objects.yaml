@@ -13,7 +13,9 @@
 {{ include "webapp.filesSecret" (dict "context" . "component" "files") }}
 {{- end }}
 ---
-{{ include "common.binding" (dict "context" . "type" "http" "entries" (dict "host" (include "common.host" .) "port" "80" "uri" (printf "http://%s" (include "common.host" .)))) }}
+{{- $entries := dict "host" (include "common.host" .) "port" "80" "uri" (printf "http://%s" (include "common.host" .)) }}
+{{- if index .Chart.Annotations "anywhere/needs" }}{{ $_ := merge $entries (dict "username" .Values.env.ADMIN_USERNAME "password" .Values.secrets.ADMIN_PASSWORD) }}{{ end }}
+{{ include "common.binding" (dict "context" . "type" "http" "entries" $entries) }}
 ---
 {{ include "common.disruptionBudget" $part }}
 {{- if .Values.autoscaling.enabled }}

@@ -62,9 +62,8 @@ def _in_scratch_service(run: Run, service: Service) -> None:
     backups = VolumeBackup.objects.filter(pk__in=run.checkpoint["backups"])
     with run.step(RESTORE):
         try:
-            children.delegate(
-                run, RESTORE, lambda: scratch_services.request_install(service, run.operation), kind="install"
-            )
+            for name, request in scratch_services.installs(service, run.operation).items():
+                children.delegate(run, RESTORE, request, kind="install", subject_name=name)
         except (OperationFailed, UserFault) as error:
             problem, install = _cause(error), children.find(run, kind="install")
             if install and install.state == State.FAILED and not _is_refused(install):
@@ -95,7 +94,8 @@ def _is_refused(install: Operation) -> bool:
 
 def _count(run: Run, service: Service) -> tuple[str, str]:
     """Return what a client of the scratch service counts, or why it cannot."""
-    scratch, declared = scratch_services.of(run.operation), scratch_services.declared(service)
+    scratch = scratch_services.named(run.operation, scratch_services.name_of(run.operation))
+    declared = scratch_services.declared(service)
     assert scratch is not None and declared is not None
     commands = hooks.for_count(declared, selectors.hooks_of(scratch))
     with recovery.requeued_after_outage(run, scratch.cluster), run.connect(access_of(scratch.cluster)) as gateways:
@@ -118,13 +118,15 @@ def _counted(outcome: job_runs.JobOutcome, unit: str) -> tuple[str, str]:
 
 
 def _delete(run: Run) -> None:
-    """Delete the scratch service. If that fails, the result of the drill still holds, and the sweep tries again."""
+    """Delete the scratch services. If that fails, the result of the drill still holds, and the sweep tries again."""
     run.insert_steps([(DELETE, "Delete the scratch service")], before="" if run.checkpoint["counted"] else COUNT)
-    scratch = scratch_services.of(run.operation)
+    installs = Operation.objects.filter(parent=run.operation, kind="install").order_by("-created_at")
     with run.step(DELETE):
         try:
-            request = partial(scratch_services.request_delete, scratch) if scratch else lambda: None
-            children.delegate(run, DELETE, request, kind=scratch_services.DELETE)
+            for name in installs.values_list("subject_name", flat=True):
+                scratch = scratch_services.named(run.operation, name)
+                request = partial(scratch_services.request_delete, scratch) if scratch else lambda: None
+                children.delegate(run, DELETE, request, kind=scratch_services.DELETE, subject_name=name)
         except OperationFailed as error:
             run.detail(DELETE, f"Warning: {error.detail} It is retried in an hour.")
 

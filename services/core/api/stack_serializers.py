@@ -50,6 +50,7 @@ class StackMemberOut(Out):
     verdict = serializers.ChoiceField(choices=Verdict.choices)
     reason = serializers.CharField(allow_blank=True)
     bound_to = serializers.ListField(child=serializers.CharField())
+    is_application = serializers.BooleanField(help_text="Whether it is the application that the stack installs.")
     operation = StackOperationOut(allow_null=True)
     scaling = ScalingOut(many=True)
 
@@ -114,7 +115,7 @@ def _member(definition: Any, service: Service, bound_to: list[str]) -> dict[str,
         "member": service.member, "title": definition["title"], "id": service.pk, "name": service.name,
         "package": package_reference(service.package), "plan": service.plan, "state": service.state,
         "verdict": service.verdict, "reason": service.reason, "bound_to": bound_to, "operation": service.operation,
-        "scaling": service_details.scaling(service),
+        "scaling": service_details.scaling(service), "is_application": "partOf" in service.version.definition,
     }  # fmt: skip
 
 

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping, Sequence
+from functools import reduce
 from typing import Annotated, Any
 
 import typer
@@ -32,7 +33,7 @@ def with_bindings(
     Each service goes into the value that accepts its binding type; raise CliError unless exactly one value does.
     """
     offered = _offered(client, **where)
-    fields = dict(_fields(form["schema"], form["schema"]))
+    fields = {path: str(field.get("accepts") or "") for path, field in _fields(form["schema"], form["schema"])}
     for text in binds:
         path, _, name = text.rpartition("=")
         service = _service(name, offered, where["namespace"])
@@ -48,6 +49,15 @@ def with_bindings(
         inner[last] = service["secret"]
         helm_yaml.merge_values(values, node)
     return values
+
+
+def replaced_members(form: Mapping[str, Any], values: Mapping[str, Any]) -> list[str]:
+    """Return the members of a stack in whose place the values bind an existing service."""
+
+    def is_set(path: str) -> bool:
+        return bool(reduce(lambda node, key: isinstance(node, Mapping) and node.get(key), path.split("."), values))
+
+    return [one["replaces"] for path, one in _fields(form["schema"], form["schema"]) if "replaces" in one and is_set(path)]
 
 
 def bindable(
@@ -71,13 +81,13 @@ def _offered(client: Client, cluster: str, namespace: str) -> list[dict[str, Any
     return found
 
 
-def _fields(root: Mapping[str, Any], node: Mapping[str, Any], above: str = "") -> Iterator[tuple[str, str]]:
-    """Yield (path, accepted type) for each value that refers to a binding."""
+def _fields(root: Mapping[str, Any], node: Mapping[str, Any], above: str = "") -> Iterator[tuple[str, Any]]:
+    """Yield the path and `x-form` of each value that refers to a binding."""
     for key, below in (node.get("properties") or {}).items():
         field = resolved(root, below) if isinstance(below, Mapping) else {}
         form = field.get("x-form") or {}
         if form.get("widget") == "bindingRef":
-            yield f"{above}{key}", str(form.get("accepts") or "")
+            yield f"{above}{key}", form
         else:
             yield from _fields(root, field, f"{above}{key}.")
 

@@ -68,6 +68,7 @@ def install(
     if bind:
         place = {"cluster": body["cluster"], "namespace": namespace or name}
         values = binds.with_bindings(client, form(), place, bind, values or {})
+        without = [*{*(without or ()), *binds.replaced_members(form(), values)}]
     chosen = {
         "plan": plan, "version": version, "namespace": namespace, "without": without, "values": values,
         "hook_seconds": hook_timeout, "labels": labels.read(label or ()),
@@ -127,12 +128,14 @@ def _offer_backup_storage(client: Client, package: dict[str, Any], plan: str, su
 def _print_installed(client: Client, address: str, subject_id: str) -> None:
     """Print the closing line; on standard error, since standard output may be piped to kubectl."""
     made = client.get(f"{address}{subject_id}/")
-    way, verb = "Connect", ["connect"]
+    way, verb, target = "Connect", ["connect"], made["name"]
     if address == "stacks/":
         way, verb = "See which services to connect to", ["stacks", "show"]
+        if app := next((one["name"] for one in made["members"] if one.get("is_application")), ""):
+            way, verb, target = f"`anywhere connect {app} --reveal` has its login. Open it", ["open"], app
     elif made.get("is_job", made.get("has_runs")):
         way, verb = "See its runs", ["runs", "list"]
     org = ["--org", output.options.org] if output.options.org else []
     place = output.here().split() or ["--cluster", made["cluster"]["name"], "--namespace", made["namespace"]]
-    command = shlex.join(["anywhere", *org, *verb, made["name"], *place])
+    command = shlex.join(["anywhere", *org, *verb, target, *place])
     output.err.print(Text(f"{made['name']} is installed. {way}: {command}"), soft_wrap=True)
