@@ -131,7 +131,7 @@ class Disturbances:
     def raise_alert(self) -> None:
         """Keep one server from starting until an alert rule of the package notices, and repair it."""
         progress = self.progress
-        progress.until("quiet", lambda: self._active_rules() == [], QUIET_SECONDS, "Waiting until no rule holds")
+        progress.until("quiet", lambda: self._active_rules("critical") == [], QUIET_SECONDS, "Waiting for the rules")
         before = progress.once("before", lambda: self._active_rules() or [])
         victim = progress.once("victim", lambda: _victim(self.target().all()[-1]))
         progress.once("broken", lambda: self._break(victim[0]))
@@ -145,9 +145,10 @@ class Disturbances:
         if not progress.until("cleared", lambda: not {*names} & {*new()}, RECOVERY_SECONDS, f"{names[0]} holds"):
             raise errors.alert_stayed(names)
 
-    def _active_rules(self) -> list[str] | None:
+    def _active_rules(self, severity: str = "") -> list[str] | None:
         found = rule_states(self.service)
-        active = [rule["name"] for rule in found["rules"] if rule["state"] in ("pending", "firing")]
+        rules = (rule for rule in found["rules"] if severity in ("", rule["severity"]))
+        active = [rule["name"] for rule in rules if rule["state"] in ("pending", "firing")]
         return active if found["state"] == "ready" else None
 
     def _break(self, name: str) -> None:

@@ -47,6 +47,8 @@ def monitoring(aw, api, kubectl):
         yield
         return
     install_monitoring(api)
+    (installed,) = (one for one in aw.json("services", "list") if one["package"]["name"] == "monitoring")
+    aw.run("services", "change", installed["name"], "--set", "scrape.seconds=10", "--wait")
     yield
     kubectl("delete", "namespace", "monitoring", "--wait=false", check=False)
 

@@ -178,13 +178,7 @@ export function InstallForm(props: InstallFormProps): ReactElement {
             <ExtrasBlock state={state} extras={extras} />
             {hasData && <BackupsBlock org={org} cluster={clusters?.find((one) => one.id === checked?.cluster.id)} />}
             {item.kind === 'stack' && (
-              <MembersBlock
-                item={item}
-                name={state.name}
-                plan={plan?.name ?? ''}
-                without={state.without}
-                onWithout={state.setWithout}
-              />
+              <MembersBlock item={item} fields={fieldsOf(form.schema)} state={state} />
             )}
             <AdvancedBlock fold={fold} contents={contentsOf(form, state, hiddenPaths)}>
               <ReleaseFields item={item} version={version} state={state} />

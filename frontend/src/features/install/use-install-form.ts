@@ -17,7 +17,7 @@ import type {
 } from '../../api/types'
 import { bindableQuery } from '../../lib/bindable'
 import { clusterOptionsQuery } from '../../lib/cluster-options'
-import { takesBindings } from '../../lib/form/fields'
+import { fieldsOf, takesBindings } from '../../lib/form/fields'
 import { type ReportParseError, useParseErrors } from '../../lib/form/parse-errors'
 import { type SecretValues, withSecrets } from '../../lib/form/secrets'
 import { type FieldErrors, validateValues } from '../../lib/form/validate'
@@ -147,8 +147,9 @@ export function useInstallForm({
   const values = useMemo(() => prune(base, draft.values), [base, draft.values])
   const binds = useMemo(() => takesBindings(form.schema), [form.schema])
   const isStack = item.kind === 'stack'
+  const replaced = fieldsOf(form.schema).flatMap(({ path, form }) => (getPath(values, path) ? [form.replaces] : []))
   const without = item.members
-    .filter((each) => each.optional && draft.without.includes(each.name))
+    .filter((each) => each.optional && [...draft.without, ...replaced].includes(each.name))
     .map((each) => each.name)
 
   const name = wanted ?? names.data?.suggested ?? ''

@@ -18,6 +18,7 @@ const member = (name: string, title: string, over: Partial<StackMember> = {}): S
   state: 'present',
   verdict: 'healthy',
   reason: '',
+  is_application: false,
   bound_to: [],
   scaling: [],
   operation: null,

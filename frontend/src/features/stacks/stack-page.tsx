@@ -7,6 +7,7 @@ import type { Stack, StackMember } from '../../api/types'
 import { Button, ButtonLink } from '../../components/button'
 import { Icon } from '../../components/icon'
 import { ManagedNote, ManagedTag } from '../../components/managed-by'
+import { OpenButton } from '../../components/open-button'
 import { PageHead } from '../../components/page'
 import { PracticeTag } from '../../components/practice-tag'
 import { RestoreButton } from '../../components/restore-button'
@@ -16,6 +17,7 @@ import { Moment, TextWithTimes } from '../../components/time'
 import { Verdict } from '../../components/verdict'
 import { isActive, operationTitle, progressSentence } from '../../lib/operations'
 import { referenceOf } from '../../lib/packages'
+import { pagesQuery } from '../../lib/service-pages'
 import { useMayChange } from '../../lib/session'
 import { stackQuery } from '../../lib/subjects'
 import { ChangeDialog } from './components/change-dialog'
@@ -146,6 +148,20 @@ function Row({ stack, member, org }: { stack: Stack; member: StackMember; org: s
   )
 }
 
+/** The way into an application: its page, and its administrator's login. */
+function Application({ member, org }: { member: StackMember; org: string }): ReactElement {
+  const pages = useQuery(pagesQuery(member.id)).data
+  return (
+    <section className="note">
+      <p className="grow">Open {member.title}, and sign in as its administrator.</p>
+      <ButtonLink to="/o/$org/services/$id/connect" params={{ org, id: member.id }}>
+        Show the login
+      </ButtonLink>
+      {pages && <OpenButton pages={pages} />}
+    </section>
+  )
+}
+
 function Ready({ stack, org }: { stack: Stack; org: string }): ReactElement {
   const search = useSearch({ from: '/app/o/$org/stacks/$id' })
   const navigate = useNavigate()
@@ -157,6 +173,7 @@ function Ready({ stack, org }: { stack: Stack; org: string }): ReactElement {
       search: what ? { do: what } : {},
       replace: !what,
     })
+  const application = stack.members.find((each) => each.is_application && each.verdict === 'healthy')
   const again = stack.restorable_until ? (
     <RestoreButton noun="stacks" subject={stack} org={org} />
   ) : (
@@ -214,6 +231,7 @@ function Ready({ stack, org }: { stack: Stack; org: string }): ReactElement {
       />
       <Notes stack={stack} org={org} />
       {stack.state === 'present' && <ManagedNote by={stack.managed_by} />}
+      {application && <Application member={application} org={org} />}
       <Facts stack={stack} />
       <section className="card" aria-labelledby="members-head">
         <header>

@@ -41,6 +41,8 @@ export interface XForm {
   generate?: string
   /** For a bindingRef: the binding type it accepts. */
   accepts?: string
+  /** For a bindingRef of a stack: the member that is left out once an existing service is bound. */
+  replaces?: string
 }
 export type Schema = Record<string, unknown>
 export interface FormField {
@@ -94,6 +96,7 @@ function toXForm(raw: Schema): XForm {
     immutable: raw.immutable === true,
     generate: typeof raw.generate === 'string' ? raw.generate : undefined,
     accepts: typeof raw.accepts === 'string' ? raw.accepts : undefined,
+    replaces: typeof raw.replaces === 'string' ? raw.replaces : undefined,
   }
 }
 

@@ -57,7 +57,9 @@ def replaced_members(form: Mapping[str, Any], values: Mapping[str, Any]) -> list
     def is_set(path: str) -> bool:
         return bool(reduce(lambda node, key: isinstance(node, Mapping) and node.get(key), path.split("."), values))
 
-    return [one["replaces"] for path, one in _fields(form["schema"], form["schema"]) if "replaces" in one and is_set(path)]
+    return [
+        one["replaces"] for path, one in _fields(form["schema"], form["schema"]) if "replaces" in one and is_set(path)
+    ]
 
 
 def bindable(

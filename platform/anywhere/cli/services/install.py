@@ -132,7 +132,7 @@ def _print_installed(client: Client, address: str, subject_id: str) -> None:
     if address == "stacks/":
         way, verb = "See which services to connect to", ["stacks", "show"]
         if app := next((one["name"] for one in made["members"] if one.get("is_application")), ""):
-            way, verb, target = f"`anywhere connect {app} --reveal` has its login. Open it", ["open"], app
+            way, verb, target = f"`anywhere connect {app} --show` has its login. Open it", ["open"], app
     elif made.get("is_job", made.get("has_runs")):
         way, verb = "See its runs", ["runs", "list"]
     org = ["--org", output.options.org] if output.options.org else []

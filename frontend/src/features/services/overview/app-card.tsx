@@ -85,6 +85,7 @@ function Live({ service, org }: Props): ReactElement {
 
 export function AppCard({ service, org }: Props): ReactElement {
   const uses = service.bound_to ?? []
+  const hasLogin = useQuery(connectionQuery(service.id)).data?.credential_keys.includes('password')
   const facts: [string, ReactNode][] = [
     ['URL', <Url key="url" service={service} org={org} />],
     ['Live', <Live key="live" service={service} org={org} />],
@@ -95,7 +96,7 @@ export function AppCard({ service, org }: Props): ReactElement {
       <header>
         <h2 id="app">App</h2>
         <Link className="end small" to="/o/$org/services/$id/connect" params={{ org, id: service.id }}>
-          All addresses
+          {hasLogin ? 'Login and addresses' : 'All addresses'}
         </Link>
       </header>
       <dl className="pad kv lead-facts">

@@ -19,6 +19,7 @@ const member = (
   state,
   verdict,
   reason: '',
+  is_application: false,
   bound_to: bound,
   scaling: [],
   operation: null,
