@@ -21,6 +21,8 @@ COMMON_IMAGES = "kafka"  # many slices need it, and no other test does
 MODELS = "mlserver mlserver-model"
 FULL_PYTHON = "git buildpack-deps python-full"
 MONITORING = "prometheus postgres-exporter haproxy maven"
+NATS = "buildpack-deps golang nats nats-box nats-exporter"
+LARGE = ("keycloak", "superset", "airflow")  # applications that take minutes to start
 SPARK = "spark spark-connectors"
 IMAGES = {"postgresql": "postgres patroni", "valkey": "valkey", "kafka": "kafka", "object-store": "seaweedfs"}
 Paths = tuple[str, ...]
@@ -115,6 +117,7 @@ BUILDS = app("builds") + core("cluster_jobs.py") + chart("registry")
 ALERTS = app("alerting") + platform("alerts")
 DOWNTIME = app("watcher core/rules/roles.py core/rules/availability.py alerting/selectors/role_observations.py")
 POSTGRESQL, VALKEY, KAFKA, CASSANDRA, STORE = map(chart, ("postgresql", "valkey", "kafka", "cassandra", "object-store"))
+APPLICATIONS = ("catalog/rules/application.py", *chart("stacks webapp"), *app("backups/scratch_services.py"))
 PROBED = ("postgresql", "valkey", "kafka", "cassandra", "object-store", "webapp")
 PORTAL, PAGES = ("platform/", "catalog/", "services/", "requirements/run.txt"), ("frontend/",)
 
@@ -152,6 +155,14 @@ DATA_SAFETY = (
     conformance("mariadb", "mariadb mysqld-exporter"),
     conformance("valkey", "haproxy"),
     conformance("rabbitmq", "rabbitmq"),
+    conformance("nats", NATS),
+    conformance("postgresql", "postgres-exporter"),
+    conformance("kafka", "maven"),
+    conformance("cassandra", "cassandra maven"),
+    conformance("object-store", "etcd"),
+    Slice("applications", path("applications"), APPLICATIONS, "restic mariadb gitea wordpress pgadmin"),
+    Slice("applications-large", path(*(f"applications.py*[{one}]" for one in LARGE)), APPLICATIONS,
+          f"restic {' '.join(LARGE)}"),
     Slice("valkey-sentinels", charts("valkey_survives"), VALKEY, "haproxy"),
     Slice("kafka-failures", charts("kafka_survives", "kafka_secure"), KAFKA, "prometheus maven"),
     Slice("object-store-failures", charts("object_store_survives"), STORE, "etcd"),
@@ -213,12 +224,12 @@ OTHERS = (
     Slice("valkey-cluster", charts("valkey_cluster"), VALKEY, "haproxy"),
     Slice("valkey-others", charts("valkey", "valkey_cluster.py*loses_power"), VALKEY, "haproxy"),
     Slice("valkey-plans", plans("valkey"), VALKEY, "haproxy"),
-    Slice("nats", charts("nats") + plans("nats"), chart("nats"), "buildpack-deps golang nats nats-box nats-exporter"),
+    Slice("nats", charts("nats") + plans("nats"), chart("nats"), NATS),
     Slice("mariadb", charts("mariadb") + plans("mariadb"), chart("mariadb"), "mariadb mysqld-exporter"),
     Slice("kafka-apart", charts("kafka_apart"), KAFKA),
     Slice("kafka-others", charts("kafka") + plans("kafka"), KAFKA, "maven"),
     Slice("object-store-others", charts("object_store", "any_uid") + plans("object-store"), STORE, "etcd"),
-    Slice("cassandra-nodes", charts("cassandra_grows", "cassandra_power"), CASSANDRA, "cassandra"),
+    Slice("cassandra-nodes", charts("cassandra_grows"), CASSANDRA, "cassandra"),
     Slice("cassandra-plans", plans("cassandra"), CASSANDRA, "cassandra maven"),
     Slice("cassandra-others", charts("cassandra"), CASSANDRA, "cassandra maven"),
     Slice("spark-failures", charts("spark_survives"), chart("spark"), SPARK),

@@ -3,7 +3,6 @@
 The tests run in order on one release, in the standard plan shrunk by values. They take half an hour.
 """
 
-import time
 from collections.abc import Callable, Iterator
 
 import pytest
@@ -15,7 +14,6 @@ from tests.support.bundled import definition_of
 
 pytestmark = [pytest.mark.cluster, pytest.mark.slow]
 RING = {**CHEAP, "replicas": 3, "racks": 3}
-FOUR = {**RING, "replicas": 4}
 GOAL_PAUSE = 10
 SECONDS = 1800
 
@@ -87,12 +85,6 @@ def test_a_new_version_rolls_through_while_a_client_writes(ring: Release, ledger
     assert answer.returncode != 0 and "racks was 3 when the data was created" in answer.stderr
 
 
-def test_a_node_is_killed_while_a_client_writes(ring: Release, ledger: Ledger) -> None:
-    with ledger.running():
-        seconds = ring.delete_pod(1, grace=0, seconds=SECONDS)
-    check(ring, ledger, "a node killed", seconds)
-
-
 @pytest.mark.parametrize("number", [1, 0])
 def test_a_node_that_lost_its_disk_replaces_itself_while_a_client_writes(
     ring: Release, ledger: Ledger, number: int
@@ -109,33 +101,8 @@ def test_a_node_that_lost_its_disk_replaces_itself_while_a_client_writes(
         assert set(numbers(session)) == everything, "the new disk has all rows"
 
 
-def test_a_fourth_node_joins_while_a_client_writes(ring: Release, ledger: Ledger) -> None:
-    with ledger.running():
-        began = time.monotonic()
-        ring.bring_up(FOUR, plan="standard", seconds=SECONDS)
-        ring.steps("afterOut", 3, 4)
-        seconds = time.monotonic() - began
-    check(ring, ledger, "scale out to 4, with the data that move", seconds)
-    assert all_up(ring, 4)
-
-
-def test_the_fourth_node_leaves_while_a_client_writes(ring: Release, ledger: Ledger) -> None:
-    answer = ring.apply(RING, plan="standard")
-    assert answer.returncode != 0 and "cannot scale down to 3 directly" in answer.stderr
-    with ledger.running():
-        began = time.monotonic()
-        ring.steps("beforeIn", 4, 3)
-        assert ring.steps("beforeIn", 4, 3) is not None, "the steps can be repeated"
-        ring.bring_up({**RING, "scaleIn": {"confirmed": True}}, plan="standard", seconds=SECONDS)
-        eventually(lambda: len(ring.pods()) == 3, "the pod is gone", 300)
-        seconds = time.monotonic() - began
-        ring.api.delete_namespaced_persistent_volume_claim("data-ring-3", ring.namespace)
-    check(ring, ledger, "scale in to 3, with the data that move", seconds)
-    assert all_up(ring, 3)
-
-
 def test_fewer_nodes_than_the_replication_factor_are_refused_by_the_chart_and_by_the_node(ring: Release) -> None:
-    answer = ring.apply({**FOUR, "replicas": 2, "racks": 1, "scaleIn": {"confirmed": True}}, plan="standard")
+    answer = ring.apply({**RING, "replicas": 2, "racks": 1, "scaleIn": {"confirmed": True}}, plan="standard")
     assert answer.returncode != 0
     with pytest.raises(AssertionError, match="has 3 replicas, and 2 nodes cannot hold them"):
         ring.execute("ring-2", "bash", "/settings/ring.sh", "leave", "2")

@@ -4,7 +4,6 @@ The tests run in order on one release and take minutes.
 """
 
 import re
-import subprocess
 import time
 from collections.abc import Callable, Iterator
 from itertools import chain
@@ -129,17 +128,6 @@ def active_controller(release: Release) -> int:
     return int(re.search(r"^LeaderId:\s*(\d+)", output, re.MULTILINE)[1])
 
 
-def test_the_active_controller_is_killed_while_a_client_writes(apart: Release, ledger: Ledger) -> None:
-    killed = active_controller(apart)
-    with ledger.running():
-        started = time.monotonic()
-        apart.api.delete_namespaced_pod(f"apart-controller-{killed}", apart.namespace, grace_period_seconds=0)
-        assert make_topic(apart, "after-the-controller") == 3, "another controller decides"
-        wait_until_whole(apart, TOPIC)
-        seconds = time.monotonic() - started
-    check(apart, ledger, "kafka, 3 + 3: the active controller killed", seconds)
-
-
 def test_a_topic_and_a_user_are_added_and_the_earlier_ones_stay(apart: Release, ledger: Ledger) -> None:
     before = {pod.metadata.name: pod.metadata.uid for pod in [*apart.pods(), *apart.pods("controller")]}
     shop = apart.secret("binding-shop")
@@ -220,25 +208,6 @@ def test_a_fourth_node_takes_its_share_and_leaves_again_while_a_client_writes(ap
         apart.api.delete_namespaced_persistent_volume_claim("data-apart-3", apart.namespace)
     check(apart, ledger, "kafka, 3 + 3: out to 4 nodes and in to 3", seconds)
     assert len(AdminClient(login(apart)).list_topics(timeout=20).brokers) == 3
-
-
-def test_the_machine_of_the_active_controller_loses_power_while_a_client_writes(
-    apart: Release, ledger: Ledger, power: Callable[[str, str], None]
-) -> None:
-    node = apart.pods("controller")[active_controller(apart)].spec.node_name
-    try:
-        with ledger.running():
-            power("off", node)
-            ledger.wait_for(200)
-            power("on", node)
-            started = time.monotonic()
-            wait_until_whole(apart, TOPIC)
-            seconds = time.monotonic() - started
-    except subprocess.CalledProcessError as exc:  # the tool's output is more useful than its exit code
-        raise AssertionError(exc.stderr) from exc
-    finally:
-        power("on", node)
-    check(apart, ledger, "kafka, 3 + 3: the machine of the active controller without power, then back", seconds)
 
 
 def test_three_controllers_become_five_while_a_client_writes(apart: Release, ledger: Ledger) -> None:

@@ -1,16 +1,11 @@
-"""Three Kafka nodes survive a power cut, a lost disk, growing from one node and an upgrade. Takes minutes.
+"""Three Kafka nodes survive a lost disk, growing from one node and an upgrade. Takes minutes."""
 
-$ANYWHERE_CLUSTER_TOOL is a command that cuts the power of a node and brings it back: TOOL node off|on NAME.
-"""
-
-import subprocess
-import time
 from collections.abc import Callable, Iterator
 
 import pytest
 
 from tests.cluster.charts.kafka_client import free_ports, make_topic, read, replicas_in_sync, voters, write
-from tests.cluster.charts.kafka_ledger import check, numbering, read_all, wait_until_whole
+from tests.cluster.charts.kafka_ledger import check, numbering, read_all
 from tests.cluster.charts.ledger import Ledger
 from tests.cluster.charts.release import Release, eventually
 
@@ -57,25 +52,6 @@ def test_a_node_that_lost_its_disk_joins_again_and_copies_its_replicas(three: Re
     eventually(lambda: voters(three, 2).get(number) not in {None, before[number]}, "the node votes again", 240)
     assert voters(three, 2).keys() == {0, 1, 2}
     assert read_all(three, "events") == records
-
-
-def test_no_acknowledged_record_is_lost_when_a_machine_loses_power(
-    three: Release, ledger: Ledger, power: Callable[[str, str], None]
-) -> None:
-    node = three.pods()[2].spec.node_name
-    try:
-        with ledger.running():
-            power("off", node)
-            ledger.wait_for(200)
-            power("on", node)
-            started = time.monotonic()
-            wait_until_whole(three, "events")
-            seconds = time.monotonic() - started
-    except subprocess.CalledProcessError as exc:  # the tool's output is more useful than its exit code
-        raise AssertionError(exc.stderr) from exc
-    finally:
-        power("on", node)
-    check(three, ledger, "kafka, 3 nodes: a machine without power, then back", seconds)
 
 
 def test_one_node_grows_to_three_voters(release: Callable[[str, str], Release]) -> None:

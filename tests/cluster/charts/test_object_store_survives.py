@@ -66,16 +66,6 @@ def test_nothing_is_lost_while_a_new_version_rolls_through(objects: Release) -> 
         assert images == {"4.48"}, component
 
 
-@pytest.mark.parametrize("component", ["server", "volume", "master", "filer"])
-def test_nothing_is_lost_when_a_pod_is_killed(objects: Release, component: str) -> None:
-    forget(objects)
-    ledger = Ledger(writer(objects), keyed=True)
-    with ledger.running():
-        seconds = kill(objects, objects.pods(component)[0].metadata.name)
-    report = ledger.report(f"object-store, a {component} killed", numbers(connected(objects), "data"), seconds)
-    assert report.lost == 0
-
-
 def test_helm_test_writes_and_reads_through_several_servers(objects: Release) -> None:
     assert "The object store passed the write and read test" in objects.test()
 

@@ -86,17 +86,6 @@ def test_a_killed_replica_does_not_affect_clients(shop: Shop) -> None:
     assert set(numbers(shop.release, "shop-2")) >= set(ledger.acknowledged)
 
 
-def test_a_killed_primary_comes_back_with_all_that_was_acknowledged(shop: Shop) -> None:
-    ledger = Ledger(write=Writer(shop.release), first=100_000)
-    with ledger.running():
-        started = time.monotonic()
-        shop.release.delete_pod(0, grace=0)
-        seconds = time.monotonic() - started
-    report = ledger.report("postgresql, three servers: the primary killed", _from(shop, 100_000), seconds)
-    assert report.lost == 0
-    wait_for_copies(shop.release, 2)
-
-
 def test_a_primary_that_lost_its_disk_is_replaced_instead_of_starting_empty(shop: Shop) -> None:
     release, lost = shop.release, primary(shop.release)
     before = sorted(numbers(release))

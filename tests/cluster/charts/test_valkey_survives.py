@@ -90,15 +90,6 @@ def make_primary(release: Release, number: int) -> None:
         direct(release, other).config_set("replica-priority", 100)
 
 
-def test_the_primary_is_killed(three: Release) -> None:
-    old = primary(three)
-    with written(three, "the primary killed") as facts:
-        started = time.monotonic()
-        three.delete_pod(old, grace=0)
-        assert primary(three) != old
-        facts["seconds"] = time.monotonic() - started
-
-
 def test_a_replica_is_killed(three: Release) -> None:
     now = primary(three)
     with written(three, "a replica killed"):
@@ -170,19 +161,6 @@ def test_a_primary_that_lost_its_disk_recovers_all_data(three: Release) -> None:
         three.delete_pod(0, grace=0)
     assert primary(three) != 0
     assert sorted(numbers(direct(three, 0))) == sorted(numbers(by_proxy(three)))
-
-
-def test_persisted_data_survives_killing_all_servers_at_once(three: Release) -> None:
-    store = by_proxy(three)
-    first = max(numbers(store), default=0) + 1
-    for number in range(first, first + 500):
-        store.set(f"ledger:{number}", number)
-    on_disk = store.pipeline(transaction=False).set("last", "one").execute_command("WAITAOF", 1, 2, 10000).execute()[1]
-    assert on_disk == [1, 2]
-    three.kill_all()
-    primary(three)
-    assert sorted(numbers(by_proxy(three), first)) == list(range(first, first + 500))
-    assert by_sentinel(three).get("last") == "one"
 
 
 def test_a_reinstall_keeps_the_data_and_passwords(three: Release) -> None:
