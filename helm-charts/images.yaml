@@ -304,6 +304,54 @@ images:
     dockerfile: https://github.com/restic/restic/blob/master/docker/Dockerfile.release
     architectures: [amd64, arm64]
     license: BSD-2-Clause
+  - image: quay.io/keycloak/keycloak
+    tags: ["26.7.3"]
+    used_by: [keycloak]
+    published: https://www.keycloak.org/server/containers
+    dockerfile: https://github.com/keycloak/keycloak/blob/main/quarkus/container/Dockerfile
+    architectures: [amd64, arm64]
+    user: 1000
+    license: Apache-2.0
+  - image: docker.io/gitea/gitea
+    tags: ["1.25.5-rootless"]
+    used_by: [gitea]
+    published: https://github.com/go-gitea/gitea/blob/main/.github/workflows/release-tag-version.yml
+    dockerfile: https://github.com/go-gitea/gitea/blob/main/Dockerfile.rootless
+    architectures: [amd64, arm64]
+    user: 1000
+    license: MIT
+  - image: docker.io/library/wordpress
+    tags: ["7.1.0-apache"]
+    used_by: [wordpress]
+    published: https://github.com/docker-library/official-images/blob/master/library/wordpress
+    dockerfile: https://github.com/docker-library/wordpress/blob/master/Dockerfile.template
+    architectures: [amd64, arm64]
+    user: 33
+    license: GPL-2.0-or-later
+  - image: docker.io/apache/superset
+    tags: ["6.1.0-dev"]
+    used_by: [superset]
+    published: https://superset.apache.org/docs/installation/docker-builds
+    dockerfile: https://github.com/apache/superset/blob/master/Dockerfile
+    architectures: [amd64, arm64]
+    user: 1000
+    license: Apache-2.0
+  - image: docker.io/apache/airflow
+    tags: ["3.3.2"]
+    used_by: [airflow]
+    published: https://airflow.apache.org/docs/docker-stack/index.html
+    dockerfile: https://github.com/apache/airflow/blob/main/Dockerfile
+    architectures: [amd64, arm64]
+    user: 50000
+    license: Apache-2.0
+  - image: docker.io/dpage/pgadmin4
+    tags: ["9.18"]
+    used_by: [pgadmin]
+    published: https://www.pgadmin.org/docs/pgadmin4/latest/container_deployment.html
+    dockerfile: https://github.com/pgadmin-org/pgadmin4/blob/master/Dockerfile
+    architectures: [amd64, arm64]
+    user: 5050
+    license: PostgreSQL
   - {<<: *postgres, tags: ["18"], used_by: [docker-compose.yml]}
   - {<<: *valkey, tags: ["9.1"], used_by: [docker-compose.yml]}
   - image: docker.io/rancher/k3s

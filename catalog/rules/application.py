@@ -30,6 +30,10 @@ echo "$state" >"$mark"
 fi
 {start}
 """
+PAUSED = {
+    "path": "env.ANYWHERE_PAUSED", "set": "1",
+    "reason": "Its scheduled work would run twice. Remove this variable to let the copy replace the original.",
+}  # fmt: skip
 REFUSED = f"Signing in has failed. If you changed the password in the application, set the variable {PASSWORD} to it."
 
 
@@ -92,6 +96,7 @@ def _schema(member: Document, schema: dict[str, Any]) -> dict[str, Any]:
     for name in NOT_OFFERED:
         fields[name] = _without_form(fields[name])
     fields["serverVersion"] = {"const": declared["version"]}
+    fields["image"]["properties"]["tag"] = {"const": member["values"]["image"]["tag"]}  # another would skip the set-up
     fields["secrets"]["properties"] = {
         name: {"type": "string", "writeOnly": True, "x-form": {"generate": kind, "hidden": True}}
         for name, kind in _secrets(declared).items()
@@ -109,7 +114,7 @@ def _package(stack: Document, member: Document, webapp: Document) -> dict[str, A
     declared, title, (binding,) = member["application"], member["title"], member["bindings"]
     drill = {
         "values": {
-            "env": {"ANYWHERE_DRILL": "1"}, "bindings": None, "workers": None, "cron": None, "service": None,
+            "env": {"ANYWHERE_DRILL": "1", "ANYWHERE_PAUSED": "1"}, "bindings": None, "workers": None, "cron": None, "service": None,
             "ingress": None, "metrics": None, "sleep": None,
         },
         "count": f"trap '[ $? = 0 ] || echo \"{REFUSED}\" >&2' EXIT\n{declared['signIn']}",
@@ -120,6 +125,7 @@ def _package(stack: Document, member: Document, webapp: Document) -> dict[str, A
         "path": "serverVersion", "rule": "no-downgrade", "reason": f"{title} cannot read the data of a later version.",
         "way": "Restore backups from before the update.",
     }  # fmt: skip
+    probe = [{"command": ["sh", "-ec", declared["probe"]]}] if "probe" in declared else []
     dropped = ("rank", "scaling", "ownLogins", "snippets", "notes")
     return {
         **{key: value for key, value in webapp.items() if key not in dropped},
@@ -129,5 +135,7 @@ def _package(stack: Document, member: Document, webapp: Document) -> dict[str, A
         "guards": [*webapp["guards"], downgrade], "drill": [drill], "credentials": ["username", "password"],
         "upgrades": [{"path": "serverVersion", "from": "*", "to": "*", "how": "rolling"}],
         "failover": [{"mode": "none", "summary": "One pod. Requests fail until it is replaced."}],
+        "binding": {**webapp["binding"], "type": "login"}, "probe": [*probe, *webapp["probe"]],
+        **({"carry": {"values": [PAUSED]}} if "ANYWHERE_PAUSED" in declared["start"] else {}),
         "pages": [{"name": "app", "title": title, "endpoint": "http"}],
     }  # fmt: skip

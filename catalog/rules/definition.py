@@ -185,6 +185,9 @@ def inconsistencies(
     if suite := definition.get("conformance"):
         if suite["plan"] not in (plan["name"] for plan in plans):
             found.append(f"conformance names the plan {suite['plan']}, which is not in plans.")
+        sizes = {"replicas", *(rule["path"] for rule in definition.get("scaling") or ())}
+        if changed := sorted(path for path in sizes if find(suite.get("values", {}), path) is not None):
+            found.append(f"conformance.values sets {changed[0]}, so another plan would be tested than it names.")
         if "binding" not in definition:
             found.append("conformance needs a binding, with which its ledger logs in.")
     if "build" in definition:

@@ -12,7 +12,7 @@ from catalog.rules.faults import ArchiveRefused
 from catalog.rules.values import find, merge
 
 SCRIPTS = {"sh": "verbs.sh", "bash": "verbs.sh", "python3": "verbs.py"}
-VERBS = ("probe", "role", "declare", "export", "import", "count", "write", "read")
+VERBS = ("probe", "role", "declare", "export", "import", "count", "write", "read", "leader")
 PARTNERS = {"export": "import", "import": "export", "count": "export", "write": "read", "read": "write"}
 PLANS = ("small", "standard", "large")
 _TEXT = {"type": "string", "minLength": 1}
@@ -69,7 +69,10 @@ def expanded(written: Any, archive: ChartFiles) -> Any:
         made.setdefault("drill", [{"values": {"metrics": {"enabled": False, "operator": False}}}])
     if "write" in server.verbs:
         tested = "standard" if "plans/standard.yaml" in archive.files else "small"
-        made["conformance"] = {"plan": tested, "ledger": server.hooks("write", "read")} | own.get("conformance", {})
+        suite: dict[str, Any] = {"plan": tested, "ledger": server.hooks("write", "read")}
+        if "leader" in server.verbs:
+            suite["leader"] = {"container": server.container, "command": server.command("leader")}
+        made["conformance"] = suite | own.get("conformance", {})
     return made
 
 

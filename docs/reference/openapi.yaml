@@ -31302,6 +31302,9 @@ components:
           type: array
           items:
             type: string
+        is_application:
+          type: boolean
+          description: Whether it is the application that the stack installs.
         operation:
           allOf:
           - $ref: '#/components/schemas/StackOperation'
@@ -31313,6 +31316,7 @@ components:
       required:
       - bound_to
       - id
+      - is_application
       - member
       - name
       - operation
@@ -32782,6 +32786,12 @@ components:
           description: A mirror from which all images are pulled.
           maxLength: 253
           pattern: ^[\w.:/-]+$
+        pypi_mirror:
+          type: string
+          minLength: 1
+          description: For packages whose pods fetch from PyPI.
+          maxLength: 300
+          pattern: ^https?://[\w.:/-]+$
         version:
           type: string
           minLength: 1

@@ -12,7 +12,7 @@ links:
 maintainer: Anywhere
 profile: server
 server:
-  verbs: [probe, role, declare, export, import, count, write, read]
+  verbs: [probe, role, declare, export, import, count, write, read, leader]
   holds: streams
   unit: messages
   note: Each stream is copied with its consumers, one after the other. Of streams in memory, only the settings are backed up.

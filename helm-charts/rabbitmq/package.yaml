@@ -13,7 +13,7 @@ maintainer: Anywhere
 profile: server
 server:
   shell: python3
-  verbs: [probe, declare, export, import, count, write, read]
+  verbs: [probe, declare, export, import, count, write, read, leader]
   holds: messages
   unit: definitions
   note: Messages are not backed up. A backup has the definitions of queues, exchanges, bindings, policies and users.

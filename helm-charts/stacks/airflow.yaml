@@ -15,7 +15,7 @@ readme: |
 
   Add each DAG as a configuration file below `/opt/airflow/dags`, or name a
   [Git bundle](https://airflow.apache.org/docs/apache-airflow/stable/administration-and-deployment/dag-bundles.html). That and all other
-  settings are `AIRFLOW__` variables. A drill starts no scheduler, so it runs no task.
+  settings are `AIRFLOW__` variables. A drill or a copy starts no scheduler, so it runs no task.
 plans:
   - {name: small, title: Small, summary: "2 GiB of memory, 4 tasks at once, and one database server.", recommended: true}
   - {name: standard, title: Standard, summary: "6 GiB of memory, 16 tasks at once, and three database servers."}
@@ -50,13 +50,22 @@ members:
         [ -z "$ANYWHERE_APP_URL" ] || export AIRFLOW__API__BASE_URL="$ANYWHERE_APP_URL"
       setUp: |
         airflow db migrate
-        printf '%s\n' "$ADMIN_PASSWORD" "$ADMIN_PASSWORD" |
+        [ -e "$mark" ] || printf '%s\n' "$ADMIN_PASSWORD" "$ADMIN_PASSWORD" |
           airflow users create --username "$ADMIN_USERNAME" --firstname Airflow --lastname Administrator --role Admin --email admin@example.com
       # When one of the processes ends, the container restarts.
       start: |
         exec bash -c 'airflow api-server --proxy-headers &
-          [ "$ANYWHERE_DRILL" ] || for part in scheduler dag-processor triggerer; do airflow $part & done
+          [ "$ANYWHERE_PAUSED" ] || for part in scheduler dag-processor triggerer; do airflow $part & done
           wait -n; exit 1'
+      # The status of this page is 200 whatever it says.
+      probe: |
+        python - <<'END'
+        import json, os, sys, urllib.request
+        found = json.load(urllib.request.urlopen("http://localhost:8080/api/v2/monitor/health"))
+        for part in ("metadatabase", *(() if os.environ.get("ANYWHERE_PAUSED") else ("scheduler", "dag_processor"))):
+            if found[part]["status"] != "healthy":
+                sys.exit(f"Airflow's {part} is not healthy.")
+        END
       signIn: |
         python - <<'END'
         import os, requests

@@ -76,9 +76,9 @@ members:
       # Gitea's commands take a password only as an argument, which other processes can see. So it is set by the API.
       setUp: |
         gitea migrate
-        gitea admin user list | grep -q " $ADMIN_USERNAME " && [ ! -e "$mark-password" ] || {
+        [ -e "$mark" ] || { gitea admin user list | grep -q " $ADMIN_USERNAME " && [ ! -e "$mark-password" ]; } || {
           touch "$mark-password"
-          gitea admin user create --admin --username "$ADMIN_USERNAME" --email admin@example.com --random-password \
+          gitea admin user create --admin --username "$ADMIN_USERNAME" --email "$ADMIN_USERNAME@example.com" --random-password \
             --must-change-password=false >/dev/null || true
           token=$(gitea admin user generate-access-token --username "$ADMIN_USERNAME" --token-name "$HOSTNAME-$(date +%s)" --scopes write:admin --raw)
           sed 's/^DISABLE_SSH.*/&\nHTTP_PORT = 3001/' "$GITEA_APP_INI" >/tmp/first.ini

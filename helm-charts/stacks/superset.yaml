@@ -49,7 +49,7 @@ members:
       setUp: |
         superset db upgrade
         superset init
-        printf '%s\n' "$ADMIN_PASSWORD" "$ADMIN_PASSWORD" |
+        [ -e "$mark" ] || printf '%s\n' "$ADMIN_PASSWORD" "$ADMIN_PASSWORD" |
           superset fab create-admin --username "$ADMIN_USERNAME" --firstname Superset --lastname Administrator --email admin@example.com
       start: exec gunicorn --bind "0.0.0.0:$PORT" --worker-class gthread --threads 20 --timeout 120 "superset.app:create_app()"
       signIn: |

@@ -28,7 +28,7 @@ members:
       user: 33
       port: 80
       persistence: {path: /var/www/html/wp-content}
-      health: {path: /wp-login.php, startSeconds: 300}
+      health: {path: /is-installed.php, startSeconds: 300}
     application:
       version: 7.1.0
       username: admin
@@ -40,6 +40,8 @@ members:
         cd /var/www/html
         find /usr/src/wordpress -mindepth 1 -maxdepth 1 ! -name wp-content -exec cp -rt . {} +
         printf 'php_value %s 64M\n' upload_max_filesize post_max_size >>.htaccess
+        rm wp-admin/install.php  # on an empty database, it would make the first visitor the administrator
+        echo "<?php define('WP_INSTALLING', true); require 'wp-load.php'; is_blog_installed() || http_response_code(503);" >is-installed.php
         cat >wp-config.php <<'END'
         <?php
         foreach (['HOST' => 'HOST', 'NAME' => 'DATABASE', 'USER' => 'USER', 'PASSWORD' => 'PASSWORD'] as $name => $variable)
@@ -57,9 +59,8 @@ members:
         defined('ABSPATH') || define('ABSPATH', __DIR__ . '/');
         require_once ABSPATH . 'wp-settings.php';
         END
-      setUp: |
-        [ -e "$mark" ] || cp -rn /usr/src/wordpress/wp-content/. wp-content
-        php <<'END'
+        [ -e "$mark" ] || [ "$ANYWHERE_DRILL" ] || cp -rn /usr/src/wordpress/wp-content/. wp-content
+        [ "$ANYWHERE_DRILL" ] || MARK=$mark php <<'END'
         <?php
         register_shutdown_function(fn() => defined('IS_SET_UP') || exit(1));  // WordPress ends with 0 after an error
         define('WP_INSTALLING', true);
@@ -67,11 +68,11 @@ members:
         require 'wp-admin/includes/upgrade.php';
         [$name, $password] = [getenv('ADMIN_USERNAME'), getenv('ADMIN_PASSWORD')];
         is_blog_installed() ? wp_upgrade() : wp_install('WordPress', $name, 'admin@example.com', true, '', $password);
-        username_exists($name) || wp_insert_user(['user_login' => $name, 'user_pass' => $password, 'role' => 'administrator']);
+        is_file(getenv('MARK')) || username_exists($name) || wp_insert_user(['user_login' => $name, 'user_pass' => $password, 'role' => 'administrator']);
         define('IS_SET_UP', true);
         END
       start: |
-        [ "$ANYWHERE_DRILL" ] || while sleep 60; do php wp-cron.php || true; done &
+        [ "$ANYWHERE_PAUSED" ] || while sleep 60; do php wp-cron.php || true; done &
         exec apache2-foreground
       signIn: |
         printf %s "$ADMIN_PASSWORD" | curl -fsS -o /dev/null -c /tmp/cookies --data-urlencode "log=$ADMIN_USERNAME" --data-urlencode pwd@- "http://$HOST/wp-login.php"

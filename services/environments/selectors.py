@@ -140,10 +140,12 @@ def _plan_service(source: Service, cluster: Cluster, relocation: rules.Relocatio
     if not options.keep_plans and version.plans and methods <= {RepositoryMethod.ARCHIVE}:  # others restore pod by pod
         plan, values = _smallest(state, version, values, has_data=bool(fork))
     has_old_passwords = RepositoryMethod.VOLUMES in methods and "users" not in version.definition
-    generated = set() if has_old_passwords else dict(generated_secrets(version.schema)).keys()
-    given = {path: text for path, text in (state.secrets or {}).items() if path not in generated}
+    generated = dict(generated_secrets(version.schema)).keys()
+    keys = generated if options.data and "partOf" in version.definition else ()  # they decrypt its copied database
+    renewed = () if has_old_passwords or keys else generated
+    given = {path: text for path, text in (state.secrets or {}).items() if path not in renewed}
     login = GIT_LOGIN if options.is_trusted else ()
-    secrets = {path: text for path, text in given.items() if options.secrets or path in login}
+    secrets = {path: text for path, text in given.items() if options.secrets or path in (*login, *keys)}
     values = insert_secrets(values, {path: "" for path in given.keys() - secrets if is_masked(find(values, path))})
     values = relocation.values(rules.without_runs(version.definition, values), source.namespace)
     values = _with_own_domain(source, values, cluster, relocation.namespace)
@@ -210,11 +212,16 @@ class AppPromotion:
 def plan_promotion(source: Environment, target: Environment) -> list[AppPromotion]:
     """Return for each app of the target the image that runs in its namesake."""
     theirs = {(one.name, one.package_id): one for one in projects.services_in(source.cluster_id, source.namespace)}
-    apps = (one for one in projects.services_in(target.cluster_id, target.namespace) if projects.is_app(one))
+    apps = (one for one in projects.services_in(target.cluster_id, target.namespace) if _is_promoted(one))
     pairs = [(theirs[key], one) for one in apps if (key := (one.name, one.package_id)) in theirs]
     if not pairs or source == target:
         raise errors.nothing_to_promote(source.reference, target.reference)
     return [_plan_app(*pair, source.reference) for pair in pairs]
+
+
+def _is_promoted(service: Service) -> bool:
+    """An application gets its image from its package, by an update."""
+    return projects.is_app(service) and "partOf" not in service.version.definition
 
 
 def _plan_app(source: Service, target: Service, environment: str) -> AppPromotion:

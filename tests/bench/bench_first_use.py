@@ -1,8 +1,9 @@
 """From the request until a service responds, compared with another chart of the same topology and server.
 
 On the cluster of $KUBECONFIG. $ANYWHERE_PEER_CHARTS is a folder with the charts to compare with, each with its
-dependencies: kafka, postgres and valkey of github.com/CloudPirates-io/helm-charts, seaweedfs of
-github.com/seaweedfs/seaweedfs, prometheus of github.com/prometheus-community/helm-charts, incubator/cassandra of
+dependencies: kafka, mariadb, postgres, rabbitmq and valkey of github.com/CloudPirates-io/helm-charts, nats of
+github.com/nats-io/k8s, seaweedfs of github.com/seaweedfs/seaweedfs,
+prometheus of github.com/prometheus-community/helm-charts, incubator/cassandra of
 github.com/helm/charts, jupyterlab of github.com/MaastrichtU-IDS/dsri-helm-charts (without its values.schema.json, which
 Helm 4 refuses), application of github.com/stakater/application and spark-standalone of
 github.com/fall-out-bug/spark_k8s. The images are pulled in a first round that does not count.

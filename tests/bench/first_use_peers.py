@@ -126,6 +126,11 @@ APPLICATION = {
     "deployment.containerSecurityContext.readOnlyRootFilesystem": "false", "deployment.readinessProbe.enabled": "true",
     "deployment.readinessProbe.httpGet.path": MODEL_READY, "deployment.readinessProbe.httpGet.port": "8080",
 }  # fmt: skip
+RABBITMQ = {"image.tag": "4.3.6-management", "initContainer.image.tag": "1.38.0"}
+NATS = {
+    "container.image.tag": "2.15.1-alpine", "config.jetstream.enabled": "true", "reloader.enabled": "false",
+    "natsBox.enabled": "false",
+}  # fmt: skip
 ONE_MODEL = {"models": [{"version": "1", "weight": 100, "image": MODEL, "path": PLANE}]}
 
 PAIRS = (
@@ -134,6 +139,9 @@ PAIRS = (
     Pair("kafka", "kafka", {}, {"replicaCount": "6", "image.tag": "4.3.1"}, plan="standard"),
     Pair("postgresql", "postgres", {}, {"image.tag": "18.6"}),
     Pair("valkey", "valkey", {}, {"image.tag": "9.1.2"}),
+    Pair("mariadb", "mariadb", {}, {"image.tag": "11.8"}),  # the peer needs the official image's entrypoint
+    Pair("rabbitmq", "rabbitmq", {}, RABBITMQ),
+    Pair("nats", "nats", {}, NATS),
     Pair("object-store", "seaweedfs", {}, SEAWEEDFS),
     Pair("jupyter", PLAIN_JUPYTER),
     Pair("jupyter", "jupyterlab", {}, JUPYTERLAB),

@@ -62,7 +62,6 @@ def test_only_the_newest_server_starts_a_cluster_and_only_when_all_answer(states
     ("states", "expected"),
     [
         ([at(9), at(9), SILENT], "start anew"),
-        ([at(99, "bbbb"), at(9), at(8)], "start anew"),
         ([at(10), at(9), SILENT], "wait for db-0, which has the newest data"),
         ([at(1), EMPTY, SILENT], "wait for db-0, which has the newest data"),
         ([EMPTY, EMPTY, SILENT], "wait for a server that has the data"),
@@ -71,6 +70,12 @@ def test_only_the_newest_server_starts_a_cluster_and_only_when_all_answer(states
 )
 def test_a_forced_start_skips_only_the_servers_that_do_not_answer(states: list[str], expected: str) -> None:
     assert decision(states, 1, "forced") == expected
+
+
+def test_of_two_histories_a_person_has_to_name_the_one_to_keep() -> None:
+    states = [at(99, "bbbb"), at(9), at(8)]
+    assert decision(states, 1, "forced").endswith("different clusters, bbbb aaaa; this one has aaaa")
+    assert [decision(states, 1, kept).split()[0] for kept in ("aaaa", "bbbb")] == ["start", "wait"]
 
 
 @pytest.mark.parametrize(

@@ -11041,6 +11041,8 @@ export interface components {
             verdict: components["schemas"]["VerdictEnum"];
             reason: string;
             bound_to: string[];
+            /** @description Whether it is the application that the stack installs. */
+            is_application: boolean;
             operation: components["schemas"]["StackOperation"] | null;
             scaling: components["schemas"]["Scaling"][];
         };
@@ -11653,6 +11655,8 @@ export interface components {
             storage_class?: string;
             /** @description A mirror from which all images are pulled. */
             image_registry?: string;
+            /** @description For packages whose pods fetch from PyPI. */
+            pypi_mirror?: string;
             /** @description Of one package; by default the newest. */
             version?: string;
             /** @description Run the conformance suite on the replicated plan of each of `packages`. */

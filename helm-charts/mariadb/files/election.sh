@@ -1,7 +1,7 @@
 #!/bin/bash
 # Decides whether a server joins, starts the cluster or waits. Galera cannot: a server that is off does not know what the others wrote later.
 
-# Takes this server's name, and "forced" if a person allows a start without the others. Reads a line for each server, this one included:
+# Takes this server's name, and "forced" if a person allows a start without the others, or the history that they keep. Reads a line for each server, this one included:
 #   NAME primary | replica | starting | silent
 #   NAME waiting HISTORY POSITION START      HISTORY is Galera's UUID, "empty" for a new volume, or "partial" for an unfinished copy
 # Prints "join", "start", "start anew" for a start that begins another history, or "wait" and the reason.
@@ -25,7 +25,7 @@ decide() {
     read -r name state history position _ <<<"$name"
     [[ $state = waiting && $history != empty ]] || continue
     [ "$history" != partial ] || { partial=yes; continue; }
-    [ -z "$forced" ] || [ "$history" = "$own" ] || [[ $own = empty || $own = partial ]] || continue
+    [[ $forced != "$own" || $history = "$own" ]] || continue
     [[ $histories = *$history* ]] || histories+=" $history"
     # Of equals the first starts, unless a person has chosen this one.
     if [ "$position" -gt "$highest" ] || [[ $position = "$highest" && $forced && $name = "$me" ]]; then newest=$name highest=$position; fi
@@ -34,7 +34,7 @@ decide() {
     [ -z "$partial$silent" ] || { echo "wait for a server that has the data"; return; }
     newest=${lines[0]%% *}
   fi
-  if [[ $histories = " "*" "* ]]; then echo "wait for a person to choose: the volumes are of different clusters"
+  if [[ $histories = " "*" "* ]]; then echo "wait for a person to choose: the volumes are of different clusters,$histories; this one has $own"
   elif [ "$newest" != "$me" ]; then echo "wait for $newest, which has the newest data"
   else echo "start${forced:+ anew}"; fi
 }

@@ -87,7 +87,7 @@ wait_for_turn() {
   publish waiting "$history" "$position" "$SRANDOM"
   while :; do
     answers=$(for name in $(servers); do ask "$name" & done | sort)
-    decision=$(decide "$POD_NAME" "$([ ! -e /tmp/forced ] || echo forced)" <<<"$answers")
+    decision=$(decide "$POD_NAME" "$(cat /tmp/forced 2>/dev/null || true)" <<<"$answers")
     [ "$decision" = "$told" ] || echo "Decision: $decision. The servers: ${answers//$'\n'/; }."
     [ ! -e /tmp/forced ] || [[ $decision = start* && $answers != "$before" ]] || { echo "$decision" >/tmp/outcome; rm /tmp/forced; }
     case $decision in

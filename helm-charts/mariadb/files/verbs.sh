@@ -115,14 +115,15 @@ report() {
 force() {
   grep -q ' waiting ' /tmp/state || stop "This server is not waiting for the others."
   rm -f /tmp/outcome
-  touch /tmp/forced
+  [[ ${1:-0-} =~ ^[0-9a-f]+-[0-9a-f-]*$ ]] || stop "$1 is not a history."
+  echo "${1:-forced}" >/tmp/forced.new && mv /tmp/forced.new /tmp/forced
   timeout 30 sh -c 'until [ -s /tmp/outcome ]; do sleep 0.5; done' || { rm -f /tmp/forced; stop "This server has not decided. See its log."; }
   [[ $(</tmp/outcome) != wait* ]] || stop "This server does not start. It has to $(</tmp/outcome)."
   echo "This server starts."
 }
 
 case ${1:-} in
-  probe | count | force) "$1" ;;
+  probe | count | force) "$@" ;;
   report) report "$2" ;;
   declare) declare_all ;;
   export) export_all ;;

@@ -40,7 +40,10 @@ check() {
   echo "warning: The source is not followed or changed. Stop its writers before you finish, which copies everything again."
 }
 
-empty() { own -e "DROP DATABASE \`$database\`; CREATE DATABASE \`$database\`" 2>/dev/null || bash /settings/verbs.sh declare; }
+empty() {
+  own -e "DROP DATABASE \`$database\`; CREATE DATABASE \`$database\`" 2>/dev/null || bash /settings/verbs.sh declare
+  [ "$(own -e "SELECT COUNT(*) FROM $tables")" = 0 ] || stop "The database $database could not be emptied."
+}
 
 # Replaces the database with the output of a command. A character set without a collation gets the one that MySQL means by it.
 load() {
@@ -99,12 +102,17 @@ case $1 in
     echo "pause: $((SECONDS * 3 / 2 + 1))" ;;
   finish)
     echo "step: Copying the schema and the rows again"
+    theirs -e "DO 1" 2>"$work/log" || stop "The source cannot be read: $(tail -n 1 "$work/log")"
     load dump
     compare
     echo "cut-over: $SECONDS"
     echo "finished: yes" ;;
   file)
     echo "step: Loading the file"
+    if ! gzip -dcf "$FILE" 2>"$work/source" | perl "$here/portable.pl" 2>"$work/notes" >/dev/null; then  # before anything is deleted
+      grep '^blocker: ' "$work/notes" || stop "The dump cannot be read: $(tail -n 1 "$work/source")"
+      exit 1
+    fi
     load gzip -dcf "$FILE"
     [ "$(own -e "SELECT COUNT(*) FROM $tables")" != 0 ] || stop "The file has created no table. It must be SQL, as mysqldump or mariadb-dump writes it."
     echo "finished: yes" ;;

@@ -32,7 +32,7 @@ files:
     pid_file = /tmp/mariadb.pid
     skip_name_resolve
     max_connections = {{ int .Values.settings.maxConnections }}
-    max_allowed_packet = 64M
+    max_allowed_packet = 1G
     innodb_buffer_pool_size = {{ min (div $memory 2) (sub $memory 320) }}M
     key_buffer_size = 1M
     aria_pagecache_buffer_size = 16M

@@ -122,6 +122,7 @@ case $* in
   count) tar -xOf - ./messages ;;
   write) write_ledger ;;
   read) read_ledger ;;
+  leader) api STREAM.INFO.anywhere-ledger | jq -er .cluster.leader ;;
   "report streams")
     api STREAM.LIST | jq -r '.streams[]? | select(.config.name != "anywhere-probe") |
       [.config.name, (.config.subjects // [] | join(" ")), .config.num_replicas, .state.messages, .state.bytes] | @tsv'

@@ -1,14 +1,33 @@
 #!/bin/bash
-# Starts a server. One without data joins the first server, and the first one founds the cluster.
+# Starts a server. One without data joins any that runs, and the first one founds the cluster if all have no data.
 # With data, a server waits for a majority of those that it knows, so they can start in any order.
 set -eu
 
-# A first server that has lost its volume must not found a second cluster.
-seed=0
-if [ "$POD_NAME" = "$NAME-0" ] && [ ! -d "/var/lib/rabbitmq/mnesia/$RABBITMQ_NODENAME/msg_stores" ]; then
-  for ((other = 1; other < $(</settings/replicas); other++)); do
-    if timeout 2 bash -c ": </dev/tcp/$NAME-$other.$DOMAIN/5672" 2>/dev/null; then seed=$other; fi
+listens() { timeout 2 bash -c ": </dev/tcp/$NAME-$1.$DOMAIN/$2" 2>/dev/null; }
+
+# Returns once it is known whom to join. A server that waits without data says so by listening on port 4370.
+find_seed() {
+  local unknown
+  while :; do
+    unknown=
+    for ((seed = $(</settings/replicas) - 1; seed >= 0; seed--)); do
+      [ "$NAME-$seed" != "$POD_NAME" ] || continue
+      ! listens "$seed" 5672 || return 0
+      listens "$seed" 4370 || unknown=yes
+    done
+    seed=0
+    [[ $unknown || $POD_NAME != "$NAME-0" ]] || return 0
+    sleep 0.5
   done
+}
+
+seed=0
+if [ ! -d "/var/lib/rabbitmq/mnesia/$RABBITMQ_NODENAME/msg_stores" ]; then
+  trap exit TERM
+  echo "This server has no data. It waits until another one runs, or all say that they have none."
+  epmd -port 4370 &
+  find_seed
+  kill $!
 fi
 
 mkdir -p /tmp/conf.d

@@ -7,6 +7,7 @@ import base64
 import itertools
 import json
 import os
+import re
 import socket
 import struct
 import sys
@@ -144,13 +145,12 @@ def probe() -> None:
 
 
 def write() -> None:
-    """Publish fifty numbers, and print each once it is confirmed. A rotation would wait for a connection that stays."""
+    """Publish numbers, and print each once it is confirmed."""
     queue, first = QuorumQueue(LEDGER, seconds=4), int(os.environ["FIRST"])
-    for number in range(first, first + 50):
+    for number in itertools.count(first):
         queue.publish(str(number))
         print(number, flush=True)
         time.sleep(0.1)
-    queue.close()
 
 
 def read() -> None:
@@ -212,14 +212,24 @@ def definitions() -> dict[str, Any]:
     own = {"admin", *(user["name"] for user in found["users"] if DECLARED in user["tags"])}
     for kind, key, names in (
         ("users", "name", own),
-        ("permissions", "user", own),
-        ("topic_permissions", "user", own),
         ("queues", "name", {PROBE}),
         ("exchanges", "name", {"amq.rabbitmq.log"}),
         ("global_parameters", "name", {"cluster_name", "cluster_tags", "internal_cluster_id"}),
     ):
         found[kind] = [one for one in found[kind] if one[key] not in names]
+    found["permissions"] = [one for one in found["permissions"] if one["user"] not in own or one["vhost"] != "/"]
     return found
+
+
+def load() -> None:
+    """Import definitions. The permissions of a login that this service does not have are left out."""
+    given = json.load(sys.stdin)
+    users = {user["name"] for user in (*given["users"], *api("GET", "users"))}
+    for kind in ("permissions", "topic_permissions"):
+        for name in {one["user"] for one in given[kind]} - users:
+            print(f"There is no login {name}, so its {kind} are left out.")
+        given[kind] = [one for one in given[kind] if one["user"] in users]
+    api("POST", "definitions", given)
 
 
 def count() -> None:
@@ -240,9 +250,10 @@ VERBS = {
     "probe": ("let a client publish and consume", probe),
     "write": ("confirm a message", write),
     "read": ("deliver the messages", read),
+    "leader": ("name a leader", lambda: print(re.split("[@.]", api("GET", f"queues/%2F/{LEDGER}")["leader"])[1])),
     "declare": ("take the users", declare),
     "export": ("export its definitions", lambda: json.dump(definitions(), sys.stdout)),
-    "import": ("import the definitions", lambda: api("POST", "definitions", json.load(sys.stdin))),
+    "import": ("import the definitions", load),
     "count": ("count the definitions", count),
     "report": ("list its queues", report),
 }

@@ -40,6 +40,7 @@ ports:
   - {name: management, port: 15672}
 innerPorts:
   - {name: epmd, port: 4369}
+  - {name: empty, port: 4370}
   - {name: distribution, port: 25672}
 alivePort: management
 metrics: {port: 15692}

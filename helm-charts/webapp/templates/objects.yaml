@@ -14,8 +14,10 @@
 {{- end }}
 ---
 {{- $entries := dict "host" (include "common.host" .) "port" "80" "uri" (printf "http://%s" (include "common.host" .)) }}
-{{- if index .Chart.Annotations "anywhere/needs" }}{{ $_ := merge $entries (dict "username" .Values.env.ADMIN_USERNAME "password" .Values.secrets.ADMIN_PASSWORD) }}{{ end }}
-{{ include "common.binding" (dict "context" . "type" "http" "entries" $entries) }}
+{{- $type := "http" }}
+{{- /* That of an application has its administrator's login, so it is not for the apps that only call it. */}}
+{{- if index .Chart.Annotations "anywhere/needs" }}{{ $type = "login" }}{{ $_ := merge $entries (dict "username" .Values.env.ADMIN_USERNAME "password" .Values.secrets.ADMIN_PASSWORD) }}{{ end }}
+{{ include "common.binding" (dict "context" . "type" $type "entries" $entries) }}
 ---
 {{ include "common.disruptionBudget" $part }}
 {{- if .Values.autoscaling.enabled }}

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 from contextlib import suppress
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 
 from anywhere.clusters.gateways import Gateways
 from anywhere.clusters.rules.inventory import repels_pods
@@ -54,6 +54,10 @@ class Disturbances:
 
     def _leader(self) -> Victim | None:
         service = self.service
+        if named := service.version.definition["conformance"].get("leader"):
+            target = replace(self.target(), container=named["container"])
+            names = [target.run(pod, named["command"], ASK_SECONDS).answer for pod in target.ready()[:1]]
+            return next((_victim(pod) for pod in target.ready() if name_of(pod) in names), None)
         for rule in roles.declared(service.version.definition, merged_values(service), service.name):
             if leader := rule.leader:
                 target = CommandTarget(self.gateways.kubernetes, service.namespace, rule.workload, leader.container)

@@ -212,7 +212,7 @@ class Suite(Trial):
         if self.notes("backup"):
             return errors.NO_BACKUP
         is_backed_up, counted = self.declared.get("backedUp", True), self._progress("backup").get("counted")
-        if not is_backed_up and not counted:
+        if not is_backed_up and (counted or "0 ").startswith("0 "):
             return errors.NO_COUNT
         if not self._progress("restore").get("figures"):
             self.restore_copy(step, self._service())
@@ -252,6 +252,10 @@ class Suite(Trial):
                 return reason
             former = LedgerJob(check.progress, check.ledger.kubernetes, check.service, check.ledger.declared, "former")
 
+            def is_refused() -> bool:
+                """One failed read may be an outage, so the new password has to work between two."""
+                return not former.read()[0] and bool(check.ledger.read()[0]) and not former.read()[0]
+
             def rotated() -> None:
                 former.start(None)
                 if not check.progress.once("former-works", lambda: bool(former.read()[0])):
@@ -263,9 +267,7 @@ class Suite(Trial):
                 except WaitFor:  # a rotation restarts bound services; the ledger gets the new binding in place
                     refresh_mounts(check.gateways, check.service, name_of(check.ledger.pod()))
                     raise CheckAgain(LOOK_SECONDS) from None
-                if not check.progress.until(
-                    "refused", lambda: not former.read()[0], REFUSAL_SECONDS, errors.STILL_OPEN
-                ):
+                if not check.progress.until("refused", is_refused, REFUSAL_SECONDS, errors.STILL_OPEN):
                     raise errors.former_password_works()
                 former.delete()
 

@@ -83,3 +83,27 @@ def test_usage_errors_of_stacks_say_what_to_do(aw: CommandLine):
     assert error["code"] == "service.bad_name"
     error = aw.json("install", "shop-stack", "x", "--cluster", "try", "--without", "db", code=4)["error"]
     assert error["code"] == "stack.bad_choice" and error["detail"].startswith("db ")
+
+
+def test_an_application_has_one_card_and_a_login_and_its_export_changes_nothing(aw: CommandLine, tmp_path: Path):
+    assert [card["name"] for card in aw.json("catalog", "search", "gitea")] == ["gitea"]
+    done = forked.run(("install", "gitea", "code", "--cluster", "try", "--wait"), aw.env, "", 240)
+    assert done.returncode == 0 and "anywhere open code-app" in done.stderr, done.stderr
+    login = aw.json("connect", "code-app")["credentials"]
+    assert login["username"] == "administrator" and len(login["password"]) >= 20
+    (file := tmp_path / "code.yaml").write_text(aw.run("services", "export", "code-app", "--to", "anywhere"))
+    assert "gitea" in file.read_text() and login["password"] not in file.read_text()
+    aw.run("apply", "-f", str(file), "--wait")
+    assert aw.json("services", "show", "code-app")["desired"]["generation"] == 1
+    assert aw.json("backups", "create", "code-app", "--wait")["state"] == "succeeded"
+    assert aw.json("backups", "create", "code-db", "--wait")["state"] == "succeeded"
+    assert "is_only_read" not in aw.json("backups", "drill", "code-app", "--wait")["result"]
+
+
+def test_an_application_takes_an_existing_database_and_is_refused_without_any(aw: CommandLine):
+    refused = aw.json("install", "keycloak", "alone", "--cluster", "try", "--without", "db", "--wait", code=1)
+    assert "It needs a database" in refused["error"]["detail"]
+    aw.run("install", "postgresql", "accounts", "--cluster", "try", "--wait")
+    aw.run("install", "keycloak", "sso", "--cluster", "try", "--bind", "accounts", "--wait")
+    assert [member["name"] for member in aw.json("stacks", "show", "sso")["members"]] == ["sso-app"]
+    assert [one["name"] for one in aw.json("services", "show", "sso-app")["bound_to"]] == ["accounts"]

@@ -7,6 +7,7 @@ import yaml
 from django.conf import settings
 
 from catalog.charts.reading import stack_schema
+from catalog.rules import application
 from catalog.rules import stack as rules
 from catalog.rules.faults import ArchiveRefused
 from catalog.rules.stack import PackageFacts, PackagesMissing
@@ -151,6 +152,7 @@ def test_the_names_of_secrets_are_put_at_the_paths_of_the_bindings():
 @pytest.mark.parametrize("path", sorted((settings.ROOT / "helm-charts/stacks").glob("*.yaml")), ids=lambda p: p.stem)
 def test_the_bundled_stacks_are_valid(path):
     parsed = rules.read(path.read_bytes(), path.name, stack_schema())
-    plans = ["small"] if path.stem == "recommender-stack" else ["small", "standard", "large"]  # an example has one size
+    sizes = 1 if path.stem == "recommender-stack" else 2 if application.member_of(parsed) else 3
+    plans = ["small", "standard", "large"][:sizes]  # an example has one size, and an application is one pod
     assert [plan["name"] for plan in parsed["plans"]] == plans
     assert yaml.safe_load(path.read_text())["members"][-1]["bindings"], "the last one is bound to the others"

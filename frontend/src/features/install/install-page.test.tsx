@@ -884,6 +884,35 @@ function stackPortal() {
   return { ...calls, stacks }
 }
 
+test('an existing service takes the place of an optional member that another is bound to', async () => {
+  const { stacks } = stackPortal()
+  const cache = {
+    type: 'string',
+    title: 'Cache',
+    'x-form': { widget: 'bindingRef', accepts: 'redis', replaces: 'cache' },
+  }
+  answer('get', 'catalog/packages/data-stack/versions/1.0.0/form/', {
+    schema: { type: 'object', properties: { spark: { type: 'object', properties: { cache } } } },
+    values: { spark: { cache: '' } },
+    values_yaml: '',
+    plans: [],
+    secrets: [],
+    version_paths: [],
+  })
+  answer('get', 'organizations/tern/services/bindable/', [
+    { service: 'orders', package: 'postgresql', title: 'PostgreSQL', type: 'postgresql', secret: 'orders-binding' },
+    { service: 'sessions', package: 'valkey', title: 'Valkey', type: 'redis', secret: 'sessions-binding' },
+  ])
+  const { user } = renderAt('/o/tern/catalogue/data-stack/install')
+  await screen.findByRole('option', { name: 'Use sessions' })
+  expect(screen.queryByRole('option', { name: 'Use orders' })).toBeNull()
+  await user.selectOptions(screen.getByRole('combobox', { name: 'Cache' }), 'sessions-binding')
+  await waitFor(async () => expect(await installButton()).toBeEnabled())
+  await user.click(await installButton())
+  await waitFor(() => expect(stacks).toHaveLength(1))
+  expect(stacks[0]?.body).toMatchObject({ without: ['cache'], values: { spark: { cache: 'sessions-binding' } } })
+})
+
 test('a stack is installed by its name, a plan and a cluster; a member may be left out', async () => {
   const { stacks, preflights, installs } = stackPortal()
   const { user, path } = renderAt('/o/tern/catalogue/data-stack/install')

@@ -1,0 +1,62 @@
+"""The chart that is made of an application's description."""
+
+from __future__ import annotations
+
+import os
+import subprocess
+
+import pytest
+import yaml
+
+from catalog.charts import bundled
+from catalog.models import Version
+from catalog.publishing.actions import publish_bundled, publish_bundled_stacks
+from catalog.rules import application
+from services.core.actions.service_choices import choice_after_change, guard_problems
+from services.rollouts.targets import next_target
+from tests.support import factories
+from tests.support.bundled import CHARTS
+
+APPLICATIONS = {path.stem: chart[1] for path in bundled.stacks(CHARTS) if (chart := bundled.application_chart(path))}
+
+
+@pytest.mark.parametrize("name", APPLICATIONS)
+def test_an_application_is_short_and_its_scripts_are_valid(name):
+    assert len((CHARTS / "stacks" / f"{name}.yaml").read_text().splitlines()) <= 120
+    values, package = (yaml.safe_load(APPLICATIONS[name][file]) for file in ("values.yaml", "package.yaml"))
+    assert values["image"]["tag"].startswith(values["serverVersion"])
+    for script in (values["command"], package["drill"][0]["count"]):
+        subprocess.run(["sh", "-n"], input=script, text=True, check=True)
+
+
+def test_the_set_up_runs_once_for_a_version_and_a_database_and_a_drill_needs_its_mark(tmp_path):
+    def start(version="1.0", set_up="echo set up", **variables):
+        script = application.COMMAND.format(
+            path=tmp_path, version=version, configure="", set_up=set_up, start="echo up"
+        )
+        env = {"PATH": os.environ["PATH"], "PGHOST": "db", **variables}
+        return subprocess.run(["sh", "-c", script], env=env, capture_output=True, text=True, check=False).stdout.split()
+
+    assert start(ANYWHERE_DRILL="1") == start(set_up="false") == []
+    assert [start(), start(), start("1.1")] == [["set", "up", "up"], ["up"], ["set", "up", "up"]]
+    assert [start("1.1", PGHOST="other", ANYWHERE_DRILL="1"), start("1.1", PGHOST="other")[0]] == [["up"], "set"]
+
+
+@pytest.mark.django_db
+def test_the_update_policy_takes_the_next_version_at_its_level_and_there_is_no_way_back(tmp_path):
+    for name in ("webapp", "common", "kit", "postgresql"):
+        (tmp_path / name).symlink_to(CHARTS / name)
+    (tmp_path / "stacks").mkdir()
+    publish_bundled(tmp_path)
+    stack = yaml.safe_load((CHARTS / "stacks/gitea.yaml").read_text())
+    for stack["version"], stack["members"][1]["application"]["version"] in (("1.0.0", "1.25.5"), ("1.1.0", "1.26.0")):
+        (tmp_path / "stacks/gitea.yaml").write_text(yaml.safe_dump(stack))
+        publish_bundled_stacks(tmp_path)
+    old, new = Version.objects.filter(package__name="gitea-app").order_by("position")
+    service = factories.service(factories.organization("acme"), package=old.package, version=old, plan="small")
+    assert (next_target(service, "patch")[0], next_target(service, "minor")[0].row) == (None, new)
+    service.version = new
+    service.revisions.update(version=new, plan="small")
+    assert [one["path"] for one in guard_problems(service, choice_after_change(service, {"version": old}))] == [
+        "serverVersion"
+    ]
