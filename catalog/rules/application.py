@@ -114,8 +114,8 @@ def _package(stack: Document, member: Document, webapp: Document) -> dict[str, A
     declared, title, (binding,) = member["application"], member["title"], member["bindings"]
     drill = {
         "values": {
-            "env": {"ANYWHERE_DRILL": "1", "ANYWHERE_PAUSED": "1"}, "bindings": None, "workers": None, "cron": None, "service": None,
-            "ingress": None, "metrics": None, "sleep": None,
+            "env": {"ANYWHERE_DRILL": "1", "ANYWHERE_PAUSED": "1"}, "bindings": None, "workers": None, "cron": None,
+            "service": None, "ingress": None, "metrics": None, "sleep": None,
         },
         "count": f"trap '[ $? = 0 ] || echo \"{REFUSED}\" >&2' EXIT\n{declared['signIn']}",
         "unit": declared["unit"],
