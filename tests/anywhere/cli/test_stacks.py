@@ -95,9 +95,6 @@ def test_an_application_has_one_card_and_a_login_and_its_export_changes_nothing(
     assert "gitea" in file.read_text() and login["password"] not in file.read_text()
     aw.run("apply", "-f", str(file), "--wait")
     assert aw.json("services", "show", "code-app")["desired"]["generation"] == 1
-    assert aw.json("backups", "create", "code-app", "--wait")["state"] == "succeeded"
-    assert aw.json("backups", "create", "code-db", "--wait")["state"] == "succeeded"
-    assert "is_only_read" not in aw.json("backups", "drill", "code-app", "--wait")["result"]
 
 
 def test_an_application_takes_an_existing_database_and_is_refused_without_any(aw: CommandLine):

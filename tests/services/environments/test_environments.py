@@ -6,6 +6,9 @@ import pytest
 
 from anywhere.accounts.models import Role
 from anywhere.clusters.models import Cluster
+from catalog.charts.bundled import application_chart
+from catalog.publishing.actions import bundled_provider, publish_archive
+from catalog.rules.packing import pack
 from services.backups.models import BackupSchedule, ServiceArchive
 from services.builds.actions import expire_images
 from services.builds.selectors import orphaned_images
@@ -13,6 +16,7 @@ from services.core.models import Service
 from services.projects.models import Environment
 from tests.services.environments.conftest import API_KEY
 from tests.support import factories
+from tests.support.bundled import CHARTS
 
 pytestmark = pytest.mark.django_db(transaction=True)
 
@@ -120,3 +124,15 @@ def test_the_guard_of_the_source_holds_a_copy_on_another_cluster(shop):
     assert factories.client(second.user).post(f"/api/v1/{approval}/approve/", {}).json()["state"] == "approved"
     fork = shop.service("shop-staging", "db")
     assert shop.call("patch", f"services/{fork.pk}/", {"values": {"replicas": 2}}, 409)["code"] == "approval.required"
+
+
+def test_a_copied_application_keeps_the_keys_of_its_data_is_paused_and_is_not_promoted(shop):
+    publish_archive(bundled_provider(), pack(*application_chart(CHARTS / "stacks/airflow.yaml")), listing="public")
+    shop.install("airflow-app", "flows", "shop", {"bindings": {"database": "db-binding.db"}})
+    assert shop.work() == []
+    shop.back_up()
+    staging = copied(shop, data=True, secrets=False)
+    assert shop.work() == []
+    original, copy = (shop.service(namespace, "flows") for namespace in ("shop", "shop-staging"))
+    assert (copy.secrets, copy.values["env"]) == (original.secrets, {"ANYWHERE_PAUSED": "1"})
+    assert len(shop.call("post", f"{staging}promote/", {}, 202)["apps"]) == 1
