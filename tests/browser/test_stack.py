@@ -10,6 +10,7 @@ import pytest
 from anywhere.kubernetes.health import images
 from services.core.actions.stack_requests import PREFLIGHT_STEP
 from services.core.rules.stacks import progress_message
+from tests.browser.test_deployments import assert_accessible
 from tests.support import stacks
 from tests.support.browser import Seat, open_tab
 from tests.support.portal import Portal
@@ -77,3 +78,22 @@ def test_a_stack_continues_after_a_failed_member_is_fixed(sit: Callable[..., Sea
     page.get_by_role("button", name="Retry").click()
     page.get_by_role("heading", name=operation_title("install_stack", "half")).wait_for()
     assert seat.faults() == []
+
+
+def test_an_application_is_installed_on_an_existing_database_and_its_login_is_at_hand(sit, api, org) -> None:
+    api.finished(api.install(org, "postgresql", "accounts", "playground"))
+    seat = sit()
+    page = seat.open(f"/o/{org}/catalogue/keycloak/install")
+    page.get_by_label("Stack name").fill("sso")
+    page.get_by_label("Database", exact=True).select_option(label="Use accounts")
+    page.get_by_text(shared("fits"), exact=True).wait_for()
+    assert_accessible(seat)
+    page.get_by_role("button", name="Install", exact=True).click()
+    page.get_by_role("link", name="Open the stack").click()
+    page.get_by_text("Open Keycloak, and sign in").wait_for()
+    assert page.get_by_role("row").count() == 2
+    assert_accessible(seat)
+    page.get_by_role("link", name="Show the login").click()
+    page.get_by_role("heading", name="Credentials").wait_for()
+    assert_accessible(seat)
+    assert seat.troubles == []

@@ -30,13 +30,14 @@
 
 {{/*
 A shell passes on no SIGTERM, and npm ends before its script. So a single program replaces the shell. For other commands, the shell
-signals their process group, and as the container's first process stays until all others have ended. Takes the text.
+signals their process group, and as the container's first process stays until all others have ended. The STOPSIGNAL of an image
+may be another one, as for Apache and nginx. Takes the text.
 */}}
 {{- define "webapp.shell" -}}
 {{- if and (regexMatch "^[A-Za-z0-9_./-]+( [^;&|\n]*)?$" .) (not (regexMatch "^(exec|exit|eval|cd|[.]|npm|npx|pnpm|yarn)( |$)" .)) -}}
 [/bin/sh, -c, {{ include "common.verbatim" (print "exec " .) }}]
 {{- else -}}
-[/bin/sh, -c, {{ quote `/bin/sh -c "trap exit TERM; $1" & trap 'trap "" TERM; kill -TERM 0; wait; while [ $$$$ = 1 ] && kill -0 -1 2>&-; do sleep 0.1; done' TERM; wait $!` }}, sh, {{ include "common.verbatim" . }}]
+[/bin/sh, -c, {{ quote `/bin/sh -c "trap exit TERM; $1" & trap 'trap "" TERM; kill -TERM 0; wait; while [ $$$$ = 1 ] && kill -0 -1 2>&-; do sleep 0.1; done' TERM INT QUIT WINCH; wait $!` }}, sh, {{ include "common.verbatim" . }}]
 {{- end -}}
 {{- end }}
 
