@@ -55,7 +55,7 @@ members:
       # Without the binding's variables, libpq cannot give its password to every account of pgAdmin.
       start: |
         unset DATABASE_URL PGHOST PGPORT PGUSER PGPASSWORD PGDATABASE
-        exec /venv/bin/gunicorn --bind "0.0.0.0:$PORT" --threads 25 --timeout 86400 --limit-request-line 8190 run_pgadmin:app
+        exec /venv/bin/gunicorn --bind "0.0.0.0:$PORT" --threads 25 --keep-alive 75 --timeout 86400 --limit-request-line 8190 run_pgadmin:app
       signIn: |
         /venv/bin/python3 - <<'END'
         import os, re, requests
@@ -64,7 +64,7 @@ members:
         login = {"email": os.environ["ADMIN_USERNAME"], "password": os.environ["ADMIN_PASSWORD"], "csrf_token": token}
         session.post(f"{url}/authenticate/login", login)
         token = re.search(r"csrf_token'\] = '(.+?)'", session.get(f"{url}/browser/js/utils.js").text)[1]
-        def listed(path): return session.get(f"{url}/browser/{path}", headers={"X-pgA-CSRFToken": token}).json()["data"]
-        print(sum(len(listed(f"server/nodes/{group['_id']}/")) for group in listed("server_group/nodes/")))
+        def listed(path): return session.get(f"{url}/browser/{path}", headers={"X-pgA-CSRFToken": token}).json()
+        print(sum(len(listed(f"server_group/children/{group['_id']}")["data"]) for group in listed("server_group/nodes/")["data"]))
         END
       unit: servers

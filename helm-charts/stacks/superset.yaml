@@ -51,7 +51,7 @@ members:
         superset init
         [ -e "$mark" ] || printf '%s\n' "$ADMIN_PASSWORD" "$ADMIN_PASSWORD" |
           superset fab create-admin --username "$ADMIN_USERNAME" --firstname Superset --lastname Administrator --email admin@example.com
-      start: exec gunicorn --bind "0.0.0.0:$PORT" --worker-class gthread --threads 20 --timeout 120 "superset.app:create_app()"
+      start: exec gunicorn --bind "0.0.0.0:$PORT" --worker-class gthread --threads 20 --keep-alive 75 --timeout 120 "superset.app:create_app()"
       signIn: |
         python - <<'END'
         import os, requests

@@ -47,6 +47,8 @@ def test_an_application_keeps_what_was_entered(aw, kubectl, store, name, use, tm
     login = aw.json("connect", app)["credentials"]
     with opened(aw, app, tmp_path) as page:
         page.set_default_timeout(60_000)
+        page.on("requestfailed", lambda request: print(request.url, request.failure))
+        page.on("console", lambda message: message.type == "error" and print(message.text[:200]))
         if path := {"gitea": "user/login", "wordpress": "wp-login.php"}.get(package):
             page.get_by_role("link", name="Sign In" if package == "gitea" else "Hello world!").first.wait_for()
             page.goto(page.url + path)

@@ -176,8 +176,8 @@ export function InstallForm(props: InstallFormProps): ReactElement {
             />
             {asksWhere && <WhereBlock org={org} state={state} places={fixed || own ? null : places} />}
             <ExtrasBlock state={state} extras={extras} />
-            {hasData && <BackupsBlock org={org} cluster={clusters?.find((one) => one.id === checked?.cluster.id)} />}
             {item.kind === 'stack' && <MembersBlock item={item} fields={fieldsOf(form.schema)} state={state} />}
+            {hasData && <BackupsBlock org={org} cluster={clusters?.find((one) => one.id === checked?.cluster.id)} />}
             <AdvancedBlock fold={fold} contents={contentsOf(form, state, hiddenPaths)}>
               <ReleaseFields item={item} version={version} state={state} />
               {item.kind === 'package' && (

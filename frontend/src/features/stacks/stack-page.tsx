@@ -130,7 +130,7 @@ function Row({ stack, member, org }: { stack: Stack; member: StackMember; org: s
       </td>
       <td data-l="Bound to">
         {bound.length === 0 ? (
-          <span className="faint">nothing</span>
+          <span className="faint">no other member</span>
         ) : (
           <span className="bonds">
             {bound.map((each) => (
@@ -152,7 +152,7 @@ function Row({ stack, member, org }: { stack: Stack; member: StackMember; org: s
 function Application({ member, org }: { member: StackMember; org: string }): ReactElement {
   const pages = useQuery(pagesQuery(member.id)).data
   return (
-    <section className="note">
+    <section className="note v-suspended">
       <p className="grow">Open {member.title}, and sign in as its administrator.</p>
       <ButtonLink to="/o/$org/services/$id/connect" params={{ org, id: member.id }}>
         Show the login
