@@ -34,6 +34,10 @@ PAUSED = {
     "path": "env.ANYWHERE_PAUSED", "set": "1",
     "reason": "Its scheduled work would run twice. Remove this variable to let the copy replace the original.",
 }  # fmt: skip
+ONE_POD = {
+    "component": "server", "title": "Replicas", "path": "replicas", "minimum": 1, "maximum": 1, "out": "refused",
+    "in": "refused", "reason": "An application is one pod with a volume. Choose a larger plan instead.",
+}  # fmt: skip
 REFUSED = f"Signing in has failed. If you changed the password in the application, set the variable {PASSWORD} to it."
 
 
@@ -126,7 +130,7 @@ def _package(stack: Document, member: Document, webapp: Document) -> dict[str, A
         "way": "Restore backups from before the update.",
     }  # fmt: skip
     probe = [{"command": ["sh", "-ec", declared["probe"]]}] if "probe" in declared else []
-    dropped = ("rank", "scaling", "ownLogins", "snippets", "notes")
+    dropped = ("rank", "ownLogins", "snippets", "notes")
     return {
         **{key: value for key, value in webapp.items() if key not in dropped},
         **{key: stack[key] for key in ("summary", "category", "keywords", "license", "maintainer") if key in stack},
@@ -134,7 +138,7 @@ def _package(stack: Document, member: Document, webapp: Document) -> dict[str, A
         "plans": [{**plan, "values": f"plans/{plan['name']}.yaml"} for plan in stack["plans"]],
         "guards": [*webapp["guards"], downgrade], "drill": [drill], "credentials": ["username", "password"],
         "upgrades": [{"path": "serverVersion", "from": "*", "to": "*", "how": "rolling"}],
-        "failover": [{"mode": "none", "summary": "One pod. Requests fail until it is replaced."}],
+        "scaling": [ONE_POD], "failover": [{"mode": "none", "summary": "One pod. Requests fail until it is replaced."}],
         "binding": {**webapp["binding"], "type": "login"}, "probe": [*probe, *webapp["probe"]],
         **({"carry": {"values": [PAUSED]}} if "ANYWHERE_PAUSED" in declared["start"] else {}),
         "pages": [{"name": "app", "title": title, "endpoint": "http"}],

@@ -13,7 +13,7 @@ readme: |
   [Gitea](https://about.gitea.com) keeps repositories on its volume, and everything else in PostgreSQL. Only an administrator creates accounts.
 
   Git works over HTTP, so give it a domain; there is no SSH. For [more settings](https://docs.gitea.com/administration/config-cheat-sheet),
-  such as `[mailer]`, put their lines into the secret `APP_INI`.
+  such as `[mailer]`, put their lines into the secret `APP_INI`: `anywhere env set NAME-app --secret APP_INI <more.ini`.
 plans:
   - {name: small, title: Small, summary: "512 MiB of memory, 10 GiB of disk, and one database server.", recommended: true}
   - {name: standard, title: Standard, summary: "2 GiB of memory, 50 GiB of disk, and three database servers."}
@@ -69,8 +69,8 @@ members:
         api() { # LOGIN PATH OPTION…
           login=$1 path=$2
           shift 2
-          curl -fsS -K /dev/fd/3 -H "Content-Type: application/json" "$@" "http://127.0.0.1:3001/api/v1/$path" 3<<END
-        user = "$login"
+          curl -fsS -H @/dev/fd/3 -H "Content-Type: application/json" "$@" "http://127.0.0.1:3001/api/v1/$path" 3<<END
+        Authorization: Basic $(printf %s "$login" | base64 -w0)
         END
         }
       # Gitea's commands take a password only as an argument, which other processes can see. So it is set by the API.
@@ -84,7 +84,7 @@ members:
           sed 's/^DISABLE_SSH.*/&\nHTTP_PORT = 3001/' "$GITEA_APP_INI" >/tmp/first.ini
           GITEA_APP_INI=/tmp/first.ini gitea web &
           until curl -fs -o /dev/null http://127.0.0.1:3001/api/healthz; do kill -0 $! && sleep 0.5 || exit; done
-          printf '{"login_name": "%s", "source_id": 0, "password": "%s"}' "$ADMIN_USERNAME" "$ADMIN_PASSWORD" |
+          printf '{"login_name": "%s", "source_id": 0, "password": "%s"}' "$ADMIN_USERNAME" "$(printf %s "$ADMIN_PASSWORD" | sed 's/["\\]/\\&/g')" |
             api "$ADMIN_USERNAME:$token" "admin/users/$ADMIN_USERNAME" -X PATCH -d @- >/dev/null
           for id in $(api "$ADMIN_USERNAME:$ADMIN_PASSWORD" "users/$ADMIN_USERNAME/tokens" | grep -o '"id":[0-9]*' | cut -d: -f2); do
             api "$ADMIN_USERNAME:$ADMIN_PASSWORD" "users/$ADMIN_USERNAME/tokens/$id" -X DELETE
@@ -94,7 +94,8 @@ members:
         }
       start: exec gitea web
       signIn: |
-        ask() { echo "user = \"$ADMIN_USERNAME:$ADMIN_PASSWORD\"" | curl -fsS -K - -o /dev/null -D - "http://$HOST/api/v1/$1"; }
+        login=$(printf %s "$ADMIN_USERNAME:$ADMIN_PASSWORD" | base64 -w0)
+        ask() { echo "Authorization: Basic $login" | curl -fsS -H @- -o /dev/null -D - "http://$HOST/api/v1/$1"; }
         ask admin/users >/dev/null
         ask repos/search | grep -i '^x-total-count' | tr -dc 0-9
       unit: repositories

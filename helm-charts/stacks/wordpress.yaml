@@ -66,7 +66,7 @@ members:
         define('WP_INSTALLING', true);
         require 'wp-load.php';
         require 'wp-admin/includes/upgrade.php';
-        [$name, $password] = [getenv('ADMIN_USERNAME'), getenv('ADMIN_PASSWORD')];
+        [$name, $password] = [getenv('ADMIN_USERNAME'), wp_slash(getenv('ADMIN_PASSWORD'))];
         is_blog_installed() ? wp_upgrade() : wp_install('WordPress', $name, 'admin@example.com', true, '', $password);
         is_file(getenv('MARK')) || username_exists($name) || wp_insert_user(['user_login' => $name, 'user_pass' => $password, 'role' => 'administrator']);
         define('IS_SET_UP', true);

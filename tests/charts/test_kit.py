@@ -39,3 +39,10 @@ def test_each_user_has_its_own_binding_and_a_new_password_after_a_leak(packed, w
     assert f"login daily_report {own['password']} daily_report read" in before["shop-auth"]["declarations"]
     others = (before["shop-binding"]["password"], after["shop-binding-daily-report"]["password"])
     assert own["password"] not in others
+
+
+def test_a_copy_under_another_name_gets_the_secrets_that_fit_its_restored_files(packed, write_values):
+    given = {"auth": SEED, "users": [{"name": "report", "access": "read"}], "replicas": 3}
+    original, copy = (secrets(packed("rabbitmq").render(write_values(given | {"fullnameOverride": n}))) for n in "ab")
+    assert original["a-auth"]["admin-password"] == copy["b-auth"]["admin-password"] != copy["b-auth"]["cookie"]
+    assert original["a-binding-report"]["password"] == copy["b-binding-report"]["password"]

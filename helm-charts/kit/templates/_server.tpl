@@ -1,7 +1,12 @@
+{{/* A new secret. From auth.seed it is the same under any name, so that it fits the files of a restored copy. Takes (dict "context" $ "key" …). */}}
+{{- define "kit.made" -}}
+{{- with .context.Values.auth.seed }}{{ printf "%s/%s" $.key . | sha256sum | trunc 24 }}{{ else }}{{ randAlphaNum 24 }}{{ end -}}
+{{- end }}
+
 {{/* A secret that is generated once and kept. Takes (dict "context" $ "key" "admin-password"); auth.adminPassword can then give it. */}}
 {{- define "kit.secret" -}}
 {{- $name := .key | replace "-" "_" | camelcase | untitle -}}
-{{- include "common.secretValue" (merge (dict "given" (get .context.Values.auth $name) "fixed" (print "auth." $name)) .) -}}
+{{- include "common.secretValue" (merge (dict "given" (get .context.Values.auth $name) "fixed" (print "auth." $name) "new" (include "kit.made" .)) .) -}}
 {{- end }}
 
 {{/* A JSON list of the databases' names, auth.database first; empty for a chart without that value. */}}
@@ -33,7 +38,7 @@ binding has them, "logins" (dict LOGIN PASSWORD) with all that must work, and "k
 {{- if hasKey $taken $user.suffix }}{{ fail (printf "\n\nThe user %s is declared twice. Hyphens and underscores count as the same.\n" .name) }}{{ end -}}
 {{- $_ := set $taken $user.suffix true -}}
 {{- /* After a leak the portal sets a seed, so that a user who is created again does not get a former password. */ -}}
-{{- $new := include "common.made" (dict "context" $ "key" (print "user-" .name (include "common.rotated" (dict "context" $ "key" "seed" "password" "")))) -}}
+{{- $new := include "kit.made" (dict "context" $ "key" (print "user-" .name (include "common.rotated" (dict "context" $ "key" "seed" "password" "")))) -}}
 {{- $kept := include "common.secretValue" (ternary (dict "context" $ "key" "password" "given" $.Values.auth.password) (dict "context" $ "key" (print "user-" .name) "new" $new) (empty $found)) -}}
 {{- $slots := dict "slot" "a" "password" $kept "open" (dict "a" $kept) -}}
 {{- if $.Values.logins }}{{ $slots = include "common.logins" (dict "context" $ "name" .name "password" $kept) | fromJson }}{{ end -}}

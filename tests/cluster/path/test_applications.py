@@ -15,6 +15,7 @@ from tests.cluster.path.test_service_pages import opened
 
 __all__ = ["store"]
 pytestmark = [pytest.mark.cluster, pytest.mark.slow, pytest.mark.timeout(900)]
+AWKWARD = {"secrets": {"ADMIN_PASSWORD": """It's "my" p&$s\\1 word"""}}
 
 
 @pytest.fixture
@@ -42,7 +43,7 @@ def timed(aw, *arguments):
 @pytest.mark.parametrize("package", APPLICATIONS)
 def test_an_application_keeps_what_was_entered(aw, kubectl, store, name, use, tmp_path, package):
     application, app, database = APPLICATIONS[package], f"{name}-app", f"{name}-db"
-    (values := tmp_path / "values.json").write_text(json.dumps({"app": application.values}))
+    (values := tmp_path / "values.json").write_text(json.dumps({"app": {**application.values, **AWKWARD}}))
     timed(aw, "install", package, name, "--cluster", "real", "--values", str(values))
     login = aw.json("connect", app)["credentials"]
     with opened(aw, app, tmp_path) as page:
@@ -73,12 +74,13 @@ def test_an_application_keeps_what_was_entered(aw, kubectl, store, name, use, tm
     assert WORD in use(application, f"{name}-app2", application.read)
 
 
-def test_on_an_existing_database_elsewhere_a_drill_fails_while_the_data_lacks_the_login(aw, kubectl, store, name):
+def test_on_an_existing_database_elsewhere_a_drill_fails_without_its_data(aw, kubectl, store, name, tmp_path):
     app, database = f"{name}-app", f"{name}-orders"
     try:
         done(aw, "install", "mariadb", database, *SMALL)
         first_backup(aw, database)  # of the empty database
-        done(aw, "install", "wordpress", name, "--cluster", "real", "--bind", database)
+        (values := tmp_path / "values.json").write_text(json.dumps({"app": AWKWARD}))
+        done(aw, "install", "wordpress", name, "--cluster", "real", "--bind", database, "--values", str(values))
         assert [one["name"] for one in aw.json("stacks", "show", name)["members"]] == [app]
         first_backup(aw, app)
         failed = aw.json("backups", "drill", app, "--wait", code=1, seconds=400)

@@ -64,7 +64,7 @@ def set_variables(
     """Set variables and configuration files. A variable that is a secret stays a secret."""
     given = assignments(variables or (), "Argument")
     if secret:
-        given[secret] = files.read_password()
+        given[secret] = files.read("-", "The secret cannot be read").replace("\r\n", "\n").rstrip("\n")
     texts = read_config_files(config_files or ())
     if not given and not texts:
         raise CliError(TITLE, "Give NAME=VALUE, --secret NAME, or --file PATH=LOCAL_FILE.", REFUSED)
