@@ -32789,7 +32789,13 @@ components:
         pypi_mirror:
           type: string
           minLength: 1
-          description: For packages whose pods fetch from PyPI.
+          description: For pods that fetch from PyPI.
+          maxLength: 300
+          pattern: ^https?://[\w.:/-]+$
+        maven_mirror:
+          type: string
+          minLength: 1
+          description: The same for Maven Central.
           maxLength: 300
           pattern: ^https?://[\w.:/-]+$
         version:

@@ -11655,8 +11655,10 @@ export interface components {
             storage_class?: string;
             /** @description A mirror from which all images are pulled. */
             image_registry?: string;
-            /** @description For packages whose pods fetch from PyPI. */
+            /** @description For pods that fetch from PyPI. */
             pypi_mirror?: string;
+            /** @description The same for Maven Central. */
+            maven_mirror?: string;
             /** @description Of one package; by default the newest. */
             version?: string;
             /** @description Run the conformance suite on the replicated plan of each of `packages`. */

@@ -9,6 +9,8 @@ from rest_framework import serializers
 from anywhere.lib.api.serializers import In, Out
 from services.verification.models import VerificationOutcome
 
+URL = r"\Ahttps?://[\w.:/-]+\Z"
+
 
 class VerifyClusterIn(In):
     """What to verify."""
@@ -26,8 +28,9 @@ class VerifyClusterIn(In):
         r"\A[\w.:/-]+\Z", max_length=253, required=False, help_text="A mirror from which all images are pulled."
     )
     pypi_mirror = serializers.RegexField(
-        r"\Ahttps?://[\w.:/-]+\Z", max_length=300, required=False, help_text="For packages whose pods fetch from PyPI."
+        URL, max_length=300, required=False, help_text="For pods that fetch from PyPI."
     )
+    maven_mirror = serializers.RegexField(URL, max_length=300, required=False, help_text="The same for Maven Central.")
     version = serializers.CharField(max_length=60, required=False, help_text="Of one package; by default the newest.")
     conformance = serializers.BooleanField(
         required=False, help_text="Run the conformance suite on the replicated plan of each of `packages`."

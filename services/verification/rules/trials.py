@@ -9,13 +9,14 @@ from anywhere.kubernetes.objects import Raw, mappings_at, name_of, text_at
 from catalog.rules.conformance import CHECKS
 from catalog.rules.values import find, put
 from services.core.rules.edits import patched
+from services.core.rules.found_secrets import leaves
 
 NAMESPACE = "anywhere-verify"
 DEFAULT_PACKAGES = ("anywhere/postgresql", "anywhere/valkey", "anywhere/webapp")
 REGISTRY = "anywhere/registry"
 APP = {"source": {"builder": "static", "files": {"index.html": "It works.\n"}}, "health": {"path": "/"}}
 PATHS = {"storage_class": "persistence.storageClass", "image_registry": "global.imageRegistry"}
-INDEX, PYPI = "pypi_mirror", "https://pypi.org/simple"
+MIRRORED = {"pypi_mirror": "https://pypi.org/simple", "maven_mirror": "https://repo1.maven.org/maven2"}
 TITLES = {
     "registry": "Install a registry for the build",
     "app": "Build, deploy and probe a small app",
@@ -45,16 +46,15 @@ def values(definition: Mapping[str, Any], defaults: Mapping[str, Any], options: 
     """Return the values of a scratch service; an option reaches the charts that have its usual path."""
     chosen: dict[str, Any] = dict(APP) if is_app(definition) else {}
     for option, value in options.items():
-        for path in _paths(option, definition, defaults):
+        for path in _paths(option, defaults):
             chosen = put(chosen, path, value)
     return chosen
 
 
-def _paths(option: str, definition: Mapping[str, Any], defaults: Mapping[str, Any]) -> list[str]:
-    if option != INDEX:
-        return [PATHS[option]] if find(defaults, PATHS[option]) is not None else []
-    downloads = definition.get("requires", {}).get("downloads", ())
-    return [one["path"] for one in downloads if find(defaults, one["path"]) == PYPI]
+def _paths(option: str, defaults: Mapping[str, Any]) -> list[str]:
+    if option in MIRRORED:
+        return [leaf.path for leaf in leaves(defaults) if leaf.value == MIRRORED[option]]
+    return [PATHS[option]] if find(defaults, PATHS[option]) is not None else []
 
 
 def suite_values(
@@ -63,7 +63,7 @@ def suite_values(
     """Return the values with which the suite installs its plan; metrics are on where their alert rules can be tried."""
     has_metrics = is_monitored and find(defaults, "metrics.enabled") is not None
     chosen = patched({"metrics": {"enabled": True}} if has_metrics else {}, definition["conformance"].get("values", {}))
-    return patched(chosen, values(definition, defaults, options))
+    return patched(chosen, values({}, defaults, options))
 
 
 def environment(portal: str, kubernetes: str, nodes: Iterable[Raw], options: Mapping[str, str]) -> list[str]:

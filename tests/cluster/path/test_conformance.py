@@ -15,11 +15,13 @@ from pathlib import Path
 
 import pytest
 import yaml
+from kubernetes import client, config
 
 from anywhere.launcher.paths import ROOT
 from catalog.charts import bundled
 from services.verification import errors
 from services.verification.rules.trials import NAMESPACE
+from tests.cluster.charts import maven
 from tests.cluster.path import tally
 from tests.cluster.path.conftest import publish
 from tests.cluster.path.test_backups import serving_client, store
@@ -57,6 +59,16 @@ def monitoring(aw, api, kubectl):
 def index(tmp_path_factory):
     with serving_client(tmp_path_factory.mktemp("index")) as address:
         yield address
+
+
+@pytest.fixture
+def jars(kubectl, name, engine):
+    """Return the options with which the exporters of Java servers are found."""
+    if engine not in maven.JMX_CHARTS:
+        return ()
+    kubectl("create", "namespace", name)
+    values = maven.jmx_metrics(client.CoreV1Api(config.new_client_from_config()), name)
+    return "--maven-mirror", values["metrics"]["download"]["repository"]
 
 
 @pytest.fixture
@@ -98,11 +110,11 @@ def publish_previous(api, engine: str, folder: Path) -> bool:
 
 
 @pytest.mark.parametrize("engine", ENGINES)
-def test_a_bundled_engine_passes(aw, api, kubectl, monitoring, store, power, index, tmp_path, engine):
+def test_a_bundled_engine_passes(aw, api, kubectl, monitoring, store, power, index, jars, tmp_path, engine):
     has_previous = not IS_SHORT and publish_previous(api, engine, tmp_path)
     shutil.copy(CHARTS / engine / "Chart.yaml", tmp_path)
     folder = CHARTS / engine if os.environ.get("SAVE_RESULT") else tmp_path
-    options = ("--node-command", power, "--pypi-mirror", index, "--publish", "--save", str(folder))
+    options = ("--node-command", power, "--pypi-mirror", index, *jars, "--publish", "--save", str(folder))
     ended, checks = run_suite(aw, kubectl, engine, *options)
     assert ended["state"] == "succeeded", ended["error"]
     assert [checks[name]["outcome"] for name in ALWAYS_CHECKED] == ["passed"] * len(ALWAYS_CHECKED)

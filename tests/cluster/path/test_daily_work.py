@@ -51,13 +51,13 @@ def test_variables_reach_the_app_and_a_command_runs_when_the_app_does_not(aw, ku
     url, host = f"http://{ingress.gateway(kubectl, name)}/word", {"Host": f"{name}.apps.test"}
     aw.wait_for(lambda: httpx.get(url, headers=host, trust_env=False).text == f"http://{name}.apps.test\n", 30)
     done(aw, "env", "set", name, "WORD=second $(HOME) ${OTHER}", "BROKER=${REDIS_URL}?db=1")
-    aw.run("env", "set", name, "--secret", "KEY", "--wait", stdin="canary-of-the-key")
+    aw.run("env", "set", name, "--secret", "KEY", "--wait", stdin="canary-of\r\nthe-key\n")
     assert get(kubectl, name, name, "/word") == "second $(HOME) ${OTHER}\n"
     listed = aw.run("env", "list", name)
     assert "KEY" in listed and "canary" not in listed
     script = 'read -r line; [ "$BROKER" = "$REDIS_URL?db=1" ] && echo "$line $KEY $1"; exit 3'
     printed = aw.run("run", name, "--", "sh", "-c", script, "sh", "--json", stdin="typed\n", code=3)
-    assert printed == "typed canary-of-the-key --json\n"
+    assert printed == "typed canary-of\nthe-key --json\n"
 
     done(aw, "env", "unset", name, "WORD")
     assert get(kubectl, name, name, "/word") == "\n"

@@ -151,9 +151,8 @@ def test_what_cannot_be_verified_is_refused_at_once(world):
 
 
 def test_a_pypi_mirror_replaces_only_the_downloads_from_pypi():
-    definition = {"requires": {"downloads": [{"path": "tools.index"}, {"path": "model.url"}]}}
     defaults = {"tools": {"index": "https://pypi.org/simple"}, "model": {"url": "https://models.example.org"}}
-    assert rules.values(definition, defaults, {"pypi_mirror": "http://mirror"}) == {"tools": {"index": "http://mirror"}}
+    assert rules.values({}, defaults, {"pypi_mirror": "http://mirror"}) == {"tools": {"index": "http://mirror"}}
 
 
 def test_an_option_reaches_only_the_charts_that_have_its_path():

@@ -27,6 +27,7 @@ def verify(
     storage_class: Annotated[str, typer.Option(help="A storage class in place of the cluster's default.")] = "",
     image_registry: Annotated[str, typer.Option(help="A mirror from which all images are pulled.")] = "",
     pypi_mirror: Annotated[str, typer.Option(help="The URL of a mirror, for pods that fetch from PyPI.")] = "",
+    maven_mirror: Annotated[str, typer.Option(help="The same for Maven Central.")] = "",
     version: Annotated[str, typer.Option(help="The version of the one package; by default its newest.")] = "",
     conformance: Annotated[
         bool, typer.Option("--conformance", help="Run the conformance suite on each package's replicated plan.")
@@ -64,7 +65,7 @@ def verify(
     given = {
         "packages": package, "storage_class": storage_class, "image_registry": image_registry, "version": version,
         "conformance": conformance, "lose_node": lose_node or bool(node_command), "publish": publish,
-        "pypi_mirror": pypi_mirror,
+        "pypi_mirror": pypi_mirror, "maven_mirror": maven_mirror,
     }  # fmt: skip
     operation = client.post(f"clusters/{cluster['id']}/verify/", {key: value for key, value in given.items() if value})
     if not wait or (output.options.json and not conformance):

@@ -22,6 +22,7 @@ function VerifyDialog({ cluster, org, onClose }: { cluster: Cluster; org: string
     storage_class: '',
     image_registry: '',
     pypi_mirror: '',
+    maven_mirror: '',
   })
   const [suite, setSuite] = useState({ conformance: false, lose_node: false, publish: false })
   const isOwner = useRole() === 'owner'
@@ -37,6 +38,7 @@ function VerifyDialog({ cluster, org, onClose }: { cluster: Cluster; org: string
           storage_class: given.storage_class.trim() || undefined,
           image_registry: given.image_registry.trim() || undefined,
           pypi_mirror: given.pypi_mirror.trim() || undefined,
+          maven_mirror: given.maven_mirror.trim() || undefined,
         },
       }),
     onSuccess: ({ id }) => navigate({ to: '/o/$org/operations/$id', params: { org, id } }),
@@ -84,6 +86,7 @@ function VerifyDialog({ cluster, org, onClose }: { cluster: Cluster; org: string
         {field('storage_class', 'Storage class', 'Empty: the default of the cluster.')}
         {field('image_registry', 'Image mirror', 'Empty: the public registries.')}
         {field('pypi_mirror', 'PyPI mirror', 'For packages whose pods fetch from PyPI. Empty: pypi.org.')}
+        {field('maven_mirror', 'Maven mirror', 'Empty: Maven Central.')}
         {option(
           'conformance',
           'Run the conformance suite',
