@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping, Sequence
-from functools import reduce
 from typing import Annotated, Any
 
 import typer
@@ -55,7 +54,10 @@ def replaced_members(form: Mapping[str, Any], values: Mapping[str, Any]) -> list
     """Return the members of a stack in whose place the values bind an existing service."""
 
     def is_set(path: str) -> bool:
-        return bool(reduce(lambda node, key: isinstance(node, Mapping) and node.get(key), path.split("."), values))
+        node: Any = values
+        for key in path.split("."):
+            node = isinstance(node, Mapping) and node.get(key)
+        return bool(node)
 
     return [
         one["replaces"] for path, one in _fields(form["schema"], form["schema"]) if "replaces" in one and is_set(path)

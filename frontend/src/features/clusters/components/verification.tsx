@@ -90,13 +90,13 @@ function VerifyDialog({ cluster, org, onClose }: { cluster: Cluster; org: string
         {option(
           'conformance',
           'Run the conformance suite',
-          'The replicated plan is killed, scaled and upgraded while a client writes. Only for packages that declare a ledger.',
+          'The replicated plan is killed, scaled and upgraded while a client writes. The package has to offer it.',
         )}
         {suite.conformance &&
           option(
             'lose_node',
             'Lose a node',
-            'A step names a node, and waits for you to turn it off and on again. Everything else on that node stops too.',
+            'A step names a node, and waits for you to turn it off and on again. All else on that node stops too.',
           )}
         {suite.conformance &&
           isOwner &&
