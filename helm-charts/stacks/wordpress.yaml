@@ -60,15 +60,16 @@ members:
         require_once ABSPATH . 'wp-settings.php';
         END
         [ -e "$mark" ] || [ "$ANYWHERE_DRILL" ] || cp -rn /usr/src/wordpress/wp-content/. wp-content
-        [ "$ANYWHERE_DRILL" ] || MARK=$mark php <<'END'
+        MARK=$mark php <<'END'
         <?php
         register_shutdown_function(fn() => defined('IS_SET_UP') || exit(1));  // WordPress ends with 0 after an error
         define('WP_INSTALLING', true);
         require 'wp-load.php';
         require 'wp-admin/includes/upgrade.php';
+        if (getenv('ANYWHERE_DRILL') && !is_blog_installed()) exit("The restored database has no site.\n");
         [$name, $password] = [getenv('ADMIN_USERNAME'), wp_slash(getenv('ADMIN_PASSWORD'))];
         is_blog_installed() ? wp_upgrade() : wp_install('WordPress', $name, 'admin@example.com', true, '', $password);
-        is_file(getenv('MARK')) || username_exists($name) || wp_insert_user(['user_login' => $name, 'user_pass' => $password, 'role' => 'administrator']);
+        getenv('ANYWHERE_DRILL') || is_file(getenv('MARK')) || username_exists($name) || wp_insert_user(['user_login' => $name, 'user_pass' => $password, 'role' => 'administrator']);
         define('IS_SET_UP', true);
         END
       start: |

@@ -366,7 +366,8 @@ def test_a_seed_makes_the_same_secrets_every_time(chart: Chart, write_values: Ca
 
     values = kept(first, "shop")
     assert seed not in first and base64.b64encode(seed.encode()).decode() not in first
-    assert not {value for value in kept(made("store", seed=seed), "store") & values if len(value) > 15}
+    shared = {value for value in kept(made("store", seed=seed), "store") & values if len(value) > 15}
+    assert bool(shared) == (chart.name in ("mariadb", "nats", "rabbitmq")), "only the kit's follow a restored copy"
     assert not {value for value in kept(made(seed=seed + "2"), "shop") & values if len(value) > 15}
 
 

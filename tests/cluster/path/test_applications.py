@@ -84,8 +84,7 @@ def test_on_an_existing_database_elsewhere_a_drill_fails_without_its_data(aw, ku
         assert [one["name"] for one in aw.json("stacks", "show", name)["members"]] == [app]
         first_backup(aw, app)
         failed = aw.json("backups", "drill", app, "--wait", code=1, seconds=400)
-        assert failed["error"]["code"] == "backup.drill_failed", failed["error"]
-        print(failed["error"]["detail"])
+        assert failed["error"]["code"] == "backup.drill_failed" and "has no site" in failed["error"]["detail"]
         done(aw, "backups", "create", database)
         assert done(aw, "backups", "drill", app) == {"counted": {f"{app}-data": "1 post"}}
     finally:
