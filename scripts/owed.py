@@ -36,7 +36,7 @@ class OwedSlice:
     rank: tuple[float, ...]
 
     def __str__(self) -> str:
-        return f"  {self.slice.name:24}{'data safety' if self.slice in DATA_SAFETY else '':13}{self.reason}"
+        return f"  {self.slice.name:26}{'data safety' if self.slice in DATA_SAFETY else '':13}{self.reason}"
 
 
 def git(root: Path, *arguments: str) -> list[str]:
