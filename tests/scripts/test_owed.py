@@ -65,7 +65,8 @@ def checkout(tmp_path, monkeypatch):
 def test_without_a_recorded_pass_all_are_owed_and_a_change_comes_before_them(checkout):
     assert checkout.owed() == list(SLICES)
     checkout.commit(WEBAPP)
-    assert checkout.owed()[:6] == ["portal", "path-deploy", "daily-work", "webapp", "registry", DATA_SAFETY[0].name]
+    of_webapp = ["applications", "applications-large", "portal", "path-deploy", "daily-work", "webapp", "registry"]
+    assert checkout.owed()[:8] == [*of_webapp, DATA_SAFETY[0].name]
 
 
 def test_only_a_covered_change_makes_a_slice_owed_until_it_passes(checkout):
@@ -88,8 +89,15 @@ def test_data_safety_comes_first_and_then_the_latest_change(checkout):
     checkout.record_all()
     for file in (MOVE, KAFKA, WEBAPP):
         checkout.commit(file)
-    of_kafka = ["worst-day", "backup-hooks-java", "kafka-standby", "kafka-failures"]
-    assert checkout.owed()[:11] == [*of_kafka, *OF_MOVES[:2], *OF_MOVES[3:7], "path-deploy"]
+    of_kafka = ["worst-day", "backup-hooks-java", "kafka-standby", "conformance-kafka", "kafka-failures"]
+    assert checkout.owed()[:14] == [
+        "applications",
+        "applications-large",
+        *of_kafka,
+        *OF_MOVES[:2],
+        *OF_MOVES[3:7],
+        "path-deploy",
+    ]
 
 
 @pytest.mark.parametrize("file", [MOVE, "services/moves/new.py"])
