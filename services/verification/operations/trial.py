@@ -25,6 +25,7 @@ from catalog.models import Version
 from services.backups import actions as backups
 from services.backups import selectors as backup_selectors
 from services.backups.models import Storage, VolumeRepository
+from services.backups.operations import recording
 from services.backups.rules import jobs
 from services.core.actions import service_requests
 from services.core.models import Service, ServiceState, Verdict
@@ -250,5 +251,7 @@ class Trial:
             options = {"delete_data": True, "skip_backup": True}
             request = partial(service_requests.request_uninstall, service, None, confirm=service.name, **options)
             self._delegate(step, request, "uninstall", service.name)
+        with suppress(GatewayError), self.run.connect(access_of(self.cluster)) as gateways:
+            cluster_jobs.delete(gateways.kubernetes, service.namespace, f"{recording.LABEL}={service.pk}")
         with self.run.fenced():
             VolumeRepository.objects.filter(service=service).delete()  # nobody is to be offered these backups
