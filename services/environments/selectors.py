@@ -220,7 +220,7 @@ def plan_promotion(source: Environment, target: Environment) -> list[AppPromotio
 
 
 def _is_promoted(service: Service) -> bool:
-    """An application gets its image from its package, by an update."""
+    """Return whether a promotion sets its image; an application gets that from its package, by an update."""
     return projects.is_app(service) and "partOf" not in service.version.definition
 
 

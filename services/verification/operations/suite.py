@@ -253,7 +253,7 @@ class Suite(Trial):
             former = LedgerJob(check.progress, check.ledger.kubernetes, check.service, check.ledger.declared, "former")
 
             def is_refused() -> bool:
-                """One failed read may be an outage, so the new password has to work between two."""
+                """Return whether two reads fail while the new password works: one may fail in an outage."""
                 return not former.read()[0] and bool(check.ledger.read()[0]) and not former.read()[0]
 
             def rotated() -> None:
