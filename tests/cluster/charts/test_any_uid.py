@@ -35,6 +35,7 @@ VALUES = {
         "resources": {"cpu": "20m", "memory": "384Mi"},
     },
     "monitoring": {"resources": {"cpu": "50m", "memory": "512Mi"}},
+    "nats": NUMBERS,
     "object-store": {"persistence": {"size": "1Gi"}, **NUMBERS},
     "postgresql": {
         **postgresql_client.CHEAP,
