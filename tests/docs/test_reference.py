@@ -62,7 +62,7 @@ def address(method, path):
 def test_no_measured_run_lost_anything():
     text = (REFERENCE / "measurements.md").read_text()
     titles = {yaml.safe_load(path.read_text())["title"] for path in (ROOT / "helm-charts").glob("*/package.yaml")}
-    assert titles - set(re.findall(r"^## (.+)$", text, re.M)) == {
+    assert titles - set(re.findall(r"^(?:##|\|) ([^|\n]+?)(?: \||$)", text, re.M)) == {
         "Spark job",
         "Monitoring",
         "Image registry",
