@@ -1,6 +1,7 @@
 alerts:
   - name: CassandraNodeDown
-    expression: max(cassandra_nodes_down{namespace="$namespace", pod=~"$release-[0-9]+"}) > 0
+    # Not cassandra_nodes_down, which goes on counting a server that has left the ring.
+    expression: count(up{namespace="$namespace", pod=~"$release-[0-9]+"}) - min(cassandra_nodes_up{namespace="$namespace", pod=~"$release-[0-9]+"}) > 0
     for: 5m
     severity: critical
     summary: A server of the ring has been down for five minutes.

@@ -11,8 +11,10 @@ cassandra:
   CassandraNodeDown:
     after: 5
     series:
-      cassandra_nodes_down{pod="$release-0"}: [0, 1]
-      cassandra_nodes_down{pod="$release-1"}: 0
+      up{pod="$release-0"}: 1
+      up{pod="$release-1"}: 1
+      cassandra_nodes_up{pod="$release-0"}: [2, 1]
+      cassandra_nodes_down{pod="$release-0"}: 1  # it has left the ring
   CassandraUnavailable:
     after: 3
     series:
