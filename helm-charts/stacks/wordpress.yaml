@@ -13,7 +13,7 @@ readme: |
   [WordPress](https://wordpress.org) keeps posts in MariaDB, and uploads, themes and plugins on its volume, which is `wp-content`. The core comes
   with the image and is updated with the package. A file may have 64 MB. To send mail, install an SMTP plugin.
 
-  For an imported database whose tables do not begin with `wp_`, set the variable `TABLE_PREFIX`. Its sites' URLs follow the service's domain.
+  For an imported database whose tables do not begin with `wp_`, set the variable `TABLE_PREFIX`. The site's address follows the service's domain.
 plans:
   - {name: small, title: Small, summary: "512 MiB of memory, 5 GiB of disk, and one database server.", recommended: true}
   - {name: standard, title: Standard, summary: "2 GiB of memory, 20 GiB of disk, and three database servers."}
