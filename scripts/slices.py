@@ -163,6 +163,7 @@ DATA_SAFETY = (
     Slice("applications", path("applications"), APPLICATIONS, "restic mariadb gitea wordpress pgadmin"),
     Slice("applications-large", path(*(f"applications.py*[{one}]" for one in LARGE)), APPLICATIONS,
           f"restic {' '.join(LARGE)}"),
+    Slice("application-changes", path("application_changes"), APPLICATIONS + MOVES + app("rollouts"), "restic gitea"),
     Slice("valkey-sentinels", charts("valkey_survives"), VALKEY, "haproxy"),
     Slice("kafka-failures", charts("kafka_survives", "kafka_secure"), KAFKA, "prometheus maven"),
     Slice("object-store-failures", charts("object_store_survives"), STORE, "etcd"),

@@ -55,7 +55,9 @@ def installs(source: Service, drill: Operation) -> dict[str, Callable[[], Operat
     name = name_of(drill)
     if not (path := (declared(source) or {}).get("database")):
         return {name: partial(_request_install, source, drill, name, source.namespace, {})}
-    database, secret = _database_of(source, path)
+    if not (found := database_of(source)):
+        raise errors.NotBackedUp(errors.DATABASE_NOT_DRILLED)
+    database, secret = found
     copy = f"{name}-db"
     of_user = secret.removeprefix(bindings.secret_of(database))
     bound = put({}, path, f"{binding_secret(database.version.definition, copy)}{of_user}")
@@ -65,14 +67,16 @@ def installs(source: Service, drill: Operation) -> dict[str, Callable[[], Operat
     }
 
 
-def _database_of(source: Service, path: str) -> tuple[Service, str]:
-    """Return the service that a value binds, and the name that the Secret has in its namespace."""
+def database_of(source: Service) -> tuple[Service, str] | None:
+    """Return the service that has an application's data, and the name that the bound Secret has in its namespace."""
+    if not (path := (declared(source) or {}).get("database")):
+        return None
     secret = str(find(effective_values.merged_values(selectors.as_applied(source)), path, ""))
     named = qualified_names(secret) or {qualified(secret, source.namespace): source.namespace}
     for name, database in bindings.services_by_secret(source.cluster, named).items():
         if declared(database) is not None:
             return database, original(name)
-    raise errors.NotBackedUp(errors.DATABASE_NOT_DRILLED)
+    return None
 
 
 def _request_install(

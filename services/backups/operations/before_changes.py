@@ -10,7 +10,7 @@ from anywhere.lib.errors import AppError
 from anywhere.operations.errors import OperationFailed, OperationInProgress, WaitFor
 from anywhere.operations.models import Operation, State
 from anywhere.operations.run import Run
-from services.backups import actions, selectors
+from services.backups import actions, scratch_services, selectors
 from services.backups.models import BackupSchedule
 from services.backups.operations import failures
 from services.backups.rules import jobs
@@ -19,14 +19,18 @@ from services.core.operations import children
 from services.core.rules.refused_apply import SKIP_BACKUP
 from services.core.selectors.effective_values import server_version
 
-STEP = "backup"
+STEP, DATABASE_STEP = "backup", "backup-database"
+TITLES = {STEP: "Take a backup", DATABASE_STEP: "Take a backup of its database"}
 
 
 def before_upgrade(run: Run, gateways: Gateways, service: Service) -> None:
     """Back up before another version is applied. A rollback takes none: it has to work on a broken service."""
     if run.operation.kind not in ("install", "rollback") and (last := upgraded_from(service)):
         failure = partial(failures.not_upgraded, service, last.number if last.status == "current" else None)
-        back_up_first(run, service, failure, is_skipped=SKIP_BACKUP in (run.input.get("ways") or ()))
+        is_skipped = SKIP_BACKUP in (run.input.get("ways") or ())
+        back_up_first(run, service, failure, is_skipped=is_skipped)
+        if database := scratch_services.database_of(service):  # the new version migrates it
+            back_up_first(run, database[0], failure, is_skipped=is_skipped, step=DATABASE_STEP)
 
 
 def before_deletion(run: Run, service: Service) -> None:
@@ -50,28 +54,31 @@ def is_backed_up(service: Service) -> bool:
     return is_on and "unsupported" not in selectors.declared(selectors.as_applied(service))
 
 
-def back_up_first(run: Run, service: Service, failure: Callable[[str], OperationFailed], *, is_skipped: bool) -> None:
+def back_up_first(
+    run: Run, service: Service, failure: Callable[[str], OperationFailed], *, is_skipped: bool, step: str = STEP
+) -> None:
     """Return once a backup that began after the request has succeeded; the operation holds no worker meanwhile."""
 
     def not_taken(backup: Operation) -> OperationFailed:
         return failure("It was cancelled." if backup.state != State.FAILED else (backup.error or {})["detail"])
 
-    has_begun = any(step["name"] == STEP for step in run.steps)
-    if run.is_done(STEP) or not (has_begun or is_backed_up(service)):
+    has_begun = any(one["name"] == step for one in run.steps)
+    if run.is_done(step) or not (has_begun or is_backed_up(service)):
         return
-    following = next((step["name"] for step in run.steps if step["state"] == "pending"), "")
-    run.insert_steps([(STEP, "Take a backup")], before=following)
+    following = next((one["name"] for one in run.steps if one["state"] == "pending"), "")
+    run.insert_steps([(step, TITLES[step])], before=following)
     if is_skipped:
-        run.skip(STEP, "as requested")
+        run.skip(step, "as requested")
         return
-    run.extend_deadline(jobs.JOB_SECONDS, STEP)
-    with run.step(STEP):
+    run.extend_deadline(jobs.JOB_SECONDS, step)
+    with run.step(step):
         try:
-            children.delegate(run, STEP, lambda: actions.request_backup(service, None), not_taken, kind="back_up")
+            request = partial(actions.request_backup, service, None)
+            children.delegate(run, step, request, not_taken, kind="back_up", subject_id=service.pk)
         except OperationInProgress as busy:
             backup = Operation.objects.get(pk=busy.extra["operation"])
-            run.set_step_operation(STEP, backup.pk)
-            run.detail(STEP, f"Waiting for the end of “{backup.summary}”")
+            run.set_step_operation(step, backup.pk)
+            run.detail(step, f"Waiting for the end of “{backup.summary}”")
             raise WaitFor(backup.pk) from None
         except OperationFailed:
             raise

@@ -152,7 +152,7 @@ def forward(kubeconfig: str) -> Callable[..., Any]:
     program = shutil.which("kubectl") or str(Path(find_helm()).parent / "kubectl")
 
     @contextmanager
-    def open_(namespace: str, service: str, port: int) -> Iterator[int]:
+    def open_(namespace: str, service: str, port: int, kubeconfig: str = kubeconfig) -> Iterator[int]:
         local = free_port()
         process = subprocess.Popen(
             [program, "-n", namespace, "port-forward", f"service/{service}", f"{local}:{port}"],
