@@ -146,6 +146,7 @@ BEFORE_DELETION: Point[Callable[[Run, Service], None]] = Point(
 AFTER_UNINSTALL: Point[Callable[[Gateways, Service], None]] = Point(
     "services.builds.operations.images.delete_objects",
     "services.backups.operations.methods.archive.delete_secret",
+    "services.backups.operations.job_runs.delete_abandoned",
 )
 
 # Policies, for the features above them

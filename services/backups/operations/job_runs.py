@@ -7,11 +7,12 @@ from contextlib import suppress
 from dataclasses import asdict, dataclass
 from uuid import UUID, uuid5
 
+from anywhere.clusters.gateways import Gateways
 from anywhere.kubernetes.errors import NotFound
 from anywhere.kubernetes.gateway import KubernetesGateway, Object, Ref
 from anywhere.kubernetes.objects import condition, is_condition_true, name_of, number_at, text_at
 from anywhere.lib import redact
-from anywhere.operations.models import Operation
+from anywhere.operations.models import ACTIVE, Operation
 from anywhere.operations.run import Run
 from services.backups import selectors
 from services.backups.models import PendingRestore, VolumeRepository
@@ -66,6 +67,14 @@ def stop_drills(kubernetes: KubernetesGateway, repository: VolumeRepository, but
     cluster_jobs.delete(
         kubernetes, repository.service.namespace, f"{jobs.LABEL}={repository.pk}", prefix="drill-", but=but
     )
+
+
+def delete_abandoned(gateways: Gateways, service: Service) -> None:
+    """Delete the jobs of cancelled backups: a volume cannot be deleted while even a finished pod has it."""
+    if not Operation.objects.filter(subject_id=service.pk, kind="back_up", state__in=ACTIVE).exists():
+        for repository in service.backup_repositories.all():
+            selector = f"{jobs.LABEL}={repository.pk}"
+            cluster_jobs.delete(gateways.kubernetes, service.namespace, selector, prefix="backup-")
 
 
 def stop_restore(kubernetes: KubernetesGateway, service: Service) -> None:

@@ -127,6 +127,16 @@ def test_data_is_not_deleted_after_a_backup_that_leaves_a_volume_out(world, serv
     assert world.cell.claims("db") == ["data-db-0", "data-db-1"]
 
 
+@pytest.mark.parametrize(("is_cancelled", "left"), [(True, 0), (False, 1)])
+def test_an_uninstall_deletes_the_job_of_a_cancelled_backup(world, service, is_cancelled, left):
+    backup = actions.request_backup(service, world.owner)
+    meta = job_runs.metadata(service.backup_repositories.get(), "db", "backup", backup.pk)
+    world.cell.put(jobs.job(meta, world.cell.jobs[0]))
+    if is_cancelled:
+        operations.cancel(backup)
+    assert (work(requested(world, service, "uninstall", {})), len(world.cell.of("Job"))) == ("succeeded", left)
+
+
 def test_a_real_backup_is_not_restored_on_a_practice_cluster(world, service):
     body = {"name": "copy", "cluster": str(factories.cluster(world.organization, "toy", is_practice=True).pk)}
     assert post(world, f"services/{service.pk}/volume-backups/restore/", body).json()["code"] == "backup.invalid"
