@@ -25,7 +25,7 @@ def content_of(version: Version) -> str:
 
 def publish_result(version: Version, actor: User | None, result: conformance.Result) -> None:
     """Replace a version's result with that of its provider's run."""
-    Version.objects.filter(pk=version.pk).update(conformance=result)
+    Version.objects.filter(pk=version.pk).update(conformance=conformance.as_published(result, version.definition))
     package = version.package
     write_audit(package.provider.organization, actor, "package.publish_result", package, {"version": version.version})
 
@@ -43,7 +43,7 @@ def publish_bundled_result(version: Version, folder: Path) -> None:
     except (ValueError, LookupError, TypeError):
         is_current = False
     if is_current:
-        version.conformance = result
+        version.conformance = conformance.as_published(result, version.definition)
         version.save(update_fields=["conformance"])
     else:
         logger.info("package.result_not_of_this_version", extra={"package": folder.name})

@@ -39,7 +39,7 @@ def promises(result: Result | None) -> list[str]:
 
 
 def caveats(result: Result | None) -> list[str]:
-    """Return the sentences that go with the promises: a failure, the longest pause, what backups leave out."""
+    """Return the sentences that go with the promises: a failure, long pauses, what backups leave out."""
     if not result:
         return []
     found = [f"It failed the check “{CHECKS[one['name']]}”." for one in result["checks"] if one["outcome"] == FAILED]
@@ -47,7 +47,15 @@ def caveats(result: Result | None) -> list[str]:
     slowest = max(passed, key=lambda check: check["pause_seconds"], default=None)
     if slowest and slowest["pause_seconds"] > LONG_PAUSE_SECONDS:
         found.append(f"Writes paused for {slowest['pause_seconds']:.0f} s in the check “{CHECKS[slowest['name']]}”.")
+    if "node" in {check["name"] for check in passed} and result.get("declared_pause", 0) > LONG_PAUSE_SECONDS:
+        found.append(f"The loss of a node can pause writes for about {result['declared_pause']} s.")
     return [*found, result["left_out"]] if result["left_out"] else found
+
+
+def as_published(result: Result, definition: Mapping[str, Any]) -> Result:
+    """Return the result with the longest pause that the package declares: the suite turns off only one of its nodes."""
+    parts = (part for role in definition.get("role", ()) for part in (role, role.get("leader", {})))
+    return {**result, "declared_pause": max((part.get("pauseSeconds", 0) for part in parts), default=0)}
 
 
 def content_of(files: Mapping[str, bytes]) -> str:

@@ -267,6 +267,7 @@ def test_a_bundled_result_counts_only_for_the_content_that_was_tested(charts):
     file.write_text("{")
     assert published().conformance is None
     file.write_text(json.dumps(result))
+    result["declared_pause"] = 9
     assert (published().pk, published().conformance) == (before.pk, result)
     (charts / "valkey" / "README.md").write_text("Other words.")
     (charts / "common" / "templates" / "_more.tpl").write_text('{{- define "common.unused" -}}x{{- end }}')
@@ -274,6 +275,15 @@ def test_a_bundled_result_counts_only_for_the_content_that_was_tested(charts):
     used = charts / "common" / "templates" / "_logins.tpl"
     used.write_text(used.read_text().replace('default "a"', 'default "b"'))
     assert published().conformance is None
+
+
+@pytest.mark.parametrize(
+    ("seconds", "outcome", "is_stated"), [(60, "passed", True), (35, "passed", False), (60, "not_checked", False)]
+)
+def test_a_long_pause_that_a_package_declares_goes_with_the_promise_of_a_node(seconds, outcome, is_stated):
+    result = {"checks": [{"name": "node", "outcome": outcome, "pause_seconds": 20}], "left_out": ""}
+    published = conformance.as_published(result, {"role": [{"pauseSeconds": 5}, {"leader": {"pauseSeconds": seconds}}]})
+    assert conformance.caveats(published) == ["The loss of a node can pause writes for about 60 s."] * is_stated
 
 
 def _publish_only(charts, name):
