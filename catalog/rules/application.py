@@ -140,6 +140,6 @@ def _package(stack: Document, member: Document, webapp: Document) -> dict[str, A
         "upgrades": [{"path": "serverVersion", "from": "*", "to": "*", "how": "rolling"}],
         "scaling": [ONE_POD], "failover": [{"mode": "none", "summary": "One pod. Requests fail until it is replaced."}],
         "binding": {**webapp["binding"], "type": "login"}, "probe": [*probe, *webapp["probe"]],
-        **({"carry": {"values": [PAUSED]}} if "ANYWHERE_PAUSED" in declared["start"] else {}),
+        **({"carry": {"values": [PAUSED]}} if declared.get("hasScheduledWork") else {}),
         "pages": [{"name": "app", "title": title, "endpoint": "http"}],
     }  # fmt: skip

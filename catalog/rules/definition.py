@@ -53,6 +53,11 @@ def is_job(definition: Mapping[str, Any]) -> bool:
     return "runs" in definition and "commands" not in definition["runs"]
 
 
+def is_application(definition: Mapping[str, Any]) -> bool:
+    """Return whether the package is the chart of a stack's application."""
+    return "partOf" in definition
+
+
 def check_metadata(metadata: Any) -> Mapping[str, Any]:
     """Return the Chart.yaml data if it is valid for publishing; raise ArchiveRefused otherwise."""
     if not isinstance(metadata, Mapping):

@@ -40,6 +40,7 @@ members:
     application:
       version: 3.3.2
       username: admin
+      hasScheduledWork: true
       secrets: [FERNET_SEED, AIRFLOW__API_AUTH__JWT_SECRET, AIRFLOW__API__SECRET_KEY]
       plans:
         small: {resources: {cpu: 500m, memory: 2Gi}, env: {AIRFLOW__CORE__PARALLELISM: "4"}}

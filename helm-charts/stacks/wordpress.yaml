@@ -72,6 +72,7 @@ members:
         getenv('ANYWHERE_DRILL') || is_file(getenv('MARK')) || username_exists($name) || wp_insert_user(['user_login' => $name, 'user_pass' => $password, 'role' => 'administrator']);
         define('IS_SET_UP', true);
         END
+      hasScheduledWork: true
       start: |
         [ "$ANYWHERE_PAUSED" ] || while sleep 60; do php wp-cron.php || true; done &
         exec apache2-foreground

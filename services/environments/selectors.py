@@ -10,6 +10,7 @@ from typing import Any
 from anywhere.clusters.models import Cluster
 from anywhere.kubernetes.objects import mapping_at
 from catalog.models import Version
+from catalog.rules.definition import is_application
 from catalog.rules.schema import generated_secrets
 from catalog.rules.values import find, insert_secrets, is_masked, put
 from services.backups import restore_plans
@@ -141,7 +142,7 @@ def _plan_service(source: Service, cluster: Cluster, relocation: rules.Relocatio
         plan, values = _smallest(state, version, values, has_data=bool(fork))
     has_old_passwords = RepositoryMethod.VOLUMES in methods and "users" not in version.definition
     generated = dict(generated_secrets(version.schema)).keys()
-    keys = generated if options.data and "partOf" in version.definition else ()  # they decrypt its copied database
+    keys = generated if options.data and is_application(version.definition) else ()  # they decrypt its copied database
     renewed = () if has_old_passwords or keys else generated
     given = {path: text for path, text in (state.secrets or {}).items() if path not in renewed}
     login = GIT_LOGIN if options.is_trusted else ()
@@ -221,7 +222,7 @@ def plan_promotion(source: Environment, target: Environment) -> list[AppPromotio
 
 def _is_promoted(service: Service) -> bool:
     """Return whether a promotion sets its image; an application gets that from its package, by an update."""
-    return projects.is_app(service) and "partOf" not in service.version.definition
+    return projects.is_app(service) and not is_application(service.version.definition)
 
 
 def _plan_app(source: Service, target: Service, environment: str) -> AppPromotion:

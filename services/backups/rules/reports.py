@@ -36,11 +36,9 @@ def counted(lines: Sequence[str], unit: str) -> str:
     last = lines[-1].strip() if lines else ""
     if not re.fullmatch(r"[0-9]{1,18}", last):
         return ""
-    return (
-        f"{int(last):,}".replace(",", " ")
-        + " "
-        + (re.sub("ies$", "y", unit).removesuffix("s") if int(last) == 1 else unit)
-    )
+    if int(last) == 1:
+        unit = re.sub("ies$", "y", unit).removesuffix("s")
+    return f"{int(last):,}".replace(",", " ") + f" {unit}"
 
 
 def cause(lines: Sequence[str]) -> str:

@@ -13,6 +13,7 @@ from anywhere.lib.api.serializers import In, Out
 from anywhere.operations.api.serializers import OperationOut
 from anywhere.operations.models import State
 from catalog.api.serializers import PackageReferenceField
+from catalog.rules.definition import is_application
 from catalog.rules.stack import bound_members, install_order
 from services.core.api.serializers import (
     SIZES,
@@ -115,7 +116,7 @@ def _member(definition: Any, service: Service, bound_to: list[str]) -> dict[str,
         "member": service.member, "title": definition["title"], "id": service.pk, "name": service.name,
         "package": package_reference(service.package), "plan": service.plan, "state": service.state,
         "verdict": service.verdict, "reason": service.reason, "bound_to": bound_to, "operation": service.operation,
-        "scaling": service_details.scaling(service), "is_application": "partOf" in service.version.definition,
+        "scaling": service_details.scaling(service), "is_application": is_application(service.version.definition),
     }  # fmt: skip
 
 

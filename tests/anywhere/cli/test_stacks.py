@@ -87,6 +87,7 @@ def test_usage_errors_of_stacks_say_what_to_do(aw: CommandLine):
 
 def test_an_application_has_one_card_and_a_login_and_its_export_changes_nothing(aw: CommandLine, tmp_path: Path):
     assert [card["name"] for card in aw.json("catalog", "search", "gitea")] == ["gitea"]
+    assert "such as `[mailer]`" in aw.run("catalog", "show", "gitea", "--readme")
     done = forked.run(("install", "gitea", "code", "--cluster", "try", "--wait"), aw.env, "", 240)
     assert done.returncode == 0 and "anywhere open code-app" in done.stderr, done.stderr
     login = aw.json("connect", "code-app")["credentials"]

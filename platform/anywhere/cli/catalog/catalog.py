@@ -87,12 +87,19 @@ def verify(
 
 
 @app.command("show")
-def show(package: PackageName, version: Annotated[str, typer.Option(help="An older version.")] = "") -> None:
+def show(
+    package: PackageName,
+    version: Annotated[str, typer.Option(help="An older version.")] = "",
+    readme: Annotated[bool, typer.Option("--readme", help="Print its README instead, as Markdown.")] = False,
+) -> None:
     """Show a package: versions, plans, what it creates and needs."""
     client = connected()
     found = client.package(package, version)
     if output.options.json:
         output.document(found)
+        return
+    if readme:
+        output.out.print(Text(found["readme"] or "It has no README."), soft_wrap=True)
         return
     output.out.print(Text.assemble((found["title"], "bold"), f" {found['version']}  {found['license'] or ''}"))
     output.out.print(found["summary"])

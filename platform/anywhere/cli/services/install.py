@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import shlex
 from contextlib import suppress
+from functools import cache, partial
 from typing import Annotated, Any
 
 import typer
@@ -60,10 +61,7 @@ def install(
         raise errors.stack_without_labels()
     cluster, namespace = client.destination(cluster, namespace)
     body: dict[str, Any] = {what: package, "name": name, "cluster": cluster}
-
-    def form() -> Any:
-        return client.form(package, version or found["version"])
-
+    form = cache(partial(client.form, package, version or found["version"]))
     values = ValueOptions(files, sets, strings, jsons, set_files).read(form)
     if bind:
         place = {"cluster": body["cluster"], "namespace": namespace or name}
