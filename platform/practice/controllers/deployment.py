@@ -30,7 +30,7 @@ def reconcile(cluster: SimulatedCluster, entry: Entry) -> None:
         current, sets = _current(cluster, deployment, sets)
         old = [s for s in sets if s["metadata"]["uid"] != current["metadata"]["uid"]]
         if deployment["spec"]["strategy"]["type"] == "Recreate":
-            _recreate(cluster, deployment, current, old)
+            _recreate(cluster, entry, deployment, current, old)
         else:
             _roll(cluster, deployment, current, old)
         _tidy(cluster, deployment, old)
@@ -156,10 +156,12 @@ def _shrink_old(cluster: SimulatedCluster, deployment: Obj, current: Obj, old: l
             _resize(cluster, deployment, one, one["spec"]["replicas"] - cut)
 
 
-def _recreate(cluster: SimulatedCluster, deployment: Obj, current: Obj, old: list[Obj]) -> None:
+def _recreate(cluster: SimulatedCluster, entry: Entry, deployment: Obj, current: Obj, old: list[Obj]) -> None:
     for one in old:
         _resize(cluster, deployment, one, 0)
-    if not any(cluster.store.owned(one["metadata"]["uid"], "pods") for one in old):
+    if any(cluster.store.owned(one["metadata"]["uid"], "pods") for one in old):
+        cluster.controllers.requeue(entry, 0.5)  # the end of a terminating pod does not change its ReplicaSet
+    else:
         _resize(cluster, deployment, current, deployment["spec"]["replicas"])
 
 

@@ -96,6 +96,7 @@ def test_an_application_has_one_card_and_a_login_and_its_export_changes_nothing(
     assert "gitea" in file.read_text() and login["password"] not in file.read_text()
     aw.run("apply", "-f", str(file), "--wait")
     assert aw.json("services", "show", "code-app")["desired"]["generation"] == 1
+    aw.run("services", "restart", "code-app", "--wait")
 
 
 def test_an_application_takes_an_existing_database_and_is_refused_without_any(aw: CommandLine):
