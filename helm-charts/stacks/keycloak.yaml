@@ -53,5 +53,5 @@ members:
       signIn: |
         ask() { /opt/keycloak/bin/kcadm.sh "$@" --config /tmp/session; }
         KC_CLI_PASSWORD=$ADMIN_PASSWORD ask config credentials --server "http://$HOST" --realm master --user "$ADMIN_USERNAME"
-        ask get realms --fields id --format csv | wc -l
+        ask get realms --fields id --format csv | grep -c .
       unit: realms

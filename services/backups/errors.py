@@ -149,3 +149,8 @@ def no_download(service: str, *, is_practice: bool) -> NotDownloaded:
     if is_practice:
         return NotDownloaded(f"{service} is on a practice cluster, so it has no data.")
     return NotDownloaded(f"Its package has no portable format. Read it with a client: `anywhere connect {service}`.")
+
+
+def database_not_backed_up(name: str) -> str:
+    """Return the warning that an application's database gets no backup before an update."""
+    return f"The database {name} has no backups in the backup storage, so an update takes none of it."

@@ -55,7 +55,7 @@ def installs(source: Service, drill: Operation) -> dict[str, Callable[[], Operat
     name = name_of(drill)
     if not (path := (declared(source) or {}).get("database")):
         return {name: partial(_request_install, source, drill, name, source.namespace, {})}
-    if not (found := database_of(source)):
+    if not (found := database_of(selectors.as_applied(source))) or declared(found[0]) is None:
         raise errors.NotBackedUp(errors.DATABASE_NOT_DRILLED)
     database, secret = found
     copy = f"{name}-db"
@@ -67,16 +67,14 @@ def installs(source: Service, drill: Operation) -> dict[str, Callable[[], Operat
     }
 
 
-def database_of(source: Service) -> tuple[Service, str] | None:
+def database_of(service: Service) -> tuple[Service, str] | None:
     """Return the service that has an application's data, and the name that the bound Secret has in its namespace."""
-    if not (path := (declared(source) or {}).get("database")):
+    if not (path := (declared(service) or {}).get("database")):
         return None
-    secret = str(find(effective_values.merged_values(selectors.as_applied(source)), path, ""))
-    named = qualified_names(secret) or {qualified(secret, source.namespace): source.namespace}
-    for name, database in bindings.services_by_secret(source.cluster, named).items():
-        if declared(database) is not None:
-            return database, original(name)
-    return None
+    secret = str(find(effective_values.merged_values(service), path, ""))
+    named = qualified_names(secret) or {qualified(secret, service.namespace): service.namespace}
+    found = bindings.services_by_secret(service.cluster, named)
+    return next(((database, original(name)) for name, database in found.items()), None)
 
 
 def _request_install(

@@ -18,7 +18,9 @@ from catalog.models import Package, Provider, Version
 from catalog.rules import versions
 from catalog.rules.values import find
 from catalog.selectors import LARGE_FIELDS
+from services.backups import scratch_services
 from services.backups import selectors as backups
+from services.backups.errors import database_not_backed_up
 from services.core.models import Revision, Service, ServiceState
 from services.core.rules import procedures
 from services.core.rules.causes import title_of
@@ -143,7 +145,11 @@ def update_policies() -> QuerySet[Policy]:
 
 def backup_summary(service: Service) -> str:
     """Return what the backup before an update does; "" when none is taken."""
-    return TO_STORAGE if _has_backups(service) else backup_procedure(service)
+    if not _has_backups(service):
+        return backup_procedure(service)
+    if (found := scratch_services.database_of(service)) and not _has_backups(found[0]):
+        return f"{TO_STORAGE} {database_not_backed_up(found[0].name)}"
+    return TO_STORAGE
 
 
 def _has_backups(service: Service) -> bool:

@@ -10,7 +10,7 @@ from anywhere.lib.errors import AppError
 from anywhere.operations.errors import OperationFailed, OperationInProgress, WaitFor
 from anywhere.operations.models import Operation, State
 from anywhere.operations.run import Run
-from services.backups import actions, scratch_services, selectors
+from services.backups import actions, errors, scratch_services, selectors
 from services.backups.models import BackupSchedule
 from services.backups.operations import failures
 from services.backups.rules import jobs
@@ -24,13 +24,17 @@ TITLES = {STEP: "Take a backup", DATABASE_STEP: "Take a backup of its database"}
 
 
 def before_upgrade(run: Run, gateways: Gateways, service: Service) -> None:
-    """Back up before another version is applied. A rollback takes none: it has to work on a broken service."""
-    if run.operation.kind not in ("install", "rollback") and (last := upgraded_from(service)):
-        failure = partial(failures.not_upgraded, service, last.number if last.status == "current" else None)
-        is_skipped = SKIP_BACKUP in (run.input.get("ways") or ())
-        back_up_first(run, service, failure, is_skipped=is_skipped)
-        if database := scratch_services.database_of(service):  # the new version migrates it
-            back_up_first(run, database[0], failure, is_skipped=is_skipped, step=DATABASE_STEP)
+    """Back up before another version is applied. A rollback takes none: it has to work on a broken service.
+
+    The database that an application migrates comes first, so that the time of the volume's backup selects both.
+    """
+    if run.operation.kind in ("install", "rollback") or not (last := upgraded_from(service)):
+        return
+    failure = partial(failures.not_upgraded, service, last.number if last.status == "current" else None)
+    is_skipped = SKIP_BACKUP in (run.input.get("ways") or ())
+    if found := scratch_services.database_of(service):
+        back_up_first(run, found[0], partial(failure, found[0]), is_skipped=is_skipped, step=DATABASE_STEP)
+    back_up_first(run, service, partial(failure, service), is_skipped=is_skipped)
 
 
 def before_deletion(run: Run, service: Service) -> None:
@@ -62,13 +66,13 @@ def back_up_first(
     def not_taken(backup: Operation) -> OperationFailed:
         return failure("It was cancelled." if backup.state != State.FAILED else (backup.error or {})["detail"])
 
-    has_begun = any(one["name"] == step for one in run.steps)
-    if run.is_done(step) or not (has_begun or is_backed_up(service)):
+    is_taken = any(one["name"] == step for one in run.steps) or is_backed_up(service)
+    if run.is_done(step) or not (is_taken or step == DATABASE_STEP):
         return
     following = next((one["name"] for one in run.steps if one["state"] == "pending"), "")
     run.insert_steps([(step, TITLES[step])], before=following)
-    if is_skipped:
-        run.skip(step, "as requested")
+    if is_skipped or not is_taken:
+        run.skip(step, "as requested" if is_skipped else f"Warning: {errors.database_not_backed_up(service.name)}")
         return
     run.extend_deadline(jobs.JOB_SECONDS, step)
     with run.step(step):

@@ -98,8 +98,8 @@ def source_gone(service: str) -> OperationFailed:
     return restore_failed({service: NO_RECORD})
 
 
-def not_upgraded(service: Service, revision: int | None, why: str) -> OperationFailed:
-    """Return the failure of the backup before an upgrade; `revision` is the one that runs, if it works."""
+def not_upgraded(service: Service, revision: int | None, backed_up: Service, why: str) -> OperationFailed:
+    """Return the failure of a backup before an upgrade; `revision` is the one that runs, if it works."""
     retry = {"action": "retry", "title": "Retry", "detail": "Take the backup again, then upgrade."}
     skip = {
         "action": SKIP_BACKUP, "title": "Upgrade without a backup",
@@ -107,7 +107,7 @@ def not_upgraded(service: Service, revision: int | None, why: str) -> OperationF
     }  # fmt: skip
     back = {"action": "rollback", "title": "Roll back", "detail": "Stay with the version that runs."}
     ways: list[Mapping[str, object]] = [retry, skip, *([{**back, "revision": revision}] if revision else [])]
-    return _not_taken(service, why, f"{service.name} was not upgraded.", ways)
+    return _not_taken(backed_up, why, f"{service.name} was not upgraded.", ways)
 
 
 def not_deleted(service: Service, why: str) -> OperationFailed:

@@ -8,11 +8,13 @@ from typing import Any
 
 from anywhere.operations.models import FINAL, Operation
 from catalog.models import Version
+from catalog.rules.definition import is_application
 from catalog.rules.values import MASK, MASKED, find, insert_secrets, on_defaults
 from services.core.models import Revision, Service, Verdict
 from services.core.rules import found_secrets, server
 
 APPLYING_KINDS = ("install", "change", "scale", "autoscale", "rollback", "retry")  # these apply the desired state
+NOT_STARTED = ("image.", "capacity.", "placement.", "quota.")  # the starts of the codes of pods without a container
 
 
 def plan_values(version: Version, plan: str) -> dict[str, Any]:
@@ -69,6 +71,7 @@ def last_running_values(service: Service) -> dict[str, Any]:
     """Return the merged values of the last revision that became ready, {} if there is none.
 
     A failed revision counts if it was fully ready at some point: before a later step failed, or as observed since.
+    An application migrates its database before it is ready, so its revision counts unless no container has started.
     """
     until = None
     for row in service.revisions.select_related("version", "operation").order_by("-number"):
@@ -82,6 +85,11 @@ def _was_running(service: Service, row: Revision, until: datetime | None) -> boo
     steps = row.operation.steps if row.operation else []
     if any(step["name"] == "settle" and step["state"] == "done" for step in steps):
         return True
+    if is_application(row.version.definition):
+        error = (row.operation.error if row.operation else None) or {}
+        causes = (error.get("code", ""), service.health_code if error.get("code") == "settle.too_slow" else "")
+        if not any(cause.startswith(NOT_STARTED) for cause in causes):
+            return True
     if until is None and service.verdict == Verdict.HEALTHY and service.health_since:
         return service.health_since > row.created_at
     seen = service.sightings.filter(kind="health", reason=Verdict.HEALTHY, at__gt=row.created_at)

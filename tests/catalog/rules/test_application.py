@@ -8,6 +8,7 @@ import subprocess
 import pytest
 import yaml
 
+from anywhere.operations.models import Operation
 from catalog.charts import bundled
 from catalog.models import Version
 from catalog.publishing.actions import publish_bundled, publish_bundled_stacks
@@ -44,6 +45,9 @@ def test_the_set_up_runs_once_for_a_version_and_a_database_and_a_drill_needs_its
 
 @pytest.mark.django_db
 def test_the_update_policy_takes_the_next_version_at_its_level_and_there_is_no_way_back(tmp_path):
+    def refused():
+        return [one["path"] for one in guard_problems(service, choice_after_change(service, {"version": old}))]
+
     for name in ("webapp", "common", "kit", "postgresql"):
         (tmp_path / name).symlink_to(CHARTS / name)
     (tmp_path / "stacks").mkdir()
@@ -57,6 +61,15 @@ def test_the_update_policy_takes_the_next_version_at_its_level_and_there_is_no_w
     assert (next_target(service, "patch")[0], next_target(service, "minor")[0].row) == (None, new)
     service.version = new
     service.revisions.update(version=new, plan="small")
-    assert [one["path"] for one in guard_problems(service, choice_after_change(service, {"version": old}))] == [
-        "serverVersion"
-    ]
+    assert refused() == ["serverVersion"]
+
+    service.revisions.update(version=old)
+    failed = Operation.objects.create(organization=service.organization, kind="change", state="failed")
+    service.revisions.create(number=2, version=new, plan="small", status="failed", operation=failed)
+    service.verdict = "failed"
+    for code, service.health_code, expected in (
+        ("container.exited", "", ["serverVersion"]), ("settle.too_slow", "pod.starting", ["serverVersion"]),
+        ("image.not_found", "", []), ("settle.too_slow", "image.registry_unreachable", []),
+    ):  # fmt: skip
+        Operation.objects.filter(pk=failed.pk).update(error={"code": code})
+        assert refused() == expected, code

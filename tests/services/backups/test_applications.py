@@ -10,6 +10,7 @@ from catalog.publishing.actions import bundled_provider, publish_archive
 from catalog.rules.packing import pack
 from services.backups import actions
 from services.core.models import Service
+from services.rollouts.selectors import backup_summary
 from tests.services.environments.conftest import shop
 from tests.support.bundled import CHARTS
 
@@ -17,8 +18,8 @@ __all__ = ["shop"]
 pytestmark = pytest.mark.django_db(transaction=True)
 
 
-@pytest.mark.parametrize(("package", "backed_up"), [("gitea", ["tool", "db"]), ("pgadmin", ["tool"])])
-def test_an_update_first_backs_up_the_database_that_it_migrates(shop, package, backed_up):
+def installed(shop, package):
+    """Return an application that is bound to db, and has a later version. Both have backups."""
     name, files = application_chart(CHARTS / f"stacks/{package}.yaml")
     for version in ("1.0.0", "1.0.1"):
         publish_archive(bundled_provider(), pack(name, with_version(files, version)), listing="public")
@@ -26,11 +27,35 @@ def test_an_update_first_backs_up_the_database_that_it_migrates(shop, package, b
     assert shop.work() == []
     shop.back_up()
     Service.objects.update(objects_seen={"claims": [{"name": "data"}]})
-    tool = shop.service("shop", "tool")
-    for service in (tool, shop.service("db", "db")):
+    for service in (shop.service("db", "db"), shop.service("shop", "tool")):
         actions.set_schedule(service, shop.owner, enabled=True)
     assert shop.work() == []
-    update = shop.call("patch", f"services/{tool.pk}/", {"version": "1.0.1"})
+    return service
+
+
+def updated(shop, tool, **more):
+    answer = shop.call("patch", f"services/{tool.pk}/", {"version": "1.0.1", **more})
+    shop.work()
+    return Operation.objects.get(pk=answer["id"])
+
+
+@pytest.mark.parametrize(("package", "backed_up"), [("gitea", ["db", "tool"]), ("pgadmin", ["tool"])])
+def test_an_update_first_backs_up_the_database_that_it_migrates(shop, package, backed_up):
+    update = updated(shop, installed(shop, package))
+    backups = update.children.filter(kind="back_up", state="succeeded").order_by("created_at")
+    assert (update.state, [one.subject_name for one in backups]) == ("succeeded", backed_up)
+
+
+def test_a_database_that_cannot_be_backed_up_stops_the_update_and_one_without_backups_is_named(shop):
+    tool = installed(shop, "gitea")
+    Service.objects.filter(name="db").update(suspension="suspended")
+    error = updated(shop, tool).error
+    assert (error["code"], error["kept"]) == ("backup.not_taken", "tool was not upgraded.")
+
+    shop.install("postgresql", "other", "shop", {})
     assert shop.work() == []
-    backups = Operation.objects.filter(parent=update["id"], kind="back_up", state="succeeded").order_by("created_at")
-    assert [one.subject_name for one in backups] == backed_up
+    actions.set_schedule(shop.service("shop", "other"), shop.owner, enabled=False)
+    update = updated(shop, tool, values={"bindings": {"database": "other-binding"}})
+    (step,) = (one for one in update.steps if one["name"] == "backup-database")
+    assert (update.state, step["state"]) == ("succeeded", "skipped") and "database other has no" in step["detail"]
+    assert "database other has no" in backup_summary(shop.service("shop", "tool"))
