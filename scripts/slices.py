@@ -7,7 +7,7 @@ from collections.abc import Collection
 from dataclasses import dataclass
 from posixpath import split
 
-MINUTES = 18  # the time limit of a slice
+MINUTES = 25  # the time limit of a slice
 UPGRADES = "tests/anywhere/launcher/test_upgrade.py"
 CONTRACTS = (  # the long tests that every continuous run takes, unless a slice has a longer pattern for them
     UPGRADES,
