@@ -28,6 +28,7 @@ first_use:
   first use of kafka, plan standard, beside the chart kafka: {noise: 0.5, ratio: 0.66}
   first use of mariadb, plan small, beside the chart mariadb: {noise: 0.5, ratio: 0.959}
   first use of rabbitmq, plan small, beside the chart rabbitmq: {noise: 0.5, ratio: 0.44}
+  first use of nats, plan small, beside the chart nats: {noise: 0.5, ratio: 0.567}
   first use of model-server, plan small, beside plain workloads: {noise: 1.0, ratio: 0.76}
   first use of model-server, plan small, beside the chart application: {noise: 0.5, ratio: 0.85}
   first use of monitoring, plan small, beside the chart prometheus: {noise: 0.5, ratio: 0.19}
