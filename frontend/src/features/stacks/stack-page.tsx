@@ -75,7 +75,7 @@ function Facts({ stack }: { stack: Stack }): ReactElement {
         <h2>Requested</h2>
         <p className="big">{desiredText(stack)}</p>
         <p className="small dim">
-          {stack.package.title} {stack.version}
+          {stack.package.title}, package {stack.version}
         </p>
       </div>
       <div>

@@ -16,8 +16,7 @@ import { outcomes, verificationsQuery } from '../../../lib/verifications'
 
 function VerifyDialog({ cluster, org, onClose }: { cluster: Cluster; org: string; onClose: () => void }): ReactElement {
   const navigate = useNavigate()
-  const [given, setGiven] = useState({
-    packages: 'postgresql, valkey, webapp',
+  const [typed, setTyped] = useState({
     version: '',
     storage_class: '',
     image_registry: '',
@@ -25,6 +24,7 @@ function VerifyDialog({ cluster, org, onClose }: { cluster: Cluster; org: string
     maven_mirror: '',
   })
   const [suite, setSuite] = useState({ conformance: false, lose_node: false, publish: false })
+  const given = { packages: suite.conformance ? 'postgresql, valkey' : 'postgresql, valkey, webapp', ...typed }
   const isOwner = useRole() === 'owner'
   const packages = given.packages.split(/[\s,]+/).filter(Boolean)
   const verify = useMutation({
@@ -49,7 +49,7 @@ function VerifyDialog({ cluster, org, onClose }: { cluster: Cluster; org: string
       help={help}
       value={given[name]}
       spellCheck={false}
-      onChange={(event) => setGiven({ ...given, [name]: event.target.value })}
+      onChange={(event) => setTyped({ ...typed, [name]: event.target.value })}
     />
   )
   const option = (name: keyof typeof suite, label: string, help: string) => (
@@ -78,8 +78,8 @@ function VerifyDialog({ cluster, org, onClose }: { cluster: Cluster; org: string
     >
       <div className="stack" style={{ '--gap': 'var(--aw-3)' }}>
         <p>
-          Each package is installed in a scratch namespace, probed, backed up, restored and removed again. Your own
-          services are not touched.
+          Each package is installed in a scratch namespace, probed, backed up, restored and removed again.
+          {!(suite.conformance && suite.lose_node) && ' Your own services are not touched.'}
         </p>
         {field('packages', 'Packages', 'Names from the catalogue. For webapp, a small app is built and deployed.')}
         {packages.length === 1 && field('version', 'Version', 'Empty: the newest.')}

@@ -18,3 +18,8 @@ test('needs are described in words', () => {
     { name: packageTexts.permissions, value: packageTexts.oneNamespace },
   ])
 })
+
+test('downloads are named by their texts', () => {
+  const downloads = [{ path: 'patroni.index', text: 'Each server fetches Patroni.' }]
+  expect(needsOf({ downloads })[0]).toEqual({ name: 'Downloads', value: 'Each server fetches Patroni.' })
+})

@@ -8,6 +8,11 @@ export function kubernetesText(range: string): string {
   return match ? packageTexts.orNewer(`${match[1]}.${match[2]}`) : range.replace(/-0\b/g, '')
 }
 
+function textOf(key: string, value: unknown): string {
+  if (!Array.isArray(value)) return value === true ? 'needed' : String(value)
+  return key === 'downloads' ? value.map((each) => each.text).join(' ') : value.join(', ')
+}
+
 /** The name and value of each requirement. */
 export function needsOf(requires: Values): { name: string; value: string }[] {
   const needs: { name: string; value: string }[] = []
@@ -16,10 +21,7 @@ export function needsOf(requires: Values): { name: string; value: string }[] {
   if (requires.storage === true) needs.push({ name: packageTexts.storage, value: packageTexts.storageClass })
   for (const [key, value] of Object.entries(requires)) {
     if (key === 'kubernetes' || key === 'storage' || value === false || value === null) continue
-    needs.push({
-      name: key.charAt(0).toUpperCase() + key.slice(1),
-      value: value === true ? 'needed' : Array.isArray(value) ? value.join(', ') : String(value),
-    })
+    needs.push({ name: key.charAt(0).toUpperCase() + key.slice(1), value: textOf(key, value) })
   }
   needs.push({ name: packageTexts.permissions, value: packageTexts.oneNamespace })
   return needs
