@@ -23,7 +23,7 @@ from anywhere.lib.inheritance import Occasion
 from anywhere.operations import actions as operations
 from anywhere.operations.models import ACTIVE, Operation
 from services.approvals import twins
-from services.backups import errors, restore_plans, selectors
+from services.backups import applications, errors, restore_plans, selectors
 from services.backups.models import (
     BackupHooks,
     BackupSchedule,
@@ -38,7 +38,6 @@ from services.core.actions import service_requests, succession
 from services.core.errors import service_suspended
 from services.core.models import Service, ServiceState
 from services.core.rules import schedules
-from services.core.rules.edits import patched
 from services.core.selectors.effective_values import is_standby
 from services.policies.rules import cron
 
@@ -274,13 +273,14 @@ def request_restore(
 
     `values` are a merge patch over what `restore_plans.plan` leaves of those values.
     """
-    plan = restore_plans.plan(source, cluster, at, as_standby=as_standby)
+    plan = restore_plans.plan(source, cluster, at, values, as_standby=as_standby)
     service, operation = service_requests.request_install(
         source.organization, user, cluster=cluster, version=plan.version, name=name, namespace=namespace,
-        plan=plan.state.plan or None, values=patched(plan.values, values or {}), labels=source.labels,
+        plan=plan.state.plan or None, values=plan.values, labels=source.labels,
         secrets=plan.state.secrets, hook_seconds=source.hook_seconds,
         summary=f"Create a standby of {source.name}" if as_standby else f"Restore a backup of {source.name}",
     )  # fmt: skip
+    applications.check_own_database(source, service)
     succession.inherit(source, service, Occasion.RESTORE)
     if plan.backups:
         start_from(plan, source, service, at)

@@ -51,6 +51,15 @@ def time_in_future() -> InvalidBackupSettings:
     return InvalidBackupSettings.of_field("at", "This time is in the future. Leave it out to get the latest state.")
 
 
+def shares_database(application: str, database: str, path: str) -> InvalidBackupSettings:
+    """Return the error for a restore of an application onto the database that its original uses."""
+    return InvalidBackupSettings.of_field(
+        "values",
+        f"The copy would write to {database}, which {application} uses. Restore {database} as NEW first, and set the "
+        f"value {path} to NEW-binding. To restore only the volume, suspend or uninstall {application}.",
+    )
+
+
 def import_without_host() -> InvalidBackupSettings:
     """Return the error for an import that would write to a fixed address, such as the old service's."""
     return InvalidBackupSettings.of_field("import_command", "It must connect to $HOST, which is the new service.")

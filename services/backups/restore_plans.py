@@ -2,7 +2,8 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterable, Iterator, Mapping
+from copy import copy
 from dataclasses import dataclass
 from datetime import datetime
 from typing import Any
@@ -16,6 +17,7 @@ from services.backups.models import RepositoryMethod, VolumeBackup
 from services.backups.rules import copies
 from services.core.models import Revision, Service
 from services.core.rules import carry
+from services.core.rules.edits import patched
 from services.core.selectors import bindings, effective_values, service_details
 from services.core.selectors.effective_values import server_version
 
@@ -32,8 +34,15 @@ class RestorePlan:
     backups: list[VolumeBackup]
 
 
-def plan(source: Service, cluster: Cluster, at: datetime | None, *, as_standby: bool = False) -> RestorePlan:
-    """Return what a restore to the cluster would install; raise when there is no backup that it can use."""
+def plan(
+    source: Service,
+    cluster: Cluster,
+    at: datetime | None,
+    given: Mapping[str, Any] | None = None,
+    *,
+    as_standby: bool = False,
+) -> RestorePlan:
+    """Return what a restore to the cluster would install, with a merge patch; raise when there is no backup for it."""
     is_mirrored = as_standby and effective_values.declared_mirror(source)
     backups = [] if is_mirrored else selectors.newest_of_each_volume(source, at or timezone.now())
     if not backups and not is_mirrored:
@@ -49,8 +58,8 @@ def plan(source: Service, cluster: Cluster, at: datetime | None, *, as_standby: 
         then = _state_in_archive(source, then, at)
         version = _reading_version(source, then)
     replaced = replacements(source, then, cluster, as_standby=as_standby)
-    values = copies.applied(then.values, replaced)
-    return RestorePlan(then, version, values, replaced, _notes(source, then), backups)
+    values = patched(copies.applied(then.values, replaced), given or {})
+    return RestorePlan(then, version, values, replaced, _notes(source, then, values), backups)
 
 
 def _reading_version(source: Service, then: Revision | Service) -> Version:
@@ -92,14 +101,17 @@ def replacements(
     return list({one.path: one for one in found}.values())
 
 
-def _notes(source: Service, then: Revision | Service) -> list[str]:
+def _notes(source: Service, then: Revision | Service, values: dict[str, Any]) -> list[str]:
+    restored = copy(source)
+    restored.values = values
+    shared = bindings.bound_among(restored, bindings.bound_to(source))
     others = (source.objects_seen or {}).get("others") or ()
     is_known = "schedule" in then.version.definition.get("backups", {})
     schedules = [one["name"] for one in others if one["kind"] == "CronJob" and not is_known]
     return [
         *filter(None, [selectors.declared(source).get("note")]),
         *carry.notes(then.version.definition, "restore"),
-        *(errors.shares_binding(other.name) for other in bindings.bound_to(source)),
+        *(errors.shares_binding(other.name) for other in shared),
         *map(errors.repeats_schedule, schedules),
     ]
 

@@ -15,12 +15,12 @@ from anywhere.lib.errors import ConflictFault
 from anywhere.lib.inheritance import Occasion
 from anywhere.operations import actions as operations
 from anywhere.operations.models import ACTIVE, Operation
-from catalog.rules.values import find, put
+from catalog.rules.values import put
 from services.backups import actions, errors, restore_plans, selectors
+from services.backups.applications import database_of
 from services.backups.models import BackupSchedule
 from services.core.actions.service_choices import validated_choice
 from services.core.models import Service, ServiceState
-from services.core.rules.binding_names import original, qualified, qualified_names
 from services.core.rules.conditions import in_force
 from services.core.rules.connection import binding_secret
 from services.core.rules.edits import patched
@@ -55,11 +55,10 @@ def installs(source: Service, drill: Operation) -> dict[str, Callable[[], Operat
     name = name_of(drill)
     if not (path := (declared(source) or {}).get("database")):
         return {name: partial(_request_install, source, drill, name, source.namespace, {})}
-    if not (found := database_of(selectors.as_applied(source))) or declared(found[0]) is None:
+    if not (found := database_of(selectors.as_applied(source))) or declared(found.service) is None:
         raise errors.NotBackedUp(errors.DATABASE_NOT_DRILLED)
-    database, secret = found
-    copy = f"{name}-db"
-    of_user = secret.removeprefix(bindings.secret_of(database))
+    database, copy = found.service, f"{name}-db"
+    of_user = found.secret.removeprefix(bindings.secret_of(database))
     bound = put({}, path, f"{binding_secret(database.version.definition, copy)}{of_user}")
     return {
         copy: partial(_request_install, database, drill, copy, database.namespace, {}),
@@ -67,22 +66,11 @@ def installs(source: Service, drill: Operation) -> dict[str, Callable[[], Operat
     }
 
 
-def database_of(service: Service) -> tuple[Service, str] | None:
-    """Return the service that has an application's data, and the name that the bound Secret has in its namespace."""
-    if not (path := (declared(service) or {}).get("database")):
-        return None
-    secret = str(find(effective_values.merged_values(service), path, ""))
-    named = qualified_names(secret) or {qualified(secret, service.namespace): service.namespace}
-    found = bindings.services_by_secret(service.cluster, named)
-    return next(((database, original(name)) for name, database in found.items()), None)
-
-
 def _request_install(
     source: Service, drill: Operation, name: str, namespace: str, more: Mapping[str, Any]
 ) -> Operation:
-    plan = restore_plans.plan(source, source.cluster, None)
-    values = patched(patched(plan.values, (declared(source) or {}).get("values", {})), more)
-    choice = validated_choice(plan.version, plan.state.plan or None, values, plan.state.secrets)
+    plan = restore_plans.plan(source, source.cluster, None, (declared(source) or {}).get("values"))
+    choice = validated_choice(plan.version, plan.state.plan or None, patched(plan.values, more), plan.state.secrets)
     scratch = Service(
         organization=source.organization, cluster=source.cluster, package=source.package, version=choice.version,
         name=name, namespace=namespace, plan=choice.plan, values=choice.values,

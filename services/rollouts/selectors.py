@@ -18,8 +18,8 @@ from catalog.models import Package, Provider, Version
 from catalog.rules import versions
 from catalog.rules.values import find
 from catalog.selectors import LARGE_FIELDS
-from services.backups import scratch_services
 from services.backups import selectors as backups
+from services.backups.applications import database_of
 from services.backups.errors import database_not_backed_up
 from services.core.models import Revision, Service, ServiceState
 from services.core.rules import procedures
@@ -147,8 +147,8 @@ def backup_summary(service: Service) -> str:
     """Return what the backup before an update does; "" when none is taken."""
     if not _has_backups(service):
         return backup_procedure(service)
-    if (found := scratch_services.database_of(service)) and not _has_backups(found[0]):
-        return f"{TO_STORAGE} {database_not_backed_up(found[0].name)}"
+    if (found := database_of(service)) and not _has_backups(found.service):
+        return f"{TO_STORAGE} {database_not_backed_up(found.service.name)}"
     return TO_STORAGE
 
 

@@ -86,6 +86,7 @@ class PlanRestoreIn(In):
 
     cluster = serializers.UUIDField(required=False)
     at = serializers.DateTimeField(required=False, help_text="The newest backup up to it; of an archive, this moment.")
+    values = ValuesField(required=False, help_text="A merge patch over the values that it inherits.")
 
 
 class RestoreBackupIn(PlanRestoreIn):
@@ -93,7 +94,6 @@ class RestoreBackupIn(PlanRestoreIn):
 
     name = serializers.RegexField(NAME, max_length=53)
     namespace = serializers.RegexField(NAME, max_length=63, required=False)
-    values = ValuesField(required=False, help_text="A merge patch over the values that it inherits.")
 
 
 class ReplacedValueOut(Out):

@@ -183,7 +183,7 @@ class PlanRestore(ApiView):
         """Return the values that the new service would not inherit, and what its data would lack. Nothing changes."""
         source, body = get_service(request.user, id, to="change"), self.read(PlanRestoreIn)
         cluster = get_cluster_by_name(source.organization, str(body.get("cluster", source.cluster_id)))
-        return self.show(RestorePlanOut, restore_plans.plan(source, cluster, body.get("at")))
+        return self.show(RestorePlanOut, restore_plans.plan(source, cluster, body.get("at"), body.get("values")))
 
 
 class RestoreBackup(ApiView):

@@ -10,7 +10,8 @@ from anywhere.lib.errors import AppError
 from anywhere.operations.errors import OperationFailed, OperationInProgress, WaitFor
 from anywhere.operations.models import Operation, State
 from anywhere.operations.run import Run
-from services.backups import actions, errors, scratch_services, selectors
+from services.backups import actions, errors, selectors
+from services.backups.applications import database_of
 from services.backups.models import BackupSchedule
 from services.backups.operations import failures
 from services.backups.rules import jobs
@@ -32,8 +33,8 @@ def before_upgrade(run: Run, gateways: Gateways, service: Service) -> None:
         return
     failure = partial(failures.not_upgraded, service, last.number if last.status == "current" else None)
     is_skipped = SKIP_BACKUP in (run.input.get("ways") or ())
-    if found := scratch_services.database_of(service):
-        back_up_first(run, found[0], partial(failure, found[0]), is_skipped=is_skipped, step=DATABASE_STEP)
+    if found := database_of(service):
+        back_up_first(run, found.service, partial(failure, found.service), is_skipped=is_skipped, step=DATABASE_STEP)
     back_up_first(run, service, partial(failure, service), is_skipped=is_skipped)
 
 

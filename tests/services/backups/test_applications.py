@@ -1,4 +1,4 @@
-"""The backups before an update of an application, on a practice cluster."""
+"""The backups before an update of an application, and its restore, on a practice cluster."""
 
 from __future__ import annotations
 
@@ -59,3 +59,17 @@ def test_a_database_that_cannot_be_backed_up_stops_the_update_and_one_without_ba
     (step,) = (one for one in update.steps if one["name"] == "backup-database")
     assert (update.state, step["state"]) == ("succeeded", "skipped") and "database other has no" in step["detail"]
     assert "database other has no" in backup_summary(shop.service("shop", "tool"))
+
+
+def test_a_copy_gets_the_database_of_its_original_only_while_that_is_suspended(shop):
+    tool = installed(shop, "gitea")
+    address, other = f"services/{tool.pk}/volume-backups/", {"values": {"bindings": {"database": "other-binding"}}}
+    shop.call("post", address)
+    assert shop.work() == []
+    notes = [str(shop.call("post", f"{address}restore/plan/", body)["notes"]) for body in ({}, other)]
+    assert ["bound to db" in one for one in notes] == [True, False]
+    assert "bindings.database" in str(shop.call("post", f"{address}restore/", {"name": "copy"}, 422))
+    assert not Service.objects.filter(name="copy").exists()
+    shop.call("post", f"{address}restore/", {"name": "apart", **other}, 202)
+    Service.objects.filter(pk=tool.pk).update(suspension="suspended")
+    shop.call("post", f"{address}restore/", {"name": "copy"}, 202)

@@ -242,11 +242,12 @@ def restore(
     target = client.cluster(cluster) if cluster else source["cluster"]
     body = {"name": new, "namespace": namespace or source["namespace"], "cluster": target["id"]}
     given, own = ValueOptions(value_files, sets).read() or {}, _own_restore(client, source)
-    address, when = f"services/{source['id']}/volume-backups/restore/", {"at": moment} if at else {}
+    address = f"services/{source['id']}/volume-backups/restore/"
+    chosen = {key: value for key, value in (("at", moment), ("values", given)) if value}
     if dry_run and own:
         raise errors.CliError("No plan", "A restore from a bound object store has none.", errors.USAGE)
     if not own and (dry_run or not output.options.json):
-        _show_plan(client.post(f"{address}plan/", {"cluster": target["id"], **when}))
+        _show_plan(client.post(f"{address}plan/", {"cluster": target["id"], **chosen}))
     if dry_run:
         return errors.DONE
     if own:
@@ -255,7 +256,7 @@ def restore(
         body |= {"package": package, "version": source["version"], "values": _at_moment(own, moment)}
         operation = client.post(f"{client.org}services/", body | ({"plan": source["plan"]} if source["plan"] else {}))
     else:
-        operation = client.post(address, body | when | ({"values": given} if given else {}))
+        operation = client.post(address, body | chosen)
     return output.follow(client, operation, wait, timeout, f"{new} is restored from the backup of {source['name']}.")
 
 
