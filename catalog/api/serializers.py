@@ -286,6 +286,7 @@ class PackageOut(PackageCardOut):
     reason = serializers.SerializerMethodField()
     successor = serializers.SerializerMethodField()
     versions = serializers.SerializerMethodField()
+    readme_markdown = serializers.SerializerMethodField()
     readme_html = serializers.SerializerMethodField()
     management = serializers.SerializerMethodField()
     creates = serializers.SerializerMethodField()
@@ -338,6 +339,10 @@ class PackageOut(PackageCardOut):
     def get_versions(self, package: Package) -> Any:
         """Return all versions, newest first."""
         return VersionOut(self.context["versions"], many=True).data
+
+    def get_readme_markdown(self, package: Package) -> str:
+        """Return the README as its publisher wrote it."""
+        return self.version_of(package).readme
 
     def get_readme_html(self, package: Package) -> str:
         """Return the README as sanitized HTML."""

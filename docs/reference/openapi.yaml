@@ -25370,6 +25370,10 @@ components:
           items:
             $ref: '#/components/schemas/Version'
           readOnly: true
+        readme_markdown:
+          type: string
+          description: Return the README as its publisher wrote it.
+          readOnly: true
         readme_html:
           type: string
           description: Return the README as sanitized HTML.
@@ -25438,6 +25442,7 @@ components:
       - provider
       - publishers
       - readme_html
+      - readme_markdown
       - reason
       - requires
       - scaling
@@ -26099,6 +26104,13 @@ components:
           type: string
           format: date-time
           description: The newest backup up to it; of an archive, this moment.
+        values:
+          oneOf:
+          - type: object
+            additionalProperties: {}
+          - type: string
+            description: The text of a values file.
+          description: A merge patch over the values that it inherits.
       additionalProperties: false
     PlannedChange:
       type: object
@@ -28889,6 +28901,13 @@ components:
           type: string
           format: date-time
           description: The newest backup up to it; of an archive, this moment.
+        values:
+          oneOf:
+          - type: object
+            additionalProperties: {}
+          - type: string
+            description: The text of a values file.
+          description: A merge patch over the values that it inherits.
         name:
           type: string
           minLength: 1
@@ -28899,13 +28918,6 @@ components:
           minLength: 1
           maxLength: 63
           pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?$
-        values:
-          oneOf:
-          - type: object
-            additionalProperties: {}
-          - type: string
-            description: The text of a values file.
-          description: A merge patch over the values that it inherits.
       required:
       - name
       additionalProperties: false

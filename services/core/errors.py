@@ -541,6 +541,13 @@ def not_restorable(name: str) -> NotRestorable:
     )
 
 
+def restored_too_early(name: str, needed: str) -> NotRestorable:
+    """Return the error of a restore of a stack's member before the one that it is bound to."""
+    return NotRestorable(
+        f"{name} is bound to {needed}, which is uninstalled too. Restore their stack, or {needed} first."
+    )
+
+
 def name_taken_since(name: str, taken: ServiceNameTaken) -> ServiceNameTaken:
     """Return the error of a restore under a name that another service has by now."""
     return ServiceNameTaken(f"{name} can only be restored under its own name, which was taken since. {taken.detail}")

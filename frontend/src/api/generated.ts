@@ -8629,6 +8629,8 @@ export interface components {
             /** @description Return why the version was deprecated or withdrawn. */
             readonly reason: string;
             readonly versions: components["schemas"]["Version"][];
+            /** @description Return the README as its publisher wrote it. */
+            readonly readme_markdown: string;
             /** @description Return the README as sanitized HTML. */
             readonly readme_html: string;
             readonly management: components["schemas"]["Management"];
@@ -8904,6 +8906,10 @@ export interface components {
              * @description The newest backup up to it; of an archive, this moment.
              */
             at?: string;
+            /** @description A merge patch over the values that it inherits. */
+            values?: {
+                [key: string]: unknown;
+            } | string;
         };
         /** @description A change at a path of a document; secrets are masked. */
         PlannedChange: {
@@ -10099,12 +10105,12 @@ export interface components {
              * @description The newest backup up to it; of an archive, this moment.
              */
             at?: string;
-            name: string;
-            namespace?: string;
             /** @description A merge patch over the values that it inherits. */
             values?: {
                 [key: string]: unknown;
             } | string;
+            name: string;
+            namespace?: string;
         };
         /** @description How the new service would differ from the old one. */
         RestorePlan: {

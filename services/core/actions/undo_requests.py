@@ -18,7 +18,7 @@ from anywhere.operations.models import ACTIVE, Operation
 from services.core import errors, extensions
 from services.core.actions import service_requests, stack_requests
 from services.core.models import ReleaseState, Service, ServiceState, Stack, StackState
-from services.core.selectors import free_names, service_details
+from services.core.selectors import bindings, free_names, service_details
 
 ATTEMPT_INTERVAL = timedelta(days=1)  # between attempts to delete data, until one succeeds
 BATCH = 50
@@ -32,6 +32,7 @@ def request_restore(service: Service, user: User) -> Operation:
     """
     free_names.lock_namespace(service.cluster, service.namespace)
     if service.stack_id:
+        _check_bound_members(service)
         _reopen_stack(service.stack_id)
     row = _bring_back(service)
     return service_requests.start_operation(row, user, "install", "Restore with its former data and values")
@@ -48,6 +49,13 @@ def request_stack_restore(stack: Stack, user: User) -> Operation:
     for member in members:
         _bring_back(member)
     return stack_requests.request_retry(stack, user, "Restore with its former data and values")
+
+
+def _check_bound_members(service: Service) -> None:
+    gone = Service.objects.filter(stack=service.stack_id, state=ServiceState.UNINSTALLED)
+    for one in bindings.bound_among(service, filter(service_details.restorable_until, gone)):
+        if not free_names.name_conflict(one.cluster, one.namespace, [one.name]):
+            raise errors.restored_too_early(service.name, one.name)
 
 
 def _reopen_stack(stack_id: UUID) -> None:

@@ -305,4 +305,5 @@ def port_forward(points: Sequence[Mapping[str, Any]], namespace: str) -> str:
     inside = next((p for p in points if p.get("scope") == "inside" and p.get("service")), None)
     if inside is None:
         return ""
-    return f"kubectl --namespace {namespace} port-forward service/{inside['service']} {inside['port']}:{inside['port']}"
+    local = inside["port"] + 8000 if inside["port"] < 1024 else inside["port"]  # only root may listen on those
+    return f"kubectl --namespace {namespace} port-forward service/{inside['service']} {local}:{inside['port']}"

@@ -138,7 +138,7 @@ def binding_missing(secret: str, namespace: str) -> Finding:
     return Finding(
         "error", "preflight.binding_missing", f"The Secret {secret} does not exist",
         f"The service needs it for a binding, and {namespace} has no such Secret.",
-        "Choose a service that is installed, or leave the value empty.",
+        "Choose the binding of an installed service, such as SERVICE-binding, or leave the value empty.",
     )  # fmt: skip
 
 

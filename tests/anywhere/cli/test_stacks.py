@@ -6,6 +6,7 @@ from pathlib import Path
 
 import pytest
 
+from anywhere.cli.lib.errors import NOT_FOUND, REFUSED
 from tests.support import forked, stacks
 from tests.support.command_line import CommandLine
 
@@ -97,6 +98,10 @@ def test_an_application_has_one_card_and_a_login_and_its_export_changes_nothing(
     aw.run("apply", "-f", str(file), "--wait")
     assert aw.json("services", "show", "code-app")["desired"]["generation"] == 1
     aw.run("services", "restart", "code-app", "--wait")
+    assert "code-app, code-db" in aw.json("connect", "code", code=NOT_FOUND)["error"]["detail"]
+    aw.run("stacks", "uninstall", "code", "--yes", "--wait")
+    assert "or code-db first" in aw.json("services", "restore", "code-app", code=REFUSED)["error"]["detail"]
+    aw.run("stacks", "restore", "code", "--wait")
 
 
 def test_an_application_takes_an_existing_database_and_is_refused_without_any(aw: CommandLine):

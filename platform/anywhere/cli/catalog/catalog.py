@@ -99,7 +99,7 @@ def show(
         output.document(found)
         return
     if readme:
-        output.out.print(Text(found["readme"] or "It has no README."), soft_wrap=True)
+        output.out.print(Text(found["readme_markdown"] or "It has no README."), soft_wrap=True)
         return
     output.out.print(Text.assemble((found["title"], "bold"), f" {found['version']}  {found['license'] or ''}"))
     output.out.print(found["summary"])

@@ -325,7 +325,11 @@ class Client:
             hint = f"Choose with --environment, or with {cluster_option}, --namespace or its id."
             raise errors.ambiguous(noun, self.places_of(found), hint)
         if not found:
-            elsewhere = self.places_of(row for row in self.pages(f"{self.org}{noun}s/") if row["name"] == name)
+            rows = self.pages(f"{self.org}{noun}s/")
+            elsewhere = self.places_of(row for row in rows if row["name"] == name)
+            members = sorted({row["name"] for row in rows if (row.get("stack") or {}).get("name") == name})
+            if members and not elsewhere:
+                raise errors.not_found(noun, name, f"That is a stack. Name one of its services: {', '.join(members)}.")
             raise errors.not_here(noun, name, elsewhere)
         return found[0]
 

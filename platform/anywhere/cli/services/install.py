@@ -109,14 +109,16 @@ def _warn_if_deprecated(package: dict[str, Any], version: str) -> None:
 def _offer_backup_storage(client: Client, package: dict[str, Any], plan: str, subject: dict[str, Any]) -> None:
     """Say how to get backups for a service with volumes, while the organization has no backup storage."""
     plans = [one for one in package.get("plans") or () if plan in ("", one["name"])]
-    address = f"services/{subject['id']}/volume-backups/"
+    is_stack = subject["type"] != "service"
+    service = client.get(f"stacks/{subject['id']}/")["members"][0] if is_stack else subject
+    address = f"services/{service['id']}/volume-backups/"
     if plans and all((one.get("requests") or {}).get("storage") for one in plans):
         is_needed = not client.get(f"{client.org}backup-storage/")["bucket"]
-        is_needed = is_needed and not (subject["type"] == "service" and client.get(address).get("is_simulated"))
+        is_needed = is_needed and not client.get(address).get("is_simulated")
     else:  # its volumes are known only once they exist
-        is_needed = subject["type"] == "service" and client.get(address)["status"]["state"] == "no_storage"
+        is_needed = not is_stack and client.get(address)["status"]["state"] == "no_storage"
     if is_needed:
-        name = subject["name"] if subject["type"] == "service" else "SERVICE"
+        name = "SERVICE" if is_stack else subject["name"]
         advice = (
             f"`anywhere backups storage set` (an owner, once), then `anywhere backups schedule {name}{output.here()}`"
         )

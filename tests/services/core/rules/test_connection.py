@@ -115,6 +115,7 @@ def test_the_binding_secret_and_port_forward():
     assert connection.binding_secret({}, "db") is None
     points = connection.endpoints(DEFINITION, [service("db")], "db", "n")
     assert connection.port_forward(points, "n") == "kubectl --namespace n port-forward service/db 5432:5432"
+    assert connection.port_forward([{"scope": "inside", "service": "web", "port": 80}], "n").endswith("web 8080:80")
     assert connection.port_forward([], "n") == ""
 
 
