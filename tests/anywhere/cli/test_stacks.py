@@ -99,7 +99,7 @@ def test_an_application_has_one_card_and_a_login_and_its_export_changes_nothing(
     assert aw.json("services", "show", "code-app")["desired"]["generation"] == 1
     aw.run("services", "restart", "code-app", "--wait")
     assert "code-app, code-db" in aw.json("connect", "code", code=NOT_FOUND)["error"]["detail"]
-    aw.run("stacks", "uninstall", "code", "--yes", "--wait")
+    aw.run("stacks", "uninstall", "code", "--wait")
     assert "or code-db first" in aw.json("services", "restore", "code-app", code=REFUSED)["error"]["detail"]
     aw.run("stacks", "restore", "code", "--wait")
 
