@@ -1,4 +1,4 @@
-"""An application is updated by its policy and then moves to a second cluster, with what was entered."""
+"""An application is updated by its policy, restored to before that, and moved to a second cluster, with its data."""
 
 from __future__ import annotations
 
@@ -34,11 +34,11 @@ def publish_gitea(api, patch: int, server: str) -> None:
     assert ended["state"] == "succeeded", ended["error"]
 
 
-def test_an_application_is_updated_by_its_policy_and_moves(aw, api, forward, second, name):
-    def seen(enter=False, **where):
+def test_an_application_is_updated_by_its_policy_goes_back_and_moves(aw, api, forward, second, name):
+    def seen(service, enter=False, **where):
         """Return the server's version and the file in the repository."""
         with (
-            forward(name, app, 80, **where) as port,
+            forward(name, service, 80, **where) as port,
             httpx.Client(base_url=f"http://127.0.0.1:{port}", timeout=60) as client,
         ):
             GITEA.sign_in(client, login["username"], login["password"])
@@ -54,7 +54,7 @@ def test_an_application_is_updated_by_its_policy_and_moves(aw, api, forward, sec
     publish_gitea(api, 100, EARLIER)
     done(aw, "install", "gitea", name, "--cluster", "real")
     login = aw.json("connect", app)["credentials"]
-    assert seen(enter=True) == (EARLIER, WORD)
+    assert seen(app, enter=True) == (EARLIER, WORD)
     for service in (database, app):
         first_backup(aw, service)
     before = [len(aw.json("backups", "list", service)["results"]) for service in (database, app)]
@@ -63,10 +63,15 @@ def test_an_application_is_updated_by_its_policy_and_moves(aw, api, forward, sec
     aw.run("services", "updates", app, "--level", "patch", "--watch", "1m")
     assert aw.wait_for(ended_update, 300, "the update has ended")["state"] == "works"
     assert [len(aw.json("backups", "list", one)["results"]) - 1 for one in (database, app)] == before
-    assert seen() == (LATER, WORD)
+    assert seen(app) == (LATER, WORD)
+
+    then = ("--at", aw.json("backups", "list", app)["results"][0]["taken_at"])
+    done(aw, "backups", "restore", database, "--as", f"{name}-db2", *then)
+    done(aw, "backups", "restore", app, "--as", f"{name}-app2", "--set", f"bindings.database={name}-db2-binding", *then)
+    assert seen(f"{name}-app2") == (EARLIER, WORD)
 
     done(aw, "services", "move", app, "--cluster", "second", "--yes")
     moved = aw.json("stacks", "show", name)
     assert (moved["cluster"]["name"], [one["name"] for one in moved["members"]]) == ("second", [database, app])
     assert aw.json("connect", app)["credentials"] == login
-    assert seen(kubeconfig=second_kubeconfig()) == (LATER, WORD)
+    assert seen(app, kubeconfig=second_kubeconfig()) == (LATER, WORD)
