@@ -5,7 +5,7 @@ import { api } from '../../../api/client'
 export const statusQuery = queryOptions({
   queryKey: ['status'],
   queryFn: ({ signal }) => api.get('/status/', { signal }),
-  refetchInterval: 15_000,
+  refetchInterval: 20_000,
   refetchIntervalInBackground: false,
 })
 
