@@ -9,6 +9,7 @@ from scripts import checks, owed
 from scripts.slices import DATA_SAFETY, SLICES
 
 MOVE, WEBAPP, KAFKA = "services/moves/move.py", "helm-charts/webapp/values.yaml", "helm-charts/kafka/values.yaml"
+OF_APPLICATIONS = ["applications", "applications-large", "application-changes"]
 OF_MOVES = [
     "moves",
     "path-standby",
@@ -16,6 +17,7 @@ OF_MOVES = [
     "path-killed-operations",
     "practice-kills",
     "upgrades",
+    "application-changes",
     "portal",
     "sets",
 ]
@@ -65,8 +67,8 @@ def checkout(tmp_path, monkeypatch):
 def test_without_a_recorded_pass_all_are_owed_and_a_change_comes_before_them(checkout):
     assert checkout.owed() == list(SLICES)
     checkout.commit(WEBAPP)
-    of_webapp = ["applications", "applications-large", "portal", "path-deploy", "daily-work", "webapp", "registry"]
-    assert checkout.owed()[:8] == [*of_webapp, DATA_SAFETY[0].name]
+    of_webapp = [*OF_APPLICATIONS, "portal", "path-deploy", "daily-work", "webapp", "registry"]
+    assert checkout.owed()[:9] == [*of_webapp, DATA_SAFETY[0].name]
 
 
 def test_only_a_covered_change_makes_a_slice_owed_until_it_passes(checkout):
@@ -90,14 +92,7 @@ def test_data_safety_comes_first_and_then_the_latest_change(checkout):
     for file in (MOVE, KAFKA, WEBAPP):
         checkout.commit(file)
     of_kafka = ["worst-day", "backup-hooks-java", "kafka-standby", "conformance-kafka", "kafka-failures"]
-    assert checkout.owed()[:14] == [
-        "applications",
-        "applications-large",
-        *of_kafka,
-        *OF_MOVES[:2],
-        *OF_MOVES[3:7],
-        "path-deploy",
-    ]
+    assert checkout.owed()[:15] == [*OF_APPLICATIONS, *of_kafka, *OF_MOVES[:2], *OF_MOVES[3:6], "portal", "path-deploy"]
 
 
 @pytest.mark.parametrize("file", [MOVE, "services/moves/new.py"])
@@ -137,7 +132,7 @@ def test_nothing_starts_without_time_and_cluster_slices_need_the_tool(checkout, 
     assert checkout.take(minutes=1) == []
     monkeypatch.delenv("ANYWHERE_CLUSTER_TOOL")
     assert checkout.take(minutes=2) == ["practice-kills", "upgrades", "portal", "sets"]
-    assert checkout.owed() == OF_MOVES[:4]
+    assert checkout.owed() == [*OF_MOVES[:4], "application-changes"]
 
 
 def test_images_that_fail_fail_the_slice(monkeypatch):
