@@ -37,6 +37,9 @@ def management_of(
 
 
 def _backups(definition: Mapping[str, Any]) -> str:
+    has_volumes = definition.get("volumes") or definition.get("requires", {}).get("storage")
+    if has_volumes and any("unsupported" not in entry for entry in definition.get("volumeBackups") or [{}]):
+        return "scheduled"  # by the portal
     if declared := definition.get("backups"):
         return "scheduled" if "schedule" in declared else "on_demand"
     return "procedure" if any(entry["name"] == "backup" for entry in definition.get("procedures") or []) else "none"

@@ -20,15 +20,29 @@ def read(chart: str, file: str) -> dict:
     ("chart", "expected"),
     [
         ("postgresql", Management("scheduled", "automatic", ["standard", "large"], has_alert_rules=True)),
-        ("kafka", Management("none", "automatic", ["standard", "large"], has_alert_rules=True)),
-        ("cassandra", Management("procedure", "automatic", ["standard", "large", "zones"], has_alert_rules=True)),
-        ("jupyter", Management("on_demand", "none", [], has_alert_rules=True)),
+        ("kafka", Management("scheduled", "automatic", ["standard", "large"], has_alert_rules=True)),
+        ("cassandra", Management("scheduled", "automatic", ["standard", "large", "zones"], has_alert_rules=True)),
+        ("jupyter", Management("scheduled", "none", [], has_alert_rules=True)),
     ],
 )
 def test_failover_is_claimed_only_for_the_plans_that_have_it(chart: str, expected: Management) -> None:
     definition = definition_of(chart)
     plans = [{"name": plan["name"], "values": read(chart, plan["values"])} for plan in definition["plans"]]
     assert management_of(definition, read(chart, "values.yaml"), plans) == expected
+
+
+@pytest.mark.parametrize(
+    ("definition", "expected"),
+    [
+        ({}, "none"),
+        ({"requires": {"storage": True}}, "scheduled"),
+        ({"requires": {"storage": True}, "volumeBackups": [{"unsupported": "It is a cache."}]}, "none"),
+        ({"backups": {"enabled": "backup.enabled"}}, "on_demand"),
+        ({"procedures": [{"name": "backup"}]}, "procedure"),
+    ],
+)
+def test_the_portal_backs_up_volumes_unless_the_package_forbids_it(definition, expected):
+    assert management_of(definition, {}, []).backups == expected
 
 
 def test_the_value_that_chooses_the_server_version_is_named_once() -> None:

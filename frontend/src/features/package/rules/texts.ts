@@ -19,7 +19,7 @@ export const packageTexts = {
 export const managementTexts = {
   title: 'What is managed',
   backups: {
-    scheduled: 'On a schedule and on demand, to an object store, once you turn them on.',
+    scheduled: 'On a schedule and on demand, once there is a storage for them.',
     on_demand: 'On demand, to an object store, once you turn them on.',
     procedure: 'On demand only. Keep a copy outside the cluster yourself.',
     none: 'The package takes none.',
