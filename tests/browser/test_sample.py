@@ -18,6 +18,7 @@ LEO = "leo@sample.example"
 
 
 def assert_accessible(taken: Seat) -> None:
+    taken.page.locator("h1").wait_for()
     taken.settle()
     assert [*taken.violations("light"), *taken.violations("dark"), *taken.faults()] == []
 
