@@ -85,7 +85,7 @@ def test_a_failure_alert_is_sent_shown_acknowledged_and_resolved(
     api.install(org, "valkey", "sessions", cluster)
     critical = page.get_by_role("region", name="Critical")
     expect(critical).to_contain_text("sessions", timeout=LONG)
-    alerts = api.call("GET", f"organizations/{org}/inbox/")["results"]
+    alerts = api.call("GET", f"organizations/{org}/alerts/")["results"]
     [title] = [alert["title"] for alert in alerts if alert["severity"] == "critical"]
     expect(critical).to_contain_text(title)
     expect(all_well).to_have_count(0)
