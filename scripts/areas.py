@@ -1,6 +1,7 @@
 """The areas of the release test. A test joins one by `pytest.mark.release("AREA")`."""
 
 MINUTES = 45  # the time limit of an area, without the builds of its images
+TOGETHER, ALONE = "together", "alone"  # the parts of an area: two files at a time, then the tests marked `alone`
 AREAS = {
     "commands": "Every command, set files, the launcher and killed operations, on practice clusters",
     "browser": "Every page in Chromium, and single sign-on",

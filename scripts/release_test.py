@@ -9,18 +9,20 @@ import argparse
 import subprocess
 import sys
 from collections import Counter
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from pathlib import Path
 from xml.etree import ElementTree
 
 from scripts import release_report, runner, suite_setup
-from scripts.areas import AREAS, MINUTES
+from scripts.areas import ALONE, AREAS, MINUTES, TOGETHER
 from scripts.release_report import FAILED, NOT_RUN, PASSED, AreaResult
 from scripts.runner import PYTEST, RESULTS, ROOT, Check, Outcome
 from scripts.suite_setup import Needs, SetupFailed
 
 SOURCES = (".", f":!{release_report.FILE}", ":!helm-charts/*/conformance.json")  # all but what a run writes
 SKIPPED = "skipped"
+OPTIONS = ("-vv", "--instafail", "--no-skips", "--durations=20", "-o", "junit_logging=system-out")
+PARTS = {TOGETHER: ("-m", f"not {ALONE}", "-n", "2", "-p", "tests.support.distribution"), ALONE: ("-m", ALONE)}
 
 
 def git(root: Path, *arguments: str) -> subprocess.CompletedProcess[str]:
@@ -41,11 +43,13 @@ def remaining(root: Path) -> list[str]:
     return [area for area in AREAS if area not in done]
 
 
-def result_of(commit: str, outcome: Outcome, junit: Path) -> AreaResult:
-    """Return an area's result from pytest's exit code and its JUnit file, which a killed pytest does not write."""
+def result_of(commit: str, outcomes: Sequence[Outcome]) -> AreaResult:
+    """Return an area's result from pytest's exit codes and its JUnit files, which a killed pytest does not write."""
+    files = [file for outcome in outcomes if (file := outcome.check.log.with_suffix(".xml")).exists()]
+    codes = [outcome.code for outcome in outcomes if outcome.code]
     verdicts: dict[str, str] = {}
     skips: dict[str, str] = {}
-    for case in ElementTree.parse(junit).findall(".//testcase[@name]") if junit.exists() else ():
+    for case in (case for file in files for case in ElementTree.parse(file).findall(".//testcase[@name]")):
         test = f"{case.get('classname')}.{case.get('name')}"
         if case.find("failure") is not None or case.find("error") is not None:
             verdicts[test] = FAILED
@@ -57,13 +61,30 @@ def result_of(commit: str, outcome: Outcome, junit: Path) -> AreaResult:
     counts = Counter(verdicts.values())
     notes = [f"`{test}` has failed." for test, verdict in verdicts.items() if verdict == FAILED]
     notes += [f"`{test}` was skipped: {reason}" for test, reason in skips.items()]
-    if outcome.code == runner.TIMED_OUT:
-        notes.append(f"The tests were {outcome.summary}.")
-    elif outcome.code and not counts[FAILED]:
-        notes.append(f"pytest has ended with the exit code {outcome.code}.")
-    result = PASSED if outcome.code == 0 and counts[PASSED] else FAILED
+    if runner.TIMED_OUT in codes:
+        notes.append(f"The tests were not done within {MINUTES:g} minutes.")
+    elif codes and not counts[FAILED]:
+        notes.append(f"pytest has ended with the exit code {codes[0]}.")
+    result = PASSED if not codes and counts[PASSED] else FAILED
     text = ", ".join(f"{counts[verdict]} {verdict}" for verdict in (PASSED, FAILED, SKIPPED) if counts[verdict])
-    return AreaResult(commit, result, outcome.seconds / 60, text or "none", tuple(notes))
+    return AreaResult(commit, result, sum(outcome.seconds for outcome in outcomes) / 60, text or "none", tuple(notes))
+
+
+def run_parts(root: Path, area: str, needs: Needs, logs: Path, environment: Mapping[str, str]) -> Iterator[Outcome]:
+    """Run the parts of an area one after the other, within one time limit."""
+    minutes: float = MINUTES
+    for part in (part for part in PARTS if part in needs.parts):
+        junit = logs / f"{part}.xml"
+        junit.unlink(missing_ok=True)
+        command = [*PYTEST, *OPTIONS, *PARTS[part], f"--suite={area}", f"--junit-xml={junit}", *needs.folders]
+        outcome = runner.run(Check(f"{area}, {part}", command, junit.with_suffix(".log"), minutes, root, environment))
+        if outcome.code and not runner.interrupted.is_set():
+            runner.print_output(outcome.check)
+        print(outcome, flush=True)
+        yield outcome
+        if outcome.code == runner.TIMED_OUT:
+            return
+        minutes -= outcome.seconds / 60
 
 
 def run_area(root: Path, area: str, needs: Mapping[str, Needs]) -> AreaResult:
@@ -83,14 +104,8 @@ def run_area(root: Path, area: str, needs: Mapping[str, Needs]) -> AreaResult:
             environment = suite_setup.create_cluster(logs)
         except SetupFailed as error:
             return AreaResult(commit, NOT_RUN, 0, "none", (str(error),))
-    junit = logs / "junit.xml"
-    junit.unlink(missing_ok=True)
-    command = [*PYTEST, "-vv", f"--suite={area}", "--no-skips", f"--junit-xml={junit}", *needs[area].folders]
-    outcome = runner.run(Check(area, command, logs / "tests.log", MINUTES, root, environment))
-    if outcome.code and not runner.interrupted.is_set():
-        runner.print_output(outcome.check)
-    print(outcome, flush=True)
-    return result_of(commit if has_code_of(root, head) else dirty, outcome, junit)
+    outcomes = list(run_parts(root, area, needs[area], logs, environment))
+    return result_of(commit if has_code_of(root, head) else dirty, outcomes)
 
 
 def run_areas(root: Path, names: Sequence[str]) -> int:

@@ -26,10 +26,11 @@ class SetupFailed(Exception):
 
 @dataclass(frozen=True)
 class Needs:
-    """The folders in which a suite has tests, and the images that their markers name."""
+    """The folders in which a suite has tests, and the images and the parts that their markers name."""
 
     folders: Sequence[str]
     images: Sequence[str]
+    parts: Sequence[str]
 
     @property
     def has_cluster_tests(self) -> bool:

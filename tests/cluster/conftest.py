@@ -1,15 +1,25 @@
-"""Every test leaves the cluster's nodes as it found them."""
+"""Every test leaves the cluster's nodes as it found them, and one that fails shows the state of the pods."""
 
 from __future__ import annotations
 
 import os
-from collections.abc import Iterator
+from collections.abc import Generator, Iterator
 
 import pytest
 from kubernetes import client, config
 
+from tests.cluster.diagnosis import describe_cluster
 from tests.support.power import turn
 from tests.support.waiting import wait_for
+
+
+@pytest.hookimpl(wrapper=True)
+def pytest_runtest_makereport() -> Generator[None, pytest.TestReport, pytest.TestReport]:
+    """Add the cluster's state to a failure, before the fixtures delete their namespaces."""
+    report = yield
+    if report.failed and os.environ.get("KUBECONFIG"):
+        report.sections.append(("The cluster", describe_cluster(os.environ["KUBECONFIG"])))
+    return report
 
 
 @pytest.fixture(scope="session")

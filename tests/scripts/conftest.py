@@ -37,6 +37,7 @@ def checkout(tmp_path, monkeypatch):
     checkout = Checkout(tmp_path / "checkout")
     (checkout.root / "docs/reference").mkdir(parents=True)
     checkout.git("init", "--quiet")
-    settings = "[pytest]\naddopts = -p tests.support.suites -p pytest_timeout -p no:cacheprovider\n"
+    plugins = ("tests.support.suites", "pytest_timeout", "pytest_instafail", "xdist.plugin", "no:cacheprovider")
+    settings = f"[pytest]\naddopts = -p {' -p '.join(plugins)}\n"
     checkout.commit({"pytest.ini": settings, ".gitignore": "test-results\n__pycache__\n"})
     return checkout

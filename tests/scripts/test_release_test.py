@@ -12,7 +12,8 @@ HEAD = "import os, signal, time, pytest\n"
 TOOL = '#!/bin/sh\necho "$*" >>"$0.calls"\n[ "$2" != broken ] && echo export KUBECONFIG=/new/cluster\n'
 
 
-def source(area, body="pass", name="test_it", marks=""):
+def source(area, body="pass", name="test_it", marks="", alone=True):
+    marks += "\n@pytest.mark.alone" * alone
     return f"{HEAD}{marks}\n@pytest.mark.release({area!r})\ndef {name}():\n    {body}\n"
 
 
@@ -52,6 +53,24 @@ def test_it_goes_on_after_a_failure_and_does_not_try_it_again(checkout):
     assert release_test.run_areas(checkout.root, ["browser"]) == 0
     assert release_report.read(checkout.root)["kafka"].commit == commit
     assert "has failed" not in (checkout.root / release_report.FILE).read_text()
+
+
+def test_two_files_run_at_a_time_and_then_what_must_be_alone_even_after_a_failure(checkout, tmp_path):
+    def meeting(own, other):
+        return f"os.mkdir('{tmp_path / own}')\n    while not os.path.exists('{tmp_path / other}'): time.sleep(0.1)"
+
+    limit = "@pytest.mark.timeout(60)"
+    last = f"assert os.path.exists('{tmp_path / 'c'}') and 'PYTEST_XDIST_WORKER' not in os.environ"
+    checkout.commit(
+        {
+            "tests/test_a.py": source("kafka", last),
+            "tests/test_b.py": source("kafka", meeting("b", "c"), marks=limit, alone=False),
+            "tests/test_c.py": source("kafka", meeting("c", "b"), marks=limit, alone=False),
+            "tests/test_d.py": source("kafka", "assert 1 == 2", alone=False),
+        }
+    )
+    assert release_test.run_areas(checkout.root, ["kafka"]) == 1
+    assert results(checkout) == {"kafka": ("failed", "3 passed, 1 failed")}
 
 
 def test_an_interrupted_area_gets_no_result_and_is_the_one_to_resume(checkout, interruptible):

@@ -4,6 +4,8 @@ from __future__ import annotations
 
 from collections.abc import Generator
 from contextlib import nullcontext
+from functools import cached_property
+from itertools import groupby
 
 import pytest
 from xdist.scheduler import LoadFileScheduling
@@ -42,7 +44,20 @@ def pytest_collection_modifyitems(items: list[pytest.Item]) -> None:
     items.sort(key=place)
 
 
+class ByFile(LoadFileScheduling):
+    """Assigns whole files, but a file of cluster tests in the pieces into which their order has split it."""
+
+    @cached_property
+    def _pieces(self) -> dict[str, str]:
+        tests = [test for test in self.collection or () if test.startswith("tests/cluster/")]
+        pieces = enumerate(groupby(tests, super()._split_scope))
+        return {test: f"{file} {number}" for number, (file, piece) in pieces for test in piece}
+
+    def _split_scope(self, nodeid: str) -> str:
+        return self._pieces.get(nodeid) or super()._split_scope(nodeid)
+
+
 def pytest_xdist_make_scheduler(config: pytest.Config, log: object) -> LoadFileScheduling:
     """Return a scheduler that assigns whole files to workers, in collection order."""
     config.option.loadscopereorder = False  # it would put the files with the most tests first
-    return LoadFileScheduling(config, log)
+    return ByFile(config, log)

@@ -16,6 +16,8 @@ def turn(*arguments: str) -> None:
     """Run the tool with `api off|on` or `node off|on|cut|heal NAME`."""
     tool = os.environ.get("ANYWHERE_CLUSTER_TOOL", "")
     assert tool, "Set ANYWHERE_CLUSTER_TOOL to a command that takes `api off|on` and `node off|on|cut|heal NAME`."
+    if arguments[1] in ("off", "cut"):
+        assert "PYTEST_XDIST_WORKER" not in os.environ, "This would hit the other worker's test: mark yours `alone`."
     if arguments[:2] == ("node", "off"):
         _keep_routes(arguments[2])
     subprocess.run([*tool.split(), *arguments], check=True, timeout=120, stdout=subprocess.DEVNULL)

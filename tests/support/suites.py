@@ -13,7 +13,7 @@ from pathlib import Path
 
 import pytest
 
-from scripts.areas import AREAS
+from scripts.areas import ALONE, AREAS, TOGETHER
 
 QUICK, CI = "quick", "ci"
 SUITES = (QUICK, CI, *AREAS)
@@ -22,6 +22,7 @@ MARKERS = (
     "ci: the continuous run runs it",
     "release(area): `make release-test` runs it in this area of scripts/areas.py",
     "images(*folders): the images that it needs on the cluster, each after the one that it is built on",
+    "alone: no other test may run beside it, as when it cuts a node's power; its area runs it after the others",
     "optional: it needs something that no command provides, so it may skip; the release test's report names it",
 )
 SLOW_FOLDERS = ("tests/cluster/", "tests/browser/", "tests/package/", "tests/faults/")
@@ -66,14 +67,16 @@ def suite_of(item: pytest.Item) -> str:
 
 
 def needs_of(items: list[pytest.Item]) -> dict[str, dict[str, list[str]]]:
-    """Return the folders of tests/ and the images of each suite, in the order of their first use."""
+    """Return the folders of tests/, the images and the parts of each suite, in the order of their first use."""
     needs: dict[str, dict[str, list[str]]] = {}
     for item in items:
-        suite = needs.setdefault(suite_of(item), {"folders": [], "images": []})
+        suite = needs.setdefault(suite_of(item), {"folders": [], "images": [], "parts": []})
         images = [image for mark in reversed(list(item.iter_markers("images"))) for image in mark.args]
         folder = "/".join(item.nodeid.partition("::")[0].split("/")[:2])
         suite["folders"] = list(dict.fromkeys([*suite["folders"], folder]))
         suite["images"] = list(dict.fromkeys([*suite["images"], *images]))
+        part = ALONE if item.get_closest_marker(ALONE) else TOGETHER
+        suite["parts"] = list(dict.fromkeys([*suite["parts"], part]))
     return needs
 
 

@@ -12,7 +12,6 @@ from kubernetes import client
 from anywhere.clusters.rules import access
 from tests.charts.chart import CHARTS, find_helm
 from tests.cluster.charts.assigned_ids import assigning_ids
-from tests.cluster.charts.ledger import REPORTS
 from tests.cluster.charts.release import SLOW, Release
 from tests.support.bundled import copy_chart
 from tests.support.power import turn
@@ -84,14 +83,6 @@ def lake(release: Callable[[str, str], Release]) -> Release:
     made = release("lake", "object-store")
     made.bring_up(seconds=SLOW)
     return made
-
-
-def pytest_terminal_summary(terminalreporter: pytest.TerminalReporter) -> None:
-    """Print the clients' reports."""
-    if REPORTS:
-        terminalreporter.section("what the clients saw")
-        for report in REPORTS:
-            terminalreporter.write_line(str(report))
 
 
 @pytest.fixture(scope="session")

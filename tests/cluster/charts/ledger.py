@@ -13,8 +13,6 @@ from pathlib import Path
 
 from tests.support.waiting import wait_for
 
-REPORTS: list[Report | Healthy] = []
-
 
 @dataclass(frozen=True)
 class Report:
@@ -145,8 +143,8 @@ def found_again(
 
 
 def keep(report: Report | Healthy) -> None:
-    """Print the report when the tests end; append it as a JSON line to $ANYWHERE_CHARTS_REPORT if that is set."""
-    REPORTS.append(report)
+    """Print the report; append it as a JSON line to $ANYWHERE_CHARTS_REPORT if that is set."""
+    print(report)
     if path := os.environ.get("ANYWHERE_CHARTS_REPORT"):
         with Path(path).open("a") as file:
             file.write(json.dumps(asdict(report)) + "\n")

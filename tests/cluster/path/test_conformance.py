@@ -27,7 +27,7 @@ from tests.cluster.path import tally
 from tests.cluster.path.commands import publish
 from tests.support.power import turn
 
-pytestmark = [pytest.mark.cluster, pytest.mark.release("conformance")]
+pytestmark = [pytest.mark.cluster, pytest.mark.release("conformance"), pytest.mark.alone]
 CHARTS = ROOT / "helm-charts"
 AREAS = {
     "cassandra": "conformance-java",
