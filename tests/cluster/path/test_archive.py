@@ -1,16 +1,14 @@
-"""PostgreSQL archives to the backup storage from its install, is drilled, and is restored on a second cluster."""
+"""PostgreSQL archives to the backup storage from its install, is drilled, and is restored without its namespace."""
 
 from __future__ import annotations
 
-import time
-from collections.abc import Callable
+from collections.abc import Callable, Iterator
 from typing import Any
 
 import pytest
 
 from tests.cluster.charts import s3_client
-from tests.cluster.path.commands import SMALL, binding, done, first_backup
-from tests.cluster.path.second_cluster import Kubectl
+from tests.cluster.path.commands import SMALL, Kubectl, binding, done, first_backup
 from tests.cluster.path.statements import NEXT_SECOND
 from tests.support.command_line import CommandLine
 
@@ -18,21 +16,27 @@ pytestmark = [pytest.mark.cluster, pytest.mark.release("postgresql-backups")]
 ZSTANDARD = bytes.fromhex("28b52ffd")
 
 
-def test_it_is_drilled_and_restored_on_a_second_cluster_to_the_second_before_a_wrong_delete(
-    aw: CommandLine, kubectl: Kubectl, shared_store: str, second: Kubectl, name: str, forward: Callable[..., Any],
-) -> None:  # fmt: skip
-    def sql(cluster: Kubectl, *statements: str) -> str:
+@pytest.fixture
+def again(kubectl: Kubectl, name: str) -> Iterator[str]:
+    """Return the name of a restored service and of its namespace, which is deleted after the test."""
+    yield f"{name}-again"
+    kubectl("delete", "namespace", f"{name}-again", "--wait=false", "--ignore-not-found", check=False)
+
+
+def test_it_is_drilled_and_restored_without_its_namespace_to_the_second_before_a_wrong_delete(
+    aw: CommandLine, kubectl: Kubectl, store: str, name: str, again: str, forward: Callable[..., Any]
+) -> None:
+    def sql(service: str, *statements: str) -> str:
         psql = 'PGPASSWORD=$(cat) psql -XAtq -v ON_ERROR_STOP=1 -h "$SERVICE" -U app "$@"'
         command = ["bash", "-c", psql, "psql", *(word for one in statements for word in ("-c", one))]
-        return cluster(
-            "-n", name, "exec", "-i", f"{name}-0", "-c", "postgresql", "--", *command, stdin=password
-        ).strip()
+        password = binding(kubectl, service, f"{service}-binding")["password"]
+        server = ("-n", service, "exec", "-i", f"{service}-0", "-c", "postgresql", "--")
+        return kubectl(*server, *command, stdin=password).strip()
 
     done(aw, "install", "postgresql", name, *SMALL)
-    password = binding(kubectl, name, f"{name}-binding")["password"]
     first_backup(aw, name)
     table = "CREATE TABLE orders AS SELECT generate_series(1, 510000) AS id"
-    moment = sql(kubectl, table, NEXT_SECOND, "DELETE FROM orders WHERE id > 500000")
+    moment = sql(name, table, NEXT_SECOND, "DELETE FROM orders WHERE id > 500000")
     done(aw, "backups", "create", name)
     assert done(aw, "backups", "drill", name) == {"counted": {"Archive": "500 000 rows"}}
     assert "ago: 500 000 rows" in aw.run("backups", "list", name)
@@ -40,8 +44,8 @@ def test_it_is_drilled_and_restored_on_a_second_cluster_to_the_second_before_a_w
     assert window["start"] < moment < window["end"]
 
     newest, _ = aw.json("backups", "list", name)["results"]
-    login = binding(kubectl, shared_store, f"{shared_store}-binding")
-    with forward(shared_store, shared_store, 8333) as port:
+    login = binding(kubectl, store, f"{store}-binding")
+    with forward(store, store, 8333) as port:
         s3 = s3_client.store(f"127.0.0.1:{port}", login, attempts=5)
         stored = s3.list_objects_v2(Bucket=login["bucket"], Prefix=f"{newest['folder']}/backup/")["Contents"]
         bundle = max((one for one in stored if f"/{newest['snapshot']}/" in one["Key"]), key=lambda one: one["Size"])
@@ -54,15 +58,13 @@ def test_it_is_drilled_and_restored_on_a_second_cluster_to_the_second_before_a_w
     assert (error["code"], "could not be restored" in error["detail"]) == ("backup.drill_failed", True), error
 
     kubectl("delete", "namespace", name, "--timeout=80s")
-    began = time.monotonic()
-    done(aw, "backups", "restore", name, "--as", name, "--cluster", "second", "--at", moment)
-    print(f"restored on the second cluster in {time.monotonic() - began:.0f} s")
-    own = aw.wait_for(lambda: aw.json("backups", "list", name, "--cluster", "second")["results"], 120, "its backup")
-    assert (sql(second, "SELECT count(*) FROM orders"), own[0]["folder"] != newest["folder"]) == ("510000", True)
+    done(aw, "backups", "restore", name, "--as", again, "--namespace", again, "--at", moment)
+    own = aw.wait_for(lambda: aw.json("backups", "list", again)["results"], 120, "its backup")
+    assert (sql(again, "SELECT count(*) FROM orders"), own[0]["folder"] != newest["folder"]) == ("510000", True)
 
 
 def test_neither_a_restored_copy_nor_a_drill_takes_the_rows_of_a_subscription(
-    aw: CommandLine, kubectl: Kubectl, shared_store: str, name: str
+    aw: CommandLine, kubectl: Kubectl, store: str, name: str
 ) -> None:
     def sql(service: str, database: str, *statements: str) -> str:
         psql = ["psql", "-XAtq", "-v", "ON_ERROR_STOP=1", "-U", "postgres", "-d", database]

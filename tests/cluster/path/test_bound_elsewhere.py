@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import json
 import secrets
 from collections.abc import Callable
 from pathlib import Path
@@ -12,7 +11,8 @@ import pytest
 import yaml
 
 from tests.cluster.charts import s3_client
-from tests.cluster.path.commands import binding
+from tests.cluster.path.backup_storage import wait_for_mounted
+from tests.cluster.path.commands import binding, done
 from tests.cluster.path.statements import UTC_NOW
 from tests.support.command_line import CommandLine
 
@@ -29,8 +29,7 @@ def test_backups_arrive_in_an_object_store_of_another_namespace(
 
     def backed_up() -> set[str]:
         """Run another backup and return what the store holds of the database."""
-        ended = aw.json("services", "run", name, "backup", "--wait", seconds=400)
-        assert ended["state"] == "succeeded", ended["error"]
+        done(aw, "backups", "create", name)
         login = binding(kubectl, files, f"{files}-binding")
         with forward(files, files, 8333) as port:
             listed = s3_client.store(f"127.0.0.1:{port}", login, attempts=5).list_objects_v2(Bucket=login["bucket"])
@@ -55,21 +54,15 @@ def test_backups_arrive_in_an_object_store_of_another_namespace(
     assert copied == binding(kubectl, files, f"{files}-binding")
     assert copied["secret-access-key"] == key["secretAccessKey"]
 
-    read = ("-n", name, "exec", f"{name}-0", "-c", "store", "--", "cat", "/bindings/object-store/secret-access-key")
-    aw.wait_for(lambda: kubectl(*read) == key["secretAccessKey"], 150, "the pod sees the new key")
+    wait_for_mounted(kubectl, name, f"{name}-0", "/bindings/object-store/secret-access-key", key["secretAccessKey"])
     assert backed_up() > first
 
-    # What the Backups tab does: list the backups, and restore them as a new service, at a time in UTC.
-    address = f"services/{aw.json('services', 'show', name)['id']}/"
-    listed = aw.json("api", "GET", f"{address}backups/")
+    listed = aw.json("backups", "list", name)
     assert listed["is_complete"] and len(listed["results"]) >= 2, listed
     moment = sql(name, "CREATE TABLE kept AS SELECT 1; SELECT pg_sleep(1)", UTC_NOW)
     sql(name, "DELETE FROM kept")
     backed_up()  # its log has the deletion, and is archived when it ends
-    values = aw.json("api", "GET", f"{address}protection/")["backups"]["restore"]["values"]
-    values["restore"]["time"] = moment
-    (tmp_path / "restore.json").write_text(json.dumps(values))
-    installed("postgresql", "restored", "--namespace", name, "-f", str(tmp_path / "restore.json"))
+    done(aw, "backups", "restore", name, "--as", "restored", "--at", moment)
     assert (sql("restored", "SELECT count(*) FROM kept"), sql(name, "SELECT count(*) FROM kept")) == ("1", "0")
     aw.json("services", "uninstall", "restored", "--wait", seconds=300)
 

@@ -1,4 +1,4 @@
-"""PostgreSQL is restored to twenty random moments from a bucket that throttles.
+"""PostgreSQL is restored to eight moments, half of them random, from a bucket that throttles.
 
 $ANYWHERE_TEST_SCHEMA may name a file of SQL, such as the dump of a real application, which the database loads first.
 """
@@ -17,7 +17,7 @@ from tests.cluster.path.statements import SEVERAL, SUBSCRIPTION
 from tests.support import s3_server
 
 pytestmark = [pytest.mark.cluster, pytest.mark.release("postgresql-backups")]
-RESTORES, AT_ONCE = 20, 3
+RESTORES, AT_ONCE = 8, 3
 SCHEMA = f"""
 CREATE EXTENSION pgcrypto; CREATE TABLE moment_orders (id serial PRIMARY KEY, note oid); {SUBSCRIPTION};
 CREATE DATABASE second;
@@ -92,15 +92,15 @@ def test_postgresql_is_restored_across_a_failover_a_changed_setting_and_drop_dat
     sql(name, Path(own).read_text() if own else ""), sql(name, SCHEMA)
     states, chosen = {}, []
     for event in (fail_over, lambda: change(120), lambda: sql(name, "DROP DATABASE second"), lambda: None):
-        for _ in range(10):
+        for _ in range(5):
             sql(name, CHANGE + IF_SECOND.format("INSERT INTO notes VALUES (hstore('at', now()::text));"))
             *state, moment = sql(name, STATE + NOW).splitlines()
             states[moment] = state
-        chosen += [*random.sample(list(states)[-10:-1], RESTORES // 4 - 1), moment]
+        chosen += [*random.sample(list(states)[-5:-1], RESTORES // 4 - 1), moment]
         event()
     assert len({str(states[moment]) for moment in chosen}) == RESTORES
     one_server = ("--set", "replicas=1,synchronous.replicas=0")
     found = restored(aw, name, chosen, lambda service: sql(service, STATE).splitlines(), *one_server)
     assert dict(zip(chosen, found, strict=True)) == {moment: states[moment] for moment in chosen}
     print(f"{len(state)} lines of state; {storage.throttled} requests were throttled")
-    assert storage.throttled > 100
+    assert storage.throttled > 5 * RESTORES

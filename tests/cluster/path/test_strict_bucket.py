@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from tests.cluster.path.backup_storage import BEHIND_PROXY
+from tests.cluster.path.backup_storage import BEHIND_PROXY, wait_for_mounted
 from tests.cluster.path.commands import SMALL, done, first_backup
 from tests.cluster.path.statements import NEXT_SECOND
 from tests.support import s3_server
@@ -48,16 +48,14 @@ def test_what_a_drill_verified_is_restored_across_a_raised_limit_to_before_drop_
     done(aw, "backups", "restore", name, "--as", "then", "--at", moment)
     assert (sql("then", "app", f"{CHECKSUM} FROM orders"), bucket.throttled > 5) == (expected, True)
 
-    pod = ("-n", name, "exec", f"{name}-0", "-c")
     bucket.key_id = "ROTATED"
     set_storage(bucket.key_id, 0)
-    # The portal syncs within 30 seconds, and the kubelet mounts a Secret anew within 90.
-    aw.wait_for(lambda: kubectl(*pod, "store", "--", "cat", "/archive/access-key-id") == "ROTATED", 180, "the new keys")
+    wait_for_mounted(kubectl, name, f"{name}-0", "/archive/access-key-id", "ROTATED")
     done(aw, "backups", "create", name)
-    aw.wait_for(lambda: not kubectl(*pod, "store", "--", "cat", "/archive/is-new"), 120, "the Secret is mounted anew")
+    wait_for_mounted(kubectl, name, f"{name}-0", "/archive/is-new", "")
     bucket.denied = {"LIST"}  # the guard against a lost volume cannot tell
     unused = "bash /etc/postgresql/conf/backup.sh unused 2>&1; echo $?"
-    refusal = kubectl(*pod, "postgresql", "--", "bash", "-c", unused)
+    refusal = kubectl("-n", name, "exec", f"{name}-0", "-c", "postgresql", "--", "bash", "-c", unused)
     assert ("AccessDenied" in refusal, refusal.split()[-1]) == (True, "1")
 
 
