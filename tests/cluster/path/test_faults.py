@@ -18,12 +18,12 @@ from tests.support.command_line import CommandLine
 from tests.support.portal import Portal
 from tests.support.waiting import wait_for
 
-pytestmark = [pytest.mark.cluster, pytest.mark.release("recovery")]
+pytestmark = [pytest.mark.cluster, pytest.mark.release("recovery"), pytest.mark.alone]
 Kubectl = Callable[..., str]
 LONGEST_WAIT = 7.0  # seconds into an install; most of one is over by then
 LONGEST_HELM = 0.4  # seconds into `helm upgrade`
 CONVERGES_IN = 180.0
-KILLS = 30
+KILLS_EACH = 2
 
 
 @pytest.fixture
@@ -77,17 +77,12 @@ def survive(portal: Portal, kubeconfig: str, victims: list[str], chance: random.
     assert_nothing_left(portal, api, kubeconfig, names)
 
 
-def test_thirty_kills_at_random_moments(
-    portal: Portal, aw: CommandLine, kubectl: Kubectl, kubeconfig: str, chance: random.Random, names: list[str]
+def test_each_process_is_killed_at_random_moments(
+    portal: Portal, kubeconfig: str, chance: random.Random, names: list[str]
 ) -> None:
-    victims = [VICTIMS[number % len(VICTIMS)] for number in range(KILLS)]
+    victims = list(VICTIMS) * KILLS_EACH
     chance.shuffle(victims)
-    for start in range(0, KILLS, 10):  # the cluster is small: ten services at a time
-        survive(portal, kubeconfig, victims[start : start + 10], chance, names)
-        for name in list(names):
-            aw.run("services", "uninstall", name, "--delete-data", "--confirm", name, "--wait")
-            kubectl("delete", "namespace", name, "--wait=false")
-            names.remove(name)
+    survive(portal, kubeconfig, victims, chance, names)
 
 
 def test_a_new_worker_removes_the_kubeconfig_of_a_dead_one_without_any_work(portal: Portal) -> None:

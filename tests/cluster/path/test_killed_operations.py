@@ -8,13 +8,19 @@ from pathlib import Path
 
 import pytest
 
+from tests.cluster.path.backup_storage import backup_store
 from tests.cluster.path.chaos import Api
 from tests.cluster.path.second_cluster import Kubectl
 from tests.faults.kills import portal_with_kills, survive
 from tests.faults.scenarios import SCENARIOS, Ledger, Site, publish_ledger
 from tests.support.command_line import CommandLine
 
-pytestmark = [pytest.mark.cluster, pytest.mark.release("recovery"), pytest.mark.usefixtures("shared_store")]
+pytestmark = [
+    pytest.mark.cluster,
+    pytest.mark.release("recovery"),
+    pytest.mark.alone,
+    pytest.mark.usefixtures("shared_store"),
+]
 
 
 @pytest.fixture(scope="module")
@@ -24,6 +30,13 @@ def aw(kubeconfig: str, tmp_path_factory: pytest.TempPathFactory) -> Iterator[Co
         command = CommandLine(portal, tmp_path_factory.mktemp("cli"))
         command.run("clusters", "add", "real", "--kubeconfig", kubeconfig)
         yield command
+
+
+@pytest.fixture(scope="module")
+def shared_store(aw: CommandLine, kubectl: Kubectl) -> Iterator[str]:
+    """Return the backup storage of this module's portal."""
+    with backup_store(aw, kubectl, is_exposed=True) as name:
+        yield name
 
 
 def test_thirty_kills_lose_and_double_nothing(

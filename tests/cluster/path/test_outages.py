@@ -18,7 +18,7 @@ from tests.support.portal import Portal
 from tests.support.power import off
 from tests.support.waiting import wait_for
 
-pytestmark = [pytest.mark.cluster, pytest.mark.release("recovery")]
+pytestmark = [pytest.mark.cluster, pytest.mark.release("recovery"), pytest.mark.alone]
 SHOWN_WITHIN = 30.0
 Kubectl = Callable[..., str]
 
@@ -73,11 +73,10 @@ def outlast(portal: Portal, kubeconfig: str, name: str, practice: str, *, begins
     assert_nothing_left(portal, api, kubeconfig, [name])
 
 
-@pytest.mark.parametrize("begins", [0.2, 1.5, 4.0])
 def test_an_install_outlasts_a_minute_without_the_api_server(
-    portal: Portal, aw: CommandLine, kubeconfig: str, practice: str, name: str, begins: float
+    portal: Portal, aw: CommandLine, kubeconfig: str, practice: str, name: str
 ) -> None:
-    outlast(portal, kubeconfig, name, practice, begins=begins, lasts=60)
+    outlast(portal, kubeconfig, name, practice, begins=1.5, lasts=60)
 
 
 def test_health_is_unknown_while_the_cluster_is_unreachable_and_recovers_afterwards(

@@ -8,13 +8,14 @@ from collections.abc import Iterator
 
 import pytest
 
-from tests.cluster.path.commands import SMALL, binding, done, first_backup
+from tests.cluster.path.backup_storage import backup_store
+from tests.cluster.path.commands import SMALL, Kubectl, binding, done, first_backup
 from tests.cluster.path.kafka_records import RECORDS, fill, login, outside, read
 from tests.cluster.path.second_cluster import stop_second
 from tests.support.command_line import CommandLine
 from tests.support.portal import running_portal
 
-pytestmark = [pytest.mark.cluster, pytest.mark.release("recovery")]
+pytestmark = [pytest.mark.cluster, pytest.mark.release("recovery"), pytest.mark.alone]
 
 
 @pytest.fixture(scope="module")
@@ -24,6 +25,13 @@ def aw(kubeconfig: str, tmp_path_factory: pytest.TempPathFactory) -> Iterator[Co
         command = CommandLine(portal, tmp_path_factory.mktemp("cli"))
         command.run("clusters", "add", "real", "--kubeconfig", kubeconfig)
         yield command
+
+
+@pytest.fixture(scope="module")
+def shared_store(aw: CommandLine, kubectl: Kubectl) -> Iterator[str]:
+    """Return the backup storage of this module's portal."""
+    with backup_store(aw, kubectl, is_exposed=True) as name:
+        yield name
 
 
 def test_three_engines_come_back_and_a_database_is_taken_over(
