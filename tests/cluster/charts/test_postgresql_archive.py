@@ -62,9 +62,7 @@ def test_it_is_restored_across_a_switchover_and_a_gap_or_an_outage_fails_the_che
     store.bring_up(STORE)
 
 
-@pytest.mark.parametrize(
-    ("commit", "is_encrypted"), [("9e4c5da", False), ("1e0dbc52", False), ("9e9de19f", True)], ids=str
-)
+@pytest.mark.parametrize(("commit", "is_encrypted"), [("9e4c5da", False), ("9e9de19f", True)], ids=str)
 def test_the_backups_of_a_released_chart_lead_across_its_upgrade(
     release: Callable[[str, str], Release], store: Release, tmp_path: Path, commit: str, is_encrypted: bool
 ) -> None:

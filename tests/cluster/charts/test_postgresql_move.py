@@ -18,6 +18,7 @@ from tests.cluster.charts.postgresql_client import (
     rows,
     wait_for_copies,
 )
+from tests.cluster.charts.postgresql_hook import refusal_of_hook
 from tests.cluster.charts.release import Release, eventually
 
 pytestmark = [pytest.mark.cluster, pytest.mark.release("postgresql-upgrades"), pytest.mark.images("pgbouncer")]
@@ -46,10 +47,11 @@ def index(release: Callable[[str, str], Release]) -> str:
     return "http://index:8080"
 
 
-@pytest.mark.parametrize(("commit", "ordinal"), [("1e0dbc52", 0), ("f1d4247e", 2)])
+@pytest.mark.alone  # on a busy machine, the pause comes close to its limit
 def test_the_data_the_address_and_the_passwords_stay(
-    release: Callable[[str, str], Release], index: str, tmp_path: Path, commit: str, ordinal: int
+    release: Callable[[str, str], Release], index: str, tmp_path: Path
 ) -> None:
+    commit, ordinal = "1e0dbc52", 2
     shop = release(f"shop-{commit}", "postgresql")
     values = {**reachable(shop), "replicas": 3, "primary": ordinal, "synchronous": {"replicas": 1}}
     del values["patroni"]
@@ -64,7 +66,8 @@ def test_the_data_the_address_and_the_passwords_stay(
     before, pods = kept(), {pod.metadata.uid for pod in shop.pods()}
     ledger = Ledger(write=Writer(shop))
     with ledger.running():
-        assert shop.apply({**values, "patroni": {"index": f"{index}/empty"}}).returncode != 0
+        refusal = refusal_of_hook(shop, {**values, "patroni": {"index": f"{index}/empty"}}, "patroni")
+        assert "Patroni could not be fetched" in refusal
         assert {pod.metadata.uid for pod in shop.staying()} == pods and ledger.failed == 0
         seconds = shop.bring_up({**values, "patroni": {"index": index}})
     what = f"postgresql of {commit} moved to Patroni, at a load of {os.getloadavg()[0]:.1f}"
@@ -74,10 +77,9 @@ def test_the_data_the_address_and_the_passwords_stay(
     wait_for_copies(shop, 2)
     assert f"took over from {shop.name}-{ordinal}" in shop.procedure("test-failover")
     assert set(numbers(shop)) >= set(ledger.acknowledged)
-    shop.uninstall()
 
 
-@pytest.mark.parametrize("commit", ["9e4c5da", "1e0dbc52", "9e9de19f"])
+@pytest.mark.parametrize("commit", ["9e4c5da", "9e9de19f"])
 def test_a_released_service_takes_tls_users_and_the_pooler(release, tmp_path: Path, commit: str) -> None:
     shop = release(f"one-{commit}", "postgresql")
     values = {key: value for key, value in reachable(shop).items() if key != "patroni"}

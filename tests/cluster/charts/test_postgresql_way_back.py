@@ -5,6 +5,7 @@ from collections.abc import Callable
 import pytest
 
 from tests.cluster.charts.postgresql_client import answers, reachable, rows, wait_for_copies
+from tests.cluster.charts.postgresql_hook import refusal_of_hook
 from tests.cluster.charts.release import Release, eventually
 
 pytestmark = [pytest.mark.cluster, pytest.mark.release("postgresql-upgrades")]
@@ -25,7 +26,5 @@ def test_it_changes_nothing_while_server_0_cannot_take_over(release: Callable[[s
 
     eventually(lambda: "streaming" not in status(), "server 0 is left behind")
     back = {"serverVersion": "17.12", "upgrade": {"from": "18.7"}, "replicas": 1, "primary": 0}
-    assert "pre-upgrade hooks failed" in shop.apply(values | back).stderr
+    assert "none of back-0 can take over" in refusal_of_hook(shop, values | back, "prepare")
     assert len(shop.staying()) == 2 and answers(shop) and rows(shop, "TABLE late") == [(1,)]
-    shop.run(shop.kubectl, "-n", shop.namespace, "delete", "job", "back-prepare")  # Helm leaves a failed hook
-    shop.uninstall()

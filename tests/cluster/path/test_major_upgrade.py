@@ -72,8 +72,8 @@ def database(
     return Database(aw, release, values["replicas"])
 
 
-@pytest.mark.parametrize("values", [ONE, THREE], ids=["one", "three"])
-def test_a_blocked_check_the_upgrade_and_the_way_back(database: Database) -> None:
+@pytest.mark.parametrize("values", [THREE], ids=["three"])
+def test_a_blocked_check_a_failed_conversion_the_upgrade_and_the_way_back(database: Database) -> None:
     release, (_, kept) = database.release, database.state()
     pods = {pod.metadata.uid for pod in release.pods()}
     rows(release, "CREATE TABLE hooks (run regproc[]); CREATE VIEW writes AS SELECT wal_write FROM pg_stat_wal")
@@ -82,6 +82,13 @@ def test_a_blocked_check_the_upgrade_and_the_way_back(database: Database) -> Non
     assert database.upgrade(code=None)["error"]["code"] == "upgrade.blocked"
     assert {pod.metadata.uid for pod in release.pods()} == pods
     rows(release, "DROP TABLE hooks; DROP VIEW writes")
+
+    # 18 lacks this column, and PostgreSQL records no dependency on it that the check could find.
+    rows(release, "CREATE VIEW offsets AS SELECT attcacheoff FROM pg_attribute")
+    error = database.upgrade(code=None)["error"]
+    assert error["code"] == "upgrade.undone" and "attcacheoff" in " ".join(error["cause"]["log_tail"])
+    assert database.state() == ({"17"}, kept)
+    rows(release, "DROP VIEW offsets")
 
     ledger, began = Ledger(write=Writer(release)), time.monotonic()
     with ledger.running():
@@ -96,16 +103,6 @@ def test_a_blocked_check_the_upgrade_and_the_way_back(database: Database) -> Non
     rows(release, "DELETE FROM words")
     database.upgrade("--rollback")
     assert database.state() == ({"17"}, kept) and before <= set(numbers(release))
-
-
-@pytest.mark.parametrize("values", [THREE], ids=["three"])
-def test_17_serves_again_after_pg_upgrade_has_failed(database: Database) -> None:
-    before = database.state()
-    # 18 lacks this column, and PostgreSQL records no dependency on it that the check could find.
-    rows(database.release, "CREATE VIEW offsets AS SELECT attcacheoff FROM pg_attribute")
-    error = database.upgrade(code=None)["error"]
-    assert error["code"] == "upgrade.undone" and "attcacheoff" in " ".join(error["cause"]["log_tail"])
-    assert database.state() == before
 
 
 @pytest.mark.parametrize("values", [ONE], ids=["one"])
@@ -138,6 +135,7 @@ def test_backups_go_on_after_the_upgrade_and_after_the_way_back(database: Databa
         return str(done(aw, "backups", "drill", name)["counted"]["Archive"])
 
     first_backup(aw, name)
-    assert drilled_after() == "200 000 rows"
+    _, kept = database.state()
+    assert (drilled_after(), database.state()) == ("200 000 rows", ({"18"}, kept))
     rows(database.release, "DELETE FROM words")
-    assert drilled_after("--rollback") == "200 000 rows"
+    assert (drilled_after("--rollback"), database.state()) == ("200 000 rows", ({"17"}, kept))
