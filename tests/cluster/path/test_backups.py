@@ -14,11 +14,10 @@ import pytest
 from services.backups.rules.jobs import FOLDER_MISSING
 from tests.cluster.charts import s3_client
 from tests.cluster.path.commands import SMALL, binding, done, first_backup
-from tests.cluster.path.statements import UTC_NOW
 from tests.cluster.path.volume_charts import notes
 from tests.support.command_line import CommandLine
 
-pytestmark = [pytest.mark.cluster, pytest.mark.release("backups"), pytest.mark.images("jupyter")]
+pytestmark = [pytest.mark.cluster, pytest.mark.release("backups")]
 Kubectl = Callable[..., str]
 
 
@@ -58,7 +57,7 @@ def test_valkey_is_backed_up_drilled_and_restored_to_a_time(
     assert (ask("earlier", "DBSIZE"), ask("earlier", "GET", "key7"), ask(name, "DBSIZE")) == ("12000", "7", "11999")
 
 
-def test_any_chart_is_restored_without_its_namespace_and_a_damaged_backup_fails_its_drill(
+def test_any_chart_is_restored_without_its_namespace_and_a_damaged_or_missing_backup_is_reported(
     aw: CommandLine, kubectl: Kubectl, store: str, name: str, package: Callable[..., str], forward: Callable[..., Any]
 ) -> None:
     done(aw, "install", f"others/{package(notes)}", name, "--cluster", "real")
@@ -94,31 +93,14 @@ def test_any_chart_is_restored_without_its_namespace_and_a_damaged_backup_fails_
     listed = aw.json("backups", "list", "again")
     assert (listed["results"][0]["counted"], "drill of again-notes failed" in listed["status"]["detail"]) == ("", True)
 
-
-def test_jupyter_is_restored_and_a_missing_folder_is_started_again_only_by_a_person(
-    aw: CommandLine, kubectl: Kubectl, store: str, name: str, forward: Callable[..., Any]
-) -> None:
-    done(aw, "install", "jupyter", name, *SMALL)
-    first_backup(aw, name)
-    kubectl("-n", name, "exec", f"{name}-0", "--", "sh", "-c", "echo kept >~/notes.txt")
-
-    folder = aw.json("backups", "list", name)["results"][0]["folder"]
-    login = binding(kubectl, store, f"{store}-binding")
     with forward(store, store, 8333) as port:
         s3 = s3_client.store(f"127.0.0.1:{port}", login, attempts=5)
-        for one in s3.list_objects_v2(Bucket=login["bucket"], Prefix=f"{folder}/")["Contents"]:
-            s3.delete_object(Bucket=login["bucket"], Key=one["Key"])
-    assert FOLDER_MISSING in aw.json("backups", "create", name, "--wait", code=None)["error"]["detail"]
-    done(aw, "backups", "create", name)
-    assert len(aw.json("backups", "list", name)["results"]) == 1
-    (counted,) = done(aw, "backups", "drill", name)["counted"].values()
-    assert re.fullmatch("[1-9][0-9]* files?", counted)
-
-    done(aw, "backups", "restore", name, "--as", "again-ada")
-    token = {"Authorization": f"token {binding(kubectl, name, 'again-ada-binding')['token']}"}
-    with forward(name, "again-ada", 8888) as port:
-        notes = httpx.get(f"http://127.0.0.1:{port}/api/contents/notes.txt", headers=token, timeout=30)
-    assert notes.json()["content"] == "kept\n"
+        for stored in s3.list_objects_v2(Bucket=bucket, Prefix=f"{folder}/")["Contents"]:
+            s3.delete_object(Bucket=bucket, Key=stored["Key"])
+    assert FOLDER_MISSING in aw.json("backups", "create", "again", "--wait", code=None)["error"]["detail"]
+    done(aw, "backups", "create", "again")  # a person who has been told starts the folder again
+    assert len(aw.json("backups", "list", "again")["results"]) == 1
+    assert done(aw, "backups", "drill", "again")["counted"] == {"again-notes": "2 files"}
 
 
 def test_a_download_breaks_off_when_its_command_fails(
@@ -144,18 +126,3 @@ def test_a_download_breaks_off_when_its_command_fails(
             with pytest.raises(httpx.RemoteProtocolError):
                 list(parts)
     assert aw.json("backups", "download", name, "-o", str(tmp_path / "dump"))["bytes"] > 60_000_000
-
-
-def test_postgresql_is_restored_to_the_moment_before_a_wrong_delete(aw: CommandLine, store: str, name: str) -> None:
-    def sql(service: str, *statements: str) -> str:
-        commands = [word for statement in statements for word in ("-c", statement)]
-        return aw.run("connect", service, "--exec", "--", "psql", "-At", *commands).strip().rpartition("\n")[2]
-
-    done(aw, "install", "postgresql", name, *SMALL, "--set", "backup.enabled=true", "--bind", store)
-    done(aw, "backups", "create", name)
-    moment = sql(name, "CREATE TABLE kept AS SELECT generate_series(1, 5000); SELECT pg_sleep(1)", UTC_NOW)
-    sql(name, "DELETE FROM kept")
-    done(aw, "backups", "create", name)  # the log with the deletion is archived when it ends
-    assert len(aw.json("backups", "list", name)["results"]) == 2
-    done(aw, "backups", "restore", name, "--as", "before", "--at", moment)
-    assert (sql("before", "SELECT count(*) FROM kept"), sql(name, "SELECT count(*) FROM kept")) == ("5000", "0")

@@ -8,7 +8,7 @@ from playwright.sync_api import expect
 from tests.support.browser import chromium, seat, sign_in
 from tests.support.build_sources import serving_sources
 
-pytestmark = [pytest.mark.cluster, pytest.mark.release("backups"), pytest.mark.usefixtures("store")]
+pytestmark = [pytest.mark.cluster, pytest.mark.release("backups"), pytest.mark.alone, pytest.mark.usefixtures("store")]
 NAMESPACE = "anywhere-verify"
 
 
